@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.1.0
+#:package TwoLayerChainSim@0.1.*
 #:property PublishAot=false
 using TwoLayerChainSim;
 using TwoLayerChainSim.Model;

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Papers;
 internal static class BuiltInFile
 {
     /// <summary>The text of a file.</summary>
-    /// <param name="path">Where it is in a checkout, e.g. <c>topologies/feng2022.yaml</c>.</param>
+    /// <param name="path">Where it is in a checkout, e.g. <c>docs/reproduce.md</c>.</param>
     public static string Read(string path)
     {
         using var reader = new StreamReader(typeof(BuiltInFile).Assembly.GetManifestResourceStream(path)!);

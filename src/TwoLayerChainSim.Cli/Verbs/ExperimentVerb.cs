@@ -12,7 +12,7 @@ internal abstract class ExperimentVerb(Interruption interruption, IExperimentRun
         string name, string description, string example, IEnumerable<Option> own,
         Func<ResolvedScenario, ParseResult, Experiment> experiment, Argument<string?>? file = null)
     {
-        file ??= SharedOptions.File("Scenario file", isRequired: true);
+        file ??= SharedOptions.File("Scenario file or built-in name", isRequired: true);
         var command = new VerbCommand(
             name, description, example, file,
             [

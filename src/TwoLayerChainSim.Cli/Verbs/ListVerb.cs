@@ -7,11 +7,17 @@ internal sealed class ListVerb : IVerb
 {
     public Command Create()
     {
+        var what = new Argument<string?>("what")
+        {
+            Description = "What to list; by default the words to choose from",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        what.AcceptOnlyFromAmong("scenarios", "keys", "reproductions");
         var keys = new Option<bool>("--keys") { Description = "Lists all keys of a scenario instead of the words to choose from" };
         var reproductions = new Option<bool>("--reproductions") { Description = "Lists the figures that the verb reproduce runs again" };
         var markdown = new Option<bool>("--markdown") { Description = "Writes topologies/README.md, the description of all keys" };
         var command = new VerbCommand(
-            "list", "Lists everything that can be selected, with its source", "list --keys", null,
+            "list", "Lists everything that can be selected, with its source", "list scenarios", what,
             [keys, reproductions, markdown, SharedOptions.Format]);
         command.Aliases.Add("ls");
         command.SetAction(parsed =>
@@ -23,7 +29,9 @@ internal sealed class ListVerb : IVerb
             else
             {
                 Write(
-                    parsed.GetValue(keys) ? Keys() : parsed.GetValue(reproductions) ? Reproductions() : null,
+                    parsed.GetValue(what) == "scenarios" ? Scenarios()
+                        : parsed.GetValue(what) == "keys" || parsed.GetValue(keys) ? Keys()
+                        : parsed.GetValue(what) == "reproductions" || parsed.GetValue(reproductions) ? Reproductions() : null,
                     parsed.GetValue(SharedOptions.Format)!);
             }
 
@@ -62,6 +70,12 @@ internal sealed class ListVerb : IVerb
         where key.Kind == KeyKind.Choice
         from choice in key.Choices
         select (Key: key, Choice: choice));
+
+    private static ResultTable Scenarios() => ResultTable.Of(
+        "scenarios",
+        "",
+        [new("command", one => one.Verb), new("scenario", one => one.Name), new("question", one => one.Question)],
+        ShippedScenario.All);
 
     private static ResultTable Keys() => ResultTable.Of(
         "keys",

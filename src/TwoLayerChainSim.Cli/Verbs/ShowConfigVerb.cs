@@ -7,7 +7,7 @@ internal sealed class ShowConfigVerb : IVerb
 {
     public Command Create()
     {
-        var file = SharedOptions.File("Scenario file", isRequired: true);
+        var file = SharedOptions.File("Scenario file or built-in name", isRequired: true);
         var command = new VerbCommand(
             "show-config", "Shows every key with its value and where that came from",
             "show-config topologies/feng2022.yaml --set attacks.malicious-fraction=0.5",

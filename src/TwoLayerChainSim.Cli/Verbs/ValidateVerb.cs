@@ -7,7 +7,7 @@ internal sealed class ValidateVerb : IVerb
 {
     public Command Create()
     {
-        var file = SharedOptions.File("Scenario file", isRequired: true);
+        var file = SharedOptions.File("Scenario file or built-in name", isRequired: true);
         var command = new VerbCommand(
             "validate", "Checks a scenario and lists everything that is wrong with it", "validate topologies/feng2022.yaml",
             file, [SharedOptions.Scheme, .. SharedOptions.OfScenario]);

@@ -21,7 +21,7 @@ internal sealed class WhyVerb(Interruption interruption) : IVerb
 
     public Command Create()
     {
-        var file = SharedOptions.File("Scenario file", isRequired: true);
+        var file = SharedOptions.File("Scenario file or built-in name", isRequired: true);
         var command = new VerbCommand(
             "why", "Explains the delay of an episode: what it waited for, and what would have made it shorter",
             "why topologies/feng2022.yaml --episode 3",

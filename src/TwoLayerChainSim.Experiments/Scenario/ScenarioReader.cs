@@ -16,11 +16,11 @@ internal sealed record ScenarioReadResult(ResolvedScenario? Scenario, ImmutableA
 /// </summary>
 internal static class ScenarioReader
 {
-    /// <param name="file">Path; messages name the file as it is written here.</param>
+    /// <param name="file">Path, or name of a built-in scenario; messages name the file as it is written here.</param>
     public static ScenarioReadResult ReadFile(string file, params IEnumerable<ScenarioOverride> overrides)
     {
         var diagnostics = new DiagnosticList();
-        return ScenarioText.Load(file, diagnostics) is { } text
+        return ScenarioText.LoadOrShipped(file, isGame: false, diagnostics) is { } text
             ? Read(text, file, overrides, diagnostics)
             : new(null, [.. diagnostics.Sorted()]);
     }

@@ -36,7 +36,7 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
 
     /// <summary>A shipped scenario with changes.</summary>
     protected static ResolvedScenario Scenario(string file, ReproductionSettings settings, params IEnumerable<string> changes) =>
-        settings.Read(BuiltInFile.Read(file), file, changes);
+        settings.Read(new ShippedScenario(file).Text, file, changes);
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -9,7 +9,8 @@ internal sealed class GameReader(DiagnosticList diagnostics)
     private const string ClientList = "clients";
 
     /// <summary>Reads a game file; null after errors.</summary>
-    public GameFile? ReadFile(string file) => ScenarioText.Load(file, diagnostics) is { } text ? Read(text, file) : null;
+    public GameFile? ReadFile(string file) =>
+        ScenarioText.LoadOrShipped(file, isGame: true, diagnostics) is { } text ? Read(text, file) : null;
 
     /// <summary>Reads the text of a game file; null after errors.</summary>
     /// <param name="file">Name for messages; the game is named after it.</param>

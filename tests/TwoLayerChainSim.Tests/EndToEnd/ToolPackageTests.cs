@@ -30,6 +30,8 @@ public sealed class ToolPackageTests : IDisposable
         var list = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "list");
         Works(list);
         Assert.Contains("two-layer", list.Out, StringComparison.Ordinal);
+        Works(_cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "compare", "feng2022", "--dry-run"));
+        Assert.Matches(@"Tool(\.\d+){4}\.nupkg$", Directory.GetFiles(packages)[0]);
         var doctor = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "doctor");
         Works(doctor);
         Assert.Contains("note  figures have no PNG files", doctor.Out, StringComparison.Ordinal);

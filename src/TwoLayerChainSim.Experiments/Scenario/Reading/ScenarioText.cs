@@ -10,8 +10,27 @@ internal static class ScenarioText
 
     private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
+    /// <summary>Text of the file, or of the built-in scenario or game of this name; null after an error was reported.</summary>
+    public static string? LoadOrShipped(string file, bool isGame, DiagnosticList diagnostics)
+    {
+        var own = $"{file}.yaml";
+        if (ShippedScenario.For(file, isGame) is not { } shipped)
+        {
+            return Load(file, diagnostics, File.Exists(own) ? own : ShippedScenario.Closest(file, isGame));
+        }
+
+        if (File.Exists(own) && Load(own, new()) is var text && text != shipped.Text && text != shipped.CopyNamed(file))
+        {
+            diagnostics.Error(new(file), "", "is a built-in name, but this folder has a file that differs from it", suggestion: own);
+            return null;
+        }
+
+        return shipped.Text;
+    }
+
     /// <summary>Text of the file; null after an error was reported.</summary>
-    public static string? Load(string file, DiagnosticList diagnostics)
+    /// <param name="suggestion">What was probably meant if there is no such file.</param>
+    public static string? Load(string file, DiagnosticList diagnostics, string? suggestion = null)
     {
         var origin = new ValueOrigin(file);
         try
@@ -23,7 +42,7 @@ internal static class ScenarioText
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            diagnostics.Error(origin, "", "no such file");
+            diagnostics.Error(origin, "", "no such file", suggestion: suggestion);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
