@@ -12,7 +12,7 @@ sealed class PeerFl(SimulatedWorld world, FederatedTask task) : IScheme
 {
     public static SchemeEntry Entry { get; } = new("peer-fl", "MEC nodes that all aggregate", "me",
         context => context.Tasks.Select(task => new PeerFl(context.World, task)))
-    { Look = new Look("Peers", Look.Purple, "3 2", Marker.Diamond, IsOpen: true) };
+    { Style = new PlotStyle("Peers", PlotStyle.Purple, "3 2", Marker.Diamond, IsOpen: true) };
 
     public GlobalModel Model { get; private set; } = task.Learning.InitialModel;
     public IReadOnlyList<CertifiedChain> Chains => [];

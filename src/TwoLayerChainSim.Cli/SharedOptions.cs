@@ -32,7 +32,7 @@ internal static class SharedOptions
     };
 
     public static Option<long?> Threads { get; } = WholeNumber(
-        "--threads", "Runs at the same time; no result depends on it (default: all processors)", 1, 1024);
+        "--threads", "Runs at the same time; does not affect results (default: all processors)", 1, 1024);
 
     public static Option<string?> Output { get; } = new("--output")
     {
@@ -66,10 +66,10 @@ internal static class SharedOptions
     };
 
     public static Option<string?> Part { get; } = Text(
-        "--part", "Does one of n shares of the runs, into a folder of its own in that of --output; see collect", "k/n");
+        "--part", "Run part k of n into its own subfolder of --output; see collect", "k/n");
 
     public static Option<string> Engine { get; } = Choice(
-        "--engine", "Event engine; no result depends on it (simsharp is slower)", EngineChoice.Words);
+        "--engine", "Event engine; does not affect results (simsharp is slower)", EngineChoice.Words);
 
     public static Option<string> Format { get; } = Choice("--format", "Form of the data on standard output", "table", "json", "csv");
 

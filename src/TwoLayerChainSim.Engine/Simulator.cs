@@ -121,7 +121,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     public void RunApart(int parts, Action<int, Simulator> begin, int threads)
     {
         var events = 0L;
-        Cores.For(
+        ParallelLoop.For(
             parts,
             part =>
             {

@@ -35,7 +35,7 @@ internal sealed record Experiment
     /// <summary>Means that the tables need beside the report; null for none.</summary>
     internal RunMeans? Means { get; private init; }
 
-    internal Func<ReportContent, LedgerBook, OutcomeTables> TablesOf { get; private init; } =
+    internal Func<ReportContent, LedgerVerdicts, OutcomeTables> TablesOf { get; private init; } =
         (published, _) => published.Tables.With(OutcomeTables.Of(published.Figures));
 
     /// <summary>Comments of the configuration: what the results follow from beside it.</summary>
@@ -67,7 +67,7 @@ internal sealed record Experiment
                 var episodes = OutcomeTables.OfEpisodes(scenario.Settings.Scheme, means, scenario.Settings.Incentive != "none");
                 var setUp = OutcomeTables.OfRuns("setup", "Once, before the first episode", Metrics.SetUp, means);
                 var load = OutcomeTables.OfRuns("load", "MEC nodes that tasks share, after a warm-up", LoadMetrics.All, means);
-                return (scenario.Settings.Replications == 1 ? episodes.And(ledgers.Table, ledgers.Troubled) : episodes)
+                return (scenario.Settings.Replications == 1 ? episodes.And(ledgers.Table, ledgers.Failed) : episodes)
                     .And(setUp, setUp).And(load, load);
             },
         };

@@ -94,7 +94,7 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
     private static ExperimentOutcome Conclude(Experiment job, ResultFolder folder, ExperimentFacts facts, int threads)
     {
         var results = folder.Results();
-        var ledgers = new LedgerBook(results, job.ExpectsVerdicts ? job.Scenario.Settings.Verdicts : null);
+        var ledgers = new LedgerVerdicts(results, job.ExpectsVerdicts ? job.Scenario.Settings.Verdicts : null);
         ReplicationResult[] done = [.. results.Where(result => folder.Holds(result.Run))];
         facts = facts with
         {

@@ -38,7 +38,7 @@ internal sealed class Planner(TimeProvider clock)
             var answer = new PlanAnswer(study.Axes, study.Targets, study.Run(folder, settings.Threads, progress, cancellation),
                 study.Remarks);
             var results = folder.Results();
-            var ledgers = new LedgerBook(results, null);
+            var ledgers = new LedgerVerdicts(results, null);
             var facts = ExperimentRunner.FactsOf(scenario, study.Points, study.Data) with
             {
                 Verdicts = [answer.Verdict, .. ledgers.Verdicts],

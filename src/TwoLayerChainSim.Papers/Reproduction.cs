@@ -34,7 +34,7 @@ public sealed record ReproductionSettings
     /// <summary>Replications of what is random, at least 2. Default 100.</summary>
     public int Replications { get; init; } = 100;
 
-    /// <summary>Replications at the same time, at least 1; no result depends on it. Default: the number of processors.</summary>
+    /// <summary>Replications at the same time, at least 1; does not affect results. Default: the number of processors.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 
     /// <summary>Folder with images for figures in which devices train. Default: none, they have generated digits.</summary>
@@ -53,7 +53,7 @@ public sealed record ReproductionSettings
     /// <summary>Simulates each replication.</summary>
     /// <param name="simulate">Makes the result of one from its streams; may run on any thread.</param>
     /// <param name="most">More replications than this take longer than they tell. Default no limit.</param>
-    internal T[] Replicate<T>(Func<RandomStreams, T> simulate, int most = int.MaxValue) => Cores.Array(
+    internal T[] Replicate<T>(Func<RandomStreams, T> simulate, int most = int.MaxValue) => ParallelLoop.Array(
         Math.Min(Replications, most), replication => simulate(Streams(replication)), small: 1, Threads);
 }
 

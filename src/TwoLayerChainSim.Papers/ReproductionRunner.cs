@@ -51,7 +51,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
     {
         var runs = new ReproductionRun?[reproductions.Count];
         var done = 0;
-        Cores.For(reproductions.Count, i =>
+        ParallelLoop.For(reproductions.Count, i =>
         {
             if (!cancellation.IsCancellationRequested)
             {

@@ -42,7 +42,7 @@ internal static class TrainingRuns
         var images = DataSource.Load(scenarios[0]).Images;
         var replications = Math.Min(settings.Replications, MostReplications);
         var runs = points.Select(_ => new EpisodeReport[replications][]).ToArray();
-        Cores.For(points.Count * replications, i =>
+        ParallelLoop.For(points.Count * replications, i =>
         {
             var (point, replication) = (i / replications, i % replications);
             var (run, reports) = (new RunFactory(scenarios[point], images).Create(replication), new List<EpisodeReport>());

@@ -18,7 +18,7 @@ internal sealed record CampaignOptions
     /// <summary>The only part of the scenarios that is run: every n-th. Default all.</summary>
     public StudyPart? Part { get; init; }
 
-    /// <summary>Scenarios at the same time; no result depends on it. Default all processors.</summary>
+    /// <summary>Scenarios at the same time; does not affect results. Default all processors.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 
     /// <summary>One scenario of so many is run twice, and both runs must have the same events; 0 for none. Default 100.</summary>

@@ -37,7 +37,7 @@ public class ConsensusBenchmarks
     private long Decide(int replicas, int heights = 1, long processing = 0)
     {
         var nodes = Enumerable.Range(0, replicas).ToArray();
-        var law = new DelayLaw(new NormalDistribution(2, 1.1), SimDuration.FromSeconds(0.1));
+        var law = new DelayDistribution(new NormalDistribution(2, 1.1), SimDuration.FromSeconds(0.1));
         var links = new DelayLawLinks(law, new(1, 0), nodes, part: _episode++);
         var members = nodes.Select(node => new CommitteeMember(node, _application)).ToArray();
         var options = new CommitteeOptions { ProcessingTime = new(processing), Heights = heights };

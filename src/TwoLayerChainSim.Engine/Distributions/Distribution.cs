@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>An immutable law of a random number. The unit is the caller's; see <see cref="DelayLaw"/> for times.</summary>
+/// <summary>
+/// An immutable distribution of a random number. The unit is the caller's; see <see cref="DelayDistribution"/> for times.
+/// </summary>
 public abstract class Distribution
 {
     /// <summary>Expected value.</summary>
@@ -20,13 +22,13 @@ public abstract class Distribution
 }
 
 /// <summary>A random delay: a distribution in multiples of a time unit, e.g. N(2, 1.1) in units of <c>t</c>.</summary>
-public sealed record DelayLaw(Distribution Distribution, SimDuration Unit)
+public sealed record DelayDistribution(Distribution Distribution, SimDuration Unit)
 {
     /// <summary>The usual length of t: 0.1 s.</summary>
     public static SimDuration UsualUnit { get; } = SimDuration.FromMilliseconds(100);
 
     /// <summary>No delay at all.</summary>
-    public static DelayLaw None { get; } = new(new NormalDistribution(0, 0), new(1));
+    public static DelayDistribution None { get; } = new(new NormalDistribution(0, 0), new(1));
 
     /// <summary>Mean in seconds.</summary>
     public double MeanSeconds => Distribution.Mean * Unit.TotalSeconds;
@@ -35,7 +37,7 @@ public sealed record DelayLaw(Distribution Distribution, SimDuration Unit)
     public SimDuration Sample(RandomStream stream)
     {
         var delay = SimDuration.FromSeconds(Distribution.Sample(stream) * Unit.TotalSeconds);
-        Require.That(delay >= SimDuration.Zero, "a delay law gave a negative delay");
+        Require.That(delay >= SimDuration.Zero, "a delay distribution gave a negative delay");
         return delay;
     }
 }

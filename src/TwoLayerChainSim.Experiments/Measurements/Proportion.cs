@@ -8,7 +8,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <param name="High">Upper end of the interval, in [0, 1].</param>
 internal readonly record struct Proportion(int Successes, int Trials, double Low, double High)
 {
-    /// <summary>The interval whose ends are quantiles of the beta law; it covers with at least the level for every share.</summary>
+    /// <summary>
+    /// The interval whose ends are quantiles of the beta distribution; it covers with at least the level for every share.
+    /// </summary>
     public static Proportion Of(int successes, int trials, double level = Estimate.Level)
     {
         Require.That(trials >= 1 && successes >= 0 && successes <= trials, $"{successes} of {trials} is not a proportion");

@@ -87,7 +87,7 @@ internal sealed class MapReport
         ? number.ToString("G12", CultureInfo.InvariantCulture)
         : ValueOf(run, key);
 
-    private Look StyleOf(string rival) => _study.Between.Key == Scheme
+    private PlotStyle StyleOf(string rival) => _study.Between.Key == Scheme
         ? SchemeStyle.Of(rival)
         : CurveChart.Curve(
             CsvNumbers.TryParse(rival) is null ? rival : Named(_study.Between.Key, rival),

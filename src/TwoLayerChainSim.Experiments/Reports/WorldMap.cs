@@ -100,7 +100,7 @@ internal sealed class WorldMap
         {
             var (x, y) = Place(device.Position);
             var metres = device.Position.DistanceMetres(_world.Topology.Cells[device.Cell].BaseStation);
-            canvas.Marker(x, y, LookOf(device));
+            canvas.Marker(x, y, StyleOf(device));
             canvas.Note(x, y, FormattableString.Invariant(
                 $"device {device.Id}, {metres:0} m from its base station{(_world.IsMalicious[device.Id] ? ", malicious" : "")}"));
         }
@@ -130,13 +130,13 @@ internal sealed class WorldMap
     private void DrawLegend(SvgCanvas canvas)
     {
         var x = Margin;
-        (string Text, Look Look)[] kinds =
+        (string Text, PlotStyle Style)[] kinds =
         [
             ("MEC node", new("", SchemeStyle.Black, "", Marker.Square, IsOpen: false)),
             ("device", new("", SchemeStyle.Black, "", Marker.Circle, IsOpen: true)),
             .. _world.IsMalicious.Contains(true)
-                ? [("malicious device", new Look("", SchemeStyle.Black, "", Marker.Triangle, IsOpen: false))]
-                : Array.Empty<(string, Look)>(),
+                ? [("malicious device", new PlotStyle("", SchemeStyle.Black, "", Marker.Triangle, IsOpen: false))]
+                : Array.Empty<(string, PlotStyle)>(),
         ];
         foreach (var (text, look) in kinds)
         {
@@ -151,7 +151,7 @@ internal sealed class WorldMap
             x + (radius * _scale) + 4, FigureText.Size, FormattableString.Invariant($"{radius:0.##} m"), TextAnchor.Start);
     }
 
-    private Look LookOf(Device device) => _world.IsMalicious[device.Id]
+    private PlotStyle StyleOf(Device device) => _world.IsMalicious[device.Id]
         ? new("", ColorOf(device.Cell), "", Marker.Triangle, IsOpen: false)
         : new("", ColorOf(device.Cell), "", Marker.Circle, IsOpen: true);
 

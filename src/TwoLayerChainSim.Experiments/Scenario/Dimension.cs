@@ -72,7 +72,7 @@ internal sealed class Dimension
         return (
             from unit in Units
             where symbol is null || unit.Symbol == symbol
-            let amount = (decimal)value / (decimal)unit.ToSi("1", DelayLaw.UsualUnit.TotalSeconds)
+            let amount = (decimal)value / (decimal)unit.ToSi("1", DelayDistribution.UsualUnit.TotalSeconds)
             let text = FormattableString.Invariant($"{amount:0.############} {unit.Symbol}")
             orderby text.Length
             select text).First();

@@ -29,7 +29,7 @@ internal sealed record ScenarioSettings
 
     [Setting("Length of t, the time to store a block at one node; unit of all delays written in t",
         "Feng 2022, Simulation setting (t); [P] 0.1 s", "1 us", "1 h")]
-    public SimDuration TimeUnit { get; init; } = DelayLaw.UsualUnit;
+    public SimDuration TimeUnit { get; init; } = DelayDistribution.UsualUnit;
 
     [Setting("Which delays count", "[P]")]
     public CountedDelays Delays { get; init; } = CountedDelays.All;

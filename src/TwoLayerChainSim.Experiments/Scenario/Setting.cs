@@ -123,7 +123,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         _ when dimension is null => Convert.ToString(value, CultureInfo.InvariantCulture)!,
         _ => dimension.Write(
             Convert.ToDouble(value, CultureInfo.InvariantCulture)
-                * (IsInTimeUnits(setting.Minimum) ? DelayLaw.UsualUnit.TotalSeconds : 1),
+                * (IsInTimeUnits(setting.Minimum) ? DelayDistribution.UsualUnit.TotalSeconds : 1),
             setting),
     };
 

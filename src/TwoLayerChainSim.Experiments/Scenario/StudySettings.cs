@@ -78,7 +78,7 @@ internal sealed record SweepSettings
 /// <summary>What the verb map calls best.</summary>
 internal enum MapGoal
 {
-    [Choice("The shortest episode in the mean", "[P]")]
+    [Choice("The shortest episode on average", "[P]")]
     Delay,
 
     [Choice("The most accurate global model at the end; devices train", "[P]")]

@@ -103,7 +103,7 @@ internal sealed class RunBatch
         var run = _factories[planned.Scenario].Create(planned.Key.Replication, _threadsOfRun);
         var (reports, verdicts) = (new List<EpisodeReport>(), ImmutableArray<ChainVerdict>.Empty);
         var setUp = Array.Empty<Measurement>();
-        Cores.For(
+        ParallelLoop.For(
             SchemeCatalog.Find(planned.Key.Scheme).HasSetUp ? 2 : 1,
             part =>
             {

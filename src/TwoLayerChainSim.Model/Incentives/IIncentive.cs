@@ -91,7 +91,7 @@ public sealed class NoIncentive : IIncentive
     public static IncentiveEntry Entry { get; } = new(
         "none", "Every device works at its own frequency and nobody is paid", "[P]", _ => Instance!)
     {
-        Look = new("No incentive", Look.Black, "2 2", Marker.Circle, IsOpen: true),
+        Style = new("No incentive", PlotStyle.Black, "2 2", Marker.Circle, IsOpen: true),
     };
 
     /// <summary>The only instance; it remembers nothing.</summary>

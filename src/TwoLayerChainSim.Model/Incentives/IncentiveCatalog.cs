@@ -26,7 +26,11 @@ public sealed record IncentiveContext(int Task, IncentiveOptions Options, Random
 public sealed record IncentiveEntry(string Name, string Description, string Source, Func<IncentiveContext, IIncentive> Create)
 {
     /// <summary>How it looks in figures.</summary>
-    public required Look Look { get; init; }
+    public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, "3 2", Marker.Diamond, IsOpen: true);
+
+    /// <summary>The former name of <see cref="Style"/>.</summary>
+    [Obsolete("Use Style.")]
+    public Look Look { get => Style; init => Style = value; }
 }
 
 /// <summary>The incentives that can be selected, in the order in which lists and figures show them.</summary>

@@ -11,10 +11,10 @@ public sealed record IncentiveReport(
     Tokens Payment, int Abstaining, int Renegotiated, int Late, double? MeanTrainingHz, string Reason)
 {
     /// <summary>How honest devices fared; null without any.</summary>
-    public GroupFare? Honest { get; init; }
+    public GroupEarnings? Honest { get; init; }
 
     /// <summary>How malicious devices fared; null without any.</summary>
-    public GroupFare? Malicious { get; init; }
+    public GroupEarnings? Malicious { get; init; }
 
     internal static IncentiveReport Of(
         IReadOnlyList<DeviceTerms> terms, IReadOnlyList<Payment> payments, int late, IReadOnlyList<double> trainingHz) => new(
@@ -29,4 +29,4 @@ public sealed record IncentiveReport(
 /// <summary>How a group of devices fared in an episode.</summary>
 /// <param name="SelectionRate">Share of all its devices that took part, [0, 1].</param>
 /// <param name="Income">Mean income of its devices in tokens, those that took no part among them.</param>
-public readonly record struct GroupFare(double SelectionRate, double Income);
+public readonly record struct GroupEarnings(double SelectionRate, double Income);

@@ -10,7 +10,7 @@ public sealed record DataPartition(
     /// <param name="law">Which samples go to which device.</param>
     /// <exception cref="NotEnoughSamplesException">The training set is too small.</exception>
     public static DataPartition Create(
-        LabelledImages data, PartitionOptions options, IPartitionLaw law, RandomStream stream)
+        LabelledImages data, PartitionOptions options, IDataPartitioner law, RandomStream stream)
     {
         var reserved = (long)options.ValidationSets * options.ValidationSize;
         var wanted = (long)options.Devices * (options.SamplesPerDevice ?? 1);

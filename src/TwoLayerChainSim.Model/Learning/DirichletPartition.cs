@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// Deviation: the concentration is alpha · C · p (C classes), so that alpha is the parameter of each class when classes are balanced,
 /// as most papers quote it.
 /// </remarks>
-public sealed record DirichletPartition : IPartitionLaw
+public sealed partial record DirichletPartition : IDataPartitioner
 {
     [Setting("Concentration of the Dirichlet partition; small is skewed", "Hsu 2019", 0.001, 1e6,
         Name = "dirichlet-alpha", When = "learning.partition=dirichlet")]
@@ -51,7 +51,7 @@ public sealed record DirichletPartition : IPartitionLaw
         return [.. shares.Select(share => share.ToImmutable())];
     }
 
-    /// <summary>One draw of the Dirichlet law by gamma variates, in logarithms since small alphas underflow.</summary>
+    /// <summary>One draw of the Dirichlet distribution by gamma variates, in logarithms since small alphas underflow.</summary>
     private double[] Mixture(Queue<int>[] classes, int poolSize, RandomStream stream)
     {
         var logarithms = new double[classes.Length];

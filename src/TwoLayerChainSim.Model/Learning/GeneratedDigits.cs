@@ -37,7 +37,7 @@ public static class GeneratedDigits
 
         streams.Stream("generated digit labels", part: part).Shuffle<byte>(labels);
         var pixels = new byte[count * Side * Side];
-        Cores.For((count + Sheet - 1) / Sheet, sheet =>
+        ParallelLoop.For((count + Sheet - 1) / Sheet, sheet =>
         {
             var writer = new DigitWriter(Side);
             for (var i = sheet * Sheet; i < Math.Min(count, (sheet + 1) * Sheet); i++)

@@ -52,7 +52,7 @@ public static class IdxReader
         if (labelFile.Sizes[0] != imageFile.Sizes[0])
         {
             throw labelFile.Wrong(
-                $"offset 4, number of labels: found {labelFile.Sizes[0]}, expected {imageFile.Sizes[0]}, one an image");
+                $"offset 4, number of labels: found {labelFile.Sizes[0]}, expected {imageFile.Sizes[0]}, one per image");
         }
 
         var labels = labelFile.ReadContent();

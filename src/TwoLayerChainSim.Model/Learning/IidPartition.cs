@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>Every device holds a random sample of the training set; sizes differ by one at most.</summary>
-public sealed record IidPartition : IPartitionLaw
+public sealed partial record IidPartition : IDataPartitioner
 {
     /// <inheritdoc/>
     public ImmutableArray<ImmutableArray<int>> Assign(

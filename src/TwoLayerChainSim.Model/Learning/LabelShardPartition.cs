@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// Samples sorted by label are cut into equal shards and every device holds a few of them (McMahan et al. 2017, Sec. 3,
 /// "pathological non-IID").
 /// </summary>
-public sealed record LabelShardPartition : IPartitionLaw
+public sealed partial record LabelShardPartition : IDataPartitioner
 {
     [Setting("Shards of a device in the label-shards partition", "McMahan 2017", 1, 100,
         When = "learning.partition=label-shards")]

@@ -20,7 +20,7 @@ public enum PartitionKind
     [Choice("At random, equal sizes", "McMahan 2017")]
     Iid,
 
-    [Choice("Class shares of a device from a Dirichlet law", "Hsu 2019")]
+    [Choice("Class shares of a device from a Dirichlet distribution", "Hsu 2019")]
     Dirichlet,
 
     [Choice("A few shards of the set sorted by label", "McMahan 2017")]
@@ -168,12 +168,16 @@ public sealed record LearningOptions
     /// <summary>Passes over the samples that the operations of <see cref="SizeOfModel"/> are multiplied by.</summary>
     public int Passes => ProgramFacts is null ? Training.LocalEpochs : 1;
 
-    /// <summary>The law of <see cref="Partition"/>.</summary>
-    public IPartitionLaw PartitionLaw => Partition switch
+    /// <summary>The partitioner of <see cref="Partition"/>.</summary>
+    public IDataPartitioner Partitioner => Partition switch
     {
         PartitionKind.Dirichlet => Dirichlet,
         PartitionKind.LabelShards => LabelShards,
         PartitionKind.QuantitySkew => QuantitySkew,
         _ => new IidPartition(),
     };
+
+    /// <summary>The former name of <see cref="Partitioner"/>.</summary>
+    [Obsolete("Use Partitioner.")]
+    public IPartitionLaw PartitionLaw => new FormerPartitioner(Partitioner);
 }

@@ -7,7 +7,8 @@ public sealed record PartitionOptions
     public required int Devices { get; init; }
 
     /// <summary>
-    /// Samples a device, at least 1 (the mean, where the law skews quantities); null, the default, shares out everything that is left.
+    /// Samples a device, at least 1 (the mean, where the distribution skews quantities); null, the default, shares out everything that is
+    /// left.
     /// </summary>
     public int? SamplesPerDevice { get; init; }
 

@@ -2,8 +2,8 @@
 
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Every device holds a random sample of the training set; the sizes follow a log-normal law.</summary>
-public sealed record QuantitySkewPartition : IPartitionLaw
+/// <summary>Every device holds a random sample of the training set; the sizes follow a log-normal distribution.</summary>
+public sealed partial record QuantitySkewPartition : IDataPartitioner
 {
     [Setting("Deviation of the logarithm of a device's number of samples", "[P]", 0, 5, Name = "quantity-deviation",
         When = "learning.partition=quantity-skew")]

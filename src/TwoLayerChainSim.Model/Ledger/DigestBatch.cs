@@ -38,7 +38,7 @@ internal static class DigestBatch
     public static Digest[] Of(int messages, int bytes, SpanAction<byte, int> write)
     {
         var digests = new Digest[messages];
-        Cores.For(
+        ParallelLoop.For(
             (messages + Lanes - 1) / Lanes,
             group => Hash(digests.AsSpan(group * Lanes, Math.Min(Lanes, messages - (group * Lanes))), group * Lanes, bytes, write),
             threads: messages > 10_000 ? -1 : 1);

@@ -40,7 +40,7 @@ internal static class MerkleTree
     }
 
     /// <summary>The roots of all subtrees, which are a level of the tree.</summary>
-    private static Digest[] Parts(ImmutableArray<Transaction> transactions) => Cores.Array(
+    private static Digest[] Parts(ImmutableArray<Transaction> transactions) => ParallelLoop.Array(
         (transactions.Length + Part - 1) / Part, part => Climb(Leaves(transactions, part)), small: 10);
 
     /// <summary>The leaves of a subtree.</summary>

@@ -35,7 +35,7 @@ public static class LoadMetrics
 
     /// <summary>How much of the chains is in use.</summary>
     public static readonly Metric<LoadReport> ChainsAtWork = new(
-        "chains_at_work", "1", "This number of chains is at work in the mean.", report => report.ChainsAtWork);
+        "chains_at_work", "1", "This number of chains is at work on average.", report => report.ChainsAtWork);
 
     /// <summary>How busy stations are, by <see cref="StationKind"/>.</summary>
     public static ImmutableArray<Metric<LoadReport>> Busy { get; } =
@@ -72,7 +72,7 @@ public static class LoadMetrics
     /// <summary>All rows.</summary>
     public static ImmutableArray<Metric<LoadReport>> All { get; } =
     [
-        new("load_delay", "s", "An episode takes this time in the mean over all tasks, after the warm-up.",
+        new("load_delay", "s", "An episode takes this time on average over all tasks, after the warm-up.",
             report => report.Delays.IsEmpty ? double.NaN : report.Delays.Average(delay => delay.TotalSeconds)),
         DelayOfHalf,
         DelayOfMost,

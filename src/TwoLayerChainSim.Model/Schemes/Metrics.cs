@@ -51,7 +51,7 @@ public static class Metrics
 
     /// <summary>CPU frequency that devices choose.</summary>
     public static Metric<EpisodeReport> TrainingFrequency { get; } = new(
-        "training_frequency", "GHz", "The devices that take part train with this CPU frequency in the mean.",
+        "training_frequency", "GHz", "The devices that take part train with this CPU frequency on average.",
         report => report.Incentive.MeanTrainingHz / 1e9)
     { HasMean = true };
 
@@ -96,9 +96,9 @@ public static class Metrics
         new("selection_honest", "1", "This share of the honest devices took part.", report => report.Incentive.Honest?.SelectionRate),
         new("selection_malicious", "1", "This share of the malicious devices took part.",
             report => report.Incentive.Malicious?.SelectionRate),
-        new("income_honest", "token", "An honest device earns this in the mean, those that took no part among them.",
+        new("income_honest", "token", "An honest device earns this on average, those that took no part among them.",
             report => report.Incentive.Honest?.Income),
-        new("income_malicious", "token", "A malicious device earns this in the mean, those that took no part among them.",
+        new("income_malicious", "token", "A malicious device earns this on average, those that took no part among them.",
             report => report.Incentive.Malicious?.Income),
     ];
 
@@ -145,7 +145,7 @@ public static class Metrics
         new("client_wait", "s", "The client of this chain waits this long from its request to the last reply that it needs.",
             report => report.Counts.Decided?.Client?.TotalSeconds) { HasMean = true },
         Aggregated,
-        new("staleness", "1", "The updates of an asynchronous block were computed from models that were this many blocks old in the mean.",
+        new("staleness", "1", "The updates of an asynchronous block were computed from models that were this many blocks old on average.",
             report => report.Counts.Staleness) { HasMean = true },
         new("honest_used", "1", "The updates of this share of the honest devices went into the aggregate.",
             report => report.Counts.HonestUsed) { HasMean = true, IsShare = true },
@@ -156,7 +156,7 @@ public static class Metrics
             report => label < report.Recall?.Of.Length ? report.Recall.Of[label] : null) { IsShare = true }),
         new("epsilon", "1", "With the updates sent so far the device that sent most has spent this much privacy.",
             report => report.Privacy?.Largest),
-        new("epsilon_mean", "1", "With the updates sent so far a device has spent this much privacy in the mean.",
+        new("epsilon_mean", "1", "With the updates sent so far a device has spent this much privacy on average.",
             report => report.Privacy?.Mean),
         new("forks", "1", "This number of forks forced a restart.", report => report.Counts.Forks),
         new("refetches", "1", "This number of local blocks failed verification after the relay and was fetched another way.",

@@ -15,7 +15,11 @@ public sealed record SchemeEntry(
     string Name, string Description, string Source, Func<SchemeContext, IEnumerable<IScheme>> Create) : ICatalogueEntry
 {
     /// <summary>How it looks in figures.</summary>
-    public required Look Look { get; init; }
+    public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, "3 2", Marker.Diamond, IsOpen: true);
+
+    /// <summary>The former name of <see cref="Style"/>.</summary>
+    [Obsolete("Use Style.")]
+    public Look Look { get => Style; init => Style = value; }
 
     /// <summary>True for the upper reference, in whose world nobody misbehaves. Default false.</summary>
     public bool IgnoresAttacks { get; init; }

@@ -80,5 +80,5 @@ internal static class Schemes
     public static readonly string Ideal = VanillaFl.Ideal.Name;
 
     /// <summary>The name for people.</summary>
-    public static string Label(string scheme) => SchemeCatalog.Find(scheme).Look.Label;
+    public static string Label(string scheme) => SchemeCatalog.Find(scheme).Style.Label;
 }

@@ -72,7 +72,7 @@ internal sealed class GameReader(DiagnosticList diagnostics)
         var values = ScenarioResolver.Values(table.Keys, binder.Written, diagnostics, []);
         foreach (var (setting, value) in settings.Zip(values))
         {
-            setting.Set(record, value.Value, DelayLaw.UsualUnit);
+            setting.Set(record, value.Value, DelayDistribution.UsualUnit);
         }
 
         return new(record, diagnostics.Around, values, section.Origin, diagnostics);

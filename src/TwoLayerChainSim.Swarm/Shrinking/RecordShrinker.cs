@@ -103,7 +103,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             var times = new SendTimes(record.Replicas);
             shrinker.Run(record, keepsFates: false, times);
             Runs++;
-            return CutsInstead.Of(record, times);
+            return PartitionsForDrops.Of(record, times);
         }
 
         /// <summary>Takes the first candidate that fails alike, and again from there.</summary>

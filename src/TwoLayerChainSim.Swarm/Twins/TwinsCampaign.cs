@@ -16,7 +16,7 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
     /// <summary>Runs the schedules; when it is cancelled, what is done is kept.</summary>
     /// <param name="views">Number of views, from 1 to 4.</param>
     /// <param name="every">One schedule of so many is run.</param>
-    /// <param name="threads">Schedules at the same time; no result depends on it.</param>
+    /// <param name="threads">Schedules at the same time; does not affect results.</param>
     public TwinsReport Run(
         int views, int every, int threads, IProgress<long>? progress = null, CancellationToken stop = default)
     {

@@ -62,6 +62,9 @@ public class EarlierProgramTests
             "QualityOptions.Operations(",
             "Schemes.LearningMaterial.", // Its model may be null.
             "IdxReader.LoadDirectory(", // It has one more optional parameter.
+            "FlChainScheme.", // Inherited from FlChainChannel.
+            "Engine.DelayLaw", "Model.Look!", "GroupFare?", // They convert to and from the types that replace them.
+            "UpdateIntake.", "World.Whereabouts", "IPartitionLaw! law", // They inherit from the types that replace them.
         ];
         var gone = Directory.EnumerateFiles(Path.Combine(SourceTree.Root, "src"), "PublicAPI.Unshipped.txt", SearchOption.AllDirectories)
             .SelectMany(File.ReadLines)

@@ -82,18 +82,19 @@ public class LayeringTests
     }
 
     [Fact]
-    public void No_files_that_schemes_share_use_each_other_in_a_circle()
+    public void No_files_of_the_schemes_use_each_other_in_a_circle()
     {
+        var all = FileReferences.Of(typeof(IScheme).Assembly.Location, SourceTree.CSharpFiles("src/TwoLayerChainSim.Model/Schemes"));
         var graph = new AdjacencyGraph<string, Edge<string>>();
-        graph.AddVertexRange(Shared.Value.Keys);
-        graph.AddEdgeRange(Shared.Value.SelectMany(file => file.Value.Select(used => new Edge<string>(file.Key, used))));
+        graph.AddVertexRange(all.Keys);
+        graph.AddEdgeRange(all.SelectMany(file => file.Value.Select(used => new Edge<string>(file.Key, used))));
         var circleOf = new Dictionary<string, int>();
         graph.StronglyConnectedComponents(circleOf);
 
         var circles = circleOf.GroupBy(file => file.Value, file => file.Key).Where(circle => circle.Count() > 1);
 
         Assert.True(!circles.Any(), string.Join('\n', circles.Select(circle => string.Join(" <-> ", circle))));
-        Assert.InRange(Shared.Value.Keys.Count(path => Room(path) == Rooms.Length - 1), 1, 10);
+        Assert.InRange(all.Keys.Count(path => Room(path) == Rooms.Length - 1), 1, 10);
     }
 
     /// <summary>Place of a file's room in their order; -1 in the folder of a scheme.</summary>

@@ -17,7 +17,7 @@ internal sealed record KeyedDelays(ulong Seed) : IMessageDelays
     public SimDuration Delay(int from, int receiver, MessageKind kind)
     {
         var key = StableHash.Combine(Seed, ((ulong)NameOf(from) << 32) | ((ulong)NameOf(receiver) << 8) | (ulong)kind);
-        var delay = new DelayLaw(new NormalDistribution(2, 1.1), TestCommittee.Unit).Sample(new RandomStream(key));
+        var delay = new DelayDistribution(new NormalDistribution(2, 1.1), TestCommittee.Unit).Sample(new RandomStream(key));
         return (delay + (Slower == (from, receiver, kind) ? TestCommittee.Unit : SimDuration.Zero)) * Factor;
     }
 

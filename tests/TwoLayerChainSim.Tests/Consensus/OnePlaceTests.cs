@@ -57,7 +57,7 @@ public class OnePlaceTests
         return (new([.. places.Select((place, node) => new BackboneNode($"n{node}", place))], [.. links]), a, b);
     }
 
-    private static DelayLaw Fibre(GeoLocation one, GeoLocation other) =>
+    private static DelayDistribution Fibre(GeoLocation one, GeoLocation other) =>
         new(new NormalDistribution(one.DistanceMetres(other) / 2e8, 0), SimDuration.FromSeconds(1));
 
     /// <summary>The instants of all decisions, by height and place in the committee.</summary>

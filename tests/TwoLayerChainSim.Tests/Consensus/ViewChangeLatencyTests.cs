@@ -90,7 +90,7 @@ public class ViewChangeLatencyTests
         TestCommittee.InUnits(outcome.Decisions[0].Last - outcome.Started),
     ];
 
-    /// <summary>The law written down directly, in t; replica 0 is dead, 1 is the new leader.</summary>
+    /// <summary>The distribution written down directly, in t; replica 0 is dead, 1 is the new leader.</summary>
     private static double[] DirectSample(int replicas, RandomStream stream)
     {
         var (law, quorum) = (new NormalDistribution(2, 1.1), BftQuorum.Size(replicas));

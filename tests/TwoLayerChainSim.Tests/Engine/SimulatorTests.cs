@@ -44,7 +44,7 @@ public class SimulatorTests
     [InlineData(1)]
     [InlineData(4)]
     public void What_a_part_throws_comes_out_as_it_is(int threads) => Assert.Throws<FormatException>(
-        () => Cores.For(10, part => _ = part == 7 ? throw new FormatException() : part, threads));
+        () => ParallelLoop.For(10, part => _ = part == 7 ? throw new FormatException() : part, threads));
 
     [Fact]
     public void A_countdown_ends_with_the_last_thing_and_at_once_without_any()

@@ -127,7 +127,7 @@ public sealed class IdxReaderTests : IDisposable
         { "giant image", TrainImages, Idx([1, 257, 256], new byte[257 * 256]), "offset 8, size of an image: found 257 x 256, expected" },
         { "no images", TrainImages, Idx([0, 2, 2], []), "offset 4, size of dimension 1: found 0, expected at least 1" },
         { "no rows", TrainImages, Idx([3, 0, 2], []), "offset 8, size of dimension 2: found 0, expected at least 1" },
-        { "fewer labels", TrainLabels, Idx([2], [1, 2]), "offset 4, number of labels: found 2, expected 3, one an image" },
+        { "fewer labels", TrainLabels, Idx([2], [1, 2]), "offset 4, number of labels: found 2, expected 3, one per image" },
         { "label 10", TrainLabels, Idx([3], [1, 10, 2]), "offset 9, label of image 1: found 10, expected 0..9" },
         { "label 255", TrainLabels, Idx([3], [1, 2, 255]), "offset 10, label of image 2: found 255, expected 0..9" },
         { "other shape", TestImages, Idx([1, 1, 4], new byte[4]), "test images are 1 x 4, expected 2 x 2" },

@@ -162,7 +162,7 @@ public class PartitionTests
         Assert.Equal("30 devices with 2 label shards each need 60 samples, there are 30", failure.Message);
     }
 
-    private static IPartitionLaw Law(string name) => name switch
+    private static IDataPartitioner Law(string name) => name switch
     {
         "iid" => new IidPartition(),
         "dirichlet" => new DirichletPartition(),

@@ -49,7 +49,7 @@ public class DeploymentTests
     [Fact]
     public void Transactions_delay_a_block_when_they_nearly_fill_the_ports()
     {
-        var links = BackboneGraph.FullMesh(4, new() { RateBitsPerSecond = 1e9, Delay = DelayLaw.None });
+        var links = BackboneGraph.FullMesh(4, new() { RateBitsPerSecond = 1e9, Delay = DelayDistribution.None });
         var deployment = new Deployment("pbft", 4, links)
         {
             Port = PortSharing.Shared,

@@ -48,7 +48,7 @@ public class AsynchronousFlChainTests
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));
     }
 
-    /// <summary>As a weight in the mean, age would change nothing here.</summary>
+    /// <summary>As a weight on average, age would change nothing here.</summary>
     [Fact]
     public void The_model_moves_less_when_all_updates_are_equally_old()
     {

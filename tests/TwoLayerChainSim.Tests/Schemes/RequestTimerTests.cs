@@ -61,7 +61,7 @@ public class RequestTimerTests
 
     private static void Decides(string protocol, int size)
     {
-        var load = new DecisionLoad(ConsensusCatalog.FindCommittee(protocol).MostReceived(size), 0, double.PositiveInfinity);
+        var load = new DecisionLoad(ConsensusCatalog.FindCommittee(protocol).MaxMessagesReceived(size), 0, double.PositiveInfinity);
         var options = new ChainOptions().Committee(protocol, TestCommittee.Unit, load);
         var outcome = new TestCommittee(size) { Options = options }.Decide();
         Assert.Equal((ConsensusStatus.Decided, 0), (outcome.Status, outcome.ViewChanges));

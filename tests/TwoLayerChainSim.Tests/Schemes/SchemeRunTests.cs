@@ -10,7 +10,7 @@ public class SchemeRunTests
     public void A_task_that_stops_before_its_last_episode_is_a_failure_and_not_a_short_run()
     {
         var exception = Assert.Throws<SimulationException>(() => Run(world => new Completion(world.Simulator)));
-        Assert.StartsWith("task 0 waits for what never happens", exception.Message, StringComparison.Ordinal);
+        Assert.StartsWith("task 0 is deadlocked since", exception.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -41,7 +41,8 @@ public class MovementRelationTests
         var places = runs.Select(run => string.Join(' ', (
             from device in run.World.Topology.Devices
             from second in (int[])[0, 100, 7, 33]
-            select run.World.Whereabouts.At(device.Id, SimTime.Zero + SimDuration.FromSeconds(second))).Select(place => place.ToString())));
+            select run.World.DevicePositions.At(device.Id, SimTime.Zero + SimDuration.FromSeconds(second))).Select(place =>
+                place.ToString())));
         Assert.Single(places.Distinct());
     }
 

@@ -89,7 +89,7 @@ public class CommitteeTrialsTests
     [Fact]
     public void Trials_run_over_a_given_network_too()
     {
-        var hours = new DelayLaw(new NormalDistribution(1, 0), SimDuration.FromSeconds(2_000));
+        var hours = new DelayDistribution(new NormalDistribution(1, 0), SimDuration.FromSeconds(2_000));
         var slow = BackboneGraph.FullMesh(Nodes, new() { Delay = hours });
         var trials = new CommitteeTrials(Ten with { BackboneGraph = slow }, new(), SilentReplica.Entry);
         Assert.Equal(TrialEnd.NoProgress, trials.OfMecNodes(new(7, 0), [0, 1, 2, 3], _ => false));

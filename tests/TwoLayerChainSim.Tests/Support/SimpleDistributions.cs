@@ -25,7 +25,9 @@ public sealed class UniformDistribution(double low, double high) : Distribution
     public override double Sample(RandomStream stream) => low + ((high - low) * stream.NextDouble());
 }
 
-/// <summary>Log-normal law: the logarithm is normal with mean <paramref name="mu"/> and deviation <paramref name="sigma"/>.</summary>
+/// <summary>
+/// Log-normal distribution: the logarithm is normal with mean <paramref name="mu"/> and deviation <paramref name="sigma"/>.
+/// </summary>
 /// <param name="mu">Mean of the logarithm.</param>
 /// <param name="sigma">Standard deviation of the logarithm, positive.</param>
 public sealed class LogNormalDistribution(double mu, double sigma) : Distribution
@@ -33,7 +35,7 @@ public sealed class LogNormalDistribution(double mu, double sigma) : Distributio
     /// <inheritdoc/>
     public override double Mean => Math.Exp(mu + (0.5 * sigma * sigma));
 
-    /// <summary>The law with a given mean and standard deviation of the value itself.</summary>
+    /// <summary>The distribution with a given mean and standard deviation of the value itself.</summary>
     /// <param name="mean">Mean, positive.</param>
     /// <param name="deviation">Standard deviation, positive.</param>
     public static LogNormalDistribution FromMoments(double mean, double deviation)

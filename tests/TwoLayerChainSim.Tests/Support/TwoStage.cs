@@ -43,11 +43,13 @@ internal static class TwoStage
         Decide(replications, (first, count) =>
         {
             var distance = KolmogorovSmirnov.Distance(Values(first, count, replicate), cdf);
-            return [new($"{what}: distance {distance:F4} from the law", distance,
+            return [new($"{what}: distance {distance:F4} from the distribution", distance,
                 KolmogorovSmirnov.PValue(Math.Abs(distance), count))];
         });
 
-    /// <summary>Two samples, one value a replication each, have the same mean (Welch) and the same law (Kolmogorov-Smirnov).</summary>
+    /// <summary>
+    /// Two samples, one value a replication each, have the same mean (Welch) and the same distribution (Kolmogorov-Smirnov).
+    /// </summary>
     public static void SameLaw(string what, int replications, Func<int, double> one, Func<int, double> other) =>
         SameLaws([what], replications, index => [one(index)], index => [other(index)]);
 

@@ -49,7 +49,7 @@ public class ShrinkerTests
         };
         var times = new SendTimes(record.Replicas);
         SwarmRunner.Run(record, new() { Story = times });
-        var plainest = CutsInstead.Of(record, times).First();
+        var plainest = PartitionsForDrops.Of(record, times).First();
         Assert.Empty(plainest.Decisions);
         Assert.Equal([100_000, 100_001], plainest.Partitions.SelectMany(cut => new[] { cut.StartUs, cut.StopUs }));
         Assert.All(Enumerable.Range(0, 3), to => Assert.True(plainest.Partitions[0].Cuts(3, to)));

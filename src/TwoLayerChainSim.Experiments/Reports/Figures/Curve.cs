@@ -18,7 +18,7 @@ public readonly record struct CurvePoint(double X, Estimate Estimate, int Censor
 public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
 {
     /// <summary>How it looks. Default: the style of its scheme.</summary>
-    public Look Style { get; init; } = SchemeStyle.Of(Scheme);
+    public PlotStyle Style { get; init; } = SchemeStyle.Of(Scheme);
 
     /// <summary>The incentive under which the scheme ran, where several are compared; else empty.</summary>
     public string Incentive { get; init; } = string.Empty;

@@ -57,7 +57,7 @@ internal static class CanvasShapes
         this IFigureCanvas canvas, double x, double y, string text, TextAnchor anchor, string color = SchemeStyle.Black) =>
         canvas.Text(x, y + (0.35 * FigureText.Size), text, anchor, color);
 
-    public static void Marker(this IFigureCanvas canvas, double x, double y, Look style)
+    public static void Marker(this IFigureCanvas canvas, double x, double y, PlotStyle style)
     {
         const double r = MarkerRadius;
         (double, double)[] outline = style.Marker switch

@@ -160,7 +160,7 @@ internal sealed class LineDrawing
         }
     }
 
-    private void DrawName(double y, Look style)
+    private void DrawName(double y, PlotStyle style)
     {
         var marker = _frame.Right + LeaderLength;
         _canvas.Marker(marker, y, style);

@@ -108,7 +108,7 @@ internal static class ParetoFigures
     }
 
     /// <summary>Colour of the scheme and marker of the incentive, unless only one of them varies.</summary>
-    private static Look StyleOf(string scheme, string incentive, bool hasOneScheme)
+    private static PlotStyle StyleOf(string scheme, string incentive, bool hasOneScheme)
     {
         var (ofScheme, ofIncentive) = (SchemeStyle.Of(scheme), SchemeStyle.Of(incentive));
         return incentive.Length == 0 ? ofScheme

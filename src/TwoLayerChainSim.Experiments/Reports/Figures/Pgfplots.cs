@@ -214,7 +214,7 @@ internal static class Pgfplots
 
     private static int Part(string hexadecimal) => int.Parse(hexadecimal, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
 
-    private static string Dash(Look style)
+    private static string Dash(PlotStyle style)
     {
         if (style.Dash.Length == 0)
         {
@@ -226,7 +226,7 @@ internal static class Pgfplots
         return $"dash pattern={string.Join(' ', pattern)},";
     }
 
-    private static string Mark(Look style)
+    private static string Mark(PlotStyle style)
     {
         var filled = style.IsOpen ? string.Empty : "*";
         var mark = style.Marker switch

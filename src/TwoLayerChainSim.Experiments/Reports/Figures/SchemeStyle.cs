@@ -8,35 +8,36 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal static class SchemeStyle
 {
     /// <summary>Colour of text and axes.</summary>
-    public const string Black = Look.Black;
+    public const string Black = PlotStyle.Black;
 
     /// <summary>Colour of the page.</summary>
-    public const string White = Look.White;
+    public const string White = PlotStyle.White;
 
     public const string Grid = "#D9D9D9";
 
-    private static readonly (string Name, Look Look)[] Known =
+    private static readonly (string Name, PlotStyle Style)[] Known =
     [
-        .. SchemeCatalog.Entries.Select(entry => (entry.Name, entry.Look)),
-        ("shard", new("Random shard", Look.Blue, "", Marker.Circle, false)),
-        ("shard-closed-form", new("Shard, closed form", Look.Blue, "1.5 2.5", Marker.Square, true)),
-        ("shard-bound", new("Shard, bound", Look.Blue, "1.5 2.5", Marker.Square, true)),
-        ("shard-captured", new("Shard, captured", Look.Purple, "9 2", Marker.Diamond, false)),
-        ("gmuc", new("Whole GMUC", Look.Vermillion, "5 2.5", Marker.Triangle, false)),
-        ("gmuc-closed-form", new("GMUC, closed form", Look.Vermillion, "1.5 1.5", Marker.TriangleDown, true)),
-        ("gmuc-bound", new("GMUC, bound", Look.Vermillion, "1.5 1.5", Marker.TriangleDown, true)),
-        ("gmuc-captured", new("GMUC, captured", Look.Green, "6 2 1.5 2", Marker.Diamond, true)),
-        .. IncentiveCatalog.Entries.Select(entry => (entry.Name, entry.Look)),
+        .. SchemeCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
+        ("shard", new("Random shard", PlotStyle.Blue, "", Marker.Circle, false)),
+        ("shard-closed-form", new("Shard, closed form", PlotStyle.Blue, "1.5 2.5", Marker.Square, true)),
+        ("shard-bound", new("Shard, bound", PlotStyle.Blue, "1.5 2.5", Marker.Square, true)),
+        ("shard-captured", new("Shard, captured", PlotStyle.Purple, "9 2", Marker.Diamond, false)),
+        ("gmuc", new("Whole GMUC", PlotStyle.Vermillion, "5 2.5", Marker.Triangle, false)),
+        ("gmuc-closed-form", new("GMUC, closed form", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, true)),
+        ("gmuc-bound", new("GMUC, bound", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, true)),
+        ("gmuc-captured", new("GMUC, captured", PlotStyle.Green, "6 2 1.5 2", Marker.Diamond, true)),
+        .. IncentiveCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
     ];
 
-    public static IReadOnlyList<string> Colors { get; } = [Look.Blue, Look.Vermillion, Look.Green, Look.Purple, Look.Black];
+    public static IReadOnlyList<string> Colors { get; } =
+        [PlotStyle.Blue, PlotStyle.Vermillion, PlotStyle.Green, PlotStyle.Purple, PlotStyle.Black];
 
     /// <summary>The look of a scheme; one that is not known gets one of its own, which depends on its name only.</summary>
-    public static Look Of(string scheme)
+    public static PlotStyle Of(string scheme)
     {
         if (Rank(scheme) is var rank && rank < Known.Length)
         {
-            return Known[rank].Look;
+            return Known[rank].Style;
         }
 
         var hash = Engine.StableHash.Of(scheme);

@@ -19,7 +19,7 @@ internal static class WinnerDrawing
         const double size = FigureText.Size;
         string[] rows = [.. figure.CurveAxis!.Names];
         double[] columns = [.. Enumerable.Range(1, figure.X.Names.Length).Select(column => (double)column)];
-        Look[] winners = [.. figure.Curves.Select(curve => curve.Style).Distinct()];
+        PlotStyle[] winners = [.. figure.Curves.Select(curve => curve.Style).Distinct()];
         var frame = new CellFrame(figure, columns, rows, top: 3.6 * size);
         canvas.Begin(figure.WidthPoints, frame.Height);
         canvas.Text(frame.Middle, 1.3 * size, figure.Y.TitleWithUnit, TextAnchor.Middle);
@@ -59,17 +59,17 @@ internal static class WinnerDrawing
     }
 
     /// <summary>The first winner is darkest.</summary>
-    private static double Opacity(Look[] winners, Look winner) =>
+    private static double Opacity(PlotStyle[] winners, PlotStyle winner) =>
         Darkest - ((Darkest - Lightest) * Array.IndexOf(winners, winner) / Math.Max(1, winners.Length - 1));
 
     private static void Border(IFigureCanvas canvas, params (double X, double Y)[] ends) =>
         canvas.Curve(ends, SchemeStyle.Black, 1.5, "");
 
     /// <summary>Names in one line above the cells.</summary>
-    private static void WriteLegend(IFigureCanvas canvas, CellFrame frame, Look[] winners)
+    private static void WriteLegend(IFigureCanvas canvas, CellFrame frame, PlotStyle[] winners)
     {
         const double size = FigureText.Size, gap = 14, swatch = 16;
-        double Width(Look winner) => swatch + 4 + FigureText.Width(winner.Label) + gap;
+        double Width(PlotStyle winner) => swatch + 4 + FigureText.Width(winner.Label) + gap;
         var (x, y) = (frame.Middle - ((winners.Sum(Width) - gap) / 2), 2.6 * size);
         foreach (var winner in winners)
         {

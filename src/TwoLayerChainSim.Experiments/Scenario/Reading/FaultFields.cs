@@ -45,7 +45,7 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
         var spec = new FaultSpec { Kind = Entry!, On = Target, Select = new() };
         foreach (var setting in FaultKeys.Settings.Where(setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path)))
         {
-            setting.Set(spec, Values[setting.Key.Path], DelayLaw.UsualUnit);
+            setting.Set(spec, Values[setting.Key.Path], DelayDistribution.UsualUnit);
         }
 
         return new(Path, spec, Yaml, Origin, Origins.ToImmutableDictionary());

@@ -55,7 +55,7 @@ internal sealed class PlanRuns(
 
     private void Make(int candidate, int first)
     {
-        foreach (var result in Cores.Array(threads, i => Run(candidate, keys[candidate].At(first + i)), small: 1, threads))
+        foreach (var result in ParallelLoop.Array(threads, i => Run(candidate, keys[candidate].At(first + i)), small: 1, threads))
         {
             _made[result.Run] = result;
         }

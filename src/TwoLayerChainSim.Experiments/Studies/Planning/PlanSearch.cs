@@ -80,7 +80,7 @@ internal sealed class PlanSearch(
         return high;
     }
 
-    /// <summary>Whether the first runs meet the demands in the mean; the last of them are not made when they cannot change it.</summary>
+    /// <summary>Whether the first runs meet the demands on average; the last of them are not made when they cannot change it.</summary>
     private bool IsGoodOnAverage(int candidate)
     {
         var sums = new double[demands.Length];

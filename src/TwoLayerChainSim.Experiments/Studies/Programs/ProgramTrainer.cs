@@ -22,7 +22,7 @@ internal sealed class ProgramTrainer(LearningProgram program, ProgramFacts facts
     public void Initialise(Span<float> parameters, RandomStream stream) => program.Initial.CopyTo(parameters);
 
     /// <inheritdoc/>
-    public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters) => Cores.Array(
+    public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters) => ParallelLoop.Array(
         tasks.Count, i => Train(tasks[i], tasks[i].Start ?? parameters), small: 1, threads);
 
     /// <inheritdoc/>

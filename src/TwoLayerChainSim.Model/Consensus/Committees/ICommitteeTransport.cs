@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>
 /// Carries the messages of a committee: the seam where a scheme plugs in D2D links, cellular relays, a backbone or a plain
-/// delay law. Called once for each send or broadcast, so that a shared medium can be charged once.
+/// delay distribution. Called once for each send or broadcast, so that a shared medium can be charged once.
 /// </summary>
 public interface ICommitteeTransport
 {

@@ -53,12 +53,16 @@ public sealed class FaultScene(
     });
 
     /// <summary>The same, and from the beginning of the fault on they are Byzantine: nothing that they decide counts.</summary>
-    public void Betray()
+    public void MakeByzantine()
     {
         Behave();
         Change(member => member with { IsCorrect = false });
         GiveUp(Replicas, Fault.Window.Start);
     }
+
+    /// <summary>The former name of <see cref="MakeByzantine"/>.</summary>
+    [Obsolete("Use MakeByzantine.")]
+    public void Betray() => MakeByzantine();
 
     /// <summary>From an instant on nobody waits for some replicas.</summary>
     public void GiveUp(IEnumerable<int> replicas, SimTime from)

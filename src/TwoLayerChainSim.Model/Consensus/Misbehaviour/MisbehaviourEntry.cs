@@ -19,7 +19,7 @@ public sealed record MisbehaviourEntry(
     ];
 
     /// <summary>What it changes in a committee. Default: those that it takes are Byzantine and behave like that.</summary>
-    public Action<FaultScene> Apply { get; init; } = scene => scene.Betray();
+    public Action<FaultScene> Apply { get; init; } = scene => scene.MakeByzantine();
 
     /// <summary>Among whom it may choose, the default first. Default all that vote.</summary>
     public ImmutableArray<FaultTarget> Targets { get; init; } = AnyValidators;

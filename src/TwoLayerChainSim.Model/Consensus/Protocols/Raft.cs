@@ -11,7 +11,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// a leader, of term 0; acknowledgements are signed and the decision carries those of a majority, so that a ledger can keep the
 /// proof; a follower keeps what overtakes the entries before it instead of refusing it, and answers what brings it nothing new
 /// only to heartbeats; timeouts grow with the terms that decide nothing; who refuses a candidate because its log is older
-/// hurries to stand itself; who has decided all heights no longer stands, but sends its decisions to a candidate that lags.
+/// hurries to stand itself; a replica that has decided all heights stops running for leader, but sends its decisions to a candidate that
+/// lags.
 /// </remarks>
 internal partial class Raft : IConsensusProtocol
 {
@@ -216,7 +217,7 @@ internal partial class Raft : IConsensusProtocol
         if (IsLeader)
         {
             _acknowledgements.Clear();
-            GoOn();
+            ProposeOrAcknowledge();
         }
     }
 }

@@ -41,7 +41,7 @@ internal partial class Raft
         }
         else if (Term > 0 || MayPropose)
         {
-            GoOn();
+            ProposeOrAcknowledge();
         }
         else
         {
@@ -50,7 +50,7 @@ internal partial class Raft
     }
 
     /// <summary>Proposes the next height; when that is not due, the followers are told what is decided.</summary>
-    private void GoOn()
+    private void ProposeOrAcknowledge()
     {
         if (MayPropose)
         {

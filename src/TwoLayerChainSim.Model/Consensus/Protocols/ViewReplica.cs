@@ -159,7 +159,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
     /// <summary>Announces a decision and begins the next height.</summary>
     protected void Decide(Decision decision)
     {
-        SendToThoseWhoGaveUp(decision);
+        SendToViewChangers(decision);
         _decisions.Add(decision);
         OnDecided(decision);
         EnterHeight(FirstViewAfter(decision));

@@ -82,7 +82,7 @@ public abstract partial class ViewReplica
     }
 
     /// <summary>Tells those who have already left the view of this decision.</summary>
-    private void SendToThoseWhoGaveUp(Decision decision)
+    private void SendToViewChangers(Decision decision)
     {
         for (var replica = 0; replica < Settings.Replicas; replica++)
         {

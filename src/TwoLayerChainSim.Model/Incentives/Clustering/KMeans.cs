@@ -36,7 +36,7 @@ public static class KMeans
             var mean = points.Sum(point => point[i]) / points.Count;
             var deviation = Math.Sqrt(points.Sum(point => (point[i] - mean) * (point[i] - mean)) / points.Count);
 
-            // What is left of rounding in the mean of equal values must not be blown up to a difference.
+            // What is left of rounding on average of equal values must not be blown up to a difference.
             var varies = deviation > 1e-12 * Math.Abs(mean);
             for (var n = 0; n < scores.Length; n++)
             {

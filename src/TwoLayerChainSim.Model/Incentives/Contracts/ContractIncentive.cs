@@ -21,7 +21,7 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         "contract", "Devices take items of a contract made for their types, which reputation and behaviour decide", "Kang 2019",
         context => new ContractIncentive(context.Task, context.Options.Contract, context.Streams))
     {
-        Look = new("Contract", Look.Blue, "7 2 2 2", Marker.Diamond, IsOpen: false),
+        Style = new("Contract", PlotStyle.Blue, "7 2 2 2", Marker.Diamond, IsOpen: false),
     };
 
     private const double BitsPerMegabyte = 8e6;

@@ -17,7 +17,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         "stackelberg", "The publisher prices CPU time, devices choose frequencies or stand aside", "arXiv:2202.10938",
         context => new StackelbergIncentive(context.Task, context.Options.Stackelberg, context.Streams))
     {
-        Look = new("Stackelberg", Look.Vermillion, "7 2", Marker.Square, IsOpen: false),
+        Style = new("Stackelberg", PlotStyle.Vermillion, "7 2", Marker.Square, IsOpen: false),
     };
 
     private const double CyclesPerGhzMinute = 60e9;

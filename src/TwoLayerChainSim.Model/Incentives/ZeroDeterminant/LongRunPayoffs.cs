@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <param name="Requestor">Expected payoff E_r of the requestor per round.</param>
 public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, double Requestor)
 {
-    /// <summary>The stationary law and payoffs.</summary>
+    /// <summary>The stationary distribution and payoffs.</summary>
     /// <returns>
-    /// Null when cc and dd are both absorbing, so that the law depends on the first move: A = 1 and B = 0 below. Tit-for-tat and
+    /// Null when cc and dd are both absorbing, so that the distribution depends on the first move: A = 1 and B = 0 below. Tit-for-tat and
     /// the zero-determinant strategies with χ = 1 meet it at q = (1, 0).
     /// </returns>
     public static LongRunPayoffs? Of(PaymentGameOptions game, PerOutcome leader, RequestorMix mix)
@@ -27,7 +27,7 @@ public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, doub
     }
 
     /// <summary>The gradient of the requestor's payoff E_r in (q1, q2).</summary>
-    /// <param name="mix">A mix at which the law is unique.</param>
+    /// <param name="mix">A mix at which the distribution is unique.</param>
     public static (double Q1, double Q2) RequestorGradient(
         PaymentGameOptions game, PerOutcome leader, RequestorMix mix)
     {

@@ -16,7 +16,7 @@ public enum PaymentOutcome
     Dd,
 }
 
-/// <summary>One number per outcome of a round: payoffs, probabilities of the leader, or a stationary law.</summary>
+/// <summary>One number per outcome of a round: payoffs, probabilities of the leader, or a stationary distribution.</summary>
 public sealed record PerOutcome(
     [property: Setting("Payoff when it is published and paid", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cc,
     [property: Setting("Payoff when it is published and not paid", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cd,
@@ -32,7 +32,7 @@ public sealed record PerOutcome(
         _ => Dd,
     };
 
-    /// <summary>The scalar product: the mean of <paramref name="other"/> when this is a law.</summary>
+    /// <summary>The scalar product: the mean of <paramref name="other"/> when this is a distribution.</summary>
     public double Dot(PerOutcome other) => (Cc * other.Cc) + (Cd * other.Cd) + (Dc * other.Dc) + (Dd * other.Dd);
 }
 

@@ -27,7 +27,7 @@ public enum RequestorPolicy
 public readonly record struct RequestorMix(double AfterCooperation, double AfterDefection)
 {
     /// <summary>
-    /// Distance from 0 and 1 at which the gradient is taken, so that the stationary law exists where cc and dd are both absorbing.
+    /// Distance from 0 and 1 at which the gradient is taken, so that the stationary distribution exists where cc and dd are both absorbing.
     /// </summary>
     private const double Tremble = 1e-3;
 

@@ -12,7 +12,7 @@ public sealed class FedAvg : IAggregationRule
         return updates;
     }
 
-    /// <summary>The share n_k / n of each update in the mean.</summary>
+    /// <summary>The share n_k / n of each update on average.</summary>
     /// <param name="updates">At least one, each with a positive weight.</param>
     internal static double[] Shares(ImmutableArray<ModelUpdate> updates)
     {

@@ -18,7 +18,7 @@ public sealed record BladeFlOptions
         "Ma 2022, Sec. II-B; [P] amount", 0, 10_000)]
     public double Stake { get; init; } = 10;
 
-    [Setting("Tokens that a client asks for training on a sample, in the mean; its own cost lies between half and one and a half of it",
+    [Setting("Tokens that a client asks for training on a sample, on average; its own cost lies between half and one and a half of it",
         "Ma 2022, Sec. II-B; [P] amount", 0, 1000)]
     public double SampleCost { get; init; } = 0.01;
 

@@ -15,7 +15,7 @@ public sealed class BladeFlScheme : IScheme
         "blade-fl", "BLADE-FL: every client trains and mines, updates spread from peer to peer, a contract pays", "Ma 2022",
         context => context.Tasks.Select(task => new BladeFlScheme(context.World, task, context.Options.BladeFl)))
     {
-        Look = new("BLADE-FL", Look.Vermillion, "8 2 1.5 2", Marker.Diamond, IsOpen: true),
+        Style = new("BLADE-FL", PlotStyle.Vermillion, "8 2 1.5 2", Marker.Diamond, IsOpen: true),
         Cost = plan => EpisodeCost.Transfers(plan) + (EventsOfMessage * Messages(plan)),
         Metrics = BladeFlReport.Rows,
     };
@@ -59,7 +59,7 @@ public sealed class BladeFlScheme : IScheme
             _world.DevicesOf(_task).Where(device => isConnected && _world.CellOf(device) != CellularNetwork.Nowhere));
         var updates = episode.ComputeUpdates(
             Model, chosen, _ => ExpectedWork.OfRace(_world, 1 / _options.BlockTime.TotalSeconds, members: 1));
-        ImmutableArray<int> clients = [.. chosen.Where(client => !episode.Engagements.IsOut(client))];
+        ImmutableArray<int> clients = [.. chosen.Where(client => !episode.Participation.IsOut(client))];
         var peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
         var pool = await TrainAndSpread(episode, new(_world, episode, peers), updates);
 
@@ -159,8 +159,8 @@ public sealed class BladeFlScheme : IScheme
     /// </summary>
     private double HashPower(Episode episode, int client)
     {
-        var saved = episode.Attacks.Waits(client) is null ? SimDuration.Zero : episode.Engagements.TrainingTime(client);
-        return episode.Engagements.ConsensusHz(client) * (1 + (saved.TotalSeconds / _options.BlockTime.TotalSeconds));
+        var saved = episode.Attacks.Waits(client) is null ? SimDuration.Zero : episode.Participation.TrainingTime(client);
+        return episode.Participation.ConsensusHz(client) * (1 + (saved.TotalSeconds / _options.BlockTime.TotalSeconds));
     }
 
     /// <summary>The new model and, for each client, digests of its update, its stake, the return of that, and its payment.</summary>

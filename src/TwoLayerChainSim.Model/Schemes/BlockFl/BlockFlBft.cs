@@ -21,7 +21,7 @@ public sealed class BlockFlBft : IScheme
         "Kim 2020 as compared in Feng 2022, Fig. 5b; [P] PBFT relayed by the MEC nodes",
         context => context.Tasks.Select(task => new BlockFlBft(context.World, task, context.Options.BlockFlConsensus)))
     {
-        Look = new("BlockFL (BFT)", Look.Green, "6 2 1.5 2 1.5 2", Marker.TriangleDown, IsOpen: true),
+        Style = new("BlockFL (BFT)", PlotStyle.Green, "6 2 1.5 2 1.5 2", Marker.TriangleDown, IsOpen: true),
         TrainsAll = true,
         Committees =
         [
@@ -61,7 +61,7 @@ public sealed class BlockFlBft : IScheme
             Model, _devices, _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
 
         // Late votes about the last block may still be on their way.
-        var updates = await BlockFlSharing.CollectAndExchange(_world, episode, isQuiet: false);
+        var updates = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: false);
 
         // Every device gets the updates of all others, one distribution in each cell, and checks them against the digests of the block.
         await _world.ForEach(_task.Cells, cell => episode.DistributeChecked(
@@ -79,7 +79,7 @@ public sealed class BlockFlBft : IScheme
     /// <summary>The updates that the devices decide to record; null without a decision.</summary>
     private async Task<LocalUpdate[]?> Decide(Episode episode, LocalUpdate[] updates)
     {
-        ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Engagements.IsOut(device)
+        ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Participation.IsOut(device)
             && (episode.MecNodesUp.IsEmpty || _world.CellOf(device) != CellularNetwork.Nowhere))];
         if (devices.IsEmpty)
         {
@@ -110,7 +110,7 @@ public sealed class BlockFlBft : IScheme
             Options = options,
             Members = devices.Select(device => new CommitteeMember(_world.NodeOfDevice(device), new AgreedProposal(right))
             {
-                ProcessingFactor = episode.Engagements.ProcessingFactor(device),
+                ProcessingFactor = episode.Participation.ProcessingFactor(device),
             }),
             Transport = _world.Options.Chain.Relay == RelayedCopies.Once
                 ? new OneCopyTransport(_world, devices, episode.Traffic)
@@ -134,7 +134,7 @@ public sealed class BlockFlBft : IScheme
         var protocol = ConsensusCatalog.FindCommittee(_consensus);
         var radio = _world.Options.Radio;
         var hasCopies = _world.Options.Chain.Relay == RelayedCopies.Each || radio.Downlink == DownlinkMode.Unicast;
-        var messages = hasCopies ? protocol.Messages(members) : protocol.MostReceived(members);
+        var messages = hasCopies ? protocol.Messages(members) : protocol.MaxMessagesReceived(members);
         var load = new DecisionLoad(
             messages, (members - 1) * proposalBits, Math.Min(radio.UplinkBandwidthHz, radio.DownlinkBandwidthHz));
         return _world.Options.Chain.Committee(_consensus, _world.Options.TimeUnit, load) with

@@ -16,7 +16,7 @@ public sealed class BlockFlPow : IScheme
         "blockfl-pow", "BlockFL: miners verify, race by proof of work, restart on a fork", "Kim 2020",
         context => context.Tasks.Select(task => new BlockFlPow(context.World, task, context.Options.BlockFl)))
     {
-        Look = new("BlockFL (PoW)", Look.Green, "6 2 1.5 2", Marker.Triangle, IsOpen: false),
+        Style = new("BlockFL (PoW)", PlotStyle.Green, "6 2 1.5 2", Marker.Triangle, IsOpen: false),
         TrainsAll = true,
         Cost = plan => Attempts(plan) * EpisodeCost.Relaying(plan),
     };
@@ -59,7 +59,7 @@ public sealed class BlockFlPow : IScheme
 
                 // The waiting time counts from the beginning of the attempt (Kim et al. 2020, Sec. II-B).
                 waited = _world.Simulator.Now + _options.Wait;
-                collected = await BlockFlSharing.CollectAndExchange(_world, episode, isQuiet: true);
+                collected = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: true);
                 return [.. _task.Cells.Select(_ => SimTime.Max(waited, _world.Simulator.Now))];
             },
             _options.AttemptsMax);

@@ -6,11 +6,11 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 internal static class BlockFlSharing
 {
     /// <summary>Devices train and upload; then every MEC node of the task gets what the others forward.</summary>
-    /// <param name="isQuiet">False where something else may be on the uplinks meanwhile.</param>
+    /// <param name="uplinksAreIdle">False where something else may be on the uplinks meanwhile.</param>
     /// <returns>The updates that all MEC nodes hold, by cell.</returns>
-    public static async Task<LocalUpdate[]> CollectAndExchange(SimulatedWorld world, Episode episode, bool isQuiet)
+    public static async Task<LocalUpdate[]> CollectAndExchange(SimulatedWorld world, Episode episode, bool uplinksAreIdle)
     {
-        var collection = episode.Collect(isQuiet);
+        var collection = episode.Collect(uplinksAreIdle);
         var held = new ImmutableArray<LocalUpdate>[world.Options.MecNodes];
         await world.ForEach(
             Enumerable.Range(0, held.Length),

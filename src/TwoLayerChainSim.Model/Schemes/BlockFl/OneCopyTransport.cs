@@ -36,7 +36,7 @@ internal sealed class OneCopyTransport : ICommitteeTransport
 
         var here = _world.CellOf(from);
         _traffic.UplinkBits += size;
-        _world.Cellular.Upload(from, size, new Once(() => Serve(here, () =>
+        _world.Cellular.Upload(from, size, new CallbackHandler(() => Serve(here, () =>
         {
             foreach (var cell in arrivals.GroupBy(arrival => _world.CellOf(arrival.Key)))
             {
@@ -60,7 +60,7 @@ internal sealed class OneCopyTransport : ICommitteeTransport
             _traffic.BackboneBits += size;
             _world.Backbone.Send(
                 _world.BackboneNode(here), _world.BackboneNode(cell), size,
-                new Once(() => Serve(cell, () => Distribute(cell, arrivals, size))), 0);
+                new CallbackHandler(() => Serve(cell, () => Distribute(cell, arrivals, size))), 0);
         }
     }
 
@@ -72,7 +72,7 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         if (members.Count > 0)
         {
             _traffic.DownlinkBits += _world.Options.Radio.Downlink == DownlinkMode.Multicast ? size : size * members.Count;
-            _world.Cellular.Distribute(cell, [.. members], size, new Hearers(members, device => arrivals[device].Deliver()), 0);
+            _world.Cellular.Distribute(cell, [.. members], size, new ReceiverFilter(members, device => arrivals[device].Deliver()), 0);
         }
     }
 

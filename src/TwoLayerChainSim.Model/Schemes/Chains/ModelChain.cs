@@ -130,10 +130,10 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>The first one who waits, and the next ones in order while there is room in the block.</summary>
     private (ImmutableArray<ModelPart> Parts, long SizeBits) Take()
     {
-        var (count, size, header) = (1, _waiting[0].Wanted.SizeBits, World.Options.Chain.BlockHeaderBits);
-        while (count < _waiting.Count && size + _waiting[count].Wanted.SizeBits - header <= World.Options.Gmuc.BlockLimitBits)
+        var (count, size, header) = (1, _waiting[0].Content.SizeBits, World.Options.Chain.BlockHeaderBits);
+        while (count < _waiting.Count && size + _waiting[count].Content.SizeBits - header <= World.Options.Gmuc.BlockLimitBits)
         {
-            size += _waiting[count++].Wanted.SizeBits - header;
+            size += _waiting[count++].Content.SizeBits - header;
         }
 
         ImmutableArray<ModelPart> parts = [.. _waiting.Take(count)];
@@ -171,23 +171,23 @@ internal sealed class ModelChain : Chain, ISharedChain
             Layer = ChainLayers.Global,
             Place = place,
             FurtherCheck = block => Divide(block, parts)
-                .Select(part => part.Part.Wanted.FurtherCheck?.Invoke(block with { Transactions = part.Entries }))
+                .Select(part => part.Part.Content.FurtherCheck?.Invoke(block with { Transactions = part.Entries }))
                 .FirstOrDefault(problem => problem is not null),
             Options = options,
             Members = Nodes.Select(node => Member(node) with { Processor = World.Shared?.Processors[node] }),
             Transport = _transport,
             PlainLinks = PlainLinks(turn, options),
             Client = Client(turn),
-            Poisoned = strength => Proposed(part => part.Instead(Reversed(part, strength), isPoisoned: true), leader),
-            Relayed = Joined([.. parts.Select(part => part.Wanted.Relayed)]),
+            Poisoned = strength => Proposed(part => part.RegisterAlternative(Reversed(part, strength), isPoisoned: true), leader),
+            Relayed = Joined([.. parts.Select(part => part.Content.Relayed)]),
             StoredAt = Nodes,
         };
 
         // Every MEC node computes the model before it votes, so a malfunctioning one wants another.
-        CommitteeMember Member(int node) => first.Wanted.IsRecomputed && first.Episode.Forwarding[node].Malfunctions
+        CommitteeMember Member(int node) => first.Content.IsRecomputed && first.Episode.Forwarding[node].Malfunctions
             ? new(
                 SimulatedWorld.NodeOfMec(node),
-                Application(Proposed(part => part.Instead(part.PublishedBy(node), isPoisoned: false), node), node),
+                Application(Proposed(part => part.RegisterAlternative(part.PublishedBy(node), isPoisoned: false), node), node),
                 new MalfunctioningReplica())
             : new(SimulatedWorld.NodeOfMec(node), Application(right, node));
 
@@ -216,7 +216,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         var chains = (World.Shared?.MostChainsOf(Nodes) ?? 1) * _flight.Count;
         var leader = LeaderIn(turn);
         return World.Options.Chain.Committee(_protocol, World.Options.TimeUnit, new(
-            chains * ConsensusCatalog.FindCommittee(_protocol).MostReceived(Nodes.Length),
+            chains * ConsensusCatalog.FindCommittee(_protocol).MaxMessagesReceived(Nodes.Length),
             chains * proposalBits,
             World.Backbone.BroadcastRate(_places[leader], _places))) with
         {

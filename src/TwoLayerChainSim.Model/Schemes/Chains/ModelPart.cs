@@ -14,7 +14,7 @@ internal sealed record ModelBlock(
 
 /// <summary>What a task wants to have decided: one part of a block, which may hold parts of several tasks.</summary>
 /// <param name="Next">The next model as a correct node computes it.</param>
-internal sealed record ModelPart(Episode Episode, GlobalModel Before, GlobalModel Next, ModelBlock Wanted, Completion Done)
+internal sealed record ModelPart(Episode Episode, GlobalModel Before, GlobalModel Next, ModelBlock Content, Completion Done)
 {
     private readonly Dictionary<Digest, (GlobalModel Model, bool IsPoisoned)> _others = [];
 
@@ -25,18 +25,18 @@ internal sealed record ModelPart(Episode Episode, GlobalModel Before, GlobalMode
     public GlobalModel? Decided { get; private set; }
 
     /// <summary>Number of its entries in a block.</summary>
-    public int Entries => Wanted.Entries.Length + 1;
+    public int Entries => Content.Entries.Length + 1;
 
     /// <summary>Its entries in a block that says that a model comes next.</summary>
     /// <param name="proposer">Ledger number of the proposing node.</param>
     public ImmutableArray<Transaction> Record(GlobalModel model, int proposer) =>
-        [.. Wanted.Entries, new(TransactionKind.Aggregate, proposer, Transaction.RecordBits, model.Digest)];
+        [.. Content.Entries, new(TransactionKind.Aggregate, proposer, Transaction.RecordBits, model.Digest)];
 
     /// <summary>The model that a MEC node wants, which may malfunction in this episode.</summary>
     public GlobalModel PublishedBy(int node) => Episode.Forwarding[node].Publish(Before, Next);
 
     /// <summary>A model that someone wants instead of the right one.</summary>
-    public GlobalModel Instead(GlobalModel model, bool isPoisoned)
+    public GlobalModel RegisterAlternative(GlobalModel model, bool isPoisoned)
     {
         _others[model.Digest] = (model, isPoisoned);
         return model;

@@ -29,7 +29,7 @@ internal static class CrowdsensingMetrics
                 settlement => settlement.Mix.AfterCooperation),
         ],
         [
-            Of("negotiation_time", "s", "A negotiation takes this time in the mean.",
+            Of("negotiation_time", "s", "A negotiation takes this time on average.",
                 (own, _) => own.NegotiationTime.TotalSeconds / own.Negotiations),
             Of("samples_submitted", "1", "The submitted data have this number of samples.", (own, _) => own.SamplesSubmitted),
             Of("updates_missing", "1", "This number of edge servers had not submitted at the deadline.", (own, _) => own.MissingUpdates),

@@ -15,7 +15,7 @@ internal static class CheckedDistribution
             var devices = receivers?.Invoke(cell) ?? episode.DevicesIn(cell);
             if (!await episode.DistributeChecked(cell, devices, sizeBits, Stage.Download, Stage.SecondDownload))
             {
-                episode.Give(devices, before);
+                episode.SetHeldModel(devices, before);
             }
         });
 

@@ -25,7 +25,7 @@ public sealed class Episode
         _devices = world.DevicesOf(task);
         (_airtimeBefore, Handovers) = (world.UplinkAirtime(_devices), new(world, task, number));
         (StartedAt, Clock) = (world.Simulator.Now, new(world.Simulator));
-        Engagements = new(world, task, number);
+        Participation = new(world, task, number);
         (Attacks, Energy) = (new(world, number, previous), new(world.Options.Devices));
         Work = new(number, [], []);
         Forwarding = world.Forwarding(number, previous);
@@ -51,7 +51,11 @@ public sealed class Episode
     public EpisodeClock Clock { get; }
 
     /// <summary>Who takes part, and how fast.</summary>
-    public Engagements Engagements { get; }
+    public Participation Participation { get; }
+
+    /// <summary>The former name of <see cref="Participation"/>.</summary>
+    [Obsolete("Use Participation.")]
+    public Engagements Engagements => new(Participation);
 
     /// <summary>Who is attached to which base station.</summary>
     internal Handovers Handovers { get; }
@@ -107,7 +111,7 @@ public sealed class Episode
     /// <param name="consensusCycles">Processor cycles that a device's part in the consensus is expected to take; null for none.</param>
     /// <param name="reputation">Recorded reputation of a device; null where none is recorded.</param>
     /// <param name="check">How the updates will be judged. Default as <c>aggregation.check</c> says.</param>
-    /// <returns>An update of each, also of those who will be late; see <see cref="Engagements"/>.</returns>
+    /// <returns>An update of each, also of those who will be late; see <see cref="Participation"/>.</returns>
     public IReadOnlyList<LocalUpdate> ComputeUpdates(
         GlobalModel model,
         IReadOnlyList<int> devices,
@@ -116,7 +120,7 @@ public sealed class Episode
         QualityCheck? check = null)
     {
         devices = [.. devices.Where(device => World.CellOf(device) != CellularNetwork.Nowhere)];
-        var working = Engagements.Agree(devices, consensusCycles ?? (_ => 0), reputation);
+        var working = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
         if (model.Parameters is not null || World.Options.Attacks.StrikesUntrained)
         {
             Attacks.Decide(working.Select(terms => terms.Device), reputation);
@@ -130,17 +134,17 @@ public sealed class Episode
             Holds = Held.GetValueOrDefault(terms.Device),
         })], Number);
         var prepared = SentUpdates.Prepare(World, Task, Number, check ?? World.Options.Aggregation.Check, trained);
-        var sent = Attacks.Tamper(prepared, Engagements.TrainingTime);
+        var sent = Attacks.Tamper(prepared, Participation.TrainingTime);
         Work = Work with { Updates = SentUpdates.Compress(World, Task, Number, sent) };
         return Work.Updates;
     }
 
     /// <summary>Devices that are attached to a cell and do not abstain, in order.</summary>
     public ImmutableArray<int> DevicesIn(int cell) =>
-        [.. World.DevicesIn(cell, Task).Where(device => !Engagements.Abstains(device))];
+        [.. World.DevicesIn(cell, Task).Where(device => !Participation.Abstains(device))];
 
     /// <summary>Says that devices go on with another model than the global one.</summary>
-    public void Give(IEnumerable<int> devices, GlobalModel model)
+    public void SetHeldModel(IEnumerable<int> devices, GlobalModel model)
     {
         foreach (var device in devices)
         {
@@ -166,17 +170,25 @@ public sealed class Episode
     public List<Payment> Rewards { get; } = [];
 
     /// <summary>How devices fared in a scheme that buys their data; null in others.</summary>
-    public (GroupFare? Honest, GroupFare? Malicious)? Fares { get; set; }
+    public (GroupEarnings? Honest, GroupEarnings? Malicious)? Earnings { get; set; }
+
+    /// <summary>The former name of <see cref="Earnings"/>.</summary>
+    [Obsolete("Use Earnings.")]
+    public (GroupFare? Honest, GroupFare? Malicious)? Fares { get => Earnings; set => Earnings = value; }
+
+    /// <summary>The former name of <see cref="SetHeldModel"/>.</summary>
+    [Obsolete("Use SetHeldModel.")]
+    public void Give(IEnumerable<int> devices, GlobalModel model) => SetHeldModel(devices, model);
 
     /// <summary>Settles with the devices, once the episode has ended.</summary>
     internal IncentiveReport Settle()
     {
-        var report = Engagements.Settle(Work, Rewards);
+        var report = Participation.Settle(Work, Rewards);
         return report with
         {
             Payment = report.Payment + _paid,
-            Honest = Fares is { } own ? own.Honest : report.Honest,
-            Malicious = Fares is { } fares ? fares.Malicious : report.Malicious,
+            Honest = Earnings is { } own ? own.Honest : report.Honest,
+            Malicious = Earnings is { } earnings ? earnings.Malicious : report.Malicious,
         };
     }
 
@@ -192,12 +204,12 @@ public sealed class Episode
     /// <returns>How long it takes, and its name.</returns>
     internal (SimDuration Time, Cause Cause) BeginTraining(int device) => Attacks.Waits(device) is { } wait
         ? (wait, EpisodeCauses.Waited(device))
-        : (Compute(Engagements.CyclesTrained(device), Engagements.TrainingHz(device)), EpisodeCauses.Trained(device));
+        : (Compute(Participation.CyclesTrained(device), Participation.TrainingHz(device)), EpisodeCauses.Trained(device));
 
     /// <summary>A device has trained, or will have.</summary>
     internal void EndTraining(int device, SimTime at)
     {
-        Handovers.Trained(device, Engagements.IsLate(device));
+        Handovers.Trained(device, Participation.IsLate(device));
         Clock.Finish(Stage.Train, at);
     }
 
@@ -207,7 +219,7 @@ public sealed class Episode
     /// <summary>Awaits the judging of updates by a device.</summary>
     public DelayAwaitable Judge(int device, double operations) =>
         World.Simulator.Delay(
-            Compute(Engagements.Cycles(operations), Engagements.ConsensusHz(device)), EpisodeCauses.Judged(device));
+            Compute(Participation.Cycles(operations), Participation.ConsensusHz(device)), EpisodeCauses.Judged(device));
 
     /// <summary>Books the energy of a computation.</summary>
     /// <returns>How long it takes.</returns>

@@ -114,7 +114,7 @@ public sealed record EpisodeCounts
     /// <summary>Share of the malicious devices of the task whose updates are not among them; null without such devices.</summary>
     public double? MaliciousKeptOut { get; init; }
 
-    /// <summary>Global models that came between the start of an update and its use, in the mean; null where all wait for all.</summary>
+    /// <summary>Mean staleness: models published between computing and using an update; null in synchronous rounds.</summary>
     public double? Staleness { get; init; }
 
     /// <summary>Decisions of chains of MEC nodes for which it had to wait.</summary>

@@ -66,7 +66,7 @@ public static class EpisodeTransfers
         var copies = episode.World.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : devices.Count;
         episode.Traffic.DownlinkBits += copies * sizeBits;
         var done = new Completion(episode.World.Simulator);
-        episode.World.Cellular.DistributeToAll(cell, devices, sizeBits, new Once(done.Complete), 0);
+        episode.World.Cellular.DistributeToAll(cell, devices, sizeBits, new CallbackHandler(done.Complete), 0);
         await done;
     }
 
@@ -80,7 +80,7 @@ public static class EpisodeTransfers
         }
 
         var arrived = new Completion(episode.World.Simulator);
-        episode.SendBetweenMecNodes(from, to, sizeBits, new Once(arrived.Complete), 0);
+        episode.SendBetweenMecNodes(from, to, sizeBits, new CallbackHandler(arrived.Complete), 0);
         await arrived;
     }
 

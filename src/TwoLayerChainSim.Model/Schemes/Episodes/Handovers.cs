@@ -39,9 +39,9 @@ internal sealed class Handovers
 
     /// <summary>A device takes the best base station; it may have gone away from the last one.</summary>
     /// <returns>True when it is another one than before.</returns>
-    public bool Look(int device)
+    public bool Reattach(int device)
     {
-        if (_world.Whereabouts.AreFixed)
+        if (_world.DevicePositions.AreFixed)
         {
             return false;
         }
@@ -54,7 +54,7 @@ internal sealed class Handovers
     /// <summary>The same after the training, when a handover may lose the update.</summary>
     public void Trained(int device, bool isLate)
     {
-        var isLost = Look(device) && _world.Options.Movement.Handover == HandoverPolicy.Drop;
+        var isLost = Reattach(device) && _world.Options.Movement.Handover == HandoverPolicy.Drop;
         if (isLate || isLost)
         {
             _silent.Add(device);

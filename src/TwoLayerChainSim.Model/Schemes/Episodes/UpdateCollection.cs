@@ -19,7 +19,7 @@ public sealed class UpdateCollection : IEventHandler
     private readonly ImmutableArray<CellUploads> _cells = [];
 
     /// <summary>Begins now.</summary>
-    internal UpdateCollection(SimulatedWorld world, Episode episode, bool isQuiet, int? server)
+    internal UpdateCollection(SimulatedWorld world, Episode episode, bool uplinksAreIdle, int? server)
     {
         (_world, _episode, _server, _updates) = (world, episode, server, [.. episode.Work.Updates]);
         foreach (var update in _updates)
@@ -33,7 +33,7 @@ public sealed class UpdateCollection : IEventHandler
             arrivals.Ends.Expect();
         }
 
-        if (isQuiet && world.HasCellsApart)
+        if (uplinksAreIdle && world.HasCellsApart)
         {
             _cells = BeginApart();
         }

@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Model.Schemes.FlChain;
 /// A device goes on from the latest model when a block has its update, so that no more updates wait than there are devices. Blocks
 /// of all devices are those of the synchronous scheme.
 /// </remarks>
-internal sealed class AsynchronousFlChain : FlChainScheme
+internal sealed class AsynchronousFlChain : FlChainChannel
 {
     private readonly FlChainOptions _options;
     private readonly BatchQueue<WaitingUpdate> _queue;

@@ -19,7 +19,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     /// <param name="threads">Updates that are computed at the same time, at least 1.</param>
     internal LocalUpdate[] Train(IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads)
     {
-        var updates = Cores.Array(
+        var updates = ParallelLoop.Array(
             keys.Count,
             i =>
             {

@@ -11,7 +11,7 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
     public async Task SendBlock(
         Episode episode, LocalRadio radio, ImmutableArray<int> fullDevices, int leader, long bits, bool isCaptured)
     {
-        var timer = world.Units(options.ForLocalChains(world.Options.Chain, world.Whereabouts.AreFixed).ViewTimeoutUnits);
+        var timer = world.Units(options.ForLocalChains(world.Options.Chain, world.DevicePositions.AreFixed).ViewTimeoutUnits);
         for (var turn = 0; turn < fullDevices.Length; turn++)
         {
             var device = fullDevices[(leader + turn) % fullDevices.Length];

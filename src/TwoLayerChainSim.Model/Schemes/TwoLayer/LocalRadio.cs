@@ -82,7 +82,7 @@ internal sealed class LocalRadio
         MessagesOverCellular += far.Length + (isForMec ? 1 : 0);
         _traffic.UplinkBits += sizeBits;
         var here = _world.CellOf(from);
-        _world.Cellular.Upload(from, sizeBits, new Once(() => Relay(here, _cell, sizeBits, () =>
+        _world.Cellular.Upload(from, sizeBits, new CallbackHandler(() => Relay(here, _cell, sizeBits, () =>
         {
             if (isForMec)
             {
@@ -135,7 +135,7 @@ internal sealed class LocalRadio
         if (to.Count > 0)
         {
             _traffic.AddD2d(from, sizeBits);
-            _d2d!.Broadcast(from, sizeBits, new Hearers(to, receiver), 0);
+            _d2d!.Broadcast(from, sizeBits, new ReceiverFilter(to, receiver), 0);
         }
     }
 
@@ -166,7 +166,7 @@ internal sealed class LocalRadio
 
     /// <summary>True for a D2D link of the episode; it breaks when its ends go too far apart.</summary>
     private bool Reaches(int from, int to) => _d2d is not null && _d2d.InRange(from).Contains(to)
-        && (_world.Whereabouts.AreFixed || _world.Whereabouts.Between(from, to) <= _world.Options.D2d.RangeMetres);
+        && (_world.DevicePositions.AreFixed || _world.DevicePositions.Between(from, to) <= _world.Options.D2d.RangeMetres);
 
     /// <summary>Members that have left the cell are reached through their new base station and the backbone.</summary>
     private void Relay(int from, int to, long sizeBits, Action arrived)
@@ -178,7 +178,7 @@ internal sealed class LocalRadio
         }
 
         _traffic.BackboneBits += sizeBits;
-        _world.Backbone.Send(_world.BackboneNode(from), _world.BackboneNode(to), sizeBits, new Once(arrived), 0);
+        _world.Backbone.Send(_world.BackboneNode(from), _world.BackboneNode(to), sizeBits, new CallbackHandler(arrived), 0);
     }
 
     private void SendDown(IReadOnlyList<int> devices, long sizeBits, Action<int> receiver)
@@ -189,7 +189,7 @@ internal sealed class LocalRadio
             int[] members = [.. here];
             _traffic.DownlinkBits += multicasts ? sizeBits : sizeBits * members.Length;
             Relay(_cell, here.Key, sizeBits, () => _world.Cellular.Distribute(
-                here.Key, members, sizeBits, new Hearers([.. members], receiver), 0));
+                here.Key, members, sizeBits, new ReceiverFilter([.. members], receiver), 0));
         }
     }
 }

@@ -28,7 +28,7 @@ internal sealed class ReferenceOfCell(SimulatedWorld world, int cell, TwoLayerOp
 
         world.Simulator.Spawn(async () =>
         {
-            var cycles = episode.Engagements.Cycles(operations);
+            var cycles = episode.Participation.Cycles(operations);
             episode.Energy.ComputeAtMec(cycles, options.MecCpuHz);
             await world.Simulator.Delay(SimDuration.FromSeconds(cycles / options.MecCpuHz), EpisodeCauses.ReferenceTrained(cell));
             var missing = fullDevices.Length;

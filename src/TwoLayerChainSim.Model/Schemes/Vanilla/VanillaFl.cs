@@ -14,7 +14,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         "vanilla-ideal", "Vanilla FL, no malicious device and no malfunction: the upper reference",
         "Feng 2022, Fig. 5a; McMahan 2017", Create)
     {
-        Look = new("Vanilla (ideal)", Look.Black, "1.5 2.5", Marker.Circle, IsOpen: true),
+        Style = new("Vanilla (ideal)", PlotStyle.Black, "1.5 2.5", Marker.Circle, IsOpen: true),
         IgnoresAttacks = true,
     };
 
@@ -22,7 +22,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     public static SchemeEntry Plain { get; } = new(
         "vanilla-plain", "Vanilla FL with a central server under the same attacks as the others", "McMahan 2017", Create)
     {
-        Look = new("Vanilla (plain)", Look.Black, "1.5 1.5", Marker.Square, IsOpen: true),
+        Style = new("Vanilla (plain)", PlotStyle.Black, "1.5 1.5", Marker.Square, IsOpen: true),
     };
 
     private readonly int _server = task.Cells[0];
@@ -53,7 +53,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
             if (cell != _server && episode.Forwarding[cell].Malfunctions)
             {
                 // There is no chain against which they could check what they get.
-                episode.Give(devices, episode.Forwarding[cell].Publish(before, Model));
+                episode.SetHeldModel(devices, episode.Forwarding[cell].Publish(before, Model));
             }
         });
         episode.Aggregated(used);

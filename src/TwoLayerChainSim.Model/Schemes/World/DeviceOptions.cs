@@ -9,7 +9,7 @@ public sealed record DeviceOptions
     [Setting("Fastest processor of a device", "[P] usual phone", "1 kHz", "1000 GHz")]
     public double CpuMaxHz { get; init; } = 3e9;
 
-    [SpeedShareSetting("Speeds of processors with their shares, such as [0.63 GHz=53, 1.76 GHz=47], instead of a uniform law; "
+    [SpeedShareSetting("Speeds of processors with their shares, such as [0.63 GHz=53, 1.76 GHz=47], instead of a uniform distribution; "
         + "[] for that", "[P]", Form = TextForm.Line, Before = "[]")]
     public ImmutableArray<string> CpuShares
     {

@@ -31,16 +31,16 @@ public sealed class SimulatedWorld
             streams,
             options.Sites);
         _taskOf = [.. Topology.Devices.Select(device => tasks[device.Cell][device.IndexInCell / options.DevicesPerMec])];
-        Whereabouts = new(simulator, Topology, options.Placement, options.Movement, Areas(options), options.Trace, streams);
-        Cellular = new(simulator, Topology, options.Radio, streams, Whereabouts);
+        DevicePositions = new(simulator, Topology, options.Placement, options.Movement, Areas(options), options.Trace, streams);
+        Cellular = new(simulator, Topology, options.Radio, streams, DevicePositions);
         Backbone = new(simulator, Topology.Backbone, streams, options.Backbone.Port);
         Shared = options.Load.Tasks > 0 ? new(simulator, options.MecNodes) : null;
-        _budget = new(Topology, options.Radio, streams, options.D2d.PathLoss, Whereabouts);
+        _budget = new(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
         Keys = new(streams.Key("signing-keys"));
         IsMalicious = [.. options.Attacks.DrawMalicious(Topology.Devices.Length, streams)];
         var plan = new FaultPlan([.. options.Faults.Faults, .. options.Attacks.Votes()]);
         Faults = new(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams);
-        _frequencyHz = Cores.Array(
+        _frequencyHz = ParallelLoop.Array(
             Topology.Devices.Length, device => DrawFrequency(options.Devices, Topology.Devices[device].StableId, streams));
     }
 
@@ -57,7 +57,7 @@ public sealed class SimulatedWorld
     /// True where nothing connects the cells while devices only use their uplinks: none moves, nodes are not shared, and nobody
     /// asks for causes.
     /// </summary>
-    internal bool HasCellsApart => Simulator.Causes is null && Shared is null && Whereabouts.AreFixed;
+    internal bool HasCellsApart => Simulator.Causes is null && Shared is null && DevicePositions.AreFixed;
 
     /// <summary>The streams of the replication.</summary>
     public RandomStreams Streams { get; }
@@ -66,7 +66,11 @@ public sealed class SimulatedWorld
     public Topology Topology { get; }
 
     /// <summary>Where devices are at any time.</summary>
-    public Whereabouts Whereabouts { get; }
+    public DevicePositions DevicePositions { get; }
+
+    /// <summary>The former name of <see cref="DevicePositions"/>.</summary>
+    [Obsolete("Use DevicePositions.")]
+    public Whereabouts Whereabouts => new(DevicePositions);
 
     /// <summary>Uplinks and downlinks.</summary>
     public CellularNetwork Cellular { get; }
@@ -134,7 +138,7 @@ public sealed class SimulatedWorld
             Cellular.Attach(
                 device,
                 up.IsEmpty || IsAway(device, episode) ? CellularNetwork.Nowhere
-                    : Whereabouts.AreFixed && areUp.Contains(home) ? home
+                    : DevicePositions.AreFixed && areUp.Contains(home) ? home
                     : Cellular.BestCell(device, up));
         }
 

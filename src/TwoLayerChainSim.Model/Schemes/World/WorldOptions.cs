@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed record WorldOptions
 {
     /// <summary>The unit t: the time one node needs to store a block (Feng et al. 2022).</summary>
-    public SimDuration TimeUnit { get; init; } = DelayLaw.UsualUnit;
+    public SimDuration TimeUnit { get; init; } = DelayDistribution.UsualUnit;
 
     [Section("network")]
     [Setting("MEC nodes, each with its base station", "Feng 2022, Simulation results (Fig. 5a)", 1, 1000)]

@@ -18,7 +18,7 @@ public sealed record BackboneNode(string Name, GeoLocation? Location = null)
 /// <summary>A link of the backbone; it carries both directions independently.</summary>
 /// <param name="From">One end: a node number.</param>
 /// <param name="RateBitsPerSecond">Rate of each direction in bit/s, positive.</param>
-public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, DelayLaw Delay)
+public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, DelayDistribution Delay)
 {
     /// <summary>Length in metres; 0 when unknown. Only the delay enters the simulation.</summary>
     public double LengthMetres { get; init; }

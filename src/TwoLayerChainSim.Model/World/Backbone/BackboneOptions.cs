@@ -45,15 +45,15 @@ public sealed record BackboneOptions
     [Setting("What a message of a MEC node waits for before it is sent", "[P]")]
     public PortSharing Port { get; init; }
 
-    /// <summary>The law of the delay; that of the settings unless another one is given.</summary>
-    public DelayLaw Delay
+    /// <summary>The distribution of the delay; that of the settings unless another one is given.</summary>
+    public DelayDistribution Delay
     {
-        get => field ?? DelayIn(DelayLaw.UsualUnit);
+        get => field ?? DelayIn(DelayDistribution.UsualUnit);
         init;
     }
 
-    /// <summary>The law that the settings mean.</summary>
+    /// <summary>The distribution that the settings mean.</summary>
     /// <param name="timeUnit">The unit t.</param>
-    public DelayLaw DelayIn(SimDuration timeUnit) =>
+    public DelayDistribution DelayIn(SimDuration timeUnit) =>
         new(new NormalDistribution(DelayMeanUnits, DelayDeviationUnits, Truncation), timeUnit);
 }

@@ -17,7 +17,7 @@ public sealed class D2dNetwork : IEventHandler
     private readonly ImmutableArray<int> _members;
     private readonly ImmutableArray<ImmutableArray<int>> _hearers;
     private readonly ImmutableArray<RadioPath?> _broadcastPaths;
-    private readonly DelayLaw _propagation;
+    private readonly DelayDistribution _propagation;
     private readonly Dictionary<int, int> _memberOf = [];
     private readonly ImmutableArray<ImmutableArray<int>> _inRange;
     private readonly RadioChannel[] _channels;

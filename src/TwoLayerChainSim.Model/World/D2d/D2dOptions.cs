@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>The mean loss between two devices.</summary>
 public enum D2dPathLoss
 {
-    [Choice("148 + 40 log10(d/km) dB", "[P] usual D2D law at 2 GHz")]
+    [Choice("148 + 40 log10(d/km) dB", "[P] usual D2D model at 2 GHz")]
     DistancePower,
 
     [Choice("Outdoor to outdoor, WINNER+ B1", "3GPP TR 36.843")]
@@ -85,16 +85,16 @@ public sealed record D2dOptions
     [Setting("How D2D senders get channels under interference", "Feng 2022, D2D resource scheduling", When = "d2d.enabled=true")]
     public D2dScheduling Scheduling { get; init; } = D2dScheduling.MinMax;
 
-    /// <summary>The law of the delay to each receiver; that of the settings unless another one is given.</summary>
-    public DelayLaw Propagation
+    /// <summary>The distribution of the delay to each receiver; that of the settings unless another one is given.</summary>
+    public DelayDistribution Propagation
     {
-        get => field ?? PropagationIn(DelayLaw.UsualUnit, Truncation.Resample);
+        get => field ?? PropagationIn(DelayDistribution.UsualUnit, Truncation.Resample);
         init;
     }
 
-    /// <summary>The law that the settings mean.</summary>
+    /// <summary>The distribution that the settings mean.</summary>
     /// <param name="timeUnit">The unit t.</param>
     /// <param name="truncation">What becomes of a negative delay.</param>
-    public DelayLaw PropagationIn(SimDuration timeUnit, Truncation truncation) =>
+    public DelayDistribution PropagationIn(SimDuration timeUnit, Truncation truncation) =>
         new(new NormalDistribution(DelayMeanUnits, DelayDeviationUnits, truncation), timeUnit);
 }

@@ -19,7 +19,7 @@ public sealed record PlacementOptions
     [Setting("Least distance of a device from its base station", "[P] usual macro cell", "1 m", "1 km")]
     public double MinDistanceMetres { get; init; } = 35;
 
-    [Setting("Least distance of two devices", "[P] the WINNER+ B1 law holds from 3 m", "0.1 m", "100 m")]
+    [Setting("Least distance of two devices", "[P] the WINNER+ B1 model holds from 3 m", "0.1 m", "100 m")]
     public double DeviceSpacingMetres { get; init; } = 3;
 
     [Setting("Where devices stand in their cell", "[P] with uniform placement hardly any pair is in D2D range",

@@ -86,7 +86,7 @@ public sealed class Topology
     {
         Require.That(cells.Length == devicesPerCell.Count, "the number of devices is needed for every cell");
         var devices = ImmutableArray.CreateBuilder<Device>(devicesPerCell.Sum());
-        var positions = Cores.Array(
+        var positions = ParallelLoop.Array(
             cells.Length,
             cell => Placement.Draw(placement, cell, cells[cell].BaseStation, devicesPerCell[cell], streams),
             small: 100);

@@ -72,7 +72,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         var numberOf = document.Nodes.Select((node, number) => (node.Id, number)).ToDictionary(p => p.Id, p => p.number);
         var components = new BackboneGraph(
             [.. document.Nodes.Select(node => new BackboneNode(node.Id))],
-            [.. document.Edges.Select(edge => new BackboneLink(numberOf[edge.Source], numberOf[edge.Target], 1, DelayLaw.None))])
+            [.. document.Edges.Select(edge => new BackboneLink(numberOf[edge.Source], numberOf[edge.Target], 1, DelayDistribution.None))])
             .Components();
         if (components.Length > 1 && !options.LargestComponent)
         {

@@ -27,7 +27,7 @@ public sealed record BackboneImportOptions
     public double DefaultRateBitsPerSecond { get; init; } = 1e9;
 
     /// <summary>Delay of a link with an end of unknown position, for <see cref="MissingPosition.DelayMean"/>.</summary>
-    public DelayLaw DefaultDelay { get; init; } = new BackboneOptions().Delay;
+    public DelayDistribution DefaultDelay { get; init; } = new BackboneOptions().Delay;
 
     /// <summary>Length of the cable over that of the great circle, at least 1. Default 1.</summary>
     public double RouteFactor { get; init; } = 1;

@@ -9,7 +9,7 @@ internal static class GaussMarkov
     /// <summary>The endless way of a device, a waypoint each second.</summary>
     public static IEnumerable<Waypoint> Walk(Area area, MovementOptions options, RandomStream stream)
     {
-        // The speed has a Rayleigh law, whose mean is √(π/2) times the deviation of a component.
+        // The speed has a Rayleigh distribution, whose mean is √(π/2) times the deviation of a component.
         var deviation = options.SpeedMetresPerSecond / Math.Sqrt(Math.PI / 2);
         var renewed = deviation * Math.Sqrt(1 - (options.Memory * options.Memory));
         var (east, north) = (deviation * stream.NextNormal(), deviation * stream.NextNormal());

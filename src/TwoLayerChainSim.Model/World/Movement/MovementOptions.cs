@@ -6,7 +6,7 @@ public enum MovementModel
     [Choice("Not at all", "Feng 2022 mentions no movement")]
     None,
 
-    [Choice("Straight to a random place, a pause, on to the next one; started in its stationary law",
+    [Choice("Straight to a random place, a pause, on to the next one; started in its stationary distribution",
         "Johnson & Maltz 1996; Le Boudec & Vojnovic 2005")]
     RandomWaypoint,
 
@@ -37,7 +37,7 @@ public sealed record MovementOptions
         When = "movement.model=random-waypoint|gauss-markov")]
     public double SpeedMetresPerSecond { get; init; } = 1.4;
 
-    // A least speed of 0 has no stationary law: devices get slower for ever (Yoon et al. 2003).
+    // A least speed of 0 has no stationary distribution: devices get slower for ever (Yoon et al. 2003).
     [Setting("Legs of random-waypoint have speeds uniform within this share around the mean", "Yoon 2003: none may be near 0", 0, 0.95,
         When = "movement.model=random-waypoint")]
     public double SpeedSpread { get; init; } = 0.5;

@@ -52,7 +52,7 @@ public sealed class MovementTrace
                 : throw new TraceException($"{path}: the file begins with '{first[..Math.Min(first.Length, 40)]}'; allowed are the FCD "
                     + "output of SUMO, the native format of BonnMotion (.movements), and a table with the columns time, id, x and y");
         });
-        return nodes.Count > 0 ? new(nodes) : throw new TraceException($"{path}: nobody moves in it; at least one node is needed");
+        return nodes.Count > 0 ? new(nodes) : throw new TraceException($"{path}: the trace contains no nodes");
     }
 
     /// <summary>When the first of some devices leaves its place.</summary>

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 /// <remarks>
 /// The first leg is one that an observer finds at a random time: longer legs in proportion to the time that they take, and any point
-/// of time of it (Le Boudec and Vojnovic 2005). So places and speeds have the same law at all times, and nothing has to warm up.
+/// of time of it (Le Boudec and Vojnovic 2005). So places and speeds have the same distribution at all times, and nothing has to warm up.
 /// </remarks>
 internal static class RandomWaypoint
 {

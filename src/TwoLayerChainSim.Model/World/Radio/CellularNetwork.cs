@@ -23,7 +23,7 @@ public sealed class CellularNetwork
     /// <summary>Idle cells.</summary>
     /// <param name="whereabouts">Where devices are; null for where the topology has them.</param>
     public CellularNetwork(
-        Simulator simulator, Topology topology, RadioOptions options, RandomStreams streams, Whereabouts? whereabouts = null)
+        Simulator simulator, Topology topology, RadioOptions options, RandomStreams streams, DevicePositions? whereabouts = null)
     {
         (_simulator, _options, _topology) = (simulator, options, topology);
         (_budget, _areFixed) = (new(topology, options, streams, whereabouts: whereabouts), whereabouts?.AreFixed ?? true);
@@ -220,7 +220,7 @@ public sealed class CellularNetwork
         {
             foreach (var device in devices)
             {
-                network.AfterAccess(device, new At(device, receiver)).Handle(token);
+                network.AfterAccess(device, new ReceiverAdapter(device, receiver)).Handle(token);
             }
         }
     }
@@ -256,7 +256,7 @@ public sealed class CellularNetwork
         }
     }
 
-    private sealed class At(int device, IReceiver receiver) : IEventHandler
+    private sealed class ReceiverAdapter(int device, IReceiver receiver) : IEventHandler
     {
         public void Handle(long token) => receiver.Received(device, token);
     }

@@ -14,9 +14,9 @@ public sealed class LinkBudget(
     RadioOptions options,
     RandomStreams streams,
     D2dPathLoss d2dPathLoss = D2dPathLoss.DistancePower,
-    Whereabouts? whereabouts = null)
+    DevicePositions? whereabouts = null)
 {
-    private readonly Whereabouts _whereabouts = whereabouts ?? new(topology);
+    private readonly DevicePositions _positions = whereabouts ?? new(topology);
 
     /// <summary>The loss between each device and its home base station, once it was asked for; none is kept where devices move.</summary>
     private readonly double?[] _homeLossDb = new double?[whereabouts?.AreFixed ?? true ? topology.Devices.Length : 0];
@@ -56,7 +56,7 @@ public sealed class LinkBudget(
     }
 
     /// <summary>Distance between two devices.</summary>
-    public double DistanceMetres(int device, int other) => _whereabouts.Between(device, other);
+    public double DistanceMetres(int device, int other) => _positions.Between(device, other);
 
     private double CarrierToNoiseHz(double receivedDbm, double noiseFigureDb) =>
         Decibel.ToRatio(receivedDbm - ShannonRate.NoiseDbm(1, noiseFigureDb, options.NoiseDensityDbmPerHertz));
@@ -66,7 +66,7 @@ public sealed class LinkBudget(
         : NewCellularLossDb(device, cell);
 
     private double NewCellularLossDb(int device, int cell) =>
-        LossDb(_cellular, _whereabouts.ToStation(device, cell), topology.Devices[device].StableId, -1 - cell);
+        LossDb(_cellular, _positions.ToStation(device, cell), topology.Devices[device].StableId, -1 - cell);
 
     private double LossDb(PathLoss model, double distanceMetres, long oneEnd, long otherEnd)
     {

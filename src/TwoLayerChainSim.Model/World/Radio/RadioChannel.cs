@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.World;
 /// Rates are re-evaluated when the set of active senders changes and, with block fading, at the boundaries of coherence
 /// blocks, in both cases in one event for all senders concerned; an idle channel has no events. Between re-evaluations
 /// rates are constant, so completion times are exact but for the rounding of each to the nearest nanosecond. A transfer
-/// that is hundreds of blocks from its end goes many blocks at once, with a sum of rates of the same law. The transmit
+/// that is hundreds of blocks from its end goes many blocks at once, with a sum of rates of the same distribution. The transmit
 /// power of a sender does not depend on its share. Propagation (microseconds within a cell) is neglected.
 /// </remarks>
 /// <param name="listener">Told when the channel becomes busy or idle.</param>
@@ -216,7 +216,7 @@ public sealed class RadioChannel(
         {
             if (!transmission.InOutage && (_sharesChanged || transmission.EventAt <= now))
             {
-                transmission.GoOn(shareHz, now);
+                transmission.Reschedule(shareHz, now);
             }
 
             next = SimTime.Min(next, transmission.EventAt);

@@ -50,7 +50,7 @@ public sealed record RadioOptions
     [Setting("Noise figure of a device", "[P] usual receiver", "0 dB", "60 dB")]
     public double DeviceNoiseFigureDb { get; init; } = 9;
 
-    [Setting("Path loss between device and base station", "[P] distance law not given by Feng 2022")]
+    [Setting("Path loss between device and base station", "[P] path loss by distance not given by Feng 2022")]
     public CellularPathLoss PathLoss { get; init; } = CellularPathLoss.Macro;
 
     [Setting("Standard deviation of log-normal shadowing, one value a link and replication",
@@ -83,12 +83,12 @@ public sealed record RadioOptions
         Name = "access-deviation")]
     public double AccessDeviationUnits { get; init; } = 0.25;
 
-    /// <summary>The law of this delay as a scenario sets it; null for none. Default none.</summary>
-    public DelayLaw? Access { get; init; }
+    /// <summary>The distribution of this delay as a scenario sets it; null for none. Default none.</summary>
+    public DelayDistribution? Access { get; init; }
 
-    /// <summary>The law that the settings mean.</summary>
+    /// <summary>The distribution that the settings mean.</summary>
     /// <param name="timeUnit">The unit t.</param>
-    public DelayLaw? AccessIn(SimDuration timeUnit, Truncation truncation) => AccessMeanUnits == 0 && AccessDeviationUnits == 0
+    public DelayDistribution? AccessIn(SimDuration timeUnit, Truncation truncation) => AccessMeanUnits == 0 && AccessDeviationUnits == 0
         ? null
         : new(new NormalDistribution(AccessMeanUnits, AccessDeviationUnits, truncation), timeUnit);
 

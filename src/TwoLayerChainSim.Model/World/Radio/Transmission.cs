@@ -56,7 +56,7 @@ internal struct Transmission
     }
 
     /// <summary>It goes on with this share of the bandwidth, and with the gain of this instant.</summary>
-    public void GoOn(double shareHz, SimTime now)
+    public void Reschedule(double shareHz, SimTime now)
     {
         _secondsAlone += Follows is null ? 0 : SecondsAlone(now);
         _remainingBits = Math.Max(0, _remainingBits - SentBits(now, _shareHz));
@@ -72,14 +72,14 @@ internal struct Transmission
         _endsAtEvent = EventAt <= GainEnds;
         if (!_endsAtEvent)
         {
-            EventAt = NextLook(_remainingBits - (_bitsPerSecond * (GainEnds - now).TotalSeconds));
+            EventAt = NextRateChange(_remainingBits - (_bitsPerSecond * (GainEnds - now).TotalSeconds));
         }
     }
 
     /// <summary>
     /// The end of the present gain, or of all coherence blocks in which it certainly does not send so much.
     /// </summary>
-    private readonly SimTime NextLook(double bits)
+    private readonly SimTime NextRateChange(double bits)
     {
         var coherence = _options.CoherenceTime;
         var blocks = FadingSum.BlocksBelow(

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.World;
 internal static class FadingSum
 {
     /// <summary>
-    /// Shorter sums are taken block by block. From here on the law of <see cref="Draw"/> is that of the sum.
+    /// Shorter sums are taken block by block. From here on the distribution of <see cref="Draw"/> is that of the sum.
     /// </summary>
     public const int LeastBlocks = 256;
 

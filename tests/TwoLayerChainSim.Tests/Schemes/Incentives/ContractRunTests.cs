@@ -108,10 +108,10 @@ public class ContractRunTests
             Dues = work => [.. work.Used.Select(device => new Payment(new(AccountOwner.Device, device), new(micro(device))))],
         })).First;
 
-    private static GroupFare Honest(EpisodeReport report) => report.Incentive.Honest!.Value;
+    private static GroupEarnings Honest(EpisodeReport report) => report.Incentive.Honest!.Value;
 
-    private static GroupFare Malicious(EpisodeReport report) => report.Incentive.Malicious!.Value;
+    private static GroupEarnings Malicious(EpisodeReport report) => report.Incentive.Malicious!.Value;
 
-    private static double Earned(FinishedRun run, Func<EpisodeReport, GroupFare> group) =>
+    private static double Earned(FinishedRun run, Func<EpisodeReport, GroupEarnings> group) =>
         run.Reports.Sum(report => group(report).Income);
 }

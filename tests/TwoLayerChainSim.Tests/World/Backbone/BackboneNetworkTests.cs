@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.World.Backbone;
 
 public class BackboneNetworkTests
 {
-    private static readonly DelayLaw Random = new(new NormalDistribution(2, 1.1), SimDuration.FromMilliseconds(100));
+    private static readonly DelayDistribution Random = new(new NormalDistribution(2, 1.1), SimDuration.FromMilliseconds(100));
 
     [Fact]
     public void A_message_is_stored_and_forwarded_on_every_hop()
@@ -27,7 +27,7 @@ public class BackboneNetworkTests
     public void Packets_of_one_message_are_pipelined_over_the_hops(int packets)
     {
         // k packets over h hops end after (k + h − 1) sendings of one packet.
-        var probe = new BackboneProbe(BackboneProbe.Line(4, 1e6, DelayLaw.None));
+        var probe = new BackboneProbe(BackboneProbe.Line(4, 1e6, DelayDistribution.None));
         for (var i = 0; i < packets; i++)
         {
             probe.Network.Send(0, 3, 8000 / packets, probe, i);
@@ -58,7 +58,7 @@ public class BackboneNetworkTests
     [Fact]
     public void The_two_directions_of_a_link_do_not_wait_for_each_other()
     {
-        var probe = new BackboneProbe(BackboneProbe.Line(2, 1e6, DelayLaw.None));
+        var probe = new BackboneProbe(BackboneProbe.Line(2, 1e6, DelayDistribution.None));
 
         probe.Network.Send(0, 1, 1000, probe, 1);
         probe.Network.Send(1, 0, 1000, probe, 2);
@@ -163,7 +163,7 @@ public class BackboneNetworkTests
     public void A_lossy_link_loses_its_share_and_each_loss_costs_a_second()
     {
         var graph = new BackboneGraph(
-            BackboneProbe.Nodes(2), [new(0, 1, 1e9, DelayLaw.None) { LossProbability = 0.25 }]);
+            BackboneProbe.Nodes(2), [new(0, 1, 1e9, DelayDistribution.None) { LossProbability = 0.25 }]);
         var probe = new BackboneProbe(graph);
         for (var i = 0; i < 4000; i++)
         {

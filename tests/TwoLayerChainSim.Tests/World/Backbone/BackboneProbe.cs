@@ -25,11 +25,11 @@ internal sealed class BackboneProbe : IEventHandler
     public SimTime TimeOf(long token) => Delivered.Single(entry => entry.Token == token).At;
 
     /// <summary>Nodes n0, n1, ... in a row, with equal links.</summary>
-    public static BackboneGraph Line(int nodes, double rateBitsPerSecond, DelayLaw delay) => new(
+    public static BackboneGraph Line(int nodes, double rateBitsPerSecond, DelayDistribution delay) => new(
         [.. Enumerable.Range(0, nodes).Select(i => new BackboneNode($"n{i}"))],
         [.. Enumerable.Range(0, nodes - 1).Select(i => new BackboneLink(i, i + 1, rateBitsPerSecond, delay))]);
 
-    public static DelayLaw Fixed(long nanoseconds) => new(new NormalDistribution(nanoseconds, 0), new(1));
+    public static DelayDistribution Fixed(long nanoseconds) => new(new NormalDistribution(nanoseconds, 0), new(1));
 
     public static ImmutableArray<BackboneNode> Nodes(int count) =>
         [.. Enumerable.Range(0, count).Select(i => new BackboneNode($"n{i}"))];

@@ -67,7 +67,7 @@ public class BackboneRoutesTests
     {
         var graph = new BackboneGraph(
             BackboneProbe.Nodes(6),
-            [new(1, 3, 1, DelayLaw.None), new(3, 5, 1, DelayLaw.None), new(0, 4, 1, DelayLaw.None)]);
+            [new(1, 3, 1, DelayDistribution.None), new(3, 5, 1, DelayDistribution.None), new(0, 4, 1, DelayDistribution.None)]);
 
         var components = graph.Components();
 
@@ -88,7 +88,7 @@ public class BackboneRoutesTests
         from links in (from a in Gen.Choose(0, nodes - 1)
                        from b in Gen.Choose(0, nodes - 1)
                        from length in Gen.Choose(0, longest)
-                       select new BackboneLink(a, b, 1, DelayLaw.None) { LengthMetres = length }).ListOf()
+                       select new BackboneLink(a, b, 1, DelayDistribution.None) { LengthMetres = length }).ListOf()
         select new BackboneGraph(BackboneProbe.Nodes(nodes), [.. links.Where(link => link.From != link.To).Take(linksMax)]);
 
     /// <summary>The routes that visit no node twice, as numbers of links.</summary>

@@ -12,7 +12,7 @@ public class MecSitesTests
             new("a") { Label = "Bonn" }, new("b") { Label = "Ulm" }, new("c") { Label = "a" }, new("d") { Label = "Ulm" },
             new("e") { Label = "Kiel" },
         ],
-        [.. new[] { 0, 1, 3, 4, 4 }.Select(leaf => new BackboneLink(2, leaf, 1e9, DelayLaw.None))]);
+        [.. new[] { 0, 1, 3, 4, 4 }.Select(leaf => new BackboneLink(2, leaf, 1e9, DelayDistribution.None))]);
 
     [Theory]
     [InlineData(SiteRule.First, new[] { 0, 1, 2 })]

@@ -10,7 +10,7 @@ public class D2dNetworkTests : IReceiver, IEventHandler
     // D2D at 50 m.
     private const double SecondsTo50Metres = 0.07650714381439364;
     private static readonly RadioOptions Constant = new() { Fading = FadingMode.None };
-    private static readonly D2dOptions AtOnce = new() { Propagation = DelayLaw.None };
+    private static readonly D2dOptions AtOnce = new() { Propagation = DelayDistribution.None };
     private readonly Simulator _simulator = new();
     private readonly List<(int Receiver, SimTime At)> _received = [];
 

@@ -44,7 +44,7 @@ public class GraphMlWritersTests
     [Fact]
     public void Links_without_positions_have_the_delay_of_the_settings_when_asked_for()
     {
-        var law = new DelayLaw(new NormalDistribution(3, 1), SimDuration.FromMilliseconds(1));
+        var law = new DelayDistribution(new NormalDistribution(3, 1), SimDuration.FromMilliseconds(1));
         var document = Graph(Node("a") + Node("b") + """
             <node id="c"/><edge source="a" target="b"/><edge source="b" target="c"/>
             """);

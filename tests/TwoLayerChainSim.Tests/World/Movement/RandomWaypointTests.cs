@@ -59,7 +59,7 @@ public class RandomWaypointTests
         TwoStage.SameLaw(
             "distance from the centre", Devices, device => FromCentre(device, 0), device => FromCentre(Devices + device, 3000));
 
-        // Uniform places are 383 m from the centre in the mean.
+        // Uniform places are 383 m from the centre on average.
         Assert.InRange(Enumerable.Range(0, Devices).Average(device => FromCentre(device, 0)), 250, 370);
     }
 

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Tests.World.Radio;
 
 /// <summary>
-/// Transfers of thousands of coherence blocks have the law of the block-by-block twin and the cost of short ones.
+/// Transfers of thousands of coherence blocks have the distribution of the block-by-block twin and the cost of short ones.
 /// </summary>
 public class SlowRadioTests
 {

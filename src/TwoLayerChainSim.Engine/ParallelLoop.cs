@@ -3,7 +3,7 @@ using System.Runtime.ExceptionServices;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>Work in parts that do not depend on each other, on several cores.</summary>
-public static class Cores
+public static class ParallelLoop
 {
     /// <summary>Does each part; what one of them throws comes out as it is.</summary>
     /// <param name="work">Does a part, by its number; may run on any thread.</param>

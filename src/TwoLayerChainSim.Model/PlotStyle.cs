@@ -25,7 +25,7 @@ public enum Marker
 /// </summary>
 /// <param name="Dash">Lengths of dashes and gaps in points; empty for a solid line.</param>
 /// <param name="IsOpen">True when the marker is only outlined.</param>
-public sealed record Look(string Label, string Color, string Dash, Marker Marker, bool IsOpen)
+public sealed record PlotStyle(string Label, string Color, string Dash, Marker Marker, bool IsOpen)
 {
     /// <summary>Colour of schemes without a chain.</summary>
     public const string Black = "#000000";

@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>
 /// Where devices are at any time: a pure function of seed, replication, device and time, so all compared schemes see the same.
 /// </summary>
-public sealed class Whereabouts
+public class DevicePositions
 {
     private readonly Topology _topology;
     private readonly PlacementOptions _placement;
@@ -11,14 +11,14 @@ public sealed class Whereabouts
     private readonly ImmutableArray<Track> _tracks;
 
     /// <summary>Devices that stay where the topology has them.</summary>
-    public Whereabouts(Topology topology) => (_topology, _placement, _tracks) = (topology, new(), []);
+    public DevicePositions(Topology topology) => (_topology, _placement, _tracks) = (topology, new(), []);
 
     /// <summary>Devices that move, unless the options say otherwise.</summary>
     /// <param name="simulator">Says what is now.</param>
     /// <param name="areas">The area of each device.</param>
     /// <param name="trace">What the model trace follows, one node for each device.</param>
     /// <param name="streams">The streams of the replication; "movement" by device is used.</param>
-    public Whereabouts(
+    public DevicePositions(
         Simulator simulator,
         Topology topology,
         PlacementOptions placement,
@@ -39,6 +39,9 @@ public sealed class Whereabouts
         };
     }
 
+    private protected DevicePositions(DevicePositions same) =>
+        (_simulator, _topology, _placement, _tracks) = (same._simulator, same._topology, same._placement, same._tracks);
+
     /// <summary>True when no device ever moves.</summary>
     public bool AreFixed => _tracks.IsEmpty;
 
@@ -47,7 +50,7 @@ public sealed class Whereabouts
         AreFixed ? _topology.Devices[device].Position : _tracks[device].At(time);
 
     /// <summary>Distance in metres from a device to a base station now.</summary>
-    /// <remarks>A device that passes by counts as no nearer than one may stand: path loss laws do not hold below.</remarks>
+    /// <remarks>A device that passes by counts as no nearer than one may stand: path-loss models do not hold below.</remarks>
     public double ToStation(int device, int cell) =>
         Above(_placement.MinDistanceMetres, Now(device).DistanceMetres(_topology.Cells[cell].BaseStation));
 

@@ -23,7 +23,7 @@ public enum SubmissionVerdict
 
 /// <summary>The updates of one round at its leader: what is not valid is dropped and counted (Hu et al. 2021, Algorithm 2).</summary>
 /// <param name="registered">Ledger numbers of the edge servers of the task.</param>
-public sealed class UpdateIntake(KeyRing keys, int task, int round, ImmutableArray<int> registered)
+public class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArray<int> registered)
 {
     private static readonly int Verdicts = Enum.GetValues<SubmissionVerdict>().Length;
 

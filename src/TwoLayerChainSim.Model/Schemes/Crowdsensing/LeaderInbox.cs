@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// comes of it. It closes when every edge server has submitted or abstained, or at the deadline.
 /// </summary>
 /// <param name="awaited">Edge servers from which something is awaited.</param>
-internal sealed class LeaderDesk(Simulator simulator, UpdateIntake intake, SimDuration verificationTime, int awaited)
+internal sealed class LeaderInbox(Simulator simulator, SubmissionValidator intake, SimDuration verificationTime, int awaited)
 {
     private readonly FifoServer _verifier = new(simulator, name: new("the leader verified updates", With: "the verifying of updates"));
 

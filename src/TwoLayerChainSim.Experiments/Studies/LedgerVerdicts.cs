@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The verdicts on the ledgers of all finished runs.</summary>
 /// <param name="expected">Verdicts that a ledger may have; null when the verb takes them as data.</param>
-internal sealed class LedgerBook(IReadOnlyList<ReplicationResult> results, ImmutableArray<VerdictKind>? expected)
+internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, ImmutableArray<VerdictKind>? expected)
 {
     private readonly int _captured = results.Sum(result => result.Captured);
 
@@ -36,7 +36,7 @@ internal sealed class LedgerBook(IReadOnlyList<ReplicationResult> results, Immut
     public ResultTable Table => TableOf(Rows.Select(entry => entry.Verdict));
 
     /// <summary>The ledgers that failed, stood still or lost entries, for people; <see cref="Verdicts"/> count all.</summary>
-    public ResultTable Troubled => TableOf(Rows.Select(entry => entry.Verdict).Where(
+    public ResultTable Failed => TableOf(Rows.Select(entry => entry.Verdict).Where(
         verdict => verdict.Problem is not null || verdict.Stalls > 0 || verdict.EntriesLost > 0));
 
     private static ResultTable TableOf(IEnumerable<ChainVerdict> verdicts) => ResultTable.Of(

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Swarm.Shrinking;
 /// Records in which one partition stands in the place of several messages that are lost one by one: it may cut off more, but it
 /// is a single decision of the adversary.
 /// </summary>
-internal static class CutsInstead
+internal static class PartitionsForDrops
 {
     /// <summary>With more replicas, one side is always a single replica.</summary>
     private const int AllSidesUpTo = 4;

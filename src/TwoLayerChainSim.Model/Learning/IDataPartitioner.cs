@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>Which samples go to which device.</summary>
-public interface IPartitionLaw
+public interface IDataPartitioner
 {
     /// <summary>Assigns samples to devices, each sample to one device at most and at least one sample to each device.</summary>
     /// <param name="pool">Indices of the samples that may be used, in random order.</param>

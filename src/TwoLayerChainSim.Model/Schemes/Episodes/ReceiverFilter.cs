@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>Passes on to those for whom a transmission is; a broadcast is heard by others too.</summary>
-internal sealed class Hearers(HashSet<int> wanted, Action<int> receiver) : IReceiver
+internal sealed class ReceiverFilter(HashSet<int> wanted, Action<int> receiver) : IReceiver
 {
     public bool Listens(int receiver) => wanted.Contains(receiver);
 
@@ -11,7 +11,7 @@ internal sealed class Hearers(HashSet<int> wanted, Action<int> receiver) : IRece
 }
 
 /// <summary>Says that something has happened.</summary>
-internal sealed class Once(Action action) : IEventHandler
+internal sealed class CallbackHandler(Action action) : IEventHandler
 {
     public void Handle(long token) => action();
 }

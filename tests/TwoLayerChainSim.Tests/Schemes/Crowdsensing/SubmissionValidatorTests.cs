@@ -9,7 +9,7 @@ using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 namespace TwoLayerChainSim.Tests.Schemes.Crowdsensing;
 
 /// <summary>What a leader takes and what it drops (incentives.md B4).</summary>
-public class UpdateIntakeTests
+public class SubmissionValidatorTests
 {
     private const int Task = 3;
     private const int Round = 7;
@@ -94,7 +94,7 @@ public class UpdateIntakeTests
     {
         // Two servers, three forgeries before them and one second each: the leader is through after 5 s.
         var (simulator, intake) = (new Simulator(), Intake());
-        var desk = new LeaderDesk(simulator, intake, SimDuration.FromSeconds(1), awaited: 2);
+        var desk = new LeaderInbox(simulator, intake, SimDuration.FromSeconds(1), awaited: 2);
         var closedAt = SimTime.Zero;
         simulator.Spawn(async () =>
         {
@@ -119,7 +119,7 @@ public class UpdateIntakeTests
     public void At_the_deadline_the_leader_goes_on_without_those_who_are_missing()
     {
         var (simulator, intake) = (new Simulator(), Intake());
-        var desk = new LeaderDesk(simulator, intake, SimDuration.Zero, awaited: 3);
+        var desk = new LeaderInbox(simulator, intake, SimDuration.Zero, awaited: 3);
         var (closedAt, missing) = (SimTime.Zero, 0);
         simulator.Spawn(async () =>
         {
@@ -135,7 +135,7 @@ public class UpdateIntakeTests
         Assert.Equal((1, 1), (intake.Valid.Length, intake.Count(SubmissionVerdict.Late)));
     }
 
-    private static UpdateIntake Intake() => new(Keys, Task, Round, Registered);
+    private static SubmissionValidator Intake() => new(Keys, Task, Round, Registered);
 
     private static LocalUpdate Update(int sender, int variant = 0) => LocalUpdate.StandIn(sender, samples: 5, Round, variant);
 

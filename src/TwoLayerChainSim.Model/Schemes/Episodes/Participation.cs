@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>How the devices of a task work in one episode: who takes part, how fast, who is late.</summary>
-public sealed class Engagements
+public sealed class Participation
 {
     /// <summary>Relative slack of a deadline: who uses all of the time is not late by a rounding.</summary>
     private const double RelativeSlack = 1e-9;
@@ -19,7 +19,7 @@ public sealed class Engagements
     private IReadOnlyList<DeviceTerms> _agreed = [];
     private readonly HashSet<int> _late = [];
 
-    internal Engagements(SimulatedWorld world, FederatedTask task, int episode)
+    internal Participation(SimulatedWorld world, FederatedTask task, int episode)
     {
         (_world, _task, _episode) = (world, task, episode);
         _startedAt = world.Simulator.Now;
@@ -47,7 +47,7 @@ public sealed class Engagements
             var terms = _agreed[i];
             Require.That(terms.Device == jobs[i].Device, $"terms of device {terms.Device} for device {jobs[i].Device}");
             Require.That(
-                terms.TrainingHz is null or > 0 && terms.ConsensusHz is null or > 0, $"device {terms.Device} would stand still");
+                terms.TrainingHz is null or > 0 && terms.ConsensusHz is null or > 0, $"device {terms.Device} has no CPU frequency");
             _terms[terms.Device] = terms;
             var training = TrainingCycles(terms.Device) / TrainingHz(terms.Device);
             var seconds = training + (jobs[i].ConsensusCycles / ConsensusHz(terms.Device));
@@ -127,12 +127,12 @@ public sealed class Engagements
             .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
         return IncentiveReport.Of(_agreed, payments, _late.Count, working) with
         {
-            Honest = Fare(isMalicious: false, payments),
-            Malicious = Fare(isMalicious: true, payments),
+            Honest = EarningsOf(isMalicious: false, payments),
+            Malicious = EarningsOf(isMalicious: true, payments),
         };
     }
 
-    private GroupFare? Fare(bool isMalicious, IReadOnlyList<Payment> payments)
+    private GroupEarnings? EarningsOf(bool isMalicious, IReadOnlyList<Payment> payments)
     {
         bool IsOfGroup(int device) => _world.IsMalicious[device] == isMalicious;
         var devices = _world.DevicesOf(_task).Count(IsOfGroup);
