@@ -11,28 +11,37 @@ internal static class SharedOptions
     public static Option<string?> Seed { get; } = Text("--seed", "Seed of all random streams (key seed)", "n");
 
     public static Option<string?> Replications { get; } =
-        Text("--replications", "Runs of each scheme that trains (key replications)", "n");
+        Text("--replications", "Independent runs per scheme that trains (key replications)", "n");
 
     public static Option<string?> Data { get; } =
         Text("--data", "Folder with MNIST-like IDX files, plain or .gz, instead of the generated digits", "dir");
 
     public static Option<string?> Scheme { get; } = WithWords(
-        Text("--scheme", "Scheme of the verb run (key scheme); see list", "name"), Words("scheme"));
+        Text("--scheme", "Scheme to simulate (key scheme); see list", "name"), Words("scheme"));
+
+    public static Option<string[]> Beside { get; } = WithWords(
+        new Option<string[]>("--beside")
+        {
+            Description = "Also explain and play the same episode of this scheme; repeatable",
+            HelpName = "scheme",
+            DefaultValueFactory = _ => [],
+        },
+        Words("scheme"));
 
     public static Option<string?> Incentive { get; } = WithWords(
         Text(
             "--incentive", "Incentive of all runs (key incentive), or several a,b to compare (key compare.incentives)", "name[,name]"),
         Words("incentive"));
 
-    public static Option<string[]> Set { get; } = Pairs("--set", "Sets a key of the scenario; repeatable", "key=value");
+    public static Option<string[]> Set { get; } = Pairs("--set", "Set a scenario key; repeatable", "key=value");
 
     public static Option<bool> Quick { get; } = new("--quick")
     {
-        Description = "At most 2 replications that train, 5 of each point of delay, 1 and 50 trials of each point of stress",
+        Description = "Fewer replications: 2 for training, 5 per delay point, 1 and 50 trials per stress point",
     };
 
     public static Option<long?> Threads { get; } = WholeNumber(
-        "--threads", "Runs at the same time; does not affect results (default: all processors)", 1, 1024);
+        "--threads", "Parallel runs; does not affect results (default: all processors)", 1, 1024);
 
     public static Option<string?> Output { get; } = new("--output")
     {
@@ -44,7 +53,7 @@ internal static class SharedOptions
             {
                 if (result.Tokens is [{ Value: var folder }] && string.IsNullOrWhiteSpace(folder))
                 {
-                    result.AddError("--output: the name of the folder is empty");
+                    result.AddError("--output: the folder name is empty");
                 }
             },
         },
@@ -52,17 +61,17 @@ internal static class SharedOptions
 
     public static Option<bool> Force { get; } = new("--force")
     {
-        Description = "Moves an existing result folder aside instead of refusing it",
+        Description = "Move an existing result folder aside",
     };
 
     public static Option<bool> DryRun { get; } = new("--dry-run")
     {
-        Description = "Lists what would run, with a rough estimate of the time, and runs nothing",
+        Description = "List the runs and estimate their time, without running them",
     };
 
     public static Option<bool> Resume { get; } = new("--resume")
     {
-        Description = "Continues what a run that was stopped left in the folder of --output",
+        Description = "Continue the interrupted study in the --output folder",
     };
 
     public static Option<string?> Part { get; } = Text(
@@ -71,7 +80,7 @@ internal static class SharedOptions
     public static Option<string> Engine { get; } = Choice(
         "--engine", "Event engine; does not affect results (simsharp is slower)", EngineChoice.Words);
 
-    public static Option<string> Format { get; } = Choice("--format", "Form of the data on standard output", "table", "json", "csv");
+    public static Option<string> Format { get; } = Choice("--format", "Format of standard output", "table", "json", "csv");
 
     public static Option<string> Progress { get; } = Choice("--progress", "Progress on standard error", "auto", "live", "plain", "off");
 
@@ -81,7 +90,7 @@ internal static class SharedOptions
         (Text("--x", "Horizontal axis: values of any key (key map.x)", "key=a,b,c"), "map.x"),
         (Text("--y", "Vertical axis (key map.y)", "key=a,b,c"), "map.y"),
         (Text("--between", "What competes (key map.between)", "key=a,b"), "map.between"),
-        (WithWords(Text("--by", "What is best (key map.by, default: delay)", "word"), Words("map.by")), "map.by"),
+        (WithWords(Text("--by", "What decides the winner (key map.by, default: delay)", "word"), Words("map.by")), "map.by"),
     ];
 
     /// <summary>The options that shape the scenario.</summary>

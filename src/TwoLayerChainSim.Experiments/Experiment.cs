@@ -44,6 +44,9 @@ internal sealed record Experiment
     /// <summary>Whether the scenario says which verdicts are as expected; false where verdicts are what is asked for.</summary>
     internal bool ExpectsVerdicts { get; private init; } = true;
 
+    /// <summary>Whether the report plays an episode.</summary>
+    internal bool Plays { get; private init; }
+
     /// <summary>Whether the answer says why the slowest scheme is slow.</summary>
     internal bool ExplainsDelay { get; private init; }
 
@@ -51,6 +54,7 @@ internal sealed record Experiment
     public static Experiment OfComparison(ResolvedScenario scenario) => new(scenario, Comparison.Runs(scenario))
     {
         ExplainsDelay = true,
+        Plays = true,
     };
 
     /// <summary>The replications of the scenario's scheme, episode by episode.</summary>
@@ -61,6 +65,7 @@ internal sealed record Experiment
         return new(scenario, Study.OfScheme(scenario).Runs())
         {
             Means = means,
+            Plays = true,
             TablesOf = (_, ledgers) =>
             {
                 // Of many ledgers only what is wrong is of interest.

@@ -105,8 +105,11 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
         };
         var pieces = new Salvage();
         var map = pieces.Make("the map of the scenario", () => WorldMap.Of(job.Scenario), null);
+        var playable = job.Runs.Where(run => job.Plays && !facts.IsInterrupted && run.Key.Replication == 0
+            && folder.Find(run.Key) is { CensoredBecause: null });
+        var player = pieces.Make("the episode player", () => EpisodePlayer.OfStudy(job.Scenario, playable), null);
         var published = Publication.Write(
-            folder, facts, (table, summary) => job.ContentOf(table, summary) with { Map = map },
+            folder, facts, (table, summary) => job.ContentOf(table, summary) with { Map = map, Player = player },
             (table, summary) => job.ExplainsDelay && !facts.IsInterrupted
                 ? DelayReason.Of(table, summary, job.Runs, run => folder.Find(run)!.Measurements, threads)
                 : [],

@@ -29,11 +29,11 @@ internal sealed class CampaignVerb(Interruption interruption) : IVerb
 
     private readonly Option<bool> _twins = new("--twins")
     {
-        Description = "All schedules of 4 replicas with one twin over 4 views instead: 1,502,936 a protocol",
+        Description = "Instead, try all schedules of 4 replicas with one twin over 4 views: 1,502,936 per protocol",
     };
 
     private readonly Option<long?> _every = SharedOptions.WholeNumber(
-        "--every", "With --twins: runs one schedule of so many (default: 1)", 1, 1_502_936);
+        "--every", "With --twins: run only one schedule in n (default: 1)", 1, 1_502_936);
 
     private readonly Option<string?> _output = SharedOptions.Text(
         "--output", "Folder for the records that failed (default: output/campaign-<seed>)", "dir");
@@ -42,7 +42,7 @@ internal sealed class CampaignVerb(Interruption interruption) : IVerb
     {
         _protocols.AcceptOnlyFromAmong([.. SwarmGenerator.AllProtocols, .. RenamedWords.OldNames(SwarmGenerator.AllProtocols)]);
         var command = new VerbCommand(
-            "campaign", "Draws scenarios of consensus with faults, runs and judges them", "campaign --scenarios 2000 --progress off", null,
+            "campaign", "Tests consensus protocols against randomly drawn faults", "campaign --scenarios 2000 --progress off", null,
             [_scenarios, _seed, _protocols, _twins, _every, SharedOptions.Threads, _output, SharedOptions.Part,
                 SharedOptions.Format, SharedOptions.Progress]);
         command.Add(CreateReplay());
@@ -60,7 +60,7 @@ internal sealed class CampaignVerb(Interruption interruption) : IVerb
     {
         var file = SharedOptions.File("Record of a scenario", isRequired: true);
         var replay = new VerbCommand(
-            "replay", "Tells every message of one scenario, and its verdict", "campaign replay record.yaml", file);
+            "replay", "Prints every message of one scenario, and its verdict", "campaign replay record.yaml", file);
         replay.SetAction(parsed => Replay(parsed.GetRequiredValue(file)!));
         return replay;
     }

@@ -7,12 +7,12 @@ internal sealed class CollectVerb : IVerb
     {
         var folders = new Argument<string[]>("folders")
         {
-            Description = "Folders of parts, or the folder in which they are",
+            Description = "The parts' folders, or their parent folder",
             Arity = ArgumentArity.OneOrMore,
         };
         var output = new Option<string>("--output") { Description = "New folder for the results", HelpName = "dir", Required = true };
         var command = new VerbCommand(
-            "collect", "Makes one result folder of the parts of a study (option --part)", "collect parts --output results", folders,
+            "collect", "Merges the parts of a study (--part) into one result folder", "collect parts --output results", folders,
             [output, SharedOptions.Format, SharedOptions.Progress]);
         command.SetAction((parsed, cancellation) =>
         {

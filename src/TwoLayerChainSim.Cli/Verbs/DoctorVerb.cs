@@ -10,7 +10,7 @@ internal sealed class DoctorVerb : IVerb
     {
         var folder = new Argument<string?>("folder")
         {
-            Description = "Result folder to compare with the hashes of its manifest; without it this machine is looked at",
+            Description = "Result folder to verify against its manifest; omit it to check this machine",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var command = new VerbCommand("doctor", "Checks this machine, or the files of a result folder", "doctor", folder, []);

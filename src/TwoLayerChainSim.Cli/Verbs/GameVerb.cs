@@ -9,7 +9,7 @@ internal sealed class GameVerb : IVerb
     {
         var file = SharedOptions.File("Game file, see docs/games.md; kinds: " + string.Join(", ", GameDocument.Kinds), isRequired: true);
         var command = new VerbCommand(
-            "game", "Plays an incentive game alone, without a network: table and figures", "game topologies/games/stackelberg.yaml",
+            "game", "Plays an incentive game without a network and plots the result", "game topologies/games/stackelberg.yaml",
             file, [SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume, SharedOptions.Format]);
         command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
         return command;

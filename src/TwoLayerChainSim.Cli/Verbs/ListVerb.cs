@@ -13,9 +13,9 @@ internal sealed class ListVerb : IVerb
             Arity = ArgumentArity.ZeroOrOne,
         };
         what.AcceptOnlyFromAmong("scenarios", "keys", "reproductions");
-        var keys = new Option<bool>("--keys") { Description = "Lists all keys of a scenario instead of the words to choose from" };
-        var reproductions = new Option<bool>("--reproductions") { Description = "Lists the figures that the verb reproduce runs again" };
-        var markdown = new Option<bool>("--markdown") { Description = "Writes topologies/README.md, the description of all keys" };
+        var keys = new Option<bool>("--keys") { Description = "List all scenario keys instead of the choices" };
+        var reproductions = new Option<bool>("--reproductions") { Description = "List the figures that reproduce can run" };
+        var markdown = new Option<bool>("--markdown") { Description = "Print the key reference, topologies/README.md" };
         var command = new VerbCommand(
             "list", "Lists everything that can be selected, with its source", "list scenarios", what,
             [keys, reproductions, markdown, SharedOptions.Format]);

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Cli.Verbs;
 internal sealed class MapVerb(Interruption interruption, IExperimentRunner runner) : ExperimentVerb(interruption, runner)
 {
     public override Command Create() => Create(
-        "map", "Finds which design is best at each combination of the values of two keys, and why",
+        "map", "Shows which design wins for each combination of two settings, and why",
         "map topologies/map-size.yaml --x network.devices-per-mec=5,20 --y network.mec-nodes=4,7 --replications 3",
         [.. SharedOptions.OfMap.Select(one => one.Option)],
         (scenario, _) => Experiment.OfMap(scenario));

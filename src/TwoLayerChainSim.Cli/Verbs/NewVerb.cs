@@ -9,9 +9,9 @@ internal sealed class NewVerb : IVerb
     /// <summary>The scheme of the example in C#.</summary>
     private const string OwnScheme = "peer-fl";
 
-    private static readonly Option<bool> Python = new("--python") { Description = "Adds a model in PyTorch that the scenario trains" };
+    private static readonly Option<bool> Python = new("--python") { Description = "Add a PyTorch model for the scenario to train" };
 
-    private static readonly Option<bool> CSharp = new("--csharp") { Description = "Adds a scheme in C# that the scenario compares" };
+    private static readonly Option<bool> CSharp = new("--csharp") { Description = "Add a C# scheme for the scenario to compare" };
 
     private static readonly Option<string?> From =
         SharedOptions.Text("--from", "Copies a built-in scenario; see list scenarios", "scenario");

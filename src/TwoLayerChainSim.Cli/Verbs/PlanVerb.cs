@@ -5,9 +5,9 @@ internal sealed class PlanVerb(Interruption interruption) : IVerb
 {
     public Command Create()
     {
-        var file = SharedOptions.File("Scenario file with a section plan", isRequired: true);
+        var file = SharedOptions.File("Scenario file with a plan section", isRequired: true);
         var command = new VerbCommand(
-            "plan", "Finds the cheapest configuration that meets targets, 95 % certain",
+            "plan", "Finds the cheapest configuration that meets your targets, with 95 % confidence",
             "plan topologies/plan-shards.yaml", file,
             [
                 SharedOptions.Set, SharedOptions.Seed, SharedOptions.Format, SharedOptions.Threads, SharedOptions.Output,

@@ -34,7 +34,7 @@ internal sealed class ReproduceVerb(Interruption interruption) : IVerb
     {
         _ids.CompletionSources.Add([.. ReproductionCatalog.All.Select(one => one.Id)]);
         var command = new VerbCommand(
-            "reproduce", "Runs figures of papers again, as published and exact, and judges each claim", "reproduce wang2022/fig5",
+            "reproduce", "Reproduces the papers' figures and checks each claim", "reproduce wang2022/fig5",
             _ids,
             [
                 _all, _seed, _quick, _full, SharedOptions.Data, SharedOptions.Threads, SharedOptions.Output, SharedOptions.Force,

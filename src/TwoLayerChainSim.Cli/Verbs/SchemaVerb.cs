@@ -6,7 +6,7 @@ internal sealed class SchemaVerb : IVerb
     public Command Create()
     {
         var command = new VerbCommand(
-            "schema", "Writes the JSON schema of scenarios, with which editors complete and check them", "schema", null, []);
+            "schema", "Prints the JSON schema that lets editors complete and check scenarios", "schema", null, []);
         command.SetAction(_ => Console.Out.Write(ScenarioSchema.ToJson()));
         return command;
     }

@@ -9,7 +9,7 @@ internal sealed class ShowConfigVerb : IVerb
     {
         var file = SharedOptions.File("Scenario file or built-in name", isRequired: true);
         var command = new VerbCommand(
-            "show-config", "Shows every key with its value and where that came from",
+            "show-config", "Shows every key with its value and origin",
             "show-config topologies/feng2022.yaml --set attacks.malicious-fraction=0.5",
             file, [SharedOptions.Scheme, .. SharedOptions.OfScenario]);
         command.SetAction(parsed => Show(parsed.GetRequiredValue(file)!, parsed));

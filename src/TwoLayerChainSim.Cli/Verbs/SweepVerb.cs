@@ -6,12 +6,12 @@ internal sealed class SweepVerb(Interruption interruption, IExperimentRunner run
     public override Command Create()
     {
         var axes = SharedOptions.Pairs(
-            "--axis", "Values of a key, also of scheme (default: key sweep.axes); repeatable, the first one is drawn as x", "key=a,b,c");
-        var metric = SharedOptions.Text("--metric", "What is drawn (default: key sweep.metrics); metrics.csv has everything", "name");
+            "--axis", "Key and values to sweep (default: key sweep.axes); repeatable, the first is the x axis", "key=a,b,c");
+        var metric = SharedOptions.Text("--metric", "Metric to plot (default: key sweep.metrics); metrics.csv has them all", "name");
         string[] metrics = [.. MetricCatalog.OfRuns.Select(known => known.Name)];
         metric.AcceptOnlyFromAmong([.. metrics, .. RenamedWords.OldNames(metrics)]);
         return Create(
-            "sweep", "Runs a scenario at every combination of the values of any keys",
+            "sweep", "Runs a scenario for every combination of the given settings",
             "sweep topologies/feng2022.yaml --quick --axis gmuc.shards=1,3 --axis scheme=two-layer,flchain",
             [axes, metric, SharedOptions.Scheme],
             (scenario, parsed) => Experiment.OfSweep(scenario, AxesOf(parsed.GetValue(axes) ?? []), parsed.GetValue(metric)));

@@ -18,7 +18,7 @@ internal static class TwinsAction
         {
             if (ConsensusCatalog.Find(protocol).FaultModel != FaultModel.Byzantine)
             {
-                Console.Error.WriteLine($"{protocol}: left out, since it tolerates no twin");
+                Console.Error.WriteLine($"{protocol}: skipped, as it tolerates no Byzantine replica");
                 continue;
             }
 

@@ -1,20 +1,31 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Cli.Verbs;
 
 /// <summary><c>why FILE</c>: the critical path of an episode, and what would have made it shorter.</summary>
 internal sealed class WhyVerb(Interruption interruption) : IVerb
 {
+    private const int Columns = 80;
+
     private static readonly Option<long?> Episode =
         SharedOptions.WholeNumber("--episode", "The episode to explain, from 1 (default: the longest)", 1, 100_000);
 
+    private static readonly Option<string?> Play = new("--play")
+    {
+        Description = "Write a page that plays the episode (default: episode.html)",
+        HelpName = "file.html",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
     private static readonly Option<string?> Trace =
-        SharedOptions.Text("--trace", "Also writes all that took time in the episode, for ui.perfetto.dev", "file.json");
+        SharedOptions.Text("--trace", "Write the episode's events as a trace for ui.perfetto.dev", "file.json");
 
     private static readonly Option<string[]> TraceNodes = new("--trace-node")
     {
-        Description = "Only what concerns this node, e.g. \"MEC node 2\"; repeatable",
+        Description = "Trace only this node, e.g. \"MEC node 2\"; repeatable",
         HelpName = "node",
         DefaultValueFactory = _ => [],
     };
@@ -27,8 +38,8 @@ internal sealed class WhyVerb(Interruption interruption) : IVerb
             "why topologies/feng2022.yaml --episode 3",
             file,
             [
-                Episode, SharedOptions.Scheme, Trace, TraceNodes, SharedOptions.Set, SharedOptions.Seed, SharedOptions.Threads,
-                SharedOptions.Format,
+                Episode, SharedOptions.Scheme, SharedOptions.Beside, Play, Trace, TraceNodes, SharedOptions.Set, SharedOptions.Seed,
+                SharedOptions.Threads, SharedOptions.Format,
             ]);
         command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
         return command;
@@ -41,49 +52,97 @@ internal sealed class WhyVerb(Interruption interruption) : IVerb
             return ExitCodes.BadInput;
         }
 
-        ProgramNotice.Write(scenario);
-        var explainer = Explainer.Of(scenario);
-        var explanation = explainer.Explain(
-            (int?)parsed.GetValue(Episode), SharedOptions.Settings(parsed).Threads, interruption.Token);
-        if (parsed.GetValue(Trace) is { } path)
+        var subjects = Subjects(scenario, parsed);
+        var page = PageToPlay(parsed, subjects.Max(subject => EpisodePlayer.DevicesOf(subject.Scenario)));
+        ProgramNotice.Write(subjects.Select(subject => subject.Scenario));
+        var explainers = Array.ConvertAll(subjects, subject => Explainer.Of(subject.Scenario));
+        var explained = new List<Explanation>();
+        foreach (var (subject, explainer) in subjects.Zip(explainers))
         {
-            WriteTrace(path, explainer.Trace(explanation.Episode, parsed.GetValue(TraceNodes)!, interruption.Token));
+            var number = explained is [var first, ..] ? first.Episode.Episode : (int?)parsed.GetValue(Episode);
+            var explanation = explainer.Explain(number, SharedOptions.Settings(parsed).Threads, interruption.Token);
+            explained.Add(explanation with { Scheme = subject.Name });
         }
 
-        var tables = ExplanationText.Tables(explanation);
-        var document = new JsonObject
+        Print(explained, parsed.GetValue(SharedOptions.Format)!);
+        if (parsed.GetValue(Trace) is { } path)
         {
-            ["scheme"] = explanation.Scheme,
-            ["episode"] = explanation.Episode.Episode,
-            ["delay_s"] = explanation.Episode.Delay.Total.TotalSeconds,
-            ["tables"] = TableWriter.ToJson(tables),
-        };
-        TableWriter.Write(parsed.GetValue(SharedOptions.Format)!, document, tables[0], () =>
+            WriteTrace(path, explainers[0].Trace(explained[0].Episode, parsed.GetValue(TraceNodes)!, interruption.Token));
+        }
+
+        if (page is not null)
         {
-            foreach (var line in ExplanationText.Lines(explanation))
-            {
-                Console.Out.WriteLine(line);
-            }
-        });
+            var html = new EpisodePlayer([.. explainers.Zip(explained, (explainer, one) => explainer.Record(
+                SchemeStyle.Of(one.Scheme).Label, one.Episode.Episode, one.Episode.Task, EpisodePlayer.MostEvents, interruption.Token))])
+                .ToPage(scenario.Name);
+            Save(Play, page, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
+        }
+
         return ExitCodes.Done;
     }
 
+    /// <summary>What is to be explained; the first one picks the episode.</summary>
+    private static (string Name, ResolvedScenario Scenario)[] Subjects(ResolvedScenario scenario, ParseResult parsed)
+    {
+        var others = parsed.GetValue(SharedOptions.Beside)!
+            .Select(scheme => scenario.With(new ScenarioOverride("scheme", scheme, SharedOptions.Beside.Name)))
+            .Select(read => read.Scenario ?? throw new InputException(read.Diagnostics));
+        return [.. others.Prepend(scenario).Select(one => (Name: one.Settings.Scheme, one)).DistinctBy(subject => subject.Name)];
+    }
+
+    /// <summary>The file for the player, if one is asked for. Its ending keeps a misplaced argument from being overwritten.</summary>
+    private static string? PageToPlay(ParseResult parsed, long devices) => (parsed.GetValue(Play) ?? "episode.html") switch
+    {
+        _ when parsed.GetResult(Play) is null => null,
+        _ when devices > EpisodePlayer.MostDevices => throw new InputException(
+            $"--play: found {devices} devices; the player shows at most {EpisodePlayer.MostDevices}. Lower network.devices-per-mec"),
+        var page when page.EndsWith(".html", StringComparison.OrdinalIgnoreCase) => page,
+        var other => throw new InputException($"--play: found '{other}'; allowed: a file name that ends in .html"),
+    };
+
+    private static void Print(List<Explanation> explained, string format)
+    {
+        var document = ToJson(explained[0]);
+        if (explained.Count > 1)
+        {
+            document["beside"] = new JsonArray([.. explained.Skip(1).Select(ToJson)]);
+        }
+
+        var texts = explained.Select(one => string.Join('\n', ExplanationText.Lines(one).SelectMany(
+            line => TextTable.Lines(line.Words, Columns - line.Margin.Length)
+                .Select((words, i) => (i == 0 ? line.Margin : new(' ', line.Margin.Length)) + words))));
+        TableWriter.Write(format, document, ExplanationText.Paths(explained), () => Console.Out.WriteLine(string.Join("\n\n", texts)));
+    }
+
+    private static JsonObject ToJson(Explanation explanation) => new()
+    {
+        ["scheme"] = explanation.Scheme,
+        ["episode"] = explanation.Episode.Episode,
+        ["delay_s"] = explanation.Episode.Delay.Total.TotalSeconds,
+        ["tables"] = TableWriter.ToJson(ExplanationText.Tables(explanation)),
+    };
+
     private static void WriteTrace(string path, CausalTrace trace)
+    {
+        if (trace.LeftOut > 0)
+        {
+            Console.Error.WriteLine(string.Create(
+                CultureInfo.InvariantCulture, $"note: {trace.LeftOut} spans were left out; use --trace-node or fewer devices"));
+        }
+
+        Save(Trace, path, stream => PerfettoTrace.Write(stream, trace));
+    }
+
+    private static void Save(Option option, string path, Action<Stream> write)
     {
         try
         {
             using var stream = File.Create(path);
-            PerfettoTrace.Write(stream, trace);
+            write(stream);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new InputException($"--trace: {e.Message}");
-        }
-
-        if (trace.LeftOut > 0)
-        {
-            Console.Error.WriteLine(string.Create(
-                CultureInfo.InvariantCulture, $"note: {trace.LeftOut} spans were left out; --trace-node or fewer devices make room"));
+            throw new InputException($"{option.Name}: {e.Message}");
         }
 
         Console.Error.WriteLine(path);

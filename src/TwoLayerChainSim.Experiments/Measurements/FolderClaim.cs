@@ -86,7 +86,7 @@ internal static class FolderClaim
             throw new ResultFolderException(
                 $"the output folder {path} holds " + (EarlierRun.IsOfAnEarlierVersion(path, store)
                     ? "a run that an earlier version began and that cannot be continued; --force moves the folder aside"
-                    : "files of others; choose another"),
+                    : "unrelated files; choose another"),
                 isBadInput: true);
         }
 
@@ -104,7 +104,7 @@ internal static class FolderClaim
         if (EarlierRun.In(path, store) is null && !EarlierRun.IsOfAnEarlierVersion(path, store))
         {
             throw new ResultFolderException(
-                $"the output folder {path} holds files of others, and --force moves only results; choose another",
+                $"the output folder {path} holds unrelated files, and --force moves only results; choose another",
                 isBadInput: true);
         }
 

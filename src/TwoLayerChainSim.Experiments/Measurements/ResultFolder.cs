@@ -211,7 +211,7 @@ internal sealed class ResultFolder : IDisposable
     private void Begin(Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
         var earlier = EarlierRun.In(Path, _store);
-        earlier?.RequireSame(Plan.Basis, $"--resume cannot take up {Path}");
+        earlier?.RequireSame(Plan.Basis, $"--resume cannot continue {Path}");
         if (earlier?.Finished is not null && (Plan.IsOpen || Plan.Runs.Count > 0))
         {
             Finished = earlier.Finished;
@@ -223,7 +223,7 @@ internal sealed class ResultFolder : IDisposable
         if (kept.Length > 0 && (Plan.IsOpen || Plan.Runs.Except(kept.Select(run => run.Result.Run)).Any()))
         {
             earlier!.RequireSameBuild(
-                ToolVersion.Build, $"--resume cannot take up {Path} (--force moves it aside)",
+                ToolVersion.Build, $"--resume cannot continue {Path} (--force moves it aside)",
                 () => objection([.. kept.Select(run => run.Result)]));
         }
 

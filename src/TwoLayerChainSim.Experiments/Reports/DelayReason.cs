@@ -54,7 +54,7 @@ internal static class DelayReason
         return explanation.Path is not { } path ? [] :
         [
             $"{ReportAnswer.PanelOf(delays, figures)}{SchemeStyle.Of(slow).Label} is slower than "
-                + $"{SchemeStyle.Of(fast).Label} {position} because {Reason(explanation, path, faster)}.",
+                + $"{SchemeStyle.Of(fast).Label} {position}, mainly because of {Reason(explanation, path, faster)}.",
         ];
     }
 
@@ -66,12 +66,11 @@ internal static class DelayReason
         var steps = path.Segments.GroupBy(segment => segment.Cause.What)
             .MaxBy(kind => Time(path, kind.Key) - Time(faster, kind.Key))!.ToArray();
         var total = explanation.Episode.Delay.Total;
-        var others = steps.Length > 1 ? $", and {steps.Length - 1} more such step{(steps.Length > 2 ? "s" : "")}" : "";
         var without = explanation.Savings is [{ Time: var saved, If: var condition }, ..] && saved > SimDuration.Zero
-            ? $"; it takes {Seconds(total - saved)} {condition}"
+            ? $". {char.ToUpperInvariant(condition[0])}{condition[1..]}, it would take {Seconds(total - saved)}"
             : string.Empty;
-        return $"{ExplanationText.Deed(steps.MaxBy(step => step.Time)!, explanation.Names)}{others}: "
-            + $"{Seconds(new(steps.Sum(step => step.Time.Nanoseconds)))} of the {Seconds(total)} of a median episode{without}";
+        var what = CauseKind.Of(steps[0].Cause)?.Noun ?? $"steps such as '{explanation.Names.Of(steps[0].Cause)}'";
+        return $"{what} ({Seconds(new(steps.Sum(step => step.Time.Nanoseconds)))} of a {Seconds(total)} median episode){without}";
     }
 
     private static string Seconds(SimDuration time) => $"{EstimateText.Significant(time.TotalSeconds, 3)} s";

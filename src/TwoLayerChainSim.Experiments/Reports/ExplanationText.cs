@@ -12,40 +12,34 @@ internal static class ExplanationText
     /// <summary>What a line shows of a difference of two runs.</summary>
     private const double LeastSeconds = 0.001;
 
-    /// <summary>The story of the episode, then what would have made it shorter.</summary>
-    public static IEnumerable<string> Lines(Explanation explanation)
+    /// <summary>The story of the episode, then what would have made it shorter: a margin with the time, and words beside it.</summary>
+    public static IEnumerable<(string Margin, string Words)> Lines(Explanation explanation)
     {
         var (scheme, episode, path, savings, _) = explanation;
         var total = episode.Delay.Total.TotalSeconds;
-        yield return FormattableString.Invariant($"{scheme}: episode {episode.Episode} took {total:0.000000000} s");
+        yield return ("", FormattableString.Invariant($"{scheme}: episode {episode.Episode} took {total:0.000000000} s"));
         foreach (var (seconds, words) in path is null ? [(0, "no path found")] : Story(explanation, path))
         {
-            yield return FormattableString.Invariant($"{seconds,12:0.000000} s  {words}");
+            yield return (FormattableString.Invariant($"{seconds,12:0.000000} s  "), words);
         }
 
-        foreach (var saving in savings.Where(saving => Math.Abs(saving.Time.TotalSeconds) >= LeastSeconds))
+        Saving[] shown = [.. savings.Where(saving => Math.Abs(saving.Time.TotalSeconds) >= LeastSeconds)];
+        if (shown.Length > 0)
+        {
+            yield return ("", "Re-run with one change at a time, it takes:");
+        }
+
+        foreach (var saving in shown)
         {
             var (seconds, word) = (Math.Abs(saving.Time.TotalSeconds), saving.Time > SimDuration.Zero ? "less" : "more");
-            yield return FormattableString.Invariant($"{seconds,9:0.000} s {word} {saving.If} (run again)");
+            yield return (FormattableString.Invariant($"{seconds,9:0.000} s {word} "), saving.If);
         }
     }
 
     /// <summary>Every segment of the path, and every difference of two runs.</summary>
     public static ImmutableArray<ResultTable> Tables(Explanation explanation) =>
     [
-        ResultTable.Of<PathSegment>(
-            "path",
-            "Critical path",
-            [
-                new("what", segment => explanation.Names.Of(segment.Cause)),
-                new("time_s", segment => segment.Time.TotalSeconds),
-                new("times", segment => segment.Times),
-                new("due_to_others_s", segment => segment.Shared.TotalSeconds),
-                new("remark", segment => segment.Note.What is null ? null : explanation.Names.Of(segment.Note)),
-                new("next", segment => segment.Next is { } next ? explanation.Names.Of(next.Cause) : null),
-                new("slack_s", segment => segment.Next?.Earlier.TotalSeconds),
-            ],
-            explanation.Path?.Segments ?? []),
+        Paths([explanation]),
         ResultTable.Of<Saving>(
             "savings",
             "Differences of two runs",
@@ -53,11 +47,30 @@ internal static class ExplanationText
             explanation.Savings),
     ];
 
+    /// <summary>Every segment of some paths; where there are several, the first column says whose it is.</summary>
+    public static ResultTable Paths(IReadOnlyList<Explanation> explanations)
+    {
+        Column<(Explanation Of, PathSegment Step)>[] columns =
+        [
+            new("scheme", row => row.Of.Scheme),
+            new("what", row => row.Of.Names.Of(row.Step.Cause)),
+            new("time_s", row => row.Step.Time.TotalSeconds),
+            new("times", row => row.Step.Times),
+            new("due_to_others_s", row => row.Step.Shared.TotalSeconds),
+            new("remark", row => row.Step.Note.What is null ? null : row.Of.Names.Of(row.Step.Note)),
+            new("next", row => row.Step.Next is { } next ? row.Of.Names.Of(next.Cause) : null),
+            new("slack_s", row => row.Step.Next?.Earlier.TotalSeconds),
+        ];
+        return ResultTable.Of(
+            "path", "Critical path", [.. columns.Skip(explanations.Count > 1 ? 0 : 1)],
+            explanations.SelectMany(one => one.Path?.Segments ?? [], (one, step) => (Of: one, Step: step)));
+    }
+
     /// <summary>What took the time of a segment, how often, and the remark.</summary>
     public static string Deed(PathSegment segment, CauseNames names)
     {
         var isReason = segment.Note.What?.StartsWith("because", StringComparison.Ordinal);
-        var last = segment.Times > 1 && isReason == false ? "at last " : "";
+        var last = segment.Times > 1 && isReason == false ? "ending with " : "";
         var note = isReason is null ? "" : $", {last}{names.Of(segment.Note)}";
         var times = segment.Times > 1 ? FormattableString.Invariant($" ({segment.Times} times)") : "";
         return names.Of(segment.Cause) + times + note;
@@ -70,7 +83,7 @@ internal static class ExplanationText
             ? FormattableString.Invariant($"; {segment.Shared.TotalSeconds:0.000} s of it due to others on the band")
             : "";
         var next = segment.Next is not { } second ? ""
-            : $"; next: {names.Of(second.Cause)}, " + (second.Earlier.TotalSeconds < LeastSeconds / 2
+            : $"; runner-up: {names.Of(second.Cause)}, " + (second.Earlier.TotalSeconds < LeastSeconds / 2
                 ? "at the same time"
                 : FormattableString.Invariant($"{second.Earlier.TotalSeconds:0.000} s earlier"));
         return Deed(segment, names) + shared + next;

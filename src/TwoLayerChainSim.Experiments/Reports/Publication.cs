@@ -20,6 +20,9 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>Where everybody stands. Default: the page has no map.</summary>
     public WorldMap? Map { get; init; }
 
+    /// <summary>Episodes that the page can play. Default: none.</summary>
+    public EpisodePlayer? Player { get; init; }
+
     /// <summary>What could not be computed, a sentence each. Default: nothing.</summary>
     public IReadOnlyList<string> LeftOut { get; init; } = [];
 
@@ -103,7 +106,7 @@ internal static class Publication
         var page = pieces.Make("drawings and tables in report.html", () => ReportPage.Write(plan, facts, table, summary, content), "");
         if (page.Length == 0)
         {
-            content = content with { Figures = [], Map = null, LeftOut = [.. content.LeftOut, .. pieces.LeftOut] };
+            content = content with { Figures = [], Map = null, Player = null, LeftOut = [.. content.LeftOut, .. pieces.LeftOut] };
             page = ReportPage.Write(plan, facts, table, [], content);
         }
 

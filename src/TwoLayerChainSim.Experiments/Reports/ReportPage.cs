@@ -1,4 +1,5 @@
 using System.Net;
+using System.Security.Cryptography;
 using System.Text;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
@@ -14,17 +15,21 @@ internal static class ReportPage
 {
     public const string FileName = "report.html";
 
-    private static readonly string Policy =
-        $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src {ReportScript.Source}";
+    /// <summary>A page up to the start of its body, whose policy allows these scripts and no others.</summary>
+    public static Html Begin(string title, params Markup[] scripts)
+    {
+        var hashes = scripts.Select(script => $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script.Text)))}'");
+        var policy = $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src {string.Join(' ', hashes)}";
+        return new Html().Add($"<!doctype html>").Add($"<html lang=\"en\">").Add($"<head>").Add($"<meta charset=\"utf-8\" />")
+            .Add($"<meta http-equiv=\"Content-Security-Policy\" content=\"{new Markup(policy)}\" />")
+            .Add($"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\" />")
+            .Add($"<title>{title}</title>").Add($"<style>").Add($"{ReportStyle.Css}").Add($"</style>").Add($"</head>").Add($"<body>");
+    }
 
     public static string Write(
         ResultPlan plan, ExperimentFacts facts, MetricTable table, IReadOnlyList<SummaryRow> summary, ReportContent content)
     {
-        var html = new Html();
-        html.Add($"<!doctype html>").Add($"<html lang=\"en\">").Add($"<head>").Add($"<meta charset=\"utf-8\" />")
-            .Add($"<meta http-equiv=\"Content-Security-Policy\" content=\"{new Markup(Policy)}\" />")
-            .Add($"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\" />")
-            .Add($"<title>{facts.Title}</title>").Add($"<style>").Add($"{ReportStyle.Css}").Add($"</style>").Add($"</head>").Add($"<body>");
+        var html = Begin(facts.Title, content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script]);
         AddHeader(html, plan, facts, table);
         html.Add($"<main>");
         var isAsExpected = facts.Verdicts.All(verdict => verdict.IsAsExpected != false);
@@ -35,6 +40,7 @@ internal static class ReportPage
 
         AddAnswer(html, facts, content);
         AddFigures(html, content);
+        content.Player?.AddSection(html);
         if (isAsExpected)
         {
             AddVerdicts(html, facts);

@@ -1,10 +1,7 @@
-using System.Security.Cryptography;
-using System.Text;
-
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The only script of the report: a button a curve, which hides it, and one that saves the figure as PNG. Without it everything is
+/// Gives each figure buttons that hide its curves, and one that saves it as PNG. Without it everything is
 /// readable; the values of points are titles of the drawing and need none. It has neither less-than signs nor ampersands, so that the
 /// page is XML too.
 /// </summary>
@@ -51,7 +48,4 @@ internal static class ReportScript
         }
 
         """.ReplaceLineEndings("\n"));
-
-    /// <summary>What the policy of the page allows: this text and no other.</summary>
-    public static string Source { get; } = $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(Text.Text)))}'";
 }

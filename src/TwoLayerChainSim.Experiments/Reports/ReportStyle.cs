@@ -41,6 +41,27 @@ internal static class ReportStyle
         code { overflow-wrap: anywhere; }
         a { color: #0072B2; }
         a:focus-visible, .scroll:focus-visible, summary:focus-visible { outline: .15rem solid #0072B2; outline-offset: .1rem; }
+        main { overflow-wrap: break-word; }
+        .player .controls { position: sticky; top: 0; z-index: 1; display: flex; flex-wrap: wrap; align-items: center; gap: .25rem .5rem; }
+        .player .controls { background: var(--page); padding: .4rem 0; }
+        .player .controls :is(button, select) { font: inherit; font-size: .9rem; min-height: 2.4rem; min-width: 4rem; margin: 0; }
+        .player input { flex: 1 1 14rem; min-height: 2rem; }
+        .player output { min-width: 5rem; text-align: right; font-variant-numeric: tabular-nums; }
+        .episodes { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr)); gap: 0 2rem; }
+        .episode { max-width: 40rem; break-inside: avoid; }
+        .episode h3 { font-size: 1rem; margin: .5rem 0 0; }
+        .episode canvas { display: block; width: 100%; }
+        .episode > canvas { aspect-ratio: 4 / 3; }
+        .episode .now { font-size: .9rem; min-height: 3em; margin: .25rem 0; }
+        .lanes { display: grid; grid-template-columns: 5.5rem minmax(0, 1fr); align-items: center; font-size: .85rem; }
+        .lanes canvas { height: 1rem; }
+        @media screen and (max-width: 46rem) {
+          figure.wide { overflow-x: auto; }
+          figure.wide svg { min-width: 44rem; }
+          figure.wide > :not(svg) { position: sticky; left: 0; }
+          caption { max-width: calc(100vw - 2rem); }
+          button { min-height: 2rem; }
+        }
         @media screen and (prefers-color-scheme: dark) {
           :root { --page: #1b1b1f; --ink: #e8e8e8; --soft: #a9a9b3; --line: #45454d; --card: #26262b; }
           a { color: #56B4E9; }
@@ -50,16 +71,19 @@ internal static class ReportStyle
           svg [stroke="#D9D9D9"] { stroke: #45454d; }
         }
         @media print {
-          figcaption button { display: none; }
+          figcaption :is(a, button) { display: none; }
           :root { --page: #ffffff; --ink: #000000; --soft: #333333; --line: #999999; --card: #ffffff; }
           body { font-size: 10pt; }
           .figures { grid-template-columns: 1fr 1fr; }
           h2 { break-after: avoid; }
-          .curves { display: none; }
+          .curves, .player .controls > :not(output) { display: none; }
+          .player .controls { position: static; }
+          .player { break-inside: avoid; }
+          .episodes { grid-template-columns: 1fr 1fr; }
           pre { white-space: pre-wrap; }
           .scroll { overflow: visible; }
           table { break-inside: avoid; font-size: 7.5pt; }
-          th, td { padding: .15rem .3rem; }
+          th, td { padding: .15rem .3rem; white-space: normal; }
         }
         """);
 }

@@ -28,7 +28,7 @@ internal static class FaultWarnings
                 if (fault.Spec.Layers.HasFlag(committee.Layer) && fault.Spec.Kind.Lies && protocol.FaultModel == FaultModel.Crash)
                 {
                     yield return Warning(fault, $"'{fault.Spec.Name}' makes validators lie, and {committee.Consensus}: {protocol.Name} "
-                        + "tolerates only that they stop: not one of them");
+                        + "tolerates only crashes");
                 }
             }
         }

@@ -31,8 +31,8 @@ internal static partial class NumberText
                 "only decimal numbers are read",
             _ when lower.Contains('_', StringComparison.Ordinal) => "digits must not be separated by '_'",
             _ when LeadingZero().IsMatch(lower) => "leading zeros are refused (octal in some readers)",
-            _ when lower.Contains(',', StringComparison.Ordinal) => "the decimal sign is '.'",
-            _ when lower.StartsWith('.') || lower.EndsWith('.') => "a digit must stand on both sides of '.'",
+            _ when lower.Contains(',', StringComparison.Ordinal) => "the decimal separator is '.'",
+            _ when lower.StartsWith('.') || lower.EndsWith('.') => "digits are needed on both sides of '.'",
             _ => "not a number",
         };
     }

@@ -12,10 +12,10 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// </summary>
 internal sealed record ScenarioSettings
 {
-    [Setting("Name of the study, also of its result folder; without it the name of the file", "[P]")]
+    [Setting("Name of the study and its result folder; defaults to the file name", "[P]")]
     public string Name { get; init; } = "scenario";
 
-    [Setting("What the study asks", "[P]", Form = TextForm.Line)]
+    [Setting("The question the study asks", "[P]", Form = TextForm.Line)]
     public string Description { get; init; } = "";
 
     // The largest whole number that every reader of YAML, CSV and JSON keeps exactly is 2^53 - 1.
@@ -23,34 +23,34 @@ internal sealed record ScenarioSettings
         "[P] one seed a study", 0, 9_007_199_254_740_991)]
     public ulong Seed { get; init; } = 1;
 
-    [EnvironmentSetting("Where devices learn: measured values for the keys of links, radio, processors and the model, each of which a "
-        + "scenario can still change", "[P]", Before = "feng2022")]
+    [EnvironmentSetting("Preset of measured values for links, radio, processors and the model; a scenario can override each of them",
+        "[P]", Before = "feng2022")]
     public string Environment { get; init; } = EnvironmentCatalog.Feng2022.Name;
 
-    [Setting("Length of t, the time to store a block at one node; unit of all delays written in t",
+    [Setting("Length of the time unit t: the time one node takes to store a block",
         "Feng 2022, Simulation setting (t); [P] 0.1 s", "1 us", "1 h")]
     public SimDuration TimeUnit { get; init; } = DelayDistribution.UsualUnit;
 
     [Setting("Which delays count", "[P]")]
     public CountedDelays Delays { get; init; } = CountedDelays.All;
 
-    [Setting("Training episodes (global updates) of a run",
+    [Setting("Training episodes (global updates) per run",
         "[P] Feng 2022, Fig. 5a shows convergence, the length is not in the text", 1, 100_000)]
     public int Episodes { get; init; } = 30;
 
     [Setting("Independent runs of each scheme that trains", "[P] least number with a useful 95 % interval", 1, 10_000)]
     public int Replications { get; init; } = 5;
 
-    [SchemeSetting("Scheme of the verb run", "Feng 2022, Fig. 5")]
+    [SchemeSetting("Scheme to simulate, unless a study varies it", "Feng 2022, Fig. 5")]
     public string Scheme { get; init; } = TwoLayerScheme.Entry.Name;
 
-    [IncentiveSetting("What brings devices to work: who takes part, at which frequency, for which payment", "[P]")]
+    [IncentiveSetting("Incentive mechanism: sets who takes part, at what CPU frequency and for what payment", "[P]")]
     public string Incentive { get; init; } = "none";
 
-    [Setting("What goes wrong beside the section attacks, and when: a list whose fields are below", "[P]")]
+    [Setting("Faults to inject on top of the attacks section; their fields are listed below", "[P]")]
     public ImmutableArray<ScenarioFault> Faults { get; init; } = [];
 
-    [Setting("SHA-256 and name of the files that the runs read, which a run records: another content is refused; [] takes any", "[P]")]
+    [Setting("SHA-256 and name of each input file, recorded by a run; changed files are refused; [] accepts any", "[P]")]
     public ImmutableArray<string> InputFiles { get; init; } = [];
 
     [Section]
@@ -78,7 +78,7 @@ internal sealed record ScenarioSettings
     public StressSettings Stress { get; init; } = new();
 
     [Section("expect")]
-    [Setting("Verdicts that a ledger may have; a run in which one has another ends with exit code 3", "[P]")]
+    [Setting("Acceptable ledger verdicts; any other ends the run with exit code 3", "[P]")]
     public ImmutableArray<VerdictKind> Verdicts { get; init; } = [VerdictKind.SafeAndLive, VerdictKind.Outvoted];
 
     /// <summary>The schemes of the verbs run and compare.</summary>

@@ -17,7 +17,7 @@ internal static class BackboneFile
         var client = world.Chain.Client;
         if (client.Length > 0 && graph.Find(client) is null)
         {
-            throw At(scenario, "consensus.client", $"found '{client}', which is the name of no node of the backbone");
+            throw At(scenario, "consensus.client", $"found '{client}', but no backbone node has that name");
         }
 
         if (graph.IsFullMesh)

@@ -9,6 +9,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// </summary>
 internal sealed partial class CauseNames(SimulatedWorld world)
 {
+    private readonly ILookup<int, int> _cellsAt = world.Topology.Cells.ToLookup(cell => cell.BackboneNode, cell => cell.Id);
+
     /// <summary>The words of a cause; one without numbers stands for all of its kind.</summary>
     public string Of(Cause cause)
     {
@@ -31,8 +33,25 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     }
 
     /// <summary>What would have to hold for a suspect to be none.</summary>
-    public string Condition(Suspect suspect) =>
-        $"if {Of(suspect.Resource)} {(suspect.IsKind ? "took no time" : "were as fast as the median of its kind")}";
+    public string Condition(Suspect suspect) => !suspect.IsKind ? $"with {Of(suspect.Resource)} at median speed"
+        : CauseKind.PluralOf(suspect.Resource) is { } all ? $"with instant {all}"
+        : $"if {Of(suspect.Resource)} took no time";
+
+    /// <summary>For each node that some words name, in order, how to find its number on ledgers.</summary>
+    /// <returns>Functions that give a negative number for what has no place on the map: routers, clients and miners.</returns>
+    public ImmutableArray<Func<Cause, int>> NodesIn(string words) => [.. Place().Matches(words).Select(Locator)];
+
+    private Func<Cause, int> Locator(Match place)
+    {
+        Func<int, int> node = (place.Groups["numbering"].Value, place.Groups["noun"].Value) switch
+        {
+            ("b", _) => number => _cellsAt[number].FirstOrDefault(-1),
+            ("n", _) or (_, "MEC node" or "edge server") => number => number,
+            (_, "device") => world.NodeOfDevice,
+            _ => _ => -1,
+        };
+        return place.Groups["end"].Value == "0" ? cause => node(cause.Who) : cause => node(cause.Whom);
+    }
 
     [GeneratedRegex(@"(?:(?<noun>MEC node|edge server|device|miner) )?\{(?<numbering>[nb]?)(?<end>[01])\}")]
     private static partial Regex Place();

@@ -74,7 +74,7 @@ internal sealed record DataSource(string Name, DigitData Images)
         return expected == "any" || expected == Sha256
             ? this
             : throw new InputException(
-                $"{directory}: these are other data than those of learning.data-sha256: SHA-256 {Sha256}, not {expected}; "
+                $"{directory}: the data do not match learning.data-sha256: SHA-256 {Sha256}, not {expected}; "
                 + "--set learning.data-sha256=any takes them");
     }
 

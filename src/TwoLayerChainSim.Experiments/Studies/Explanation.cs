@@ -95,6 +95,19 @@ internal sealed class Explainer(ResolvedScenario scenario, int replication, para
         return trace;
     }
 
+    /// <summary>An episode as the player shows it.</summary>
+    /// <param name="task">Number of the task; null for the one whose episode is the longest.</param>
+    public Recording Record(string label, int number, int? task, int mostEvents, CancellationToken cancellation)
+    {
+        var (episode, path, _) = Longest(number, task, cancellation);
+        var recorder = new CauseRecorder(new LadderCalendar(), planted);
+        var run = Create(recorder, number);
+        var recording = new Recording(label, run, episode, path, mostEvents);
+        recorder.Named += recording.Add;
+        run.Execute(cancellation);
+        return recording;
+    }
+
     private EpisodeReport Again(
         EpisodeReport explained, CancellationToken cancellation, ResourceChange? change = null,
         Func<WorldOptions, WorldOptions>? world = null)

@@ -24,7 +24,7 @@ internal static class SameModel
         new RunBatch(factories, again, new Progress<ExperimentProgress>()).Execute(_ => false, made.Add, threads, cancellation);
         cancellation.ThrowIfCancellationRequested();
         return made.Count(run => !AreEqual(numbers[run.Run], run)) is > 0 and var others
-            ? $"{others} of {made.Count} runs have other numbers when they are made again"
+            ? $"{others} of {made.Count} runs give different numbers when repeated"
             : null;
     }
 

@@ -21,7 +21,7 @@ public sealed record StudyPart(int Number, int Count)
     /// <exception cref="InputException">It is something else, or no job of an array.</exception>
     public static StudyPart Parse(string text, Func<string, string?> variable)
     {
-        const string Form = "write --part 3/10 for the third of ten parts, or --part auto/10 in a job of an array";
+        const string Form = "write --part 3/10 for the third of ten parts, or --part auto/10 in an array job";
         if (text.Split('/') is not [var number, var count] || Whole(count) is not (>= 1 and <= Most and var parts))
         {
             throw new InputException($"--part {text}: {Form}");

@@ -4,15 +4,15 @@ namespace TwoLayerChainSim.Model.Consensus;
 public enum ViewGrowth
 {
     /// <summary>Exponentially.</summary>
-    [Choice("Twice as long with each", "Castro & Liskov 1999, Sec. 4.5.2")]
+    [Choice("Doubles with each failed view", "Castro & Liskov 1999, Sec. 4.5.2")]
     Doubling,
 
     /// <summary>By the same step each time.</summary>
-    [Choice("A sixth of the first one longer with each", "CometBFT: 3 s, and 0.5 s more a round")]
+    [Choice("Grows by a sixth of the first timeout with each failed view", "CometBFT: 3 s, and 0.5 s more a round")]
     Linear,
 
     /// <summary>Slowly, and not for ever.</summary>
-    [Choice("1.2 times as long with each, up to the sixth", "Pacemaker of Aptos")]
+    [Choice("Grows 1.2-fold with each failed view, up to the sixth", "Pacemaker of Aptos")]
     Capped,
 }
 

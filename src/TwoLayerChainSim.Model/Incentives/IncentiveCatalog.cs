@@ -7,11 +7,11 @@ namespace TwoLayerChainSim.Model.Incentives;
 public sealed record IncentiveOptions
 {
     /// <summary>The Stackelberg game.</summary>
-    [Section("stackelberg", When = "incentive=stackelberg")]
+    [Section("stackelberg", When = "incentive=stackelberg|combined")]
     public StackelbergIncentiveOptions Stackelberg { get; init; } = new();
 
     /// <summary>The contract.</summary>
-    [Section("contract", When = "incentive=contract")]
+    [Section("contract", When = "incentive=contract|combined")]
     public ContractIncentiveOptions Contract { get; init; } = new();
 }
 
@@ -42,5 +42,6 @@ public static class IncentiveCatalog
         NoIncentive.Entry,
         StackelbergIncentive.Entry,
         ContractIncentive.Entry,
+        CombinedIncentive.Entry,
     ];
 }

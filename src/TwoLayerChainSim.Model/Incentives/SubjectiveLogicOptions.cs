@@ -5,13 +5,13 @@ public sealed record SubjectiveLogicOptions
 {
     private const string Kang = "Kang 2019, Table II";
 
-    [Setting("Weight of a positive interaction; a negative one has the rest to 1", Kang, 0, 1, Name = "kappa")]
+    [Setting("Weight of a positive interaction; a negative one weighs 1 minus this", Kang, 0, 1, Name = "kappa")]
     public double PositiveWeight { get; init; } = 0.4;
 
     /// <summary>Weight η of a negative interaction.</summary>
     public double NegativeWeight => 1 - PositiveWeight;
 
-    [Setting("Judged updates of a device in a time slot; kappa weighs those of one slot, so it acts from 2 on",
+    [Setting("Checked updates per device and time slot; kappa matters only from 2 up",
         "[P] Kang 2019 measures slots in time", 1, 10_000)]
     public int SlotInteractions { get; init; } = 1;
 
@@ -21,10 +21,10 @@ public sealed record SubjectiveLogicOptions
     [Setting("Weight z of a slot relative to the next one", Kang, 0, 1)]
     public double Freshness { get; init; } = 0.8;
 
-    [Setting("Least probability of a packet's success; uniform", Kang, 0, 1)]
+    [Setting("Lowest packet success probability; each device draws its own uniformly", Kang, 0, 1)]
     public double SuccessProbabilityMin { get; init; } = 0.8;
 
-    [Setting("Largest probability of a packet's success", Kang, 0, 1)]
+    [Setting("Highest packet success probability", Kang, 0, 1)]
     public double SuccessProbabilityMax { get; init; } = 1;
 
     /// <summary>Whose recommendations count.</summary>

@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// </remarks>
 public sealed partial record DirichletPartition : IDataPartitioner
 {
-    [Setting("Concentration of the Dirichlet partition; small is skewed", "Hsu 2019", 0.001, 1e6,
+    [Setting("Concentration of the Dirichlet partition; smaller is more skewed", "Hsu 2019", 0.001, 1e6,
         Name = "dirichlet-alpha", When = "learning.partition=dirichlet")]
     public double Alpha { get; init; } = 0.5;
 

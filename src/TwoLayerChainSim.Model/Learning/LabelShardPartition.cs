@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// </summary>
 public sealed partial record LabelShardPartition : IDataPartitioner
 {
-    [Setting("Shards of a device in the label-shards partition", "McMahan 2017", 1, 100,
+    [Setting("Shards per device in the label-shards partition", "McMahan 2017", 1, 100,
         When = "learning.partition=label-shards")]
     public int ShardsPerDevice { get; init; } = 2;
 

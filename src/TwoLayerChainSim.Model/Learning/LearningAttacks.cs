@@ -103,7 +103,7 @@ internal static class LearningAttacks
 
     /// <summary>Somebody else's work, with some noise so that it is not the same to the letter.</summary>
     public static LearningAttack CopiedUpdate { get; } = new(
-        "copy", "Sends that of another device of the cell with 5 % noise", "Ma 2022, Sec. V: lazy clients")
+        "copy", "Copies the update of another device in the cell and adds 5 % noise", "Ma 2022, Sec. V: lazy clients")
     {
         NeedsOthers = true,
         Update = update => update.Heard is not { } heard ? update.Parameters : Disguise(heard, update.Stream),
@@ -116,7 +116,7 @@ internal static class LearningAttacks
     };
 
     /// <summary>An update that is one episode old.</summary>
-    public static LearningAttack StaleUpdate { get; } = new("stale", "Sends that of the last episode", "[P]")
+    public static LearningAttack StaleUpdate { get; } = new("stale", "Resends the previous episode's update", "[P]")
     {
         Update = update => update.Previous,
     };

@@ -3,14 +3,14 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <summary>Where the images come from.</summary>
 public enum ImageOrigin
 {
-    [Choice("Handwritten-like digits, drawn from the seed", "[P] no download")]
+    [Choice("Synthetic handwritten digits, generated from the seed", "[P] no download")]
     Generated,
 
-    [Choice("Files of learning.data-directory: IDX as of MNIST, Fashion-MNIST and EMNIST digits, or the binary ones of CIFAR-10",
+    [Choice("Files in learning.data-directory: IDX (MNIST, Fashion-MNIST, EMNIST digits) or CIFAR-10 binaries",
         "LeCun 1998; Krizhevsky 2009")]
     Idx,
 
-    [Choice("Data of the program of learning.program, which tells their labels only", "[P] any kind of data")]
+    [Choice("The data of learning.program, which reports only their labels", "[P] any kind of data")]
     Program,
 }
 
@@ -49,46 +49,46 @@ public enum LearningMode
     [Choice("Every device trains its model", "[P]")]
     Real,
 
-    [Choice("Only the time of training passes", "[P] for studies of delay")]
+    [Choice("Training takes its time, but nothing is learned", "[P] for studies of delay")]
     TimingOnly,
 }
 
 /// <summary>The data, the model and its training.</summary>
 public sealed record LearningOptions
 {
-    [Setting("Where the digits come from", "Feng 2022, Simulation setting (MNIST)", When = "learning.mode=real")]
+    [Setting("Where the data come from", "Feng 2022, Simulation setting (MNIST)", When = "learning.mode=real")]
     public ImageOrigin Data { get; init; } = ImageOrigin.Generated;
 
     [Setting("Folder with the four IDX files, plain or .gz; --data DIR sets it", "LeCun 1998", Form = TextForm.Folder,
         When = "learning.data=idx")]
     public string? DataDirectory { get; init; }
 
-    [Setting("Set to take where the folder has several, such as digits or mnist of EMNIST; none for the only one", "Cohen 2017",
+    [Setting("Which set to use if the folder has several, such as EMNIST's digits or mnist; none if there is only one", "Cohen 2017",
         When = "learning.data=idx")]
     public string Split { get; init; } = "none";
 
-    [Setting("Name of the IDX files in results; none for that of their folder", "[P] results hold no path",
+    [Setting("Name of the data set in results; none uses the folder name", "[P] results hold no path",
         When = "learning.data=idx")]
     public string DataName { get; init; } = "none";
 
-    [Setting("SHA-256 that results give for the IDX files; other files are refused", "[P] results hold no path",
+    [Setting("SHA-256 of the data files, as recorded in results; other files are refused", "[P] results hold no path",
         When = "learning.data=idx")]
     public string DataSha256 { get; init; } = "any";
 
-    [Setting("Training samples of the generated set; unless written, more where devices need more", "[P]", 10, 1e6,
+    [Setting("Training samples in the generated set; the default grows if devices need more", "[P]", 10, 1e6,
         When = "learning.data=generated")]
     public int TrainSamples { get; init; } = 10_000;
 
-    [Setting("Test samples of the generated set", "[P]", 10, 1e6, When = "learning.data=generated")]
+    [Setting("Test samples in the generated set", "[P]", 10, 1e6, When = "learning.data=generated")]
     public int TestSamples { get; init; } = 5_000;
 
-    [Setting("Mean number of training samples of a device", "[P]", 1, 1e6)]
+    [Setting("Mean training samples per device", "[P]", 1, 1e6)]
     public int SamplesPerDevice { get; init; } = 300;
 
     [Setting("Samples that each MEC node keeps for the quality check", "[P] as many as a device holds", 1, 1e6)]
     public int ValidationSamples { get; init; } = 300;
 
-    [Setting("How samples are dealt to devices", "[P] not given by Feng 2022", When = "learning.mode=real")]
+    [Setting("How samples are divided among devices", "[P] not given by Feng 2022", When = "learning.mode=real")]
     public PartitionKind Partition { get; init; } = PartitionKind.Iid;
 
     /// <summary>The partition with class shares.</summary>
@@ -103,28 +103,28 @@ public sealed record LearningOptions
     [Section]
     public QuantitySkewPartition QuantitySkew { get; init; } = new();
 
-    [Setting("Model that is trained", "[P] not given by Feng 2022")]
+    [Setting("Model to train", "[P] not given by Feng 2022")]
     public ModelKind Model { get; init; } = ModelKind.Mlp;
 
     [Setting("Hidden units of the MLP", "[P]", 1, 4096, When = "learning.model=mlp")]
     public int HiddenUnits { get; init; } = 32;
 
-    [Setting("Parameters of the model whose sending and training take time; where devices train, learning.model learns in its place; "
-        + "0 for learning.model itself", "[P]", 0, 1e9, Before = "0")]
+    [Setting("Model size used to time transfers and training, while learning.model stands in for accuracy; 0 uses its own size", "[P]", 0,
+        1e9, Before = "0")]
     public int Parameters { get; init; }
 
-    [Setting("Multiply-adds with which that model classifies a sample; 0 for those of learning.model, or one for each of "
-        + "learning.parameters", "[P]", 0, 1e15, Before = "0")]
+    [Setting("Multiply-adds to classify one sample; 0 uses those of learning.model, or one per parameter if learning.parameters is set",
+        "[P]", 0, 1e15, Before = "0")]
     public double Operations { get; init; }
 
-    [Setting("Program that trains and scores in place of the built-in model, such as [python, my_model.py]; its folder is that of "
-        + "the scenario", "[P] a model of your own")]
+    [Setting("Program that trains and scores in place of the built-in model, such as [python, my_model.py]; runs in the scenario's folder",
+        "[P] a model of your own")]
     public ProgramCommand Program { get; init; } = ProgramCommand.None;
 
-    [Setting("SHA-256 that results give for the files named in learning.program; others are refused", "[P] results hold no path")]
+    [Setting("SHA-256 of the files in learning.program, as recorded in results; other files are refused", "[P] results hold no path")]
     public string ProgramSha256 { get; init; } = "any";
 
-    [Setting("Time after which a program that does not answer is ended", "[P]", "1 s", "1000 h")]
+    [Setting("How long to wait for the program's reply before stopping it", "[P]", "1 s", "1000 h")]
     public SimDuration ProgramTimeout { get; init; } = SimDuration.FromSeconds(600);
 
     /// <summary>What the program said of itself; null without a program, and before it was asked.</summary>
@@ -137,8 +137,8 @@ public sealed record LearningOptions
     [Setting("Whether devices train", "[P]")]
     public LearningMode Mode { get; init; } = LearningMode.Real;
 
-    [Setting("Time that a device has to train in an episode, in every scheme; one that needs more gives up then and is left out; "
-        + "0 s for as long as it takes", "Nishio 2019, arXiv 1804.08333", "0 s", "1000 h")]
+    [Setting("Training time allowed per episode, in every scheme; slower devices give up and are left out; 0 s for no limit",
+        "Nishio 2019, arXiv 1804.08333", "0 s", "1000 h")]
     public SimDuration Deadline { get; init; }
 
     /// <summary>The model that is trained.</summary>

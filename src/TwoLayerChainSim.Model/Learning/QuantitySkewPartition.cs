@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <summary>Every device holds a random sample of the training set; the sizes follow a log-normal distribution.</summary>
 public sealed partial record QuantitySkewPartition : IDataPartitioner
 {
-    [Setting("Deviation of the logarithm of a device's number of samples", "[P]", 0, 5, Name = "quantity-deviation",
+    [Setting("Standard deviation of the logarithm of a device's sample count", "[P]", 0, 5, Name = "quantity-deviation",
         When = "learning.partition=quantity-skew")]
     public double Sigma { get; init; } = 0.5;
 

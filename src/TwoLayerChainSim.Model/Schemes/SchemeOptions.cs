@@ -19,7 +19,7 @@ public sealed record SchemeOptions
     public BlockFlOptions BlockFl { get; init; } = new();
 
     [Section("blockfl")]
-    [ConsensusSetting("Consensus of all devices in the scheme blockfl-bft", "[P] not given by Feng 2022", Name = "consensus")]
+    [ConsensusSetting("Consensus protocol among all devices in blockfl-bft", "[P] not given by Feng 2022", Name = "consensus")]
     public string BlockFlConsensus { get; init; } = "pbft";
 
     /// <summary>FLchain.</summary>

@@ -10,10 +10,10 @@ internal class ClientGroup
     [Setting("Number of clients of this kind", "[P]", 1, ClientsMost)]
     public int Count { get; init; } = 1;
 
-    [Setting("Work of training mu in GHz min (1 GHz min is 6e10 cycles)", "arXiv:2202.10938 (10)", 0, 1e9)]
+    [Setting("Training work mu in GHz min (1 GHz min is 6e10 cycles)", "arXiv:2202.10938 (10)", 0, 1e9)]
     public double TrainingGhzMin { get; init; } = 10;
 
-    [Setting("Upper end of works that are drawn evenly from training-ghz-min on; 0: all have training-ghz-min", "[P]", 0, 1e9)]
+    [Setting("Draw training work uniformly between training-ghz-min and this; 0 gives all clients training-ghz-min", "[P]", 0, 1e9)]
     public double TrainingToGhzMin { get; init; }
 
     /// <summary>The clients of a game one by one with their works of training; null after errors were reported.</summary>

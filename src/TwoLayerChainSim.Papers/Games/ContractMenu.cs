@@ -11,7 +11,7 @@ internal sealed class ContractMenu() : Game(
 {
     private const string Kang = "Kang et al. 2019, Table II";
 
-    [Setting("Number of types, of equal share", Kang + " (10)", 1, 1000)]
+    [Setting("Number of equally common types", Kang + " (10)", 1, 1000)]
     public int Types { get; init; } = 10;
 
     [Setting("Local accuracy epsilon of the worst type", Kang + " (0.2)", 1e-6, 0.999999)]
@@ -20,7 +20,7 @@ internal sealed class ContractMenu() : Game(
     [Setting("Local accuracy epsilon of the best type", Kang + " (0.92)", 1e-6, 0.999999)]
     public double AccuracyHigh { get; init; } = 0.92;
 
-    [Setting("Whether frequencies are kept in order, so that nobody gains by another item", "[P] ironing")]
+    [Setting("Whether frequencies are kept in order, so that nobody gains by choosing another type's item", "[P] ironing")]
     public bool InOrder { get; init; } = true;
 
     [Section]

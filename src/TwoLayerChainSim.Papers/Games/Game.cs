@@ -18,7 +18,7 @@ internal abstract class Game(string kind, string description, string source)
     [Setting("Name of the result folder; default: the name of the file", "[P]")]
     public string Name { get; init; } = "game";
 
-    [Setting("Seed of everything that is random", "[P]", "0", "9223372036854775807")]
+    [Setting("Seed of all random draws", "[P]", "0", "9223372036854775807")]
     public ulong Seed { get; init; } = 1;
 
     public string Description => description;

@@ -8,16 +8,16 @@ namespace TwoLayerChainSim.Papers.Games;
 internal sealed class PrivacyNoiseLevels() : Game(
     "privacy", "The noise with which the releases of a training keep a promise of privacy", "Abadi 2016, arXiv 1607.00133")
 {
-    [Setting("Epsilon of all releases together, for which the noise is looked for", "[P]", 1e-3, 1000)]
+    [Setting("Total epsilon over all releases, for which to find the noise", "[P]", 1e-3, 1000)]
     public double Epsilon { get; init; } = 8;
 
-    [Setting("Probability with which the promise may fail", "Abadi 2016, Sec. 5", 1e-10, 0.5)]
+    [Setting("Probability that the guarantee fails", "Abadi 2016, Sec. 5", 1e-10, 0.5)]
     public double Delta { get; init; } = 1e-5;
 
-    [Setting("Probability with which a record takes part in a release", "Abadi 2016, Sec. 5", 1e-4, 1)]
+    [Setting("Probability that a record is sampled for a release", "Abadi 2016, Sec. 5", 1e-4, 1)]
     public double Rate { get; init; } = 0.01;
 
-    [Setting("Releases, at least one", "Abadi 2016, Sec. 5", 1, 1_000_000)]
+    [Setting("Number of releases", "Abadi 2016, Sec. 5", 1, 1_000_000)]
     public int Releases { get; init; } = 10_000;
 
     public override GameResult? Play(GameFile file)

@@ -10,13 +10,13 @@ internal sealed class ShapleyShares() : Game(
 {
     private const string Wang = "arXiv:2202.10938";
 
-    [Setting("Budget that is shared, in money", Wang + " (1500 less 250 for mining)", 1e-6, 1e12)]
+    [Setting("Money to share", Wang + " (1500 less 250 for mining)", 1e-6, 1e12)]
     public double Budget { get; init; } = 1250;
 
     [Section]
     public ContributionOptions Contribution { get; init; } = new();
 
-    [Setting("Random orders where the values have to be sampled", "[P]", 2, 10_000_000)]
+    [Setting("Random orders to use when values must be sampled", "[P]", 2, 10_000_000)]
     public int Orders { get; init; } = 4000;
 
     public override ClientGroup NewClient() => new();

@@ -130,7 +130,7 @@ internal sealed class StackelbergClient : ClientGroup
 {
     private const string Wang = "arXiv:2202.10938";
 
-    [Setting("Work of mining psi in GHz min", Wang + " (up to 5)", 0, 1e9)]
+    [Setting("Mining work psi in GHz min", Wang + " (up to 5)", 0, 1e9)]
     public double MiningGhzMin { get; init; } = 5;
 
     [Setting("Chip constant: a GHz min of work at q GHz costs rho q^2 money", Wang + " (0.01)", 1e-9, 1e9)]

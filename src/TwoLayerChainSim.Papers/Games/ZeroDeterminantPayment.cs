@@ -20,16 +20,16 @@ internal sealed class ZeroDeterminantPayment() : Game(
     [Setting("How the requestor adapts", "[P] the paper gives no rule")]
     public RequestorPolicy Requestor { get; init; }
 
-    [Setting("First probability that the requestor pays after the leader published", Hu, 0, 1)]
+    [Setting("Initial probability that the requestor pays after the leader published", Hu, 0, 1)]
     public double Q1 { get; init; } = 0.5;
 
-    [Setting("First probability that the requestor pays after the leader did not publish", Hu, 0, 1)]
+    [Setting("Initial probability that the requestor pays after the leader did not publish", Hu, 0, 1)]
     public double Q2 { get; init; } = 0.5;
 
-    [Setting("Step of the adaptation", "[P]", 1e-6, 1)]
+    [Setting("Step size of the adaptation", "[P]", 1e-6, 1)]
     public double Step { get; init; } = 0.02;
 
-    [Setting("Rounds of a run", "[P]", 40, 1_000_000)]
+    [Setting("Rounds per run", "[P]", 40, 1_000_000)]
     public int Rounds { get; init; } = 800;
 
     [Setting("Independent runs", "[P]", 2, 10_000)]

@@ -63,7 +63,7 @@ public class CampaignVerbTests
     {
         var result = InProcessCli.Run("campaign", "--twins", "--protocol", "raft", "--progress", "off", "--format", "csv");
         Assert.Equal(0, result.ExitCode);
-        Assert.Contains("raft: left out", result.Error, StringComparison.Ordinal);
+        Assert.Contains("raft: skipped", result.Error, StringComparison.Ordinal);
         Assert.DoesNotContain("raft,", result.Out, StringComparison.Ordinal);
     }
 

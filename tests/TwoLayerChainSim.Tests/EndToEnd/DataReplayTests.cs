@@ -44,7 +44,7 @@ public class DataReplayTests(TinyStudy study)
         var (other, none) = (Run(config, "--data", others), Run(config));
 
         Assert.Equal((2, 2), (other.ExitCode, none.ExitCode));
-        Assert.Contains($"{others}: these are other data than those of learning", other.Error, StringComparison.Ordinal);
+        Assert.Contains($"{others}: the data do not match learning", other.Error, StringComparison.Ordinal);
         Assert.Contains("--data DIR", none.Error, StringComparison.Ordinal);
     }
 

@@ -20,7 +20,7 @@ public class FolderSafetyTests(TinyStudy study)
         var result = Run(folder, more);
 
         Assert.Equal(2, result.ExitCode);
-        Assert.Contains("holds files of others", result.Error, StringComparison.Ordinal);
+        Assert.Contains("holds unrelated files", result.Error, StringComparison.Ordinal);
         Assert.Equal(["thesis.tex"], Directory.EnumerateFileSystemEntries(folder).Select(Path.GetFileName));
         Assert.Equal("years of work", File.ReadAllText(Path.Combine(folder, "thesis.tex")));
     }

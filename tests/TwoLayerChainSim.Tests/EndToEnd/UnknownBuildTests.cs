@@ -34,7 +34,7 @@ public partial class UnknownBuildTests(TinyStudy study)
         }
         else
         {
-            Assert.Contains("have other numbers when they are made again", resumed.Error, StringComparison.Ordinal);
+            Assert.Contains("give different numbers when repeated", resumed.Error, StringComparison.Ordinal);
         }
     }
 

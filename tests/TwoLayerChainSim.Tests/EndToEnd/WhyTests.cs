@@ -34,7 +34,7 @@ public class WhyTests(TinyStudy study)
         var page = File.ReadAllText(Path.Combine(folder, "report.html"));
         var shares = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "fig5b-stages.csv"));
 
-        Assert.Matches(@"<p class=""answer"">FLchain is slower than Vanilla [^<]+ because [^<]+ of a median episode", page);
+        Assert.Matches(@"<p class=""answer"">FLchain is slower than Vanilla [^<]+ because of [^<]+ s median episode", page);
         Assert.All(shares, scheme => Assert.Equal(1, scheme.Where(cell => cell.Key.EndsWith("_share", StringComparison.Ordinal))
             .Sum(cell => double.Parse(cell.Value, CultureInfo.InvariantCulture)), 1e-9));
     }

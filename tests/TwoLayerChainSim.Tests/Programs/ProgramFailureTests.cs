@@ -11,10 +11,10 @@ public class ProgramFailureTests
     [PythonTheory]
     [InlineData(
         "crash", "1 / 0", "training of device 2 in episode 2: it ended with exit code 1; it wrote: .*ZeroDivisionError: division by zero")]
-    [InlineData("nan", "net[7] = np.nan", "training of device 2 in episode 2: parameter 7 of its answer is NaN; smaller steps may help")]
+    [InlineData("nan", "net[7] = np.nan", "training of device 2 in episode 2: parameter 7 of its answer is NaN; try a lower learning rate")]
     [InlineData("kill", "os.kill(os.getpid(), 9)", "training of device 2 in episode 2: it ended with exit code 137")]
     [InlineData("hang", "time.sleep(1000)", @"training of device 2 in episode 2: no answer within 5 s \(learning.program-timeout\)")]
-    [InlineData("samples", "return len(y) + 1", "training of device 2 in episode 2: it says that it used 21 of 20 samples")]
+    [InlineData("samples", "return len(y) + 1", "training of device 2 in episode 2: it reports using 21 of 20 samples")]
     public void One_run_fails_with_its_reason_and_the_others_are_kept(string name, string fault, string message)
     {
         // In the second replication: the first time is that of the first one, since they run one after the other.
@@ -46,7 +46,7 @@ public class ProgramFailureTests
     [InlineData(
         "serve(net, train, score, data=([1], [1], [1], [0]))", 2,
         @"learning\.data: '.*model\.py' has data of its own; allowed: program")]
-    [InlineData("serve(net, train, lambda *_: (3, 0))", 1, "scoring a model: it says that the accuracy is 3; a share from 0 to 1 is right")]
+    [InlineData("serve(net, train, lambda *_: (3, 0))", 1, "scoring a model: it reports an accuracy of 3; expected a share from 0 to 1")]
     public void What_is_wrong_from_the_start_is_said_before_anything_is_written(string end, int exitCode, string message)
     {
         using var folder = new ProgramFolder(end);
@@ -77,7 +77,7 @@ public class ProgramFailureTests
 
         Assert.Equal(2, result.ExitCode);
         Assert.Contains(
-            "--set: learning.program: there is no program 'no-such-program'; write one that PATH has", result.Error,
+            "--set: learning.program: there is no program 'no-such-program'; name one on the PATH", result.Error,
             StringComparison.Ordinal);
     }
 

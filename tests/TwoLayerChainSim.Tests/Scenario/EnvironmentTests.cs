@@ -67,7 +67,7 @@ public class EnvironmentTests
     [Fact]
     public void Devices_have_the_speeds_of_the_shares()
     {
-        var devices = Read("devices: {cpu-shares: [1 GHz=3, 500 MHz=1]}").Settings.World.Devices;
+        var devices = Read("devices: {cpu-shares: [1 GHz=3, 500 MHz=1], consensus-cpu: 0 Hz}").Settings.World.Devices;
 
         Assert.Equal((1e9, 1e9, 0.5e9), (devices.FrequencyHz(0), devices.FrequencyHz(0.74), devices.FrequencyHz(0.76)));
         Assert.Equal((1e9, 0.875e9), (devices.FastestHz, devices.ReferenceFrequencyHz));

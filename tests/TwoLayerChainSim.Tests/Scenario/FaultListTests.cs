@@ -82,7 +82,7 @@ public class FaultListTests
         Assert.Null(scenario);
         Assert.Equal(
             [
-                "study.yaml:2:12: faults[0].kind: found 'crush'", "study.yaml:3:5: faults[1]: says not whom it takes",
+                "study.yaml:2:12: faults[0].kind: found 'crush'", "study.yaml:3:5: faults[1]: names no victims",
                 "study.yaml:3:19: faults[1].cuont: unknown key", "study.yaml:4:29: faults[2]: found count and fraction",
                 "study.yaml:5:37: faults[3].delay: silent does not take it",
                 "study.yaml:6:26: faults[4].on: found 'devices'", "study.yaml:7:55: faults[5].from-episode: found together with start",

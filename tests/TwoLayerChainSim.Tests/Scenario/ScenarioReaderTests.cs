@@ -88,7 +88,7 @@ public class ScenarioReaderTests
     [InlineData("attacks: { malicious-fraction: 1e400 }", "too large")]
     [InlineData("attacks: { malicious-fraction: 1e-400 }", "too small")]
     [InlineData("attacks: { malicious-fraction: 1e99999 }", "not a number")]
-    [InlineData("attacks: { malicious-fraction: '0,5' }", "decimal sign is '.'")]
+    [InlineData("attacks: { malicious-fraction: '0,5' }", "decimal separator is '.'")]
     [InlineData("attacks: { malicious-fraction: .5 }", "both sides")]
     [InlineData("attacks: { malicious-fraction: 1.5 }", "out of range")]
     [InlineData("attacks: { malicious-fraction: 50 % }", "not a number")]

@@ -53,6 +53,7 @@ internal static class SchemeRuns
     public static ImmutableArray<string> Constant { get; } =
     [
         "backbone.delay-deviation=0 t", "d2d.delay-deviation=0 t", "radio.fading=none", "devices.cpu-min=1 GHz", "devices.cpu-max=1 GHz",
+        "devices.consensus-cpu=1 GHz",
     ];
 
     /// <summary>All schemes as theory data.</summary>

@@ -17,6 +17,7 @@ public class TimeRelationTests
     private static readonly string[] HalfSpeed =
     [
         "time-unit=0.2 s", "blockfl.wait=2 s", "radio.coherence-time=20 ms",
+        "devices.consensus-cpu=1 GHz",
         "devices.cpu-min=0.5 GHz", "devices.cpu-max=1.5 GHz", "crowdsensing.server-cpu=5 GHz", "backbone.rate=0.5 Gbit/s",
         "radio.uplink-bandwidth=10 MHz", "radio.downlink-bandwidth=10 MHz", "d2d.channel-bandwidth=0.5 MHz",
         "radio.noise-density=-170.98970004336019 dBm/Hz", "two-layer.lmuc-mining-rate=0.5 Hz", "blade-fl.block-time=4 s",

@@ -32,6 +32,7 @@ internal static class EnvironmentCatalog
         {
             Unless = ["devices.cpu-min", "devices.cpu-max", "devices.cpu-shares"],
         },
+        new("devices.consensus-cpu", "1.17 GHz", "Yang 2021 (FLASH): the mean of these phones"),
         new("movement.churn", "0.08", "Bonawitz 2019: 6 to 10 % of the devices drop out"),
         new("learning.parameters", "1663370", "McMahan 2017: the convolutional network for digits")
         {

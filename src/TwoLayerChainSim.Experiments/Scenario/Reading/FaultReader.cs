@@ -90,7 +90,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         {
             Error(
                 fields, selectors.Length == 0 ? fields.Origin : fields.Origins[selectors[1]], "",
-                selectors.Length == 0 ? "says not whom it takes" : $"found {string.Join(" and ", selectors)}",
+                selectors.Length == 0 ? "names no victims" : $"found {string.Join(" and ", selectors)}",
                 "exactly one of count, fraction, nodes");
         }
 

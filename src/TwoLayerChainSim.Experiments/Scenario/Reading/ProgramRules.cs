@@ -23,7 +23,7 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
             "learning.data is program", "the program that has the data", "learning.data");
         foreach (var key in learning.Program.IsNone ? [] : WithoutEffect.Where(IsWritten))
         {
-            Warn(key, $"has no effect: {Program} trains as it says itself");
+            Warn(key, $"has no effect: {Program} controls its own training");
         }
     }
 }

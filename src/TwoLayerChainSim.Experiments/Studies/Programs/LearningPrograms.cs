@@ -52,7 +52,7 @@ internal sealed class LearningPrograms : IDisposable
         var hash = HashOf(learning.Program);
         if (learning.ProgramSha256 != "any" && learning.ProgramSha256 != hash)
         {
-            throw Wrong(scenario, Hash, $"'{learning.Program}' is another program than that of the results: its SHA-256 is {hash}", "any");
+            throw Wrong(scenario, Hash, $"'{learning.Program}' is not the program that produced the results: its SHA-256 is {hash}", "any");
         }
 
         var facts = FactsOf(scenario);

@@ -46,7 +46,7 @@ internal sealed class ProgramProcess : IDisposable
     {
         (_command, _timeout, _cancellation) = (command, timeout, cancellation);
         var program = Executable.Find(command) ?? throw new ProgramException(
-            $"there is no program '{command.Words[0]}'; write one that PATH has, or a path from the scenario's folder {command.Folder}");
+            $"there is no program '{command.Words[0]}'; name one on the PATH, or a path from the scenario's folder {command.Folder}");
         var start = new ProcessStartInfo(program, command.Words[1..])
         {
             WorkingDirectory = command.Folder,

@@ -52,7 +52,7 @@ internal sealed class ProgramTrainer(LearningProgram program, ProgramFacts facts
             var samples = BinaryPrimitives.ReadInt32LittleEndian(used);
             if (samples < 1 || samples > shard.Count)
             {
-                throw process.Failure(doing, $"it says that it used {samples} of {shard.Count} samples");
+                throw process.Failure(doing, $"it reports using {samples} of {shard.Count} samples");
             }
 
             Require(process, doing, task.Update.Span, start);
@@ -73,7 +73,7 @@ internal sealed class ProgramTrainer(LearningProgram program, ProgramFacts facts
             var accuracy = BinaryPrimitives.ReadDoubleLittleEndian(answer);
             return accuracy is >= 0 and <= 1
                 ? new EvaluationResult(accuracy, BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(sizeof(double))))
-                : throw process.Failure(Doing, $"it says that the accuracy is {accuracy}; a share from 0 to 1 is right");
+                : throw process.Failure(Doing, $"it reports an accuracy of {accuracy}; expected a share from 0 to 1");
         });
     }
 
@@ -119,7 +119,7 @@ internal sealed class ProgramTrainer(LearningProgram program, ProgramFacts facts
         if (!TensorPrimitives.IsFiniteAll(answer) && TensorPrimitives.IsFiniteAll<float>(start))
         {
             var at = answer.ToArray().AsSpan().IndexOf(Array.Find(answer.ToArray(), value => !float.IsFinite(value)));
-            throw process.Failure(doing, $"parameter {at} of its answer is {answer[at]}; smaller steps may help");
+            throw process.Failure(doing, $"parameter {at} of its answer is {answer[at]}; try a lower learning rate");
         }
     }
 }

@@ -7,13 +7,13 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// <summary>What once chose how messages are simulated; every message is an event now. Kept for programs that name it.</summary>
 public enum Fidelity
 {
-    [Choice("Without effect", "[P]")]
+    [Choice("No effect", "[P]")]
     Auto,
 
-    [Choice("Without effect", "[P]")]
+    [Choice("No effect", "[P]")]
     Message,
 
-    [Choice("Without effect", "[P]")]
+    [Choice("No effect", "[P]")]
     Round,
 }
 

@@ -5,6 +5,6 @@ public static class Amnesia
 {
     /// <summary>The misbehaviour.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
-        "amnesia", "Is down and begins anew without any memory", MisbehaviourEntry.Byzantine,
+        "amnesia", "Crashes and restarts with no memory", MisbehaviourEntry.Byzantine,
         scene => CrashedReplica.Of(scene.Fault, forgets: true));
 }

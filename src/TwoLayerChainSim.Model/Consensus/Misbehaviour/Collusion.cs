@@ -5,8 +5,8 @@ internal static class Collusion
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "collude",
-        "Proposes and accepts nothing but what the coalition poisoned: the aggregate times minus strength, or a block with the "
-            + "updates of malicious devices only; captures a committee in which it holds a quorum",
+        "Proposes and accepts only the coalition's poison: the aggregate times minus strength, or a block of malicious updates; "
+        + "captures any committee in which it holds a quorum",
         "[P] committee capture")
     {
         Apply = Hit,

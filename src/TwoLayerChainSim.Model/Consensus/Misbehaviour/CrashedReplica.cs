@@ -21,7 +21,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
 
     /// <summary>The misbehaviour.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
-        "crash", "Is down and goes on with the state it had; with pause, what arrives meanwhile waits instead of being lost",
+        "crash", "Crashes and later resumes with its state; with pause, messages wait instead of being lost",
         "[P] crash and recovery with stable storage", scene => Of(scene.Fault, forgets: false))
     {
         Apply = scene =>

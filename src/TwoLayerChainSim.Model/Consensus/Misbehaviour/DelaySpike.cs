@@ -6,5 +6,5 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class DelaySpike
 {
     public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
-        "delay-spike", "Consensus messages take longer by delay", ["delay"], (fault, _) => new(MessageFate.Hold, fault.Delay));
+        "delay-spike", "Adds the given delay to consensus messages", ["delay"], (fault, _) => new(MessageFate.Hold, fault.Delay));
 }

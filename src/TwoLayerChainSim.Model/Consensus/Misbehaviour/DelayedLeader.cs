@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool everything = false) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "delayed-leader", "When it leads, proposes later by delay", "[P] performance attack",
+        "delayed-leader", "As leader, proposes late by the given delay", "[P] performance attack",
         scene => new DelayedLeader(scene.Fault.Delay, scene.Fault.Window))
     {
         Apply = scene => scene.Behave(),

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow window) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "double-voting", "Votes for a value and for another one", MisbehaviourEntry.Byzantine,
+        "double-voting", "Votes for two different values", MisbehaviourEntry.Byzantine,
         scene => new DoubleVotingReplica(scene.Coalition, scene.Fault.Window))
     {
         Lies = true,

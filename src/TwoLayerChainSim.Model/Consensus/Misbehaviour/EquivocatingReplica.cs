@@ -11,7 +11,7 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
 {
     /// <summary>The misbehaviour.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
-        "equivocating-leader", "When it leads, proposes two equally valid blocks to two halves; those chosen vote for both",
+        "equivocating-leader", "As leader, proposes a different valid block to each half; its accomplices vote for both",
         MisbehaviourEntry.Byzantine,
         scene => new EquivocatingReplica(scene.Coalition, scene.Committee.Variant, scene.Fault.Window))
     {

@@ -3,13 +3,13 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>One fault of a scenario: what, where, when, how strongly.</summary>
 public sealed record FaultSpec
 {
-    [Setting("Names the random draws of the fault; without it the kind, with a number from the second one on", "[P]")]
+    [Setting("Name that seeds the fault's random draws; defaults to its kind, numbered if repeated", "[P]")]
     public string Name { get; init; } = "";
 
     [MisbehaviourSetting("What goes wrong", "[P] required")]
     public required MisbehaviourEntry Kind { get; init; }
 
-    [Setting("Among whom it chooses; each kind has its own default", "[P]")]
+    [Setting("Group from which victims are chosen; the default depends on the kind", "[P]")]
     public FaultTarget On { get; init; } = FaultTarget.Validators;
 
     [Setting("Which committees it hits", "[P]", Name = "layer")]
@@ -23,16 +23,16 @@ public sealed record FaultSpec
     [Section]
     public FaultWindow Window { get; init; } = FaultWindow.Always;
 
-    [Setting("First episode in which it is on, instead of start", "[P]", 1, 100_000, Name = "from-episode")]
+    [Setting("First episode of the fault; replaces start", "[P]", 1, 100_000, Name = "from-episode")]
     public int FirstEpisode { get; init; } = 1;
 
-    [Setting("Last episode in which it is on, instead of stop", "[P]", 1, 100_000, Name = "to-episode")]
+    [Setting("Last episode of the fault; replaces stop", "[P]", 1, 100_000, Name = "to-episode")]
     public int LastEpisode { get; init; } = 100_000;
 
     [Setting("Probability that a message is hit", "[P]", 0, 1)]
     public double Probability { get; init; } = 1;
 
-    [Setting("How late a proposal or message is; of held and doubled messages the longest time", "[P]", "0 t", "1000000 t")]
+    [Setting("Delay of a proposal or message; the maximum for reordered and duplicated messages", "[P]", "0 t", "1000000 t")]
     public SimDuration Delay { get; init; }
 
     [Setting("How many times slower a device is", "[P]", 1, 1_000_000)]
@@ -41,13 +41,13 @@ public sealed record FaultSpec
     [Setting("How strongly a coalition poisons an aggregate", "[P]", 0, 1_000_000)]
     public double Strength { get; init; } = 1;
 
-    [Setting("Which of the ways to misbehave, where a kind has several", "[P]", 0, 7)]
+    [Setting("Which form of the misbehaviour, if the kind has several", "[P]", 0, 7)]
     public int Variant { get; init; }
 
     [Setting("Whether messages and timers wait for the end of a crash", "[P]", Name = "pause")]
     public bool Pauses { get; init; }
 
-    [Setting("Whether a partition lets messages to those chosen pass", "[P]")]
+    [Setting("Whether the nodes cut off by a partition still receive messages", "[P]")]
     public bool OneWay { get; init; }
 
     /// <summary>A crash happens after this many inputs (messages and timers) instead of at the start; 0 for not. Default 0.</summary>
@@ -70,22 +70,22 @@ public enum FaultTarget
     [Choice("The members of each committee, by their position in it", "[P]")]
     Validators,
 
-    [Choice("All MEC nodes, in every committee in which they are", "[P]")]
+    [Choice("MEC nodes, in all their committees", "[P]")]
     MecNodes,
 
-    [Choice("All devices, in every committee in which they are", "[P]")]
+    [Choice("Devices, in all their committees", "[P]")]
     Devices,
 
-    [Choice("Malicious devices in the episodes in which they strike, in every committee in which they are", "[P]")]
+    [Choice("Malicious devices while they attack, in all their committees", "[P]")]
     MaliciousDevices,
 
-    [Choice("MEC nodes in the episodes in which they malfunction, in every committee in which they are", "[P]")]
+    [Choice("MEC nodes while they malfunction, in all their committees", "[P]")]
     MalfunctioningMecNodes,
 
-    [Choice("The members of each committee, those with the highest recorded reputation first", "[P]")]
+    [Choice("The members of each committee, highest reputation first", "[P]")]
     BestReputed,
 
-    [Choice("The members of each committee, the first leader first and the others in their turn", "[P]")]
+    [Choice("The members of each committee, in the order in which they lead", "[P]")]
     Leaders,
 
     [Choice("The links between the members of each committee; they are chosen by fraction", "[P]")]
@@ -98,14 +98,14 @@ public enum FaultTarget
 /// </summary>
 public sealed record FaultSelection
 {
-    [Setting("How many it takes, at random; a larger count takes the same ones and more. One of count, fraction, nodes is required",
+    [Setting("Number of random victims; a larger count includes those of a smaller one. Give one of count, fraction and nodes",
         "[P]", 0, 1_000_000)]
     public int Count { get; init; }
 
-    [Setting("Share that it takes, at random", "[P]", 0, 1)]
+    [Setting("Share of the group to choose at random", "[P]", 0, 1)]
     public double Fraction { get; init; }
 
-    [Setting("Numbers from 0 of those that it takes", "[P]", 0, 1_000_000)]
+    [Setting("The victims' numbers, counted from 0", "[P]", 0, 1_000_000)]
     public ImmutableArray<int> Nodes { get; init; } = [];
 
     /// <summary>Every candidate.</summary>
@@ -134,7 +134,7 @@ public sealed record FaultSelection
 /// <summary>When a fault is on.</summary>
 /// <param name="End">First instant after it; <see cref="Never"/> for a fault that does not end.</param>
 public sealed record FaultWindow(
-    [property: Setting("When it begins, since the start of the run", "[P]", "0 s", "1000000 h", Unit = "s")] SimTime Start,
+    [property: Setting("When it begins, counted from the start of the run", "[P]", "0 s", "1000000 h", Unit = "s")] SimTime Start,
     [property: Setting("When it ends", "[P]", "0 s", "1000000 h", Name = "stop")] SimTime End)
 {
     /// <summary>The end of what does not end: a million hours, which no run reaches.</summary>

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class LateReplica
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "late", "Sends everything later by delay", MisbehaviourEntry.Byzantine,
+        "late", "Sends everything late by the given delay", MisbehaviourEntry.Byzantine,
         scene => new DelayedLeader(scene.Fault.Delay, scene.Fault.Window, everything: true))
     {
         Needs = ["delay"],

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class MessageDuplication
 {
     public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
-        "duplication", "Consensus messages arrive twice with probability, the copy up to delay later", ["probability", "delay"],
+        "duplication", "Duplicates consensus messages with the given probability; the copy arrives up to delay later", ["probability",
+        "delay"],
         (fault, stream) => MessageReordering.Draw(MessageFate.Duplicate, fault, stream));
 }

@@ -6,6 +6,6 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class MessageLoss
 {
     public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
-        "loss", "Consensus messages are lost with probability", ["probability"],
+        "loss", "Drops consensus messages with the given probability", ["probability"],
         (fault, stream) => stream.NextDouble() < fault.Probability ? MessageVerdict.Drop : MessageVerdict.Pass);
 }

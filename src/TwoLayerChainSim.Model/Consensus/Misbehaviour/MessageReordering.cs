@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class MessageReordering
 {
     public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
-        "reordering", "Consensus messages are held with probability for up to delay, so that others overtake them",
+        "reordering", "Holds consensus messages for up to delay with the given probability, so that others overtake them",
         ["probability", "delay"], (fault, stream) => Draw(MessageFate.Hold, fault, stream));
 
     /// <summary>With the probability of a fault its fate and a part of its delay; else nothing.</summary>

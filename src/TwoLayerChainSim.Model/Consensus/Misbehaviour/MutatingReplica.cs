@@ -6,7 +6,7 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
     private const int OneIn = 4;
 
     public static MisbehaviourEntry Entry { get; } = new(
-        "mutate", "Changes one of four messages: a view or height more or less, another value or kind, or no body",
+        "mutate", "Corrupts one message in four: a view or height off by one, another value or kind, or no body",
         MisbehaviourEntry.Byzantine, scene => new MutatingReplica(scene.Fault.Window, scene.Seed))
     {
         Lies = true,

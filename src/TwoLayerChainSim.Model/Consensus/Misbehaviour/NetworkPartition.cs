@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class NetworkPartition
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "partition", "No consensus message passes between those chosen and the others; with one-way, only none from those chosen",
+        "partition", "Cuts consensus messages between the chosen nodes and the rest; with one-way, only those they send",
         "[P] network partition that heals")
     {
         Apply = Hit,

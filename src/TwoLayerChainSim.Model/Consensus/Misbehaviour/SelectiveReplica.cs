@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool anew) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "selective", "Sends nothing to half of the receivers: always the same ones, or with an odd variant others each time",
+        "selective", "Ignores half of its receivers: always the same half, or a new one each time with an odd variant",
         MisbehaviourEntry.Byzantine,
         scene => new SelectiveReplica(scene.Fault.Window, scene.Seed, anew: scene.Fault.Variant % 2 != 0))
     {

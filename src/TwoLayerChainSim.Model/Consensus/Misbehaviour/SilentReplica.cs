@@ -5,7 +5,7 @@ public sealed class SilentReplica(FaultWindow window) : TamperingReplica(window)
 {
     /// <summary>The misbehaviour.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
-        "silent", "Sends no consensus message, although it listens", MisbehaviourEntry.Byzantine,
+        "silent", "Listens but sends no consensus messages", MisbehaviourEntry.Byzantine,
         scene => new SilentReplica(scene.Fault.Window))
     {
         Verb = "silent",

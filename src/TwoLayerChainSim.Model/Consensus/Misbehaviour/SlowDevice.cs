@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class SlowDevice
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "slow-device", "The clock of a device's processor is slower by factor: it trains, judges and handles messages later",
+        "slow-device", "Slows a device's training, checks and message handling by the given factor",
         "[P] straggler")
     {
         Apply = scene => scene.Change(

@@ -12,7 +12,7 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
 {
     /// <summary>The misbehaviour.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
-        "twin", "Is two correct validators under one identity; variants say who talks with whom",
+        "twin", "Runs two correct validators under one identity; the variant sets who talks to whom",
         "Bano et al. 2021: Twins",
         scene => new TwinReplica(new HalvedTwinLinks(scene.Fault.Variant, scene.Seed), scene.Committee.Variant, scene.Coalition.Twins))
     {

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "wrong-aggregate", "When it leads, proposes a block with a wrong result", "Feng 2022: malfunctioning MEC nodes",
+        "wrong-aggregate", "As leader, proposes a block with a wrong result", "Feng 2022: malfunctioning MEC nodes",
         scene => new WrongProposal(scene.Fault.Window))
     {
         Lies = true,

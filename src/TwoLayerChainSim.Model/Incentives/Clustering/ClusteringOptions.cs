@@ -6,21 +6,21 @@ public enum ClusteringMethod
     [Choice("By z-scores of six features of reputation and behaviour", "[P]")]
     KMeans,
 
-    [Choice("By two numbers to which a network 6-8-2-8-6 reduces these scores", "Feng 2022; [P] network")]
+    [Choice("By the two numbers to which a 6-8-2-8-6 network reduces these scores", "Feng 2022; [P] network")]
     Autoencoder,
 }
 
 /// <summary>How devices are clustered. The papers give none of it.</summary>
 public sealed record ClusteringOptions
 {
-    [Setting("Types of devices: clusters by reputation and behaviour, fewer where fewer devices differ",
+    [Setting("Maximum number of device types, clustered by reputation and behaviour",
         "[P]; Kang 2019: 10", 1, 100)]
     public int Types { get; init; } = 3;
 
     [Setting("How devices are divided into types", "Feng 2022; [P]", Name = "clustering")]
     public ClusteringMethod Method { get; init; } = ClusteringMethod.KMeans;
 
-    [Setting("Last rounds of a device that count for its type", "[P]", 1, 10_000)]
+    [Setting("Number of recent rounds that decide a device's type", "[P]", 1, 10_000)]
     public int Rounds { get; init; } = 10;
 
     [Setting("Devices with a lower reputation are offered no contract", "Kang 2019, Table II", 0, 1)]

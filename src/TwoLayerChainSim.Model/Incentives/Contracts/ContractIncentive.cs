@@ -18,7 +18,7 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
 {
     /// <summary>The entry in the catalogue.</summary>
     public static IncentiveEntry Entry { get; } = new(
-        "contract", "Devices take items of a contract made for their types, which reputation and behaviour decide", "Kang 2019",
+        "contract", "Devices are typed by reputation and behaviour, and each picks an item from a contract", "Kang 2019",
         context => new ContractIncentive(context.Task, context.Options.Contract, context.Streams))
     {
         Style = new("Contract", PlotStyle.Blue, "7 2 2 2", Marker.Diamond, IsOpen: false),

@@ -24,10 +24,10 @@ public sealed record ContractIncentiveOptions
     [Setting("Logarithm in the local iterations log(1/accuracy) of a type", "[P]; not given")]
     public IterationLogarithm Logarithm { get; init; } = Paper.Logarithm;
 
-    [Setting("Longest time of a global iteration", Kang, 10.001, 1e9)]
+    [Setting("Time limit of a global iteration", Kang, 10.001, 1e9)]
     public double LongestTime { get; init; } = Paper.LongestTime;
 
-    [Setting("Budget of an episode over devices under contract", Kang, 1e-6, 1e9)]
+    [Setting("Budget per episode and device under contract", Kang, 1e-6, 1e9)]
     public double BudgetPerDevice { get; init; } = 100;
 
     [Setting("Weight of the publisher's satisfaction with short times", Kang, 1e-6, 1e9)]
@@ -36,24 +36,24 @@ public sealed record ContractIncentiveOptions
     [Setting("Cost of a unit of reward to the publisher", Kang, 1e-6, 1e9)]
     public double RewardCost { get; init; } = Paper.RewardCost;
 
-    [Setting("Energy of a cycle over the squared frequency", Kang, 1e-9, 1e9)]
+    [Setting("Energy per cycle divided by the squared frequency", Kang, 1e-9, 1e9)]
     public double EnergyCoefficient { get; init; } = Paper.EnergyCoefficient;
 
-    [Setting("CPU frequency for a unit of the contract's; its items of 0.5 to 0.7 lie within 1 to 3 GHz", "[P]",
+    [Setting("CPU frequency per frequency unit of the contract; items of 0.5 to 0.7 then fit devices of 1 to 3 GHz", "[P]",
         "1 kHz", "1000 GHz")]
     public double FrequencyUnitHz { get; init; } = 2e9;
 
-    [Setting("Tokens for a unit of the contract's rewards", "[P]", 1e-6, 1e6)]
+    [Setting("Tokens per reward unit of the contract", "[P]", 1e-6, 1e6)]
     public double RewardUnit { get; init; } = 0.01;
 
-    [Setting("Multiple of the computing time at the agreed frequency after which an update is not used and not paid",
+    [Setting("An update is neither used nor paid once it takes this multiple of the agreed computing time",
         "[P]", 1, 1e6)]
     public double Patience { get; init; } = 2;
 
-    [Setting("Tokens for who proposed a local block", "Feng 2022, Table 1; [P] value", 0, 1e6)]
+    [Setting("Tokens for the proposer of a local block; changes incomes, not what devices do", "Feng 2022, Table 1; [P] value", 0, 1e6)]
     public double BlockReward { get; init; } = 1;
 
-    [Setting("Tokens for a megabyte that a device sent to devices", "Feng 2022, Table 1; [P] value", 0, 1e6)]
+    [Setting("Tokens per megabyte sent to other devices; changes incomes, not what devices do", "Feng 2022, Table 1; [P] value", 0, 1e6)]
     public double RelayReward { get; init; } = 1;
 
     /// <summary>The contract problem of an episode.</summary>

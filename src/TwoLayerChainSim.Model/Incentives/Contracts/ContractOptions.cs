@@ -19,10 +19,10 @@ public sealed record ContractOptions
     [Setting("Number of workers", Kang, 1, 1e9)]
     public int Workers { get; init; } = 100;
 
-    [Setting("CPU cycles for a sample", Kang, 1e-9, 1e12)]
+    [Setting("CPU cycles per sample", Kang, 1e-9, 1e12)]
     public double CyclesPerSample { get; init; } = 5;
 
-    [Setting("Samples of a worker", Kang, 1e-9, 1e12)]
+    [Setting("Samples per worker", Kang, 1e-9, 1e12)]
     public double Samples { get; init; } = 20;
 
     [Setting("Time to send an update", Kang, 0, 1e12)]
@@ -31,7 +31,7 @@ public sealed record ContractOptions
     [Setting("Energy to send an update", Kang, 0, 1e12)]
     public double CommunicationEnergy { get; init; } = 20;
 
-    [Setting("Longest time of a global iteration", Kang, 1e-9, 1e12)]
+    [Setting("Time limit of a global iteration", Kang, 1e-9, 1e12)]
     public double LongestTime { get; init; } = 600;
 
     [Setting("Budget for the rewards of all workers", Kang, 1e-9, 1e15)]

@@ -15,22 +15,22 @@ public sealed record DataSubmissionOptions
         Hu, 0, 1e6)]
     public double LeakageSlope { get; init; } = 3;
 
-    [Setting("Constant beta of this extra reward", Hu, 0, 1e6)]
+    [Setting("Constant term beta of the reward for leaking", Hu, 0, 1e6)]
     public double LeakageConstant { get; init; } = 2;
 
     /// <summary>Privacy leakage degree θ of the server, its private information, [0, 1]. Default 0.5.</summary>
     public double PrivacyLeakage { get; init; } = 0.5;
 
-    [Setting("Greatest value that a device may ask for a datum", Hu, 1e-6, 1e6)]
+    [Setting("Highest value a device may ask for a datum", Hu, 1e-6, 1e6)]
     public double MaxValue { get; init; } = 50;
 
-    [Setting("Greatest profit that a server may offer for it", Hu, 1e-6, 1e6)]
+    [Setting("Highest profit a server may offer for a datum", Hu, 1e-6, 1e6)]
     public double MaxProfit { get; init; } = 500;
 
     [Setting("Cost of sensing a datum", Hu, 0, 1e6)]
     public double SensingCost { get; init; } = 2;
 
-    [Setting("Expected loss eta xi of a device by leakage, per unit of value; up to 1 it asks for the greatest value",
+    [Setting("A device's expected loss eta xi from leakage, per unit of value; up to 1 it asks for the highest value",
         "Hu 2021, Fig. 3 (0 to 225)", 0, 1e6)]
     public double LossPerValue { get; init; } = 4;
 

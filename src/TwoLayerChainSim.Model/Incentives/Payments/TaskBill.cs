@@ -7,13 +7,13 @@ namespace TwoLayerChainSim.Model.Incentives.Payments;
 /// </summary>
 public sealed record TaskRates
 {
-    [Setting("Reward of an edge server for a round of learning", "[P] no rates in Hu 2021", 0, 1e6)]
+    [Setting("An edge server's reward per round of learning", "[P] no rates in Hu 2021", 0, 1e6)]
     public double LearningReward { get; init; } = 1;
 
-    [Setting("Reward of the leader for an aggregation", "[P] no rates in Hu 2021", 0, 1e6)]
+    [Setting("The leader's reward per aggregation", "[P] no rates in Hu 2021", 0, 1e6)]
     public double AggregationReward { get; init; } = 1;
 
-    [Setting("Reward of the leader for a block", "[P] no rates in Hu 2021", 0, 1e6)]
+    [Setting("The leader's reward per block", "[P] no rates in Hu 2021", 0, 1e6)]
     public double BlockReward { get; init; } = 1;
 }
 

@@ -46,7 +46,7 @@ public sealed record PbftTimingOptions
     [Setting("Time to verify a signature", "[P]", "0 s", "10 s")]
     public double VerifyTimeSeconds { get; init; } = 0.0002;
 
-    [Setting("Handling of a received message on a single host", "[P]", "0 s", "10 s")]
+    [Setting("Time to handle a received message on a single host", "[P]", "0 s", "10 s")]
     public double HandlingTimeSeconds { get; init; } = 0.002;
 
     /// <summary>

@@ -8,7 +8,7 @@ public enum ContributionReading
     [Choice("By the distance of its mean training work from the target", "arXiv:2202.10938, (5)")]
     Mean,
 
-    [Choice("By the distance of its sum of training works over all devices", "[P]")]
+    [Choice("By the distance of its total training work, divided among all devices", "[P]")]
     Sum,
 
     [Choice("By the squared distance of its mean", "[P]")]
@@ -22,7 +22,7 @@ public sealed record ContributionOptions
         Name = "contribution-target-ghz-min")]
     public double TargetGhzMin { get; init; } = 10;
 
-    [Setting("Contribution of a set of clients, by which payments for training are bounded", "arXiv:2202.10938",
+    [Setting("How to value a set of clients; the resulting Shapley shares cap payments for training", "arXiv:2202.10938",
         Name = "shapley-reading")]
     public ContributionReading Reading { get; init; } = ContributionReading.Mean;
 }

@@ -14,7 +14,7 @@ public enum ClientRule
     [Choice("Best frequencies, no loss in both tasks together", "[P]")]
     JointIr,
 
-    [Choice("Best frequencies where payments end at their bounds", "[P]")]
+    [Choice("Best frequencies when payments are capped", "[P]")]
     Capped,
 }
 

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// <summary>How the model owner, the leader, prices the work of a client.</summary>
 public enum LeaderRule
 {
-    [Choice("The least prices that win a device: the optimum of Problem 2", "[P] closed form")]
+    [Choice("The lowest prices a device accepts: the optimum of Problem 2", "[P] closed form")]
     Exact,
 
     [Choice("Theorem 3.2 with its exponent corrected: exhausts both bounds", "arXiv:2202.10938")]
@@ -17,7 +17,7 @@ public enum LeaderRule
     [Choice("Theorem 4.1, for devices that report their work", "arXiv:2202.10938")]
     PublishedIncomplete,
 
-    [Choice("One price that wins the largest work, whatever is reported", "[P] incentive compatible")]
+    [Choice("One price that suits the largest workload, whatever devices report", "[P] incentive compatible")]
     PostedPrice,
 }
 

@@ -14,7 +14,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 {
     /// <summary>The entry in the catalogue.</summary>
     public static IncentiveEntry Entry { get; } = new(
-        "stackelberg", "The publisher prices CPU time, devices choose frequencies or stand aside", "arXiv:2202.10938",
+        "stackelberg", "The publisher prices CPU time; devices choose their frequencies or opt out", "arXiv:2202.10938",
         context => new StackelbergIncentive(context.Task, context.Options.Stackelberg, context.Streams))
     {
         Style = new("Stackelberg", PlotStyle.Vermillion, "7 2", Marker.Square, IsOpen: false),

@@ -13,49 +13,56 @@ public sealed record StackelbergIncentiveOptions
     [Setting("How the task publisher prices a minute of training and of consensus", Wang)]
     public LeaderRule Leader { get; init; } = LeaderRule.Exact;
 
-    [Setting("How a device answers prices", Wang)]
+    [Setting("How a device responds to prices", Wang)]
     public ClientRule Client { get; init; } = ClientRule.Exact;
 
     [Setting("Chip constant in tokens / (GHz^3 min): a GHz min of work at q GHz costs a device rho q^2 tokens",
         Wang + " (0.01)", 1e-9, 1e9, Name = "rho")]
     public double ChipConstant { get; init; } = 1;
 
-    [Setting("Budget of an episode of a task in tokens", Wang + " (1500 for works of 10 GHz min)", 1e-6, 1e9)]
+    [Setting("Tokens per episode and task. For the exact leader only a cap, with no effect until payments reach it (the default "
+        + "is far above them); the published leaders spend it", Wang + " (1500 for works of 10 GHz min)", 1e-6, 1e9)]
     public double Budget { get; init; } = 150;
 
-    [Setting("Part of the budget for consensus, the same bound for each device; the rest is shared by contribution",
+    [Setting("Part of the budget for consensus, split evenly; the rest is split by Shapley shares. Like stackelberg.budget, "
+        + "only a cap for the exact leader",
         Wang, 0, 1e9)]
     public double MiningBudget { get; init; } = 100;
 
-    [Setting("Weight of a minute and of a token against the model's value; devices that cost more than they add are not taken",
+    [Setting("Weight of minutes and tokens against the model's value; no effect until a device costs more than it adds and is turned away",
         Wang, 0, 1e6, Name = "xi")]
     public double TimeAndMoneyWeight { get; init; } = 0.1;
 
-    [Setting("Value in tokens of a model after unlimited training", "[P]", 1e-6, 1e9)]
+    [Setting("Value of a fully trained model in tokens; never changes prices, and has no effect until a device costs more than it adds",
+        "[P]", 1e-6, 1e9)]
     public double ModelValue { get; init; } = 100;
 
-    [Setting("Mean devices whose training gives 1 - 1/e of that value", "[P]", 0.001, 1e6)]
+    [Setting("Number of average devices whose training yields 1 - 1/e of stackelberg.model-value; matters only when that does", "[P]",
+        0.001, 1e6)]
     public double ModelValueDevices { get; init; } = 100;
 
-    [Setting("Computing time for training and consensus of an episode; later updates are not used; 0 s follows stackelberg.pace",
+    [Setting("Computing time allowed for training and consensus per episode; late updates are dropped; 0 s derives it from "
+        + "stackelberg.pace",
         Wang, "0 s", "24 h")]
     public double DeadlineSeconds { get; init; }
 
-    [Setting("Frequency at which the device with the most work just meets the deadline, when that is 0 s",
+    [Setting("Frequency at which the busiest device just meets the deadline, if stackelberg.deadline is 0 s",
         "[P] within 1 to 3 GHz", "1 kHz", "1000 GHz")]
     public double PaceHz { get; init; } = 1.5e9;
 
-    [Setting("Share by which the optimal prices are raised", "[P] no knife's edge", 0, 10)]
+    [Setting("Markup on the optimal prices; changes payments only", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
-    [Setting("Contribution of a set of devices, by which payments for training are bounded", Wang,
+    [Setting("How to value a set of devices for the Shapley shares of the budget; no effect unless workloads differ and the budget binds",
+        Wang,
         Name = "shapley-reading")]
     public ContributionReading Reading { get; init; } = ContributionReading.Mean;
 
-    [Setting("Target of the contribution as a multiple of the largest training work", Wang + " (1)", 0.001, 1000)]
+    [Setting("Target contribution as a multiple of the largest training workload; no effect unless workloads differ and the budget binds",
+        Wang + " (1)", 0.001, 1000)]
     public double ContributionTarget { get; init; } = 1;
 
-    [Setting("Least share of its samples that a device may train on when all do not fit deadline and budget; 1 never cuts",
+    [Setting("Smallest share of its samples a device may train on to fit deadline and budget; 1 never cuts",
         "[P]", 0.001, 1)]
     public double WorkShareMin { get; init; } = 1;
 }

@@ -25,7 +25,7 @@ public sealed record StackelbergOptions
     [Setting("Budget eta of the round in money", Wang + " (1500)", 1e-6, 1e12)]
     public double Budget { get; init; } = 1500;
 
-    [Setting("Part of the budget for mining, the same bound for each client", Wang + " (5 a client)", 0, 1e12)]
+    [Setting("Part of the budget for mining, split evenly among the clients", Wang + " (5 a client)", 0, 1e12)]
     public double MiningBudget { get; init; } = 250;
 
     [Setting("Weight of a minute and of a unit of money against the value of the model", Wang + " (0.1)", 0, 1e6,
@@ -36,16 +36,16 @@ public sealed record StackelbergOptions
     [Section]
     public ContributionOptions Contribution { get; init; } = new();
 
-    [Setting("How the model owner prices", Wang)]
+    [Setting("How the model owner sets prices", Wang)]
     public LeaderRule Leader { get; init; } = LeaderRule.Exact;
 
-    [Setting("Share by which the exact prices are raised", "[P] no knife's edge", 0, 10)]
+    [Setting("Markup on the exact prices", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
-    [Setting("How a client answers prices", Wang)]
+    [Setting("How a client responds to prices", Wang)]
     public ClientRule Client { get; init; } = ClientRule.Exact;
 
-    [Setting("What a model is worth by the work X of training in it", "[P]")]
+    [Setting("Value of a model as a function of its training work X", "[P]")]
     public ModelValue Value { get; init; } = ModelValue.Linear;
 
     [Setting("Scale of the value in money", "[P]", 1e-9, 1e12)]
@@ -54,10 +54,10 @@ public sealed record StackelbergOptions
     [Setting("Reference work of the value in GHz min", "[P]", 1e-9, 1e12)]
     public double ValueReference { get; init; } = 100;
 
-    [Setting("Whether clients that cost more than they add are not taken", "[P]", Name = "selective")]
+    [Setting("Whether to turn away clients that cost more than they add", "[P]", Name = "selective")]
     public bool IsSelective { get; init; } = true;
 
-    [Setting("Least share of its training that a client may be left with; 1 never cuts", "[P]", 0.001, 1)]
+    [Setting("Smallest share to which a client's training may be cut; 1 never cuts", "[P]", 0.001, 1)]
     public double WorkShareMin { get; init; } = 1;
 
     /// <summary>

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <summary>How leaders play the payment game.</summary>
 public enum LeaderPolicy
 {
-    [Choice("Enforces payoff of leader - 6 = chi (of requestor - 6)", "Hu 2021, Theorem IV.2")]
+    [Choice("Enforces leader's payoff - 6 = chi (requestor's payoff - 6)", "Hu 2021, Theorem IV.2")]
     ZeroDeterminant,
 
     [Choice("Does what the requestor did: the zero-determinant strategy of chi 1 and phi 1/5", "Hu 2021, Fig. 7")]

@@ -18,10 +18,10 @@ public enum PaymentOutcome
 
 /// <summary>One number per outcome of a round: payoffs, probabilities of the leader, or a stationary distribution.</summary>
 public sealed record PerOutcome(
-    [property: Setting("Payoff when it is published and paid", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cc,
-    [property: Setting("Payoff when it is published and not paid", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cd,
-    [property: Setting("Payoff when it is paid and not published", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Dc,
-    [property: Setting("Payoff when neither is done", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Dd)
+    [property: Setting("Payoff when the model is published and paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cc,
+    [property: Setting("Payoff when the model is published but not paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cd,
+    [property: Setting("Payoff when the model is paid for but not published", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Dc,
+    [property: Setting("Payoff when the model is neither published nor paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Dd)
 {
     /// <summary>The number of an outcome.</summary>
     public double this[PaymentOutcome outcome] => outcome switch

@@ -8,15 +8,15 @@ public sealed record CompressionOptions
     /// <summary>Bits of a parameter in single precision.</summary>
     internal const int FullBits = 32;
 
-    [Setting("Share of its parameters that an update has, the largest ones; where they are is sent too",
+    [Setting("Share of parameters an update keeps, largest first; their positions are sent too",
         "Aji & Heafield 2017, arXiv 1704.05021 (top-k)", 0.0001, 1)]
     public double Keep { get; init; } = 1;
 
-    [Setting("Bits of each parameter, its sign among them: steps of equal size, rounded at random so that the mean is right; "
-        + "32 are single precision", "Alistarh 2017, arXiv 1610.02132", 2, FullBits)]
+    [Setting("Bits per parameter including the sign, with uniform steps and unbiased random rounding; 32 is single precision",
+        "Alistarh 2017, arXiv 1610.02132", 2, FullBits)]
     public int Bits { get; init; } = FullBits;
 
-    [Setting("Whether a device adds what an update leaves out to its next one", "Stich 2018, arXiv 1809.07599",
+    [Setting("Whether a device carries the compression error over to its next update", "Stich 2018, arXiv 1809.07599",
         When = "learning.mode=real")]
     public bool ErrorFeedback { get; init; } = true;
 

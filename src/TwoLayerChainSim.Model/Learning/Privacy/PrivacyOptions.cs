@@ -4,20 +4,20 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// <summary>The noise that devices add to what they send.</summary>
 public enum PrivacyNoise
 {
-    [Choice("None: updates are sent as they are", "[P] ablation")]
+    [Choice("Updates are sent unchanged", "[P] ablation")]
     None,
 
-    [Choice("Normal; an update is shortened to a Euclidean norm before", "Dwork 2014; Ma 2022, Sec. III-C")]
+    [Choice("Gaussian noise, after clipping the Euclidean norm", "Dwork 2014; Ma 2022, Sec. III-C")]
     Gaussian,
 
-    [Choice("Laplace; an update is shortened to a sum of absolute values before", "Dwork 2006")]
+    [Choice("Laplace noise, after clipping the sum of absolute values", "Dwork 2006")]
     Laplace,
 }
 
 /// <summary>What an observer of updates must not find out.</summary>
 public enum PrivacyUnit
 {
-    [Choice("Whether a sample is among those of a device; holds for one step over all samples, and is what papers use", "Ma 2022")]
+    [Choice("Whether a device holds a given sample; proved for one full-batch step, and what papers use", "Ma 2022")]
     Sample,
 
     [Choice("Anything about a device: any two updates look alike", "McMahan 2018, arXiv 1710.06963")]
@@ -27,13 +27,13 @@ public enum PrivacyUnit
 /// <summary>How much noise an epsilon asks for.</summary>
 public enum PrivacyFormula
 {
-    [Choice("As little as keeps the promise", "Balle 2018, arXiv 1805.06530")]
+    [Choice("The least noise that meets the guarantee", "Balle 2018, arXiv 1805.06530")]
     Exact,
 
-    [Choice("sqrt(2 T ln(1/delta)) / epsilon for T episodes; promises too much for large epsilon", "Ma 2022 (released code)")]
+    [Choice("sqrt(2 T ln(1/delta)) / epsilon for T episodes; too little noise for large epsilon", "Ma 2022 (released code)")]
     Published,
 
-    [Choice("Each episode has its part of epsilon and delta by the classical formula", "Dwork 2014, Theorem A.1")]
+    [Choice("The classical formula, with epsilon and delta split over the episodes", "Dwork 2014, Theorem A.1")]
     Classical,
 }
 
@@ -43,26 +43,26 @@ public sealed record PrivacyOptions
     [Setting("Noise that devices add to their updates", "Ma 2022, Sec. III-C")]
     public PrivacyNoise Noise { get; init; } = PrivacyNoise.None;
 
-    [Setting("Norm to which longer updates are shortened", "[P] a usual length of updates of the default model", 1e-6, 1e6,
+    [Setting("Norm to which updates are clipped", "[P] a usual length of updates of the default model", 1e-6, 1e6,
         When = "privacy.noise!=none and learning.mode=real")]
     public double Clip { get; init; } = 2;
 
-    [Setting("What a device may spend in the whole run; the noise follows", "Ma 2022, Fig. 2: 20 to 100", 1e-3, 1e6,
+    [Setting("A device's privacy budget for the whole run; sets the noise", "Ma 2022, Fig. 2: 20 to 100", 1e-3, 1e6,
         When = "privacy.noise!=none")]
     public double Epsilon { get; init; } = 60;
 
-    [Setting("Probability with which the promise may fail, with normal noise", "Ma 2022 (released code): 0.01; [P]", 1e-10, 0.5,
+    [Setting("Probability that the guarantee fails, for Gaussian noise", "Ma 2022 (released code): 0.01; [P]", 1e-10, 0.5,
         When = "privacy.noise=gaussian")]
     public double Delta { get; init; } = 1e-5;
 
     [Setting("What is kept private", "[P]", When = "privacy.noise!=none and learning.mode=real")]
     public PrivacyUnit Protects { get; init; } = PrivacyUnit.Sample;
 
-    [Setting("How normal noise follows from epsilon", "[P]", When = "privacy.noise=gaussian")]
+    [Setting("How Gaussian noise is derived from epsilon", "[P]", When = "privacy.noise=gaussian")]
     public PrivacyFormula Formula { get; init; } = PrivacyFormula.Exact;
 
-    [Setting("Whether devices plan with a fifth fewer episodes, and so with less noise, whenever the loss does not fall; after the "
-        + "last one their updates are empty",
+    [Setting("Whether devices plan a fifth fewer episodes, and so less noise, whenever the loss stops falling; after the last "
+        + "one their updates are empty",
         "Ma 2022, Sec. III-C; released code", When = "privacy.noise!=none and learning.mode=real")]
     public bool Decay { get; init; }
 

@@ -9,10 +9,10 @@ public enum Accountant
     [Choice("The true epsilon: the distribution of the privacy loss, composed numerically", "Gopi 2021, arXiv 2106.02848")]
     Exact,
 
-    [Choice("By Rényi divergences: never less than the true one", "Mironov 2019, arXiv 1908.10530")]
+    [Choice("By Rényi divergences: an upper bound", "Mironov 2019, arXiv 1908.10530")]
     Renyi,
 
-    [Choice("By the central limit theorem: less than the true one, so no promise", "Dong 2019, arXiv 1905.02383")]
+    [Choice("By the central limit theorem: an underestimate, so no guarantee", "Dong 2019, arXiv 1905.02383")]
     CentralLimit,
 }
 

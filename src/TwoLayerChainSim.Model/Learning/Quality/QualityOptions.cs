@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// <summary>How an update is judged before it enters a block.</summary>
 public enum QualityCheck
 {
-    [Choice("It must follow what the MEC node learns on its own samples, and repeat no other update",
+    [Choice("An update must agree with what the MEC node learns from its own samples, and copy no other update",
         "Cao 2021 (FLTrust), as a yes or no")]
     Reference,
 
@@ -13,7 +13,7 @@ public enum QualityCheck
     [Choice("Cosine to the median update of the episode", "[P]")]
     Cosine,
 
-    [Choice("It must not hold the watermark of another device; all add one to what they send", "Ma 2022, Algorithm 2")]
+    [Choice("Every device watermarks its update; updates with another device's watermark are rejected", "Ma 2022, Algorithm 2")]
     Watermark,
 
     [Choice("Every update is accepted", "[P] ablation")]
@@ -23,24 +23,24 @@ public enum QualityCheck
 /// <summary>Parameters of the quality checks.</summary>
 public sealed record QualityOptions
 {
-    [Setting("Least cosine to the reference of an update that is accepted",
+    [Setting("Minimum cosine between an accepted update and the reference",
         "[P] near convergence honest updates are mostly noise", -1, 1,
         When = "aggregation.check=reference or two-layer.quality-check=reference and learning.mode=real")]
     public double ReferenceThreshold { get; init; } = -0.05;
 
-    [Setting("Largest length of an update that is accepted, as a multiple of the reference's", "[P]", 0.01, 1000,
+    [Setting("Maximum norm of an accepted update, as a multiple of the reference's", "[P]", 0.01, 1000,
         When = "aggregation.check=reference or two-layer.quality-check=reference and learning.mode=real")]
     public double NormBound { get; init; } = 2;
 
-    [Setting("Largest rise of the validation loss by an update that is accepted", "[P]", -10, 10,
+    [Setting("Maximum rise in validation loss that an accepted update may cause", "[P]", -10, 10,
         When = "aggregation.check=roni or two-layer.quality-check=roni and learning.mode=real")]
     public double RoniTolerance { get; init; } = 0.3;
 
-    [Setting("Least cosine to the median of an update that is accepted", "[P]", -1, 1,
+    [Setting("Minimum cosine between an accepted update and the median", "[P]", -1, 1,
         When = "aggregation.check=cosine or two-layer.quality-check=cosine and learning.mode=real")]
     public double CosineThreshold { get; init; }
 
-    [Setting("Power of an update over that of its watermark", "Ma 2022, Table I: 3 to 9 dB", "-20 dB", "40 dB",
+    [Setting("Power ratio of an update to its watermark", "Ma 2022, Table I: 3 to 9 dB", "-20 dB", "40 dB",
         When = "aggregation.check=watermark or two-layer.quality-check=watermark and learning.mode=real")]
     public double WatermarkSnrDb { get; init; } = 6;
 

@@ -3,29 +3,29 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 /// <summary>BLADE-FL (Ma et al. 2022). The paper gives no prices and no graph.</summary>
 public sealed record BladeFlOptions
 {
-    [Setting("Clients that the contract chooses for an episode: those with the most valuable bids",
+    [Setting("Number of clients the contract picks per episode, best bids first",
         "Ma 2022, Sec. II-B; [P] number", 1, 1e6)]
     public int? Clients { get; init; }
 
-    [Setting("Peers of a client, with which it exchanges updates and blocks", "[P] Ma 2022 names gossip, but no graph", 2, 1000)]
+    [Setting("Number of peers with which a client exchanges updates and blocks", "[P] Ma 2022 names gossip, but no graph", 2, 1000)]
     public int Peers { get; init; } = 4;
 
-    [Setting("Mean time until one of the clients finds a block; the difficulty follows their hash rate",
+    [Setting("Mean time until some client finds a block; keep it above the time a block takes to spread, or most races fork",
         "Ma 2022, Sec. IV-A: t_B = 2", "0.001 s", "1 h")]
     public SimDuration BlockTime { get; init; } = SimDuration.FromSeconds(2);
 
-    [Setting("Tokens that a client stakes for an episode; it begins with as many, and loses them when its update is refused",
+    [Setting("Tokens a client starts with and stakes each episode; it loses them if its update is rejected",
         "Ma 2022, Sec. II-B; [P] amount", 0, 10_000)]
     public double Stake { get; init; } = 10;
 
-    [Setting("Tokens that a client asks for training on a sample, on average; its own cost lies between half and one and a half of it",
+    [Setting("Mean price in tokens for training on one sample; each client's cost is 0.5 to 1.5 times this",
         "Ma 2022, Sec. II-B; [P] amount", 0, 1000)]
     public double SampleCost { get; init; } = 0.01;
 
     [Setting("Tokens for the client that finds a block", "Ma 2022, Sec. II-C; [P] amount", 0, 10_000)]
     public double BlockReward { get; init; } = 3;
 
-    [Setting("Tokens that the publisher of the task deposits for all of its episodes; without them nobody is paid",
+    [Setting("Tokens the publisher deposits for the whole task; nobody is paid once they run out",
         "Ma 2022, Sec. II-A; [P] amount", 0.001, 9_000_000)]
     public double Deposit { get; init; } = 100_000;
 }

@@ -6,12 +6,12 @@ public sealed record BlockFlOptions
     [Setting("Blocks that one miner finds per second", "Kim 2020, Fig. 3a (0.04 to 0.17 Hz)", "0.000001 Hz", "1 MHz")]
     public double MiningRateHz { get; init; } = 0.1;
 
-    [Setting("Least time from the start of an attempt to the start of mining",
+    [Setting("Minimum time from the start of an attempt to the start of mining",
         "Kim 2020, Sec. IV (50 ms for updates of 5 kbit); [P] longer for updates of 814 kbit", "0 s", "1 h")]
     public SimDuration Wait { get; init; } = SimDuration.FromSeconds(1);
 
-    [Setting("Share of the hash power of a task that one malicious miner has: its blocks leave out the updates of honest devices, and on "
-        + "the longest chain it mines in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]
+    [Setting("One malicious miner's share of the hash power; its blocks omit honest updates, and on the longest chain it mines "
+        + "in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]
     public double AttackerShare { get; init; }
 
     /// <summary>Most attempts of an episode before the run is given up. Default 10,000.</summary>

@@ -149,6 +149,7 @@ internal class Chain(SimulatedWorld world, string name)
     {
         if (block is null)
         {
+            _audit.KeptForking = episode.Counts.Forks > 0 && world.Options.Chain.ForkPolicy == ForkPolicy.Restart;
             return Lose(episode, relayed);
         }
 

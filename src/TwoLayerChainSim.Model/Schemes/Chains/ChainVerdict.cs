@@ -6,16 +6,16 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>How a ledger ended, the worst last.</summary>
 public enum VerdictKind
 {
-    [Choice("Every check held, and the last decision that was due was reached", "[P]")]
+    [Choice("All checks passed and the last block was decided", "[P]")]
     SafeAndLive,
 
-    [Choice("The last decision that was due was not reached, and malicious devices had a vote in it", "[P]")]
+    [Choice("The last block was not decided, and malicious devices had a vote in it", "[P]")]
     Outvoted,
 
-    [Choice("The last decision that was due was not reached", "[P]")]
+    [Choice("The last block was not decided", "[P]")]
     NoProgress,
 
-    [Choice("A check of safety did not hold", "[P]")]
+    [Choice("A safety check failed", "[P]")]
     Diverged,
 }
 
@@ -28,7 +28,7 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
     /// <summary>Height at which safety failed first; null when it did not.</summary>
     public long? DivergedAt { get; init; }
 
-    /// <summary>What was found in case of a divergence; empty otherwise.</summary>
+    /// <summary>Why the ledger diverged, or why its miners gave up; empty otherwise.</summary>
     public string Reason { get; init; } = "";
 
     /// <summary>Rows of decisions that were due and not reached, those among them after which progress resumed.</summary>
@@ -50,7 +50,7 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
     public string? Problem => Kind switch
     {
         VerdictKind.SafeAndLive => null,
-        VerdictKind.Diverged => $"{Words}: {Reason}",
+        _ when Reason.Length > 0 => $"{Words}: {Reason}",
         _ => Words,
     };
 
@@ -67,7 +67,9 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
         return new(chain.Chain.Name, chain.Chain.Blocks.Count, kind)
         {
             DivergedAt = height,
-            Reason = reason,
+            Reason = kind == VerdictKind.NoProgress && chain.Audit.KeptForking
+                ? "every race forked, as blocks are found faster than they spread (mine more slowly)"
+                : reason,
             NoProgressSince = kind is VerdictKind.NoProgress or VerdictKind.Outvoted ? chain.Audit.LastProgress : null,
             Stalls = chain.Audit.Stalls,
             EntriesLost = chain.Audit.EntriesLost,

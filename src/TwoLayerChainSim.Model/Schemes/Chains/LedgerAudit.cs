@@ -17,6 +17,9 @@ public sealed class LedgerAudit
     /// <summary>True when malicious devices had a vote in the last decision that was not reached.</summary>
     public bool IsOutvoted { get; private set; }
 
+    /// <summary>Whether miners gave up the last block that was due because of forks.</summary>
+    internal bool KeptForking { get; set; }
+
     /// <summary>Rows of decisions that were due and not reached.</summary>
     public int Stalls { get; private set; }
 

@@ -9,7 +9,7 @@ public enum SubmissionSolution
     [Choice("The optimum within the bounds of value and profit", "[P] the paper leaves the bounds out")]
     Exact,
 
-    [Choice("The pair as printed; outside of the bounds the server is silent", "Hu 2021, Eq. (4)")]
+    [Choice("The pair as printed; outside the bounds the server stays silent", "Hu 2021, Eq. (4)")]
     Published,
 }
 
@@ -23,43 +23,43 @@ public sealed record CrowdsensingOptions
     [Setting("How a negotiation is solved", "Hu 2021, Sec. IV-B")]
     public SubmissionSolution Solution { get; init; } = SubmissionSolution.Exact;
 
-    [Setting("Samples of a sensing datum", "[P]", 1, 1e6)]
+    [Setting("Samples per sensing datum", "[P]", 1, 1e6)]
     public int DatumSamples { get; init; } = 10;
 
-    [Setting("Size of a sample on the air", "[P] 28 x 28 pixels", "0 bit", "1 GB")]
+    [Setting("Transmitted size of a sample", "[P] 28 x 28 pixels", "0 bit", "1 GB")]
     public long SampleSizeBits { get; init; } = 784 * 8;
 
-    [Setting("Size of a rule or an offer on the air", "[P] two numbers and a signature", "0 bit", "1 MB")]
+    [Setting("Transmitted size of a rule or an offer", "[P] two numbers and a signature", "0 bit", "1 MB")]
     public long MessageSizeBits { get; init; } = 128 * 8;
 
-    [Setting("How long a device waits for an offer before it terminates", "Hu 2021, Sec. IV-B; [P] length", "0 t",
+    [Setting("How long a device waits for an offer before giving up", "Hu 2021, Sec. IV-B; [P] length", "0 t",
         "10000 t")]
     public SimDuration ReplyTimeout { get; init; } = SimDuration.FromSeconds(1);
 
-    [Setting("Processor of an edge server, for training", "[P]", "1 kHz", "1000 GHz")]
+    [Setting("Processor speed of an edge server, for training", "[P]", "1 kHz", "1000 GHz")]
     public double ServerCpuHz { get; init; } = 10e9;
 
     [Setting("Time to verify the signature of a submitted update",
         "[P] 0.2 ms at t = 0.1 s, as in the PBFT timing model", "0 t", "10000 t", Name = "verification")]
     public SimDuration VerificationTime { get; init; } = SimDuration.FromMilliseconds(0.2);
 
-    [Setting("Time from the end of the collection of data until the leader takes no more updates", "[P]", "0.001 t",
+    [Setting("How long the leader accepts updates after data collection ends", "[P]", "0.001 t",
         "1000000 t")]
     public SimDuration SubmissionDeadline { get; init; } = SimDuration.FromSeconds(60);
 
     [Setting("Rounds after which the task is finished", "Hu 2021, Sec. V-C", 1, 1e6)]
     public int MaxRounds { get; init; } = 2_000;
 
-    [ConsensusSetting("Consensus of the edge servers", "Hu 2021, Sec. IV-C: PBFT", ChainLayers.Global)]
+    [ConsensusSetting("Consensus protocol of the edge servers", "Hu 2021, Sec. IV-C: PBFT", ChainLayers.Global)]
     public string Consensus { get; init; } = "pbft";
 
     [Setting("Updates with a forged signature that reach the leader in each round", "[P] outsiders", 0, 10_000)]
     public int ForgedSubmissions { get; init; }
 
-    [Setting("Updates of the round before that reach the leader again in each round", "[P] outsiders", 0, 10_000)]
+    [Setting("Updates from the previous round that are replayed to the leader in each round", "[P] outsiders", 0, 10_000)]
     public int ReplayedSubmissions { get; init; }
 
-    [Setting("Tokens with which an edge server starts to pay for data", "[P]", 0, 1e6)]
+    [Setting("Tokens an edge server starts with to pay for data", "[P]", 0, 1e6)]
     public double ServerCapital { get; init; } = 1_000;
 
     /// <summary>How the requestor pays.</summary>

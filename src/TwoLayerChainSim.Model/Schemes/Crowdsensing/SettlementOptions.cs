@@ -16,19 +16,19 @@ public sealed record SettlementOptions
     [Setting("How the requestor adapts after a block", "[P] not given by Hu 2021")]
     public RequestorPolicy Requestor { get; init; } = RequestorPolicy.LongRunGradient;
 
-    [Setting("Step of the adaptation", "[P]", 1e-9, 10)]
+    [Setting("Step size of the adaptation", "[P]", 1e-9, 10)]
     public double AdaptationRate { get; init; } = 0.02;
 
-    [Setting("Probability at first that the requestor pays in full after the leader cooperated", "[P]", 0, 1)]
+    [Setting("Initial probability that the requestor pays in full after the leader cooperated", "[P]", 0, 1)]
     public double FirstQ1 { get; init; } = 0.5;
 
-    [Setting("Probability at first that it pays in full after the leader defected", "[P]", 0, 1)]
+    [Setting("Initial probability that the requestor pays in full after the leader defected", "[P]", 0, 1)]
     public double FirstQ2 { get; init; } = 0.5;
 
-    [Setting("Share of the bill that a requestor pays which defects", "[P] not given by Hu 2021", 0, 1)]
+    [Setting("Share of the bill that a defecting requestor pays", "[P] not given by Hu 2021", 0, 1)]
     public double DefectionShare { get; init; }
 
-    [Setting("Tokens with which the requestor starts", "[P]", 0.001, 9_000_000)]
+    [Setting("Tokens the requestor starts with", "[P]", 0.001, 9_000_000)]
     public double Budget { get; init; } = 100_000;
 
     /// <summary>Flat rates of learning, aggregation and blocks.</summary>

@@ -79,6 +79,11 @@ internal sealed class LocalRadio
     /// <summary>One upload for the MEC node and for all whom only the base station reaches.</summary>
     private void SendUp(int from, int[] far, bool isForMec, long sizeBits, Action<int> receiver)
     {
+        if (!IsAttached(from))
+        {
+            return;
+        }
+
         MessagesOverCellular += far.Length + (isForMec ? 1 : 0);
         _traffic.UplinkBits += sizeBits;
         var here = _world.CellOf(from);
@@ -181,10 +186,13 @@ internal sealed class LocalRadio
         _world.Backbone.Send(_world.BackboneNode(from), _world.BackboneNode(to), sizeBits, new CallbackHandler(arrived), 0);
     }
 
+    /// <summary>Late votes can outlive their episode, and by then their sender or receiver may have left.</summary>
+    private bool IsAttached(int device) => _world.CellOf(device) != CellularNetwork.Nowhere;
+
     private void SendDown(IReadOnlyList<int> devices, long sizeBits, Action<int> receiver)
     {
         var multicasts = _world.Options.Radio.Downlink == DownlinkMode.Multicast;
-        foreach (var here in devices.GroupBy(_world.CellOf))
+        foreach (var here in devices.Where(IsAttached).GroupBy(_world.CellOf))
         {
             int[] members = [.. here];
             _traffic.DownlinkBits += multicasts ? sizeBits : sizeBits * members.Length;

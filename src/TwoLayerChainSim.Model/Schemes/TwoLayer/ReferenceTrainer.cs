@@ -8,7 +8,7 @@ public enum ReferenceTrainer
     [Choice("Every full device, after it has trained its own update", "[P] nobody has to be trusted")]
     Devices,
 
-    [Choice("The MEC node, while the devices train; it sends the reference to the full devices. Each tries it on a tenth of the samples, "
-        + "and trains one itself where that of a malfunctioning node fails", "[P] the samples are those of the MEC node")]
+    [Choice("The MEC node, while the devices train. Each full device tests that reference on a tenth of the samples and trains "
+        + "its own if it fails", "[P] the samples are those of the MEC node")]
     MecNode,
 }

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>What becomes of a mined block that competes with another one.</summary>
 public enum ForkPolicy
 {
-    [Choice("A fork discards the attempt, which begins again", "Kim 2020, step 5")]
+    [Choice("A fork restarts the attempt", "Kim 2020, step 5")]
     Restart,
 
     [Choice("Miners extend the longest chain they know; the loser is stale, its updates return to the pool",
@@ -18,10 +18,10 @@ public enum ForkPolicy
 /// <summary>How a message goes from one device to several others of the single chain of BlockFL.</summary>
 public enum RelayedCopies
 {
-    [Choice("A copy for each receiver, from the sender on", "Feng 2022, as its Fig. 5b counts; [P]")]
+    [Choice("The sender sends one copy per receiver", "Feng 2022, as its Fig. 5b counts; [P]")]
     Each,
 
-    [Choice("One copy up, one to each MEC node with receivers, and there as radio.downlink says", "[P] as in an LMUC")]
+    [Choice("One copy goes up, one to each MEC node with receivers, and down as radio.downlink says", "[P] as in an LMUC")]
     Once,
 }
 
@@ -31,7 +31,7 @@ public enum LeaderOrder
     [Choice("Each in turn", "[P] equal work")]
     Turns,
 
-    [Choice("The first one, always", "Castro & Liskov 1999: a primary stays until it is suspected")]
+    [Choice("Always the first node", "Castro & Liskov 1999: a primary stays until it is suspected")]
     First,
 }
 
@@ -42,10 +42,10 @@ public sealed record ChainOptions
         "[P] without it a larger committee is not slower", "0 t", "10000 t")]
     public double ProcessingUnits { get; init; } = 0.05;
 
-    [Setting("How many times as long a device takes for it as a MEC node", "[P]", 0, 1000, Before = "1")]
+    [Setting("A device's processing time per message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
     public double DeviceProcessing { get; init; } = 1;
 
-    [Setting("How many times as long a MEC node takes that only passes a message on", "[P]", 0, 1000, Before = "1")]
+    [Setting("A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
     public double RelayProcessing { get; init; } = 1;
 
     [Setting("Time to store a block at one node", "Feng 2022, Simulation setting: definition of t", "0 t", "10000 t")]
@@ -58,54 +58,54 @@ public sealed record ChainOptions
         Name = "vote-size")]
     public long VoteBits { get; init; } = 4_096;
 
-    [Setting("Size of a signature, of an update and in a certificate", "[P] Ed25519", "0 bit", "1 MB")]
+    [Setting("Size of a signature on an update or in a certificate", "[P] Ed25519", "0 bit", "1 MB")]
     public long SignatureSizeBits { get; init; } = 512;
 
-    [Setting("Without effect, for older scenarios: every message is simulated", "[P]")]
+    [Setting("No effect; kept for older scenarios, as every message is now simulated", "[P]")]
     public Fidelity Fidelity { get; init; } = Fidelity.Auto;
 
-    [Setting("What becomes of mined blocks that compete, in blockfl-pow and a mined LMUC", "Kim 2020, step 5",
-        When = "scheme=blockfl-pow or two-layer.lmuc-consensus=pow")]
+    [Setting("How forks are resolved in blockfl-pow, blade-fl and a mined local chain", "Kim 2020, step 5",
+        When = "scheme=blockfl-pow|blade-fl or two-layer.lmuc-consensus=pow")]
     public ForkPolicy ForkPolicy { get; init; } = ForkPolicy.Restart;
 
     [Setting("Blocks on top of a mined one before it counts, on the longest chain",
         "[P] Nakamoto 2008 leaves the number to the receiver", 0, 100, When = "consensus.fork-policy=longest-chain")]
     public int Confirmations { get; init; } = 1;
 
-    [Setting("How base stations pass a message from one device on to several others in blockfl-bft", "[P]", Before = "each")]
+    [Setting("How base stations relay a device's broadcast in blockfl-bft", "[P]", Before = "each")]
     public RelayedCopies Relay { get; init; } = RelayedCopies.Once;
 
-    [Setting("Inequality of the stakes in pos and dpos: member k from 0, by number, the MEC node of an LMUC last, has (k+1)^-skew",
+    [Setting("Stake inequality in pos and dpos: member k, from 0, holds (k+1)^-skew; a local chain's MEC node comes last",
         "[P] Zipf's law", 0, 5,
         When = "gmuc.consensus=pos|dpos or two-layer.lmuc-consensus=pos|dpos or flchain.consensus=pos|dpos or blockfl.consensus=pos|dpos "
             + "or crowdsensing.consensus=pos|dpos")]
     public double StakeSkew { get; init; }
 
-    [Setting("Which MEC node leads a decision of MEC nodes first; protocols that change it at each block do so from there on", "[P]")]
+    [Setting("Which MEC node leads first in each decision; rotating protocols continue from there", "[P]")]
     public LeaderOrder Leader { get; init; }
 
-    [Setting("Where a client is that asks for each block of MEC nodes and waits for their replies (metric client_wait; the chain "
-        + "does not wait for it): a node of the backbone, e.g. a region; none when empty", "[P]", Form = TextForm.Line)]
+    [Setting("Backbone node or region of a client that requests each block and waits for replies (metric client_wait); the "
+        + "chain does not wait for it; empty for no client", "[P]", Form = TextForm.Line)]
     public string Client { get; init; } = "";
 
-    [Setting("Equal replies for which this client waits; 0 are one more than there may be faulty nodes", "Castro & Liskov 1999, Sec. 4.1",
+    [Setting("Matching replies the client waits for; 0 means f + 1", "Castro & Liskov 1999, Sec. 4.1",
         0, 1000, When = "consensus.client!=none")]
     public int Replies { get; init; }
 
     // 35 t are 5 times the mean time of a decision over the usual links.
-    [Setting("First timer of a leader, longer when a decision needs it", "Castro & Liskov 1999, Sec. 4.4; [P] length",
+    [Setting("First leader timeout, extended if a decision needs longer", "Castro & Liskov 1999, Sec. 4.4; [P] length",
         "0.001 t", "1000000 t")]
     public double ViewTimeoutUnits { get; init; } = 35;
 
-    [Setting("How the timer of a leader grows with the views that failed before it", "Castro & Liskov 1999, Sec. 4.5.2",
+    [Setting("How the leader timeout grows after failed views", "Castro & Liskov 1999, Sec. 4.5.2",
         Before = "doubling")]
     public ViewGrowth ViewGrowth { get; init; }
 
-    [Setting("Views after which a committee without a decision gives up for the episode",
+    [Setting("Failed views after which a committee gives up for the episode",
         "[P] at most 511 first timers that double", 1, 20, Before = "8")]
     public int ViewsMax { get; init; } = 8;
 
-    [Setting("First timers after which a committee without a decision gives up for the episode; 0 for consensus.views-max alone",
+    [Setting("A committee gives up for the episode after this multiple of its first timeout; 0 leaves only consensus.views-max",
         "[P] shortest in which a second leader can propose", 0, 1e6, Before = "0")]
     public double Patience { get; init; } = 2;
 

@@ -5,11 +5,11 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>Which delays count.</summary>
 public enum CountedDelays
 {
-    [Choice("Those of radio, links, processors and protocols", "[P]")]
+    [Choice("Radio, links, processors and protocols", "[P]")]
     All,
 
-    [Choice("Those that Feng et al. state: propagation, storing a block, and sending with the given powers by Shannon's formula. "
-        + "The band has no limit; links, processors and access take next to no time", "Feng 2022, Simulation setting")]
+    [Choice("Only those Feng et al. state: propagation, block storage and transmission at the Shannon rate. Bandwidth is "
+        + "unlimited; links, processors and access take almost no time", "Feng 2022, Simulation setting")]
     Stated,
 }
 

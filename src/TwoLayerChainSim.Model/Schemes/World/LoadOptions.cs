@@ -13,15 +13,15 @@ public enum TaskPlacement
 /// <summary>Tasks that run side by side on the same MEC nodes.</summary>
 public sealed record LoadOptions
 {
-    [Setting("Learning tasks that share MEC nodes and chains at the same time; 0 gives each shard a task and nodes of its own",
+    [Setting("Concurrent learning tasks that share MEC nodes and chains; 0 gives each shard its own task and nodes",
         "[P] as many as a network carries is what a planner asks", 0, 1000)]
     public int Tasks { get; init; }
 
-    [Setting("Cells in which such a task has devices, network.devices-per-mec of its own in each", "[P]", 1, 1000,
+    [Setting("Cells per task; in each the task has network.devices-per-mec devices of its own", "[P]", 1, 1000,
         When = "load.tasks!=0")]
     public int TaskCells { get; init; } = 3;
 
-    [Setting("Where the cells of such a task are", "[P]", When = "load.tasks!=0")]
+    [Setting("Where a task's cells lie", "[P]", When = "load.tasks!=0")]
     public TaskPlacement Placement { get; init; }
 
     /// <summary>The cells of each task, in order; the first cells of the tasks divide the MEC nodes evenly.</summary>

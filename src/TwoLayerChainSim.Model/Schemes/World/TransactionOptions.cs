@@ -5,14 +5,14 @@ public sealed record TransactionOptions
 {
     private const string Source = "asonnino/hotstuff, benchmark";
 
-    [Setting("Transactions a second on each chain of MEC nodes: its members share them evenly and spread them in batches, and vote "
-        + "for a block when they hold all batches that the leader held", "[P] none; " + Source, 0, 10_000_000)]
+    [Setting("Background transactions per second on each chain of MEC nodes; members spread equal shares in batches and vote "
+        + "once they hold all the leader's batches", "[P] none; " + Source, 0, 10_000_000)]
     public double Rate { get; init; }
 
-    [Setting("Size of such a transaction", Source, "1 bit", "1 GB", Unit = "B", When = "transactions.rate!=0")]
+    [Setting("Size of a background transaction", Source, "1 bit", "1 GB", Unit = "B", When = "transactions.rate!=0")]
     public long SizeBits { get; init; } = 4_096;
 
-    [Setting("A batch of this size is sent at once", Source, "1 kbit", "1 GB", Unit = "kB", When = "transactions.rate!=0")]
+    [Setting("A batch is sent as soon as it reaches this size", Source, "1 kbit", "1 GB", Unit = "kB", When = "transactions.rate!=0")]
     public long BatchSizeBits { get; init; } = 4_000_000;
 
     [Setting("A batch is sent after this time however small it is", Source, "1 ms", "1 h", When = "transactions.rate!=0")]

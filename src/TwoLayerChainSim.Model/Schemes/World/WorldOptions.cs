@@ -20,7 +20,7 @@ public sealed record WorldOptions
     public int MecNodes { get; init; } = 3;
 
     [Section("network")]
-    [Setting("Devices that belong to each MEC node", "Feng 2022, Simulation results (Fig. 5a)", 1, 10_000)]
+    [Setting("Devices per MEC node", "Feng 2022, Simulation results (Fig. 5a)", 1, 10_000)]
     public int DevicesPerMec { get; init; } = 10;
 
     /// <summary>Where devices are.</summary>
@@ -52,7 +52,7 @@ public sealed record WorldOptions
         : Math.Min(MecNodes, Math.Max(Gmuc.Members, Load.TaskCells));
 
     [Section("backbone")]
-    [Setting("GraphML network between the MEC nodes; its delays (from distances) and link speeds go before backbone.delay-mean, "
+    [Setting("GraphML network between the MEC nodes; its distances and link speeds override backbone.delay-mean, "
         + "backbone.delay-deviation and backbone.rate; none is a full mesh",
         "Internet Topology Zoo dialect of GraphML", Form = TextForm.File, Name = "file")]
     public string? BackboneFile { get; init; }

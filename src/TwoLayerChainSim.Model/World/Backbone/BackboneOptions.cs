@@ -3,10 +3,10 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>What messages wait for that leave a node of the backbone.</summary>
 public enum PortSharing
 {
-    [Choice("The messages before them on the same link", "[P]")]
+    [Choice("Earlier messages on the same link", "[P]")]
     Pair,
 
-    [Choice("All messages before them from the same node, which sends one after another; those of one packet go between them",
+    [Choice("All earlier messages from the same node; single-packet messages slip in between",
         "[P] a server has one network card")]
     Shared,
 }
@@ -20,29 +20,29 @@ public sealed record BackboneOptions
         When = "backbone.file=none or backbone.missing-position=delay-mean and backbone.regions=none and backbone.round-trips=none")]
     public double DelayMeanUnits { get; init; } = 2;
 
-    [Setting("Standard deviation of the same delay (before truncation at 0)", Feng, "0 t", "10000 t",
+    [Setting("Standard deviation of that delay (before truncation at 0)", Feng, "0 t", "10000 t",
         When = "backbone.file=none or backbone.missing-position=delay-mean and backbone.regions=none and backbone.round-trips=none")]
     public double DelayDeviationUnits { get; init; } = 1.1;
 
-    [Setting("What becomes of a negative delay, here and for D2D", "[P] not stated by Feng 2022")]
+    [Setting("How to treat a negative delay, here and for D2D", "[P] not stated by Feng 2022")]
     public Truncation Truncation { get; init; } = Truncation.Resample;
 
-    [Setting("Rate of a backbone link, first come first served; a speed of the link in backbone.file goes before it",
+    [Setting("Rate of a backbone link, first come first served; link speeds in backbone.file override it",
         "[P] usual wired backhaul", "1 kbit/s", "10000 Gbit/s")]
     public double RateBitsPerSecond { get; init; } = 1e9;
 
-    [Setting("Places of the MEC nodes in turns, named as in backbone.round-trips; [] with such a file are all; messages go directly",
+    [Setting("Places from backbone.round-trips, assigned to the MEC nodes in turn and linked directly; [] uses all places in that file",
         "[P]", Form = TextForm.Line)]
     public ImmutableArray<string> Regions { get; init; } = [];
 
-    [Setting("CSV file with round trips in ms between places, whose names are its first row and column; none has the regions of AWS",
+    [Setting("CSV matrix of round-trip times in ms, with place names in its first row and column; none uses the AWS regions",
         "cloudping, by libp2p/jvm-libp2p", Form = TextForm.File, Name = "round-trips")]
     public string? RoundTripsFile { get; init; }
 
     /// <summary>Whether MEC nodes are at places with given round trips.</summary>
     public bool HasPlaces => RoundTripsFile is not null || !Regions.IsEmpty;
 
-    [Setting("What a message of a MEC node waits for before it is sent", "[P]")]
+    [Setting("What a MEC node's message queues behind", "[P]")]
     public PortSharing Port { get; init; }
 
     /// <summary>The distribution of the delay; that of the settings unless another one is given.</summary>

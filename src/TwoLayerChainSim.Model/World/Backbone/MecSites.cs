@@ -5,28 +5,28 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>A rule that says which nodes of a backbone carry MEC nodes.</summary>
 public enum SiteRule
 {
-    [Choice("As many as there are MEC nodes, in order of their ids", "[P]")]
+    [Choice("The first nodes by id", "[P]")]
     First,
 
-    [Choice("All; network.mec-nodes must be their number", "[P]")]
+    [Choice("Every node; network.mec-nodes must equal their number", "[P]")]
     All,
 
-    [Choice("Those with the most links, of equal ones the first", "[P]")]
+    [Choice("The nodes with the most links; ties go to the first", "[P]")]
     ByDegree,
 
     [Choice("Those in backbone.site-names", "[P]")]
     ByName,
 
-    [Choice("Drawn anew in each replication, each with the same probability", "[P]")]
+    [Choice("Drawn uniformly in each replication", "[P]")]
     Random,
 }
 
 /// <summary>Which nodes of a backbone carry the MEC nodes; all others only forward.</summary>
 public sealed record MecSites(
-    [property: Setting("Which nodes of backbone.file carry the MEC nodes; the others only forward", "[P]", Name = "sites")]
+    [property: Setting("Which nodes of backbone.file host MEC nodes; the others only forward", "[P]", Name = "sites")]
     SiteRule Rule = SiteRule.First)
 {
-    [Setting("Ids or labels of the nodes of backbone.file that carry the MEC nodes, in order of these, for backbone.sites by-name",
+    [Setting("Ids or labels of the nodes that host the MEC nodes, in order, for backbone.sites by-name",
         "[P]", Name = "site-names")]
     public ImmutableArray<string> Names { get; init; } = [];
 

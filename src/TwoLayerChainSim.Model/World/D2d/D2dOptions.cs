@@ -13,7 +13,7 @@ public enum D2dPathLoss
 /// <summary>How D2D transmitters get their channels.</summary>
 public enum D2dScheduling
 {
-    [Choice("The slowest pair becomes as fast as possible", "Feng 2022; [P] greedy")]
+    [Choice("Makes the slowest pair as fast as possible", "Feng 2022; [P] greedy")]
     MinMax,
 
     [Choice("In turn", "[P]")]
@@ -26,23 +26,23 @@ public enum D2dScheduling
 /// <summary>The spectrum of D2D channels.</summary>
 public enum D2dSpectrumUse
 {
-    [Choice("That of the cell's uplink, which is narrower while D2D channels are busy", "Feng 2022, D2D resource scheduling")]
+    [Choice("The cell's uplink band, which narrows while D2D channels are busy", "Feng 2022, D2D resource scheduling")]
     Uplink,
 
-    [Choice("Spectrum of its own", "Wi-Fi Direct")]
+    [Choice("A separate band", "Wi-Fi Direct")]
     Own,
 }
 
 /// <summary>Who passes messages on to members out of D2D range: a second hop.</summary>
 public enum D2dRelays
 {
-    [Choice("Nobody: they get them from the base station", "[P]")]
+    [Choice("Nobody; the base station delivers them", "[P]")]
     None,
 
     [Choice("The devices that train", "Feng 2022: D2D-assisted LMUC")]
     Members,
 
-    [Choice("Also devices that neither train nor vote: trusted ones for whom two-layer.selected-devices has no place",
+    [Choice("Also trusted devices that two-layer.selected-devices leaves idle",
         "Feng 2022: the others only relay")]
     All,
 }
@@ -55,22 +55,22 @@ public sealed record D2dOptions
     [Setting("Whether LMUC messages may go from device to device", "Feng 2022, D2D-assisted LMUC")]
     public bool Enabled { get; init; } = true;
 
-    [Setting("Largest distance of a D2D pair; others go through the base station", "[P]", "1 m", "10 km",
+    [Setting("Range of a D2D link; devices further apart go through the base station", "[P]", "1 m", "10 km",
         When = "d2d.enabled=true")]
     public double RangeMetres { get; init; } = 100;
 
-    [Setting("Who passes messages on, over a second hop, to devices out of range that one relay reaches", "Feng 2022, LMUC creation",
+    [Setting("Who relays messages over a second hop to devices out of range", "Feng 2022, LMUC creation",
         When = "d2d.enabled=true")]
     public D2dRelays Relays { get; init; } = D2dRelays.None;
 
-    [Setting("D2D channels of a cell", "[P] the uplink spectrum in parts of 1 MHz", 1, 10_000, When = "d2d.enabled=true")]
+    [Setting("D2D channels per cell", "[P] the uplink spectrum in parts of 1 MHz", 1, 10_000, When = "d2d.enabled=true")]
     public int Channels { get; init; } = 20;
 
     [Setting("Bandwidth of a D2D channel", "[P] the uplink spectrum in parts of 1 MHz", "1 kHz", "10 GHz",
         When = "d2d.enabled=true")]
     public double ChannelBandwidthHz { get; init; } = 1e6;
 
-    [Setting("Whose spectrum these channels use", "Feng 2022, D2D resource scheduling", Before = "uplink")]
+    [Setting("Which band D2D channels use", "Feng 2022, D2D resource scheduling", Before = "uplink")]
     public D2dSpectrumUse Spectrum { get; init; }
 
     [Setting("Path loss between two devices", "[P]", When = "d2d.enabled=true")]
@@ -79,7 +79,7 @@ public sealed record D2dOptions
     [Setting("Mean D2D propagation delay in an LMUC (before truncation at 0)", Feng, "0 t", "10000 t", When = "d2d.enabled=true")]
     public double DelayMeanUnits { get; init; } = 0.5;
 
-    [Setting("Standard deviation of the same delay (before truncation at 0)", Feng, "0 t", "10000 t", When = "d2d.enabled=true")]
+    [Setting("Standard deviation of that delay (before truncation at 0)", Feng, "0 t", "10000 t", When = "d2d.enabled=true")]
     public double DelayDeviationUnits { get; init; } = 0.25;
 
     [Setting("How D2D senders get channels under interference", "Feng 2022, D2D resource scheduling", When = "d2d.enabled=true")]

@@ -16,24 +16,24 @@ public sealed record PlacementOptions
     [Setting("Radius of a cell", "[P] usual macro cell", "10 m", "50 km")]
     public double CellRadiusMetres { get; init; } = 500;
 
-    [Setting("Least distance of a device from its base station", "[P] usual macro cell", "1 m", "1 km")]
+    [Setting("Minimum distance between a device and its base station", "[P] usual macro cell", "1 m", "1 km")]
     public double MinDistanceMetres { get; init; } = 35;
 
-    [Setting("Least distance of two devices", "[P] the WINNER+ B1 model holds from 3 m", "0.1 m", "100 m")]
+    [Setting("Minimum distance between two devices", "[P] the WINNER+ B1 model holds from 3 m", "0.1 m", "100 m")]
     public double DeviceSpacingMetres { get; init; } = 3;
 
-    [Setting("Where devices stand in their cell", "[P] with uniform placement hardly any pair is in D2D range",
+    [Setting("How devices are placed in their cell", "[P] with uniform placement hardly any pair is in D2D range",
         Name = "placement")]
     public PlacementKind Kind { get; init; } = PlacementKind.HotSpot;
 
     [Setting("Radius of the hot spot", "[P]", "1 m", "10 km", When = "network.placement=hot-spot")]
     public double HotSpotRadiusMetres { get; init; } = 50;
 
-    [Setting("Least distance of the hot spot's centre from the base station", "[P]", "0 m", "50 km",
+    [Setting("Minimum distance from the hot spot's centre to the base station", "[P]", "0 m", "50 km",
         When = "network.placement=hot-spot")]
     public double HotSpotDistanceMinMetres { get; init; } = 50;
 
-    [Setting("Largest distance of the hot spot's centre from the base station", "[P]", "0 m", "50 km",
+    [Setting("Maximum distance from the hot spot's centre to the base station", "[P]", "0 m", "50 km",
         When = "network.placement=hot-spot")]
     public double HotSpotDistanceMaxMetres { get; init; } = 400;
 }

@@ -16,11 +16,11 @@ public enum MissingPosition
 /// <summary>How a GraphML file becomes a backbone.</summary>
 public sealed record BackboneImportOptions
 {
-    [Setting("Whether a disconnected network of backbone.file is cut down to its largest component instead of refused",
+    [Setting("Whether to keep the largest component of a disconnected backbone.file instead of refusing the file",
         "[P]", When = "backbone.file!=none")]
     public bool LargestComponent { get; init; }
 
-    [Setting("What becomes of nodes without position in backbone.file", "[P]", When = "backbone.file!=none")]
+    [Setting("How to treat nodes without a position in backbone.file", "[P]", When = "backbone.file!=none")]
     public MissingPosition MissingPosition { get; init; } = MissingPosition.Refuse;
 
     /// <summary>Rate of a link of unknown speed in bit/s, positive. Default 1 Gbit/s.</summary>

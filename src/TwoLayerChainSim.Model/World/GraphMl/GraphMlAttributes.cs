@@ -82,7 +82,7 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         var unit = Value(NetworkAttribute.SpeedUnit, edge.Data)?.Trim() ?? "";
         if (UnitOf(unit) is not { } factor)
         {
-            var found = unit.Length == 0 ? "has no LinkSpeedUnits" : $"is in '{unit}', which is no unit known here";
+            var found = unit.Length == 0 ? "has no LinkSpeedUnits" : $"is in '{unit}', which is not a known unit";
             errors.Add(edge.Line, $"LinkSpeed {number} {found}; known are K, M, G and T (bit/s), or give LinkSpeedRaw in bit/s");
             return null;
         }
@@ -130,7 +130,7 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             || !(number >= low && number <= high))
         {
-            errors.Add(line, $"{attribute.Names[0]} is '{text}', which is no number from {low} to {high}");
+            errors.Add(line, $"{attribute.Names[0]} is '{text}', which is not a number from {low} to {high}");
             return null;
         }
 

@@ -3,24 +3,24 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>How devices move.</summary>
 public enum MovementModel
 {
-    [Choice("Not at all", "Feng 2022 mentions no movement")]
+    [Choice("Devices stand still", "Feng 2022 mentions no movement")]
     None,
 
-    [Choice("Straight to a random place, a pause, on to the next one; started in its stationary distribution",
+    [Choice("Go straight to a random point, pause, repeat; starts in the stationary distribution",
         "Johnson & Maltz 1996; Le Boudec & Vojnovic 2005")]
     RandomWaypoint,
 
     [Choice("The velocity changes gradually; walls reflect", "Liang & Haas 1999")]
     GaussMarkov,
 
-    [Choice("As a file says", "SUMO FCD output; BonnMotion")]
+    [Choice("Follow movement.trace-file", "SUMO FCD output; BonnMotion")]
     Trace,
 }
 
 /// <summary>What becomes of the update of a device that has changed its base station while it trained.</summary>
 public enum HandoverPolicy
 {
-    [Choice("Sent to the new base station and over the backbone to the MEC node of the old one", "[P]")]
+    [Choice("Forwarded over the new base station and the backbone to the original MEC node", "[P]")]
     Forward,
 
     [Choice("Lost", "[P]")]
@@ -30,39 +30,39 @@ public enum HandoverPolicy
 /// <summary>Devices that move, leave and come back.</summary>
 public sealed record MovementOptions
 {
-    [Setting("How devices move; a speed of 0 is none", "[P]")]
+    [Setting("How devices move; at speed 0 they stand still", "[P]")]
     public MovementModel Model { get; init; }
 
-    [Setting("Mean speed, of random-waypoint and gauss-markov", "[P] a pedestrian", "0 m/s", "100 m/s",
+    [Setting("Mean speed for random-waypoint and gauss-markov", "[P] a pedestrian", "0 m/s", "100 m/s",
         When = "movement.model=random-waypoint|gauss-markov")]
     public double SpeedMetresPerSecond { get; init; } = 1.4;
 
     // A least speed of 0 has no stationary distribution: devices get slower for ever (Yoon et al. 2003).
-    [Setting("Legs of random-waypoint have speeds uniform within this share around the mean", "Yoon 2003: none may be near 0", 0, 0.95,
+    [Setting("Relative spread of random-waypoint speeds around the mean, drawn uniformly per leg", "Yoon 2003: none may be near 0", 0, 0.95,
         When = "movement.model=random-waypoint")]
     public double SpeedSpread { get; init; } = 0.5;
 
-    [Setting("Time that a device stays at each place of random-waypoint", "[P]", "0 s", "24 h",
+    [Setting("Pause at each point in random-waypoint", "[P]", "0 s", "24 h",
         When = "movement.model=random-waypoint")]
     public SimDuration Pause { get; init; }
 
-    [Setting("Correlation of the velocity with that of a second before, of gauss-markov", "[P]", 0, 0.999,
+    [Setting("Correlation between velocities one second apart in gauss-markov", "[P]", 0, 0.999,
         When = "movement.model=gauss-markov")]
     public double Memory { get; init; } = 0.9;
 
-    [Setting("Where each device is at which time: SUMO FCD, BonnMotion or a table, plain or .gz, in metres or degrees, for the model trace",
+    [Setting("Device positions over time: SUMO FCD, BonnMotion or a table, plain or .gz, in metres or degrees",
         "[P]", Form = TextForm.File, When = "movement.model=trace")]
     public string? TraceFile { get; init; }
 
-    [Setting("The run begins so long after the first record of movement.trace-file", "[P] many traces begin at 7 o'clock", "0 s", "1000 h",
+    [Setting("Time to skip at the start of movement.trace-file", "[P] many traces begin at 7 o'clock", "0 s", "1000 h",
         When = "movement.model=trace")]
     public SimDuration TraceOffset { get; init; }
 
-    [Setting("What becomes of the update of a device that has changed its base station while it trained", "[P]",
+    [Setting("What happens to the update of a device that changed base station while training", "[P]",
         When = "movement.model!=none")]
     public HandoverPolicy Handover { get; init; }
 
-    [Setting("Probability that a device is away in an episode; drawn anew for each", "[P]", 0, 0.95)]
+    [Setting("Probability that a device is away for an episode, redrawn each episode", "[P]", 0, 0.95)]
     public double Churn { get; init; }
 
     /// <summary>True when devices change their places.</summary>

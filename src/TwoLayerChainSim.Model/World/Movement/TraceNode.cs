@@ -21,7 +21,7 @@ internal sealed class TraceNode
         if (Waypoints.Count > 0 && waypoint.Seconds <= Waypoints[^1].Seconds)
         {
             throw new TraceException(FormattableString.Invariant(
-                $"{place}: time {waypoint.Seconds} comes after {Waypoints[^1].Seconds}; the times of a node must grow"));
+                $"{place}: time {waypoint.Seconds} comes after {Waypoints[^1].Seconds}; a node's times must increase"));
         }
 
         Waypoints.Add(waypoint);

@@ -6,7 +6,7 @@ public enum Contention
     [Choice("Equal parts of the band, changing as senders come and go", "[P] OFDMA")]
     EqualShare,
 
-    [Choice("One after the other with the whole band", "[P] TDMA")]
+    [Choice("One at a time, with the whole band", "[P] TDMA")]
     Fifo,
 
     [Choice("Each device owns a fixed equal part", "Kim 2020 (FDMA)")]

@@ -53,14 +53,14 @@ public sealed record RadioOptions
     [Setting("Path loss between device and base station", "[P] path loss by distance not given by Feng 2022")]
     public CellularPathLoss PathLoss { get; init; } = CellularPathLoss.Macro;
 
-    [Setting("Standard deviation of log-normal shadowing, one value a link and replication",
+    [Setting("Standard deviation of log-normal shadowing, drawn once per link and replication",
         "[P] Feng 2022 mentions none", "0 dB", "30 dB")]
     public double ShadowingDb { get; init; }
 
     [Setting("Small-scale fading: exponential power gain (Rayleigh)", Feng + ": exponential channel gain")]
     public FadingMode Fading { get; init; } = FadingMode.Block;
 
-    [Setting("Time after which the gain is drawn again, also the wait after an outage", "[P] pedestrian at 2 GHz",
+    [Setting("Time until the gain is redrawn; also the wait after an outage", "[P] pedestrian at 2 GHz",
         "10 us", "100 s", When = "radio.fading!=none")]
     public SimDuration CoherenceTime { get; init; } = SimDuration.FromMilliseconds(10);
 
@@ -69,7 +69,7 @@ public sealed record RadioOptions
     public double OutageGainDb { get; init; } = -20;
 
     // A downlink has one sender, so it is first in first out.
-    [Setting("How simultaneous senders of a cell share its uplink", "[P]")]
+    [Setting("How simultaneous senders share a cell's uplink", "[P]")]
     public Contention Contention { get; init; } = Contention.EqualShare;
 
     [Setting("How the global model reaches the devices of a cell", "[P]")]
@@ -79,7 +79,7 @@ public sealed record RadioOptions
         "[P] as the propagation delay of D2D, so that neither is favoured", "0 t", "10000 t", Name = "access-mean")]
     public double AccessMeanUnits { get; init; } = 0.5;
 
-    [Setting("Standard deviation of the same delay (before truncation at 0)", "[P] as that of D2D", "0 t", "10000 t",
+    [Setting("Standard deviation of that delay (before truncation at 0)", "[P] as that of D2D", "0 t", "10000 t",
         Name = "access-deviation")]
     public double AccessDeviationUnits { get; init; } = 0.25;
 

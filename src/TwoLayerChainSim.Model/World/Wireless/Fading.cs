@@ -8,7 +8,7 @@ public enum FadingMode
     [Choice("A new gain every coherence time", "[P] a long transfer sees many gains")]
     Block,
 
-    [Choice("One gain a transfer", "Feng 2022 read literally")]
+    [Choice("One gain per transfer", "Feng 2022 read literally")]
     PerTransfer,
 
     [Choice("Mean rate of the fading channel", "[P] for very large runs")]

@@ -11,7 +11,8 @@ public class EngagementTests
 {
     private const double Ghz = 1e9;
 
-    private static readonly string[] Equal = ["devices.cpu-min=1 GHz", "devices.cpu-max=1 GHz", "blade-fl.block-time=0.1 s"];
+    private static readonly string[] Equal =
+        ["devices.cpu-min=1 GHz", "devices.cpu-max=1 GHz", "devices.consensus-cpu=1 GHz", "blade-fl.block-time=0.1 s"];
 
     /// <summary>Those in which devices train; the devices of crowdsensing sell data.</summary>
     public static TheoryData<string> Schemes => [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing")];

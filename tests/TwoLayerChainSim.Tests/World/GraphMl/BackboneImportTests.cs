@@ -96,7 +96,7 @@ public class BackboneImportTests
 
         var error = Assert.Throws<GraphMlException>(() => Import(document));
 
-        Assert.Matches("test.graphml:8: (Latitude|Longitude) is '.*', which is no number from", error.Errors[0]);
+        Assert.Matches("test.graphml:8: (Latitude|Longitude) is '.*', which is not a number from", error.Errors[0]);
     }
 
     [Theory]

@@ -135,7 +135,7 @@ public sealed class MovementTraceTests : IDisposable
     [InlineData("0 1 2\n0 1 2 5 x 4", ":2: x is 'x'; allowed is a number")]
     [InlineData("0 1 2 3 4", ":1: y is missing")]
     [InlineData("0 1 NaN", ":1: y is 'NaN'")]
-    [InlineData("0 1 2 0 1 2", ":1: time 0 comes after 0; the times of a node must grow")]
+    [InlineData("0 1 2 0 1 2", ":1: time 0 comes after 0; a node's times must increase")]
     [InlineData("", ": the trace contains no nodes")]
     [InlineData("0 1 2\n1 1 3\n2 1 4", ":2: each line has one record, and their times differ")]
     [InlineData("0 7 1 2\n1 7 1 3", ":2: each line has one record, and their times differ")]

@@ -1,0 +1,60 @@
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>What the player tells apart: each has a colour and a lane on its timeline.</summary>
+internal enum Activity
+{
+    Training,
+    Checking,
+    D2D,
+    Uplink,
+    Backbone,
+    Votes,
+    Blocks,
+    Downlink,
+    Other,
+}
+
+/// <summary>A family of causes, recognised by their words. A test runs every scheme and fails on a cause without one.</summary>
+/// <param name="Noun">Completes "mainly because of".</param>
+/// <param name="Phrases">The words of a cause contain one of these.</param>
+internal sealed record CauseKind(Activity Activity, string Noun, params ImmutableArray<string> Phrases)
+{
+    private static readonly CauseKind[] All =
+    [
+        new(Activity.Checking, "reference training", "trained the reference"),
+        new(Activity.Training, "local training", " trained"),
+        new(Activity.Checking, "update checks", "judged updates", " verified "),
+        new(Activity.D2D, "device-to-device transfers", "sent over D2D", "from device {0} to device {1}"),
+        new(Activity.Uplink, "device uploads", "device {0} sent to"),
+        new(Activity.Downlink, "downloads to devices", "MEC node {1} sent to"),
+        new(Activity.Backbone, "transfers between MEC nodes", "{b0} sent to"),
+        new(Activity.Backbone, "latency between MEC nodes", "travelled from {b0}"),
+        new(Activity.Backbone, "lost messages", "was lost"),
+        new(Activity.Votes, "vote processing", "processed messages"),
+        new(Activity.Votes, "votes in transit", "travelled from {n0}", "held a message"),
+        new(Activity.Votes, "votes relayed by MEC nodes", "relayed messages"),
+        new(Activity.Blocks, "block storage", "stored"),
+        new(Activity.Blocks, "mining", "found a block"),
+        new(Activity.Blocks, "block propagation", "reached miner", "reached the others"),
+        new(Activity.Other, "cellular access delays", "access network"),
+        new(Activity.Other, "timeouts", "ran out", "deadline", "block to itself", "nobody reached"),
+        new(Activity.Other, "devices that wait to copy updates", "waited to copy"),
+    ];
+
+    private static readonly (string Start, string Plural)[] Resources =
+    [
+        ("the processor of device", "computing on devices"), ("the processor of MEC", "computing on MEC nodes"),
+        ("edge server", "training on edge servers"), ("the message processor", "vote processing"), ("the way", "vote delivery"),
+        ("the radio link", "cellular links"), ("the access network", "cellular access"), ("the D2D link", "D2D propagation"),
+        ("the D2D radio", "D2D transfers"), ("the link from", "backbone links"), ("the transmitter", "backbone transfers"),
+        ("the port", "backbone transfers"), ("the relay", "relaying"), ("the stor", "block storage"),
+    ];
+
+    /// <summary>Null for words that a user's scheme brings.</summary>
+    public static CauseKind? Of(Cause cause) =>
+        Array.Find(All, kind => kind.Phrases.Any(phrase => cause.What?.Contains(phrase, StringComparison.Ordinal) == true));
+
+    /// <summary>All resources of a kind, to complete "with instant"; null for an unknown kind.</summary>
+    public static string? PluralOf(Cause resource) =>
+        Array.Find(Resources, known => resource.What!.StartsWith(known.Start, StringComparison.Ordinal)).Plural;
+}
