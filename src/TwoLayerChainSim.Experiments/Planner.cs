@@ -8,9 +8,33 @@ using TwoLayerChainSim.Experiments.Studies.Programs;
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>Finds the cheapest configuration that meets the targets of a scenario, and writes a result folder.</summary>
-/// <param name="clock">The wall clock, for folder names and timing.json only.</param>
+/// <param name="clock">The wall clock, for folder names, timing.json and progress; no result depends on it.</param>
 internal sealed class Planner(TimeProvider clock)
 {
+    private static readonly TimeSpan ForecastInterval = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan FirstTable = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan TableInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ShortTrial = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan LongestTrial = TimeSpan.FromSeconds(20);
+
+    /// <summary>Shows sentences, and perhaps a table, while the plan runs. Default: nothing is shown.</summary>
+    public Action<IEnumerable<string>, ResultTable?> Show { get; init; } = (_, _) => { };
+
+    /// <summary>When the caller will cancel, for the time left. Default: never.</summary>
+    public TimeSpan TimeLimit { get; init; } = Timeout.InfiniteTimeSpan;
+
+    /// <summary>What is known without a search, and the work that it would take. Writes nothing and trains nothing.</summary>
+    public (ImmutableArray<string> Known, ResultTable Work) Estimate(ResolvedScenario scenario, CancellationToken cancellation)
+    {
+        using var trial = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var study = new PlanStudy(scenario);
+        var session = new PlanSession(study, clock, trial.Token);
+        var answer = new PlanAnswer(study, session.Beforehand);
+        trial.CancelAfter(LongestTrial);
+        return (answer.Known, answer.Tables.Work(session.Estimate(study.Points.Any(point => point.Trains) ? TimeSpan.Zero : ShortTrial)));
+    }
+
+    /// <param name="cancellation">Ends the plan with the best answer so far.</param>
     /// <exception cref="InputException">The question cannot be used; nothing was written.</exception>
     public ExperimentOutcome Run(
         ResolvedScenario scenario, ExperimentSettings settings, IProgress<ExperimentProgress> progress,
@@ -20,9 +44,10 @@ internal sealed class Planner(TimeProvider clock)
         scenario = programs.Introduce(scenario);
         var study = new PlanStudy(scenario, settings.Calendar, programs);
         var recorded = InputFileRecord.In(study.Data is [var source] ? source.RecordIn(scenario) : scenario, study.Points);
+        string[] variations = OperatorQuestion.IsAsked(scenario) ? [PlanVariation.Column] : [];
         var plan = new ResultPlan(
             scenario.Name, OwnParts.Remark + "# Planned\n" + recorded.ToYaml(),
-            [.. study.Points[0].Key.Swept.Select(swept => swept.Key)], [])
+            [.. study.Points[0].Key.Swept.Select(swept => swept.Key), .. variations], [])
         {
             IsOpen = true,
             Configuration = study.Points[0].Key.Configuration,
@@ -35,20 +60,27 @@ internal sealed class Planner(TimeProvider clock)
 
         try
         {
-            var answer = new PlanAnswer(study.Axes, study.Targets, study.Run(folder, settings.Threads, progress, cancellation),
-                study.Remarks);
+            var session = new PlanSession(study, clock, cancellation);
+            Show(new PlanAnswer(study, session.Beforehand).Known, null);
+            var state = session.Run(folder, settings.Threads, Watcher(study, progress));
+            progress.Report(new(0, 0, "writing tables and figures"));
+            var answer = new PlanAnswer(study, state);
+            string[] stopped = state.IsInterrupted
+                ? [$"Interrupted: finished runs are saved; the same command with --resume --output {folder.Path} continues."]
+                : [];
             var results = folder.Results();
             var ledgers = new LedgerVerdicts(results, null);
             var facts = ExperimentRunner.FactsOf(scenario, study.Points, study.Data) with
             {
                 Verdicts = [answer.Verdict, .. ledgers.Verdicts],
                 Ledgers = ledgers.Rows,
+                IsInterrupted = state.IsInterrupted,
             };
             var published = Publication.Write(folder, facts, (table, _) => answer.In(table));
             return new()
             {
                 Folder = folder.Path,
-                Findings = [.. published.Answer, .. published.RemarksOn(facts), .. published.LeftOut],
+                Findings = [.. published.Answer, .. published.RemarksOn(facts), .. published.LeftOut, .. stopped],
                 Tables = published.Tables.Exact,
                 Digest = published.Tables.Digest,
                 Failure = ExperimentRunner.Failure([.. results.Select(run => run.CensoredBecause).OfType<string>()], results.Count),
@@ -59,17 +91,30 @@ internal sealed class Planner(TimeProvider clock)
         {
             throw ExperimentRunner.AfterTheRuns(folder, failure);
         }
-        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+    }
+
+    /// <summary>Reports the time left after runs, and now and then shows the candidates.</summary>
+    private Action<Func<PlanState>, Func<double>> Watcher(PlanStudy study, IProgress<ExperimentProgress> progress)
+    {
+        var (start, nextForecast, nextTable) = (clock.GetTimestamp(), ForecastInterval, FirstTable);
+        progress.Report(new(0, 1, "first runs"));
+        return (state, secondsLeft) =>
         {
-            return new()
+            var elapsed = clock.GetElapsedTime(start);
+            if (elapsed < nextForecast)
             {
-                Folder = folder.Path,
-                Findings =
-                [
-                    $"Interrupted: {folder.Results().Count} runs were kept; "
-                        + $"the same command with --resume --output {folder.Path} goes on.",
-                ],
-            };
-        }
+                return;
+            }
+
+            nextForecast = elapsed + ForecastInterval;
+            var answer = new PlanAnswer(study, state());
+            var total = Math.Min(elapsed.TotalSeconds + secondsLeft(), TimeLimit > elapsed ? TimeLimit.TotalSeconds : double.MaxValue);
+            progress.Report(new(elapsed.TotalSeconds, total, answer.SoFar));
+            if (elapsed >= nextTable)
+            {
+                nextTable = elapsed + TableInterval;
+                Show([], answer.Tables.Digest with { Title = $"After {answer.SoFar}" });
+            }
+        };
     }
 }

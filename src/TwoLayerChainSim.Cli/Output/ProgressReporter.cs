@@ -50,6 +50,31 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         }
     }
 
+    /// <summary>Writes sentences and a table that stay above the line of progress; nothing when progress is off.</summary>
+    public void Interject(IEnumerable<string> sentences, ResultTable? table)
+    {
+        string[] lines =
+        [
+            .. sentences.SelectMany(sentence => TextTable.Lines(sentence, MostColumns)),
+            .. table is null ? [] : TextTable.Lines(table, MostColumns),
+        ];
+        if (_timer is null || lines.Length == 0)
+        {
+            return;
+        }
+
+        lock (_lock)
+        {
+            if (_columns is not null)
+            {
+                Rewrite(string.Empty);
+                _writer.Write('\r');
+            }
+
+            _writer.WriteLine(string.Join('\n', lines) + '\n');
+        }
+    }
+
     public void Dispose()
     {
         _timer?.Dispose();

@@ -1,183 +1,192 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Planning;
+using static System.FormattableString;
+using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The answer of the verb plan: a decision with its reasons, and all candidates.</summary>
-/// <param name="axes">What varies.</param>
-/// <param name="candidates">The cheapest first.</param>
-/// <param name="remarks">What else the question means.</param>
-internal sealed class PlanAnswer(
-    ImmutableArray<Axis> axes, ImmutableArray<PlanTarget> targets, ImmutableArray<PlanCandidate> candidates,
-    ImmutableArray<string> remarks)
+/// <summary>The answer of the verb plan at some moment: a recommendation with its reasons.</summary>
+internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 {
-    private readonly ImmutableArray<string> _keys = [.. candidates[0].Key.Swept.Select(swept => swept.Key)];
-    private readonly PlanCandidate? _answer = candidates.FirstOrDefault(one => one.Verdict == PlanVerdict.Answer);
-    private readonly PlanCandidate[] _open = [.. candidates.Where(one => one.Verdict == PlanVerdict.Open)];
+    /// <summary>Assumptions, and open candidates, that get a sentence; the tables have all.</summary>
+    private const int MostNamed = 3;
 
-    /// <summary>What the report shows and says.</summary>
-    /// <param name="table">The numbers of all runs.</param>
-    public ReportContent In(MetricTable table) => new(PlanFigures.Of(table, axes, targets, candidates), Sentences)
-    {
-        Tables = new([Exact], [Digest]),
-    };
+    private readonly PlanCandidate? _answer = state.Candidates.FirstOrDefault(one => one.Verdict == PlanVerdict.Answer);
+    private readonly PlanCandidate[] _open = [.. state.Candidates.Where(one => one.Verdict == PlanVerdict.Open)];
+
+    public PlanTables Tables { get; } = new(study.Targets, state);
 
     /// <summary>Whether there is an answer, for programs.</summary>
     public Verdict Verdict => new(
         "A candidate meets all targets",
         _answer is not null ? "holds" : _open.Length > 0 ? "cannot tell" : "does not hold",
         IsAsExpected: _answer is not null,
-        _answer is null ? "" : Names([_answer], ""));
+        _answer is null ? "" : string.Join(", ", _answer.Key.Swept));
 
-    /// <summary>The decision, the refused neighbour, the bound, what is open, what was left out, and the runs.</summary>
-    private ImmutableArray<string> Sentences =>
+    /// <summary>The state in a few words.</summary>
+    public string SoFar => $"run {state.Runs}, best so far: {(state.Best is { } best ? Names(best) : "none")}";
+
+    /// <summary>What needs no run: the bound, what is left out, and what the question means.</summary>
+    public ImmutableArray<string> Known =>
     [
-        Decision, .. Refused, .. Carried, .. AtLeast, .. _open.Select(Opening),
-        .. candidates.Where(one => one.Verdict == PlanVerdict.LeftOut).GroupBy(one => one.Reason)
-            .Select(same => $"Left out without a run: {Names(same, ", ")} ({same.Key})."),
-        .. remarks,
-        $"{candidates.Sum(one => one.Samples.Count)} runs.",
+        .. Carried,
+        .. state.Candidates.Where(one => one.Verdict == PlanVerdict.LeftOut).GroupBy(one => one.Reason)
+            .Select(same => $"Left out without a run: {Names([.. same])} ({same.Key})."),
+        .. study.Remarks,
     ];
 
-    /// <summary>All candidates with what was measured.</summary>
-    private ResultTable Exact => ResultTable.Of(
-        "plan", "Candidates, the cheapest first",
-        [
-            .. _keys.Select((key, i) =>
-                new Column<PlanCandidate>(key, "string", "A key that varies.", one => one.Values[i])),
-            new("price", "number", "What it costs by plan.prices.", one => one.Price),
-            new("verdict", "string", "What became of the candidate.", Fate),
-            new("reason", "string", "Why it is not the answer.", one => one.Reason),
-            new("runs", "integer", "Runs made of it.", one => one.Samples.Count),
-            .. targets.SelectMany(ColumnsOf),
-            new("busiest", "string", "The kind of station that is busy most.",
-                one => one.Busiest?.Kind.ToString().ToLowerInvariant()),
-            new("busy", "number", "The busiest one of this kind is at work in this share of the time.",
-                one => one.Busiest?.Share),
-        ],
-        candidates) with
-    { KeyColumns = _keys.Length };
-
-    /// <summary>The same for people.</summary>
-    private ResultTable Digest => ResultTable.Of(
-        "plan", "Candidates, the cheapest first",
-        [
-            .. _keys.Select((key, i) => new Column<PlanCandidate>(key, one => one.Values[i])),
-            .. candidates.Any(one => one.Price != candidates[0].Price)
-                ? (Column<PlanCandidate>[])[new("price", one => one.Price)] : [],
-            new("verdict", one => one.Reason.Length > 0 ? one.Reason : Fate(one)),
-            .. targets.Select(target => new Column<PlanCandidate>(
-                target.Name, one => one.Samples.Count == 0 ? "" : Measured(target, one))),
-            new("busiest station", one => one.Busiest is { } busy ? $"{KeyChoice.Word($"{busy.Kind}")} {Percent(busy.Share)}" : ""),
-            new("runs", one => one.Samples.Count),
-        ],
-        candidates);
+    private ImmutableArray<string> Sentences =>
+    [
+        Decision, .. state.Best is { } best ? Qualities(best) : [],
+        .. _open.Length > 0 ? [$"Inconclusive: {Names(_open)} may meet the targets."] : Array.Empty<string>(),
+        .. Refused, .. AtLeast, .. _open.Where(one => one.HasFailed || !state.IsInterrupted).Take(MostNamed).Select(Opening),
+        .. Known, .. state.Assumptions.Take(MostNamed).Select(Effect),
+        Invariant($"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}")
+            + (state.IsOutOfRuns ? " so far, the limit of plan.runs." : state.IsInterrupted ? " so far." : "."),
+    ];
 
     private string Decision =>
-        _answer is null
-            ? _open.Length > 0 ? $"{Names(_open, " or ")}, or none: cannot tell."
-            : "No candidate meets all targets (95 % certain)."
-        : _open.Length == 0
-            ? $"{Names([_answer], "")} is the cheapest that meets all targets (95 % certain): {Measured(_answer)}."
-        : $"{Names([.. _open, _answer], " or ")}, cannot tell. "
-            + $"{Names([_answer], "")} meets all targets: {Measured(_answer)}.";
+        _answer is not null
+            ? $"Use {FullName(_answer)}: the cheapest option {(_open.Length > 0 ? "so far " : "")}"
+                + "that meets every target (95 % confidence)."
+        : state.Best is { } best ? $"Best so far, not confirmed: {FullName(best)}."
+        : _open.Length > 0 ? "No candidate meets all targets so far."
+        : "No candidate meets all targets (95 % confidence).";
 
-    /// <summary>The dearest refused candidate below the answer; without an answer the one that came nearest.</summary>
+    /// <summary>The most expensive refused candidate below the answer; without an answer the one that came nearest.</summary>
     private IEnumerable<string> Refused
     {
         get
         {
-            var refused = candidates.TakeWhile(one => one != _answer).Where(one => one.Verdict == PlanVerdict.Refused);
+            PlanCandidate[] refused =
+                [.. state.Candidates.TakeWhile(one => one != _answer).Where(one => one.Verdict == PlanVerdict.Refused)];
             var next = _answer is not null ? refused.LastOrDefault()
+                : refused.Contains(state.Varied) ? state.Varied
                 : refused.MaxBy(one => one.Trial!.Bets.Min(bet => bet.Mean / bet.Least));
-            return next is null ? [] : [$"Refused: {Names([next], "")}, {next.Reason}: {Measured(next)}.", .. Slowest(next)];
+            if (next is null)
+            {
+                yield break;
+            }
+
+            yield return $"Refused: {Names(next)} ({next.Reason}). {Results(next)}. {Bottleneck(next)}".TrimEnd();
+            if (next.Reason == PlanCandidate.Impossible && next.LongestStage is (not null, > 0) and var (stage, seconds))
+            {
+                yield return $"Even an episode that waits for no chain takes {Number(next.AloneSeconds)} s; "
+                    + $"its longest stage is '{stage.ToLowerInvariant()}' ({Number(seconds)} s on average).";
+            }
         }
     }
 
-    /// <summary>Why more of the same does not help a candidate in which even a lone episode is too slow.</summary>
-    private static IEnumerable<string> Slowest(PlanCandidate one) =>
-        one.Reason == PlanCandidate.Impossible && one.LongestStage is (not null, > 0) and var (stage, seconds)
-            ? [FormattableString.Invariant($"Even an episode that waits for nobody takes {one.AloneSeconds:G3} s, ")
-                + FormattableString.Invariant($"most of it in the stage '{stage.ToLowerInvariant()}' ({seconds:G3} s on average).")]
-            : [];
+    /// <summary>What a chain of the best candidate, or else of the cheapest, carries at most.</summary>
+    private IEnumerable<string> Carried
+    {
+        get
+        {
+            if ((state.Best ?? state.Candidates[0]) is { Bound: { Bound.BlocksPerSecond: > 0 and < double.PositiveInfinity } chain } one)
+            {
+                var tasks = study.ScenarioOf(one).Settings.World.Tasks;
+                yield return $"A chain of {chain.Members} MEC nodes carries at most {Number(chain.Bound.BlocksPerSecond)} blocks/s"
+                    + (tasks == 1 ? "" : chain.Bound.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each")
+                    + $", bound by {chain.Bound.Binding}; {(tasks == 1 ? "the task asks" : $"{tasks} tasks ask")} for {Number(one.Asked)}.";
+            }
+        }
+    }
 
-    /// <summary>What a chain of the answer, or else of the last candidate that ran, carries at most.</summary>
-    private IEnumerable<string> Carried =>
-        (_answer ?? candidates.LastOrDefault(one => one.Samples.Count > 0)) is { Bound: { } chain } one
-            ? [FormattableString.Invariant($"A chain of {chain.Members} MEC nodes carries at most ")
-                + FormattableString.Invariant($"{chain.Bound.BlocksPerSecond:G2} blocks/s, ")
-                + $"bound by {chain.Bound.Binding}; "
-                + (chain.Bound.PartsPerBlock == 1 ? "a block has room for one task" : "a block has room for several tasks")
-                + FormattableString.Invariant($", which together ask for {one.Asked:G2} episodes/s.")]
-            : [];
-
-    /// <summary>How many chains the work takes (utilisation law), by the least that an episode took of them anywhere.</summary>
+    /// <summary>How many chains the work needs even at full utilisation, by the candidate whose episodes occupy them least.</summary>
     private IEnumerable<string> AtLeast
     {
         get
         {
-            // What meets the targets shows that no more episodes are needed than it ends.
+            // What meets the targets shows that no more episodes are needed than it completes.
             var needed = _answer is null ? 0 : Math.Min(_answer.Asked, _answer.EpisodesPerSecond);
-            var least = candidates.Where(one => one.Samples.Count > 0).Select(one => one.ChainSeconds).DefaultIfEmpty().Min();
-            return needed * least is > 1 and var chains
-                ? [FormattableString.Invariant($"At least {Math.Ceiling(chains)} chains, even if all were always at work: ")
-                    + FormattableString.Invariant($"the targets take {needed:G3} episodes/s, an episode {least:G3} s of a chain.")]
-                : [];
+            var least = state.Candidates.Where(one => one.Samples.Count > 0).Select(one => one.ChainSeconds).DefaultIfEmpty().Min();
+            if (needed * least > 1)
+            {
+                yield return $"Lower bound: {Number(needed)} episodes/s, each occupying a chain for {Number(least)} s, "
+                    + $"need at least {Number(Math.Ceiling(needed * least))} chains.";
+            }
         }
     }
 
-    private static IEnumerable<Column<PlanCandidate>> ColumnsOf(PlanTarget target, int place)
+    /// <summary>What the report shows and says.</summary>
+    /// <param name="table">The numbers of all runs.</param>
+    public ReportContent In(MetricTable table)
     {
-        var name = target.Name.Replace(' ', '_').Replace('.', '_');
-        var unit = target.Unit.Length == 0 ? "" : "_" + target.Unit.Replace("/", "per_", StringComparison.Ordinal);
-        yield return new(
-            name + unit, "number", $"Measured in all runs together: {target.Name} {target.Unit}".TrimEnd() + ".",
-            one => one.Samples.Count == 0 ? ResultCell.Missing : target.Measure(one.Samples));
-        yield return new(
-            name + "_score", "number",
-            FormattableString.Invariant($"Mean score for '{target.Text}'; {target.Least} is asked for."),
-            one => one.Trial is { Runs: > 0 } trial ? trial.Bets[place].Mean : ResultCell.Missing);
+        var pieces = new Salvage();
+        var asked = new MetricTable(
+            [.. table.SweptKeys.Where(key => key != PlanVariation.Column)],
+            table.Rows.Where(row => row.Run.ValueOf(PlanVariation.Column).Length == 0));
+        var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
+        return new(pieces.Make("the figures", () => PlanFigures.Of(asked, study.Axes, study.Targets, state.Candidates), []), Sentences)
+        {
+            Tables = Tables.All,
+            Map = pieces.Make("the map", () => WorldMap.Of(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!), null),
+            LeftOut = pieces.LeftOut,
+        };
     }
+
+    private static string Bottleneck(PlanCandidate one) =>
+        one.Busiest is { } busy ? $"Bottleneck: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";
+
+    private IEnumerable<string> Qualities(PlanCandidate best)
+    {
+        if (state.Outage is { } outage)
+        {
+            yield return $"{Results(best)}; with {outage.Variation.Words}, {Number(outage.Seconds)} s ({outage.Runs} runs)"
+                + (outage.Seconds > study.Targets[0].LimitSeconds ? ", which misses the deadline." : ".");
+            yield return outage.LostShare > 0
+                ? $"The outage costs {Number(100 * outage.LostShare)} % of the updates."
+                : "The outage costs no updates: neighbouring sites take over the devices.";
+        }
+        else
+        {
+            yield return Results(best) + (study.Scenario.Settings.Plan.Outages > 0 ? "; outages were not tried." : ".");
+        }
+
+        if (best.Samples.Count(run => run.HasLedgerProblem) is > 0 and var troubled)
+        {
+            yield return $"Caution: a ledger stalled or diverged in {troubled} of its {best.Samples.Count} runs (verdicts.csv); "
+                + "episodes without a block count as finished.";
+        }
+
+        if (best.Safety is { } safety)
+        {
+            yield return Safety(safety);
+        }
+
+        if (best.Busiest is not null)
+        {
+            yield return Bottleneck(best);
+        }
+    }
+
+    private string Results(PlanCandidate one)
+    {
+        var text = string.Join("; ", study.Targets.Select(target => Achieved(target, one)));
+        return char.ToUpperInvariant(text[0]) + text[1..];
+    }
+
+    private string Effect(AssumptionEffect effect) => $"With {effect.Variation.Words}: " + (effect.Choice == state.Varied
+        ? $"{(state.Best is null ? "" : "still ")}{Names(effect.Choice!)} (about {Number(effect.Seconds)} s)."
+        : $"{(effect.Choice is null ? "no candidate is fast enough" : Names(effect.Choice))} "
+            + $"({Names(state.Varied!)} would take about {Number(effect.Seconds)} s).");
 
     private string Opening(PlanCandidate one)
     {
-        if (one.Trial!.HasFailed || one.Trial.Runs == 0)
+        if (one.HasFailed || one.Trial is not { Runs: > 0 } trial)
         {
-            var reason = one.Trial.HasFailed ? "cannot be judged, because a run failed"
-                : one.Samples.Count == 0 ? "was not tried; raise plan.runs"
-                : $"had {one.Samples.Count} runs, too few for a verdict; raise plan.runs";
-            return $"Open: {Names([one], "")} {reason}.";
+            var reason = one.HasFailed ? "cannot be judged, because a run failed"
+                : one.Samples.Count == 0 ? "had no run; raise plan.runs"
+                : "had too few runs for a verdict; raise plan.runs";
+            return $"Open: {Names(one)} {reason}.";
         }
 
-        var (bet, target) = one.Trial.Bets.Zip(targets).MinBy(pair => pair.First.Mean / pair.First.Least);
-        var more = one.Trial.RunsToGo(isHopeful: false);
+        var (bet, target) = trial.Bets.Zip(study.Targets).MinBy(pair => pair.First.Mean / pair.First.Least);
+        var more = trial.RunsToGo(isHopeful: false);
         var advice = double.IsFinite(more)
-            ? $"about {Math.Max(1, more):0} more runs would tell (plan.runs)"
-            : "too close to call with any number of runs; relax the target a little, or take the dearer one";
-        return FormattableString.Invariant(
-            $"Open: {Names([one], "")} scores {bet.Mean:0.000} for '{target.Text}', {target.Least} asked: {advice}.");
+            ? Invariant($"about {Math.Max(2, more):N0} more runs would settle it (plan.runs)")
+            : "too close to call; relax the target a little, or take a more expensive option";
+        return Invariant($"Open: {Names(one)} scored {bet.Mean:0.000} for '{target.Text}', where {target.Least} is needed: {advice}.");
     }
-
-    private string Names(IEnumerable<PlanCandidate> some, string between) => _keys.Length == 1
-        ? $"{_keys[0]} = {string.Join(between, some.Select(one => one.Values[0]))}"
-        : string.Join(between, some.Select(one =>
-            $"({string.Join(", ", _keys.Zip(one.Values, (key, value) => $"{key} = {value}"))})"));
-
-    private string Measured(PlanCandidate one)
-    {
-        var numbers = targets.Select(target => $"{target.Name} {Measured(target, one)}");
-        var station = one.Busiest is { } busy
-            ? $"; the busiest {KeyChoice.Word($"{busy.Kind}")} is busy {Percent(busy.Share)}"
-            : string.Empty;
-        return string.Join(", ", numbers) + station;
-    }
-
-    private static string Measured(PlanTarget target, PlanCandidate one) =>
-        FormattableString.Invariant($"{target.Measure(one.Samples):G3} {target.Unit}").TrimEnd();
-
-    private static string Percent(double share) => FormattableString.Invariant($"{share:0 %}");
-
-    private static ResultCell Fate(PlanCandidate one) => KeyChoice.Word(one.Verdict.ToString());
 }

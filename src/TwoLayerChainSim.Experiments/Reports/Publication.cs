@@ -18,7 +18,7 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     public OutcomeTables Tables { get; init; } = new([], []);
 
     /// <summary>Where everybody stands. Default: the page has no map.</summary>
-    public WorldMap? Map { get; init; }
+    public IReportMap? Map { get; init; }
 
     /// <summary>Episodes that the page can play. Default: none.</summary>
     public EpisodePlayer? Player { get; init; }

@@ -3,13 +3,14 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The first replication before its first episode: cells with their shards, devices, and who hears whom directly.</summary>
-internal sealed class WorldMap
+internal sealed class WorldMap : IReportMap
 {
     public const string Id = "world";
 
@@ -47,18 +48,25 @@ internal sealed class WorldMap
 
     private bool IsShared => _world.Options.Load.Tasks > 0;
 
-    /// <summary>The map of a scenario; null when it is too large to be read.</summary>
-    public static WorldMap? Of(ResolvedScenario scenario)
+    /// <summary>The map of a scenario: of its sites where they lie far apart or fail; null when it is too large to be read.</summary>
+    public static IReportMap? Of(ResolvedScenario scenario)
     {
         var options = scenario.Settings.World;
-        if (options.Tasks * options.CellsPerTask * options.DevicesPerMec > MostParts)
+        var isLarge = options.Tasks * options.CellsPerTask * options.DevicesPerMec > MostParts;
+        var hasOutages = options.Faults.Faults.Any(fault => fault is { Kind.LastsEpisodes: true, On: FaultTarget.MecNodes });
+        if (isLarge && !hasOutages && options.BackboneFile is null)
         {
             return null;
         }
 
         var world = new RunFactory(scenario, null).CreateWorld(0);
+        if (isLarge || hasOutages || world.Options.HasCellsAtSites)
+        {
+            return new SiteMap(world, scenario.Settings.Episodes);
+        }
+
         var links = options.D2d.Enabled ? Links(world).Take(MostParts + 1).ToArray() : [];
-        return world.Topology.Devices.Length + links.Length > MostParts ? null : new(world, links);
+        return world.Topology.Devices.Length + links.Length > MostParts ? null : new WorldMap(world, links);
     }
 
     public string ToCsv() => ResultTable.Of<(string Kind, int Id, int Cell, Position At, bool IsMalicious)>(

@@ -111,6 +111,25 @@ internal sealed record MapSettings
 /// <summary>The verb plan: what may vary, and what the answer must keep.</summary>
 internal sealed record PlanSettings
 {
+    [Setting("Devices to plan for; plan then varies the shards and assumes what the scenario leaves open; 0 to ask with plan.vary",
+        "[P]", 0, 10_000_000, Before = "0")]
+    public int Devices { get; init; }
+
+    [Setting("Edge sites that serve these devices; 0 for network.mec-nodes if written, else one per node of backbone.file",
+        "[P]", 0, 1000, Before = "0")]
+    public int Sites { get; init; }
+
+    [Setting("Time within which 95 % of their episodes must finish", "[P]", "0 s", "1000 h", Before = "0 s")]
+    public SimDuration Deadline { get; init; }
+
+    [Setting("Sites that may be down at once: every shard must survive that, and the answer gives the delay then",
+        "[P]", 0, 1000, Before = "0")]
+    public int Outages { get; init; }
+
+    [Setting("Size of their model; 0 for the model in the section learning if written, else 100 kB", "[P]", "0 B", "4 GB",
+        Unit = "B", Before = "0 B")]
+    public long ModelSizeBits { get; init; }
+
     [Setting("Keys the planner may change, each as key=a,b,c; at equal cost the earlier value wins",
         "[P]")]
     public ImmutableArray<string> Vary { get; init; } = [];

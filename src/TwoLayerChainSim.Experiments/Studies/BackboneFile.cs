@@ -27,9 +27,8 @@ internal static class BackboneFile
 
         var (nodes, mecNodes) = (graph.Places.Count(), world.MecNodes);
         var unknown = world.Sites.Names.Where(name => graph.Find(name) is null).ToArray();
-        var problem = nodes < mecNodes ? $"{nodes} nodes cannot carry network.mec-nodes = {mecNodes}; at most {nodes}"
-            : world.Sites.Rule == SiteRule.All && nodes != mecNodes
-                ? $"backbone.sites is all and the network has {nodes} nodes: network.mec-nodes must be {nodes}, found {mecNodes}"
+        var problem = world.Sites.Rule == SiteRule.All && nodes > mecNodes
+            ? $"backbone.sites is all and the network has {nodes} nodes: network.mec-nodes must be at least {nodes}, found {mecNodes}"
             : unknown.Length > 0 ? $"backbone.site-names: '{string.Join("', '", unknown)}' is neither the id nor the label of one node"
             : null;
         return problem is null ? graph : throw new InputException($"{world.BackboneFile ?? "backbone.regions"}: {problem}");

@@ -19,6 +19,14 @@ internal static class Overload
     public static string? Of(SchemeRun run)
     {
         var (share, link) = run.World.Backbone.BusiestWithLastingTraffic;
+        if (run.World.LastingCheckerShare is > 1 and var checking && checking > share)
+        {
+            var most = run.World.Options.Transactions.Rate / checking;
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"{Beginning}a chain checks at most {most:N0} transactions/s (consensus.entry-processing, consensus.workers)");
+        }
+
         return share <= 1 ? null : string.Create(
             CultureInfo.InvariantCulture,
             $"{Beginning}the links carry at most {run.World.Options.Transactions.Rate / share:N0} transactions/s; the slowest is {link}");

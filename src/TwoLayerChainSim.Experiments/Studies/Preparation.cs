@@ -110,7 +110,11 @@ internal static class DryRun
 
     private static IEnumerable<Func<IReadOnlyList<PlannedRun>>> Plans(ResolvedScenario scenario)
     {
-        yield return () => Study.OfScheme(scenario).Runs();
+        if (!OperatorQuestion.IsAsked(scenario))
+        {
+            yield return () => Study.OfScheme(scenario).Runs();
+        }
+
         if (HasKeysOf(scenario, "compare"))
         {
             yield return () => Comparison.Runs(scenario);
@@ -123,7 +127,7 @@ internal static class DryRun
 
         if (HasKeysOf(scenario, "plan"))
         {
-            yield return () => new PlanStudy(scenario).Points;
+            yield return () => new PlanStudy(OperatorQuestion.Expand(new(scenario, [])).Scenario!).Points;
         }
 
         if (HasKeysOf(scenario, "sweep"))

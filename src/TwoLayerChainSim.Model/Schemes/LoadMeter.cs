@@ -77,7 +77,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         [
             [.. world.Cellular.UplinkTimes()],
             [.. world.Backbone.SendingTimes()],
-            [.. nodes.Processors.Select(processor => processor.TimeServed)],
+            [.. nodes.Processors.Select(processor => processor.TimeServed), .. world.Checkers.TimesServed],
             [.. nodes.Stores.Select(store => store.TimeServed)],
             [.. nodes.Chains.Select(chain => chain.BusyTime)],
         ],

@@ -40,8 +40,7 @@ public class NetworkFileTests(TinyStudy study)
     }
 
     [Theory]
-    [InlineData("3 nodes cannot carry network.mec-nodes = 4; at most 3", "network.mec-nodes=4")]
-    [InlineData("the network has 3 nodes: network.mec-nodes must be 3, found 2", "network.mec-nodes=2", "backbone.sites=all")]
+    [InlineData("the network has 3 nodes: network.mec-nodes must be at least 3, found 2", "network.mec-nodes=2", "backbone.sites=all")]
     [InlineData(
         "traps.graphml: backbone.site-names: 'Twin', 'x' is neither the id nor the label of one node",
         "backbone.sites=by-name", "backbone.site-names=[3, Twin, x]")]

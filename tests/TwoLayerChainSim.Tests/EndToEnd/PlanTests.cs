@@ -30,8 +30,8 @@ public class PlanTests(TinyStudy study)
         Assert.Equal(ResultFolderCheck.Hashes(folder), ResultFolderCheck.Hashes(other));
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.Matches(
-            @"^gmuc\.shards = \d is the cheapest that meets all targets \(95 % certain\): delay p80 \S+ s; the busiest ", one.Out);
-        Assert.Matches(@"\nRefused: gmuc\.shards = \d, \S+: delay p80 \S+ s; the busiest chain is busy \d+ %\.\n", one.Out);
+            @"^Use \d shards of \d validators: the cheapest option that meets every target \(95 % confidence\)\.\n80 % of ", one.Out);
+        Assert.Matches(@"\nRefused: \d shards? \(\S+\)\. 80 % of episodes finish within \S+ s\. Bottleneck: chains \(\d+ % busy", one.Out);
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv"));
         Assert.Equal(["1", "2", "3", "4"], rows.Select(row => row["gmuc.shards"]));
         Assert.Single(rows, row => row["verdict"] == "answer");
@@ -50,8 +50,8 @@ public class PlanTests(TinyStudy study)
 
         Assert.True(result.ExitCode == 4, result.Error);
         Assert.StartsWith("No candidate meets all targets", result.Out, StringComparison.Ordinal);
-        Assert.Contains("gmuc.shards = 3 (unsafe-committee: capture probability).", result.Out, StringComparison.Ordinal);
-        Assert.Contains("gmuc.shards = 4, 6 (unsafe-committee: less than 4 members).", result.Out, StringComparison.Ordinal);
+        Assert.Contains("3 shards (unsafe-committee: capture probability).", result.Out, StringComparison.Ordinal);
+        Assert.Contains("4 or 6 shards (unsafe-committee: less than 4 members).", result.Out, StringComparison.Ordinal);
         Assert.All(ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv")), row => Assert.Equal("0", row["runs"]));
     }
 
@@ -75,7 +75,7 @@ public class PlanTests(TinyStudy study)
     public void The_page_asks_what_the_shipped_scenario_asks()
     {
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "planning.md"));
-        var question = page.Split("```yaml\n")[1].Split("```")[0];
+        var question = page.Split("```yaml\n")[2].Split("```")[0];
 
         Assert.Contains(question, File.ReadAllText(Shards), StringComparison.Ordinal);
     }
@@ -101,6 +101,15 @@ public class PlanTests(TinyStudy study)
         Assert.Equal(2, result.ExitCode);
         Assert.Contains($"{file}:3:", result.Error, StringComparison.Ordinal);
         Assert.Contains(problem, result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_timer_too_short_for_any_decision_is_named()
+    {
+        var (result, _) = Plan([], "consensus.view-timeout=0.001 t", "consensus.processing=0 t");
+
+        Assert.True(result.ExitCode == 4, result.Error);
+        Assert.Contains("its chains reach no decision; raise consensus.view-timeout", result.Out, StringComparison.Ordinal);
     }
 
     [Fact]

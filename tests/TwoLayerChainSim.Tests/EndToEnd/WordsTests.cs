@@ -87,12 +87,14 @@ public class WordsTests(TinyStudy study)
         [
             .. arguments.Select(word => word.StartsWith("topologies/", StringComparison.Ordinal)
                 ? Path.Combine(SourceTree.Root, word)
+                : arguments[0] == "plan" && word is "8000" or "120" ? "10"
                 : word == "path/to/mnist" ? study.MakeImages() : word),
         ];
         string[] small = arguments[0] switch
         {
             "compare" or "run" or "stress" or "sweep" =>
                 [.. TinyStudy.Small(arguments), "--progress", "off", "--output", study.NewFolder()],
+            "plan" when arguments.Contains("--devices") => ["--progress", "off", "--output", study.NewFolder()],
             "plan" =>
             [
                 "--set", "plan.vary=['gmuc.shards=1,2']", "--set", "plan.targets=['delay p50 <= 1 h']",

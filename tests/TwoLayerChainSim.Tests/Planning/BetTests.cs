@@ -9,6 +9,13 @@ public class BetTests
 
     /// <summary>Computed independently.</summary>
     [Fact]
+    public void The_interval_ends_where_a_bet_is_won()
+    {
+        Assert.Equal(0.95, Bet.Interval([.. Enumerable.Repeat(1.0, 85)]).Low, 0.001);
+        Assert.Equal(0.05, Bet.Interval([.. Enumerable.Repeat(0.0, 85)]).High, 0.001);
+    }
+
+    [Fact]
     public void Both_gamblers_have_what_they_should()
     {
         var bet = new Bet(0.95, 0);

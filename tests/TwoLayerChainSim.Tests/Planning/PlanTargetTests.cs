@@ -13,7 +13,7 @@ public class PlanTargetTests
     [InlineData("delay p50 <= 20 t", 0.5, 0.5, 2)]
     [InlineData("delay p99.9<=4000 ms", 0.999, 1, 4)]
     [InlineData("delay mean <= 2.5 s", 0.5, 0.5, 2.5)]
-    [InlineData("delay mean <= 1 s", 0.5, 0, 2.5)]
+    [InlineData("delay mean <= 1 s", 0.5, -0.25, 2.5)]
     [InlineData("throughput >= 1.5", 0.5, 0.5, 1.5)]
     [InlineData("throughput >= 0.1", 0.5, 1, 1.5)]
     [InlineData("accuracy >= 0.8", 0.8, 0.9, 0.9)]
@@ -55,6 +55,23 @@ public class PlanTargetTests
                     target.Measure([run]) <= limit == target.Score(run) >= target.Least, $"{target.Text} with {episodes} episodes");
             }
         }
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(9)]
+    public void Rare_slow_runs_count_in_full_against_a_mean(int slow)
+    {
+        var target = PlanTarget.Parse("delay mean <= 5 s", 0.1)!;
+        var search = new PlanSearch(
+            1, [target.Demand],
+            (_, first) => Enumerable.Range(first, 1000).Select(ImmutableArray<double> (run) =>
+                [target.Score(Run with { Delays = [run % 10 == slow ? 100 : 1] })]),
+            500);
+
+        search.Run();
+
+        Assert.False(search.Trials[0].Meets); // The mean is 10.9 s.
     }
 
     [Fact]

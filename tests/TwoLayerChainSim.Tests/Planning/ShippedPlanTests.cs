@@ -1,42 +1,74 @@
-using System.Globalization;
+using System.Collections.Immutable;
+using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Schemes.Load;
 
 namespace TwoLayerChainSim.Tests.Planning;
 
 /// <summary>The answers of the shipped plans do not hang on a limit, a window or a seed that nobody who asks thinks of.</summary>
 public class ShippedPlanTests
 {
-    /// <summary>Delay that 90 % of the episodes keep, in s, by a few runs of a candidate.</summary>
+    private static readonly string[][] Others =
+    [
+        ["gmuc.block-limit=1 MB", "gmuc.window=1", "seed=1"], ["gmuc.block-limit=4 MB", "gmuc.window=4", "seed=2"],
+        ["gmuc.block-limit=2 MB", "gmuc.window=16", "seed=3"],
+    ];
+
     [Theory]
-    [InlineData("plan-shards", 1, 4, true)]
-    [InlineData("plan-backhaul", 1, 8, false)]
-    [InlineData("plan-backhaul", 2, 8, true)]
-    public void The_answer_stands_with_other_blocks_windows_and_seeds(string plan, int shards, double limitSeconds, bool isMet)
+    [InlineData("plan-shards", 1, true)]
+    [InlineData("plan-backhaul", 1, false)]
+    [InlineData("plan-backhaul", 2, true)]
+    public void The_answer_stands_with_other_blocks_windows_and_seeds(string plan, int shards, bool isMet) => Assert.All(Others, other =>
     {
-        var file = Path.Combine(SourceTree.Root, "topologies", $"{plan}.yaml");
-        Assert.Contains($"delay p90 <= {limitSeconds} s", File.ReadAllText(file), StringComparison.Ordinal);
-        Assert.All(
-            [("1 MB", 1, 1), ("4 MB", 4, 2), ("2 MB", 16, 3)],
-            ((string Limit, int Window, int Seed) other) =>
-            {
-                var (scenario, problems) = ScenarioReader.ReadFile(
-                    file,
-                    [
-                        new("gmuc.shards", shards.ToString(CultureInfo.InvariantCulture)), new("gmuc.block-limit", other.Limit),
-                        new("gmuc.window", other.Window.ToString(CultureInfo.InvariantCulture)),
-                        new("seed", other.Seed.ToString(CultureInfo.InvariantCulture)),
-                    ]);
-                Assert.True(scenario is not null, string.Join('\n', problems));
-                var factory = new RunFactory(scenario, data: null);
-                double[] delays = [.. Enumerable.Range(0, 3).SelectMany(replication =>
-                {
-                    var run = factory.Create(replication);
-                    run.Execute(CancellationToken.None);
-                    return run.Load!.Delays.Select(delay => delay.TotalSeconds);
-                }).Order()];
-                Assert.Equal(isMet, delays[(int)Math.Ceiling(0.9 * delays.Length) - 1] <= limitSeconds);
-            });
+        var scenario = Read(plan, [.. other, $"gmuc.shards={shards}"]);
+        var factory = new RunFactory(scenario, data: null);
+
+        AssertVerdict(isMet, scenario, Enumerable.Range(0, 3).Select(replication => factory.Create(replication)));
+    });
+
+    /// <summary>
+    /// All 5,000 updates cross the real backbone and global chains. The 250 local chains would take a minute to simulate, so stand-ins
+    /// take the 2.1 s that they need in full runs: 1.7 s and an upload at 100 Mbit/s.
+    /// </summary>
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public void So_does_the_answer_for_5000_devices(int shards, bool isMet) => Assert.All(Others[..2], other =>
+    {
+        var scenario = Read("plan-devices", [.. other, "radio.uplink-bandwidth=100 MHz", $"gmuc.shards={shards}"]);
+        var factory = new RunFactory(scenario, data: null);
+        var world = factory.CreateWorld(0);
+        ImmutableArray<FederatedTask> tasks = [.. factory.Create(0).Tasks.Select(one => one.Task)];
+        IEnumerable<IScheme> schemes = TwoLayerScheme.Create(
+            new(world, tasks, scenario.Settings.Schemes), scenario.Settings.Schemes.TwoLayer,
+            (task, cell) => new StandInCell(world, task, cell, SimDuration.FromSeconds(1.7)));
+
+        AssertVerdict(isMet, scenario, [new(world, [.. tasks.Zip(schemes)], episodes: 3)]);
+    });
+
+    [Fact]
+    public void A_leader_whose_port_is_full_of_updates_keeps_its_view()
+    {
+        var run = new RunFactory(Read("plan-backhaul", ["backbone.rate=30 Mbit/s", "network.devices-per-mec=2"]), data: null).Create(0);
+
+        Assert.Equal(0, SchemeRuns.Execute(run).Reports.Sum(report => report.Counts.ViewChanges));
     }
+
+    private static void AssertVerdict(bool isMet, ResolvedScenario scenario, IEnumerable<SchemeRun> runs)
+    {
+        var target = PlanTarget.Parse(Assert.Single(scenario.Settings.Plan.Targets), scenario.Settings.TimeUnit.TotalSeconds)!;
+        var seconds = target.Measure([.. runs.Select(run => new PlanSample(
+            [.. SchemeRuns.Execute(run).Run.Load!.Delays.Select(delay => delay.TotalSeconds)], 0, 0))]);
+        Assert.True(isMet == seconds <= target.LimitSeconds, $"{seconds} s against {target.Text}");
+    }
+
+    private static ResolvedScenario Read(string plan, string[] settings) => ScenarioReader.ReadFile(
+        Path.Combine(SourceTree.Root, "topologies", $"{plan}.yaml"),
+        settings.Select(setting => setting.Split('=')).Select(pair => new ScenarioOverride(pair[0], pair[1]))).Scenario!;
 }

@@ -39,8 +39,8 @@ public class WorldMapTests
     [Fact]
     public void A_world_that_nobody_could_read_has_no_map() => Assert.Null(Map("network.devices-per-mec=400"));
 
-    private static WorldMap? Map(params string[] settings) => WorldMap.Of(SchemeRuns.Scenario(settings));
+    private static IReportMap? Map(params string[] settings) => WorldMap.Of(SchemeRuns.Scenario(settings));
 
-    private static XElement Part(WorldMap map, string name) =>
+    private static XElement Part(IReportMap map, string name) =>
         XElement.Parse(map.ToSvg()).Elements().Single(part => (string?)part.Attribute("data-curve") == name);
 }

@@ -28,6 +28,7 @@ public class ChainWindowTests
     [InlineData("rbft-reduced")]
     [InlineData("hotstuff")]
     [InlineData("ibft")]
+    [InlineData("hotstuff-chained")]
     public void Ledgers_stay_whole_when_decisions_fail(string protocol)
     {
         var run = SchemeRuns.Run(
@@ -64,6 +65,20 @@ public class ChainWindowTests
 
         Assert.Equal(members, size);
         Assert.InRange(bound.BlocksPerSecond, 0.97 * blocksPerSecond, 1.1 * blocksPerSecond);
+    }
+
+    [Theory]
+    [InlineData("attacks.malfunctioning-mec-nodes=0")]
+    [InlineData("attacks.malfunctioning-mec-nodes=2")]
+    [InlineData("faults=[{kind: crash, on: mec-nodes, layer: global, count: 6, start: 4 s, stop: 20 s}]")]
+    [InlineData("faults=[{kind: mec-down, count: 1, from-episode: 3, to-episode: 5}]")]
+    public void A_chained_protocol_gains_by_one_long_run(string trouble)
+    {
+        var run = SchemeRuns.Run("two-layer", [.. OneTaskPerBlock, "gmuc.consensus=hotstuff-chained", trouble]);
+        var alone = Load("gmuc.consensus=hotstuff-chained", "gmuc.window=1", trouble);
+
+        Assert.All(run.Verdicts, verdict => Assert.Null(verdict.DivergedAt));
+        Assert.InRange(run.Run.Load!.EpisodesPerSecond / alone.EpisodesPerSecond, 1.2, 4.5);
     }
 
     private static LoadReport Load(params string[] settings) =>

@@ -24,6 +24,11 @@ public class SensitivityTests
         ["plan.targets"] = "say what it asks for",
         ["plan.prices"] = "say what is cheap",
         ["plan.byzantine-mec-nodes"] = "says what one of its targets is about",
+        ["plan.devices"] = "is part of an operator's question; see OperatorPlanTests",
+        ["plan.sites"] = "is part of an operator's question; see OperatorPlanTests",
+        ["plan.deadline"] = "is part of an operator's question; see OperatorPlanTests",
+        ["plan.outages"] = "is part of an operator's question; see OperatorPlanTests",
+        ["plan.model-size"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.runs"] = "says when it gives up",
         ["compare.defence"] = "says which checks the compared schemes have; see ComparisonTermsTests",
         ["expect.verdicts"] = "decides about the exit code; see OutcomeTests",
@@ -108,7 +113,7 @@ public class SensitivityTests
     public void A_key_without_effect_would_be_noticed()
     {
         // The canary: a run against itself, and keys that cannot change a number.
-        var context = SensitivityContexts.Of("seed");
+        var context = SensitivityContexts.Of("seed").With("plan.deadline=1 s", "plan.model-size=1 MB");
         Assert.Equal(KeyEffect.Numbers(context), KeyEffect.Numbers(context, "seed", "1"));
         Assert.All(WithoutEffect.Keys, path => Assert.All(
             KeyEffect.Alternatives(path, context),

@@ -39,13 +39,36 @@ internal sealed class Bet(double least, double slack)
     /// <summary>Whether the mean seen so far is what is asked for.</summary>
     public bool LooksMet => Mean >= least;
 
+    /// <summary>A 95 % interval of the mean score that holds whenever one looks: the means against which no bet is won.</summary>
+    public static (double Low, double High) Interval(ImmutableArray<double> scores)
+    {
+        return (Edge(0, bet => bet.Up), Edge(1, bet => bet.Down));
+
+        double Edge(double outside, Func<Bet, double> wealth)
+        {
+            for (var inside = Math.Max(0, scores.Average()); Math.Abs(inside - outside) > 1e-4;)
+            {
+                var bet = new Bet((inside + outside) / 2, slack: 0);
+                foreach (var score in scores)
+                {
+                    bet.Add(score);
+                }
+
+                (inside, outside) = wealth(bet) < 2 / 0.05 ? (bet.Least, outside) : (inside, bet.Least);
+            }
+
+            return outside;
+        }
+    }
+
+    /// <param name="score">At most 1. One below 0 counts in full against the mean, and may cost the first gambler a whole stake.</param>
     public void Add(double score)
     {
-        Require.That(score is >= 0 and <= 1, $"score {score}");
+        Require.That(score <= 1, $"score {score}");
         (Scores, _sum, _sumOfSquares) = (Scores + 1, _sum + score, _sumOfSquares + (score * score));
         for (var i = 0; i < Stakes.Length; i++)
         {
-            _up[i] *= 1 + (Stakes[i] * (score - _high) / _high);
+            _up[i] *= Math.Max(0, 1 + (Stakes[i] * (score - _high) / _high));
             _down[i] *= 1 + (Stakes[i] * (_low - score) / (1 - _low));
         }
 

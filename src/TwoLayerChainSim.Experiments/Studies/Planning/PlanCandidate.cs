@@ -15,7 +15,7 @@ internal enum PlanVerdict
     /// <summary>The runs do not tell.</summary>
     Open,
 
-    /// <summary>It is dearer than the answer.</summary>
+    /// <summary>It is more expensive than the answer; plan.csv has this name.</summary>
     Dearer,
 
     /// <summary>It cannot be the answer, whatever a run shows.</summary>
@@ -48,6 +48,15 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// The slowest kind of its chains: how many have how many members, and what one carries at most; null without chains.
     /// </summary>
     public (int Chains, int Members, ChainBound Bound)? Bound { get; init; }
+
+    /// <summary>What its chains withstand; null where MEC nodes do not vote.</summary>
+    public ChainSafety? Safety { get; init; }
+
+    /// <summary>Whether its runs so far meet every target on average.</summary>
+    public bool LooksGood { get; init; }
+
+    /// <summary>Whether one of its runs failed.</summary>
+    public bool HasFailed { get; init; }
 
     /// <summary>Its runs.</summary>
     public IReadOnlyCollection<PlanSample> Samples { get; init; } = [];
@@ -91,7 +100,7 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
         Verdict = PlanVerdict.Refused,
         Reason = AloneSeconds > LimitSeconds ? Impossible
             : Busiest is { Share: >= Full } busy && busy.Share * Asked > EpisodesPerSecond ? Overloaded
-            : Trial!.Bets[Trial.Worst].Mean == 0 ? Impossible
+            : Trial!.Bets[Trial.Worst].Mean <= 0 ? Impossible
             : missed,
     };
 }

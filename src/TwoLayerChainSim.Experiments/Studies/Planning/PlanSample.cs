@@ -8,6 +8,14 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Accuracy">That of the last models, a mean over the tasks; not a number if nothing is learned.</param>
 internal sealed record PlanSample(ImmutableArray<double> Delays, double EpisodesPerSecond, double Accuracy)
 {
+    public int Replication { get; init; }
+
+    /// <summary>Updates in a global model, on average.</summary>
+    public double Updates { get; init; }
+
+    /// <summary>Whether a ledger stalled or diverged.</summary>
+    public bool HasLedgerProblem { get; init; }
+
     /// <summary>Busy shares of what tasks share, by <see cref="StationKind"/>; none where they share nothing.</summary>
     public ImmutableArray<double> Busy { get; init; } = [];
 
@@ -36,6 +44,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         Measurement[] ofEpisodes =
         [
             .. accuracy,
+            new(Metrics.Aggregated, reports.Average(Metrics.Aggregated.Of)),
             .. AllStages.Select(stage => new Measurement(stage, reports.Average(stage.Of))),
         ];
         return run.Load is { } load
@@ -64,6 +73,9 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             run.Measurements.Where(number => number.Metric == metric).Select(number => number.Value).FirstOrDefault() ?? double.NaN;
         var sample = new PlanSample(run.Delays, ValueOf(LoadMetrics.Throughput), ValueOf(Metrics.Accuracy))
         {
+            Replication = run.Run.Replication,
+            Updates = ValueOf(Metrics.Aggregated),
+            HasLedgerProblem = run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Diverged),
             Stages = [.. AllStages.Select(stage => (stage.Stage, ValueOf(stage)))],
         };
         return double.IsNaN(ValueOf(LoadMetrics.ChainsAtWork)) ? sample : sample with

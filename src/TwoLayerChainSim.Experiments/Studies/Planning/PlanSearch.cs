@@ -12,9 +12,9 @@ internal readonly record struct Demand(double Least, double Slack);
 /// </summary>
 /// <param name="count">Number of candidates, the cheapest first; at least 1.</param>
 /// <param name="runs">
-/// Scores of the runs of a candidate from a given run on, the same each time; they end only where a run failed.
+/// Scores of the runs of a candidate from a given run on, the same each time; they end where a run failed or the plan stops.
 /// </param>
-/// <param name="budget">Runs at most, but for those of the last test.</param>
+/// <param name="budget">Runs at most.</param>
 /// <param name="error">Probability of a wrong answer, at most.</param>
 internal sealed class PlanSearch(
     int count, ImmutableArray<Demand> demands, Func<int, int, IEnumerable<ImmutableArray<double>>> runs, int budget,
@@ -23,7 +23,8 @@ internal sealed class PlanSearch(
     private const int Batch = 20;
     private const int RunsBeforeSkipping = 200;
 
-    private ImmutableArray<Trial> _trials;
+    private readonly double[][] _surplus = [.. Enumerable.Range(0, count).Select(_ => new double[demands.Length])];
+    private ImmutableArray<Trial> _trials = [];
 
     /// <summary>The cheapest candidate that is known to meet the demands; null when none is.</summary>
     public int? Best { get; private set; }
@@ -67,7 +68,7 @@ internal sealed class PlanSearch(
 
     private IEnumerable<int> OpenBelow(int end) => Enumerable.Range(0, end).Where(k => _trials[k].Meets is null);
 
-    /// <summary>The cheapest good candidate if dearer is always better; only the cost of the search depends on it.</summary>
+    /// <summary>The cheapest good candidate if more expensive is always better; only the cost of the search depends on it.</summary>
     private int Guess()
     {
         var (low, high) = (-1, count);
@@ -85,9 +86,10 @@ internal sealed class PlanSearch(
     {
         var sums = new double[demands.Length];
         var left = Batch;
-        foreach (var scores in runs(candidate, 0).Take(Batch))
+        foreach (var scores in runs(candidate, 0).Take(Math.Min(Batch, budget - Spent)))
         {
-            (Spent, left) = (Spent + 1, left - 1);
+            left--;
+            Book(candidate, scores);
             sums = [.. sums.Zip(scores, (sum, score) => sum + score)];
             var missing = sums.Zip(demands, (sum, demand) => (Batch * demand.Least) - sum).Max();
             if (missing <= 0 || missing > left)
@@ -96,7 +98,16 @@ internal sealed class PlanSearch(
             }
         }
 
-        return false; // A run failed.
+        return false; // There are no more runs.
+    }
+
+    private void Book(int candidate, ImmutableArray<double> scores)
+    {
+        Spent++;
+        for (var i = 0; i < scores.Length; i++)
+        {
+            _surplus[candidate][i] += scores[i] - demands[i].Least;
+        }
     }
 
     /// <summary>The share of a candidate in the allowed error, less the farther it is from the guess.</summary>
@@ -111,10 +122,10 @@ internal sealed class PlanSearch(
     {
         var trial = _trials[candidate];
         var enough = trial.Runs + Batch;
-        foreach (var scores in runs(candidate, Batch + trial.Runs).Take(Batch))
+        foreach (var scores in runs(candidate, Batch + trial.Runs).Take(Math.Min(Batch, budget - Spent)))
         {
-            trial.Add(scores);
-            Spent++;
+            Book(candidate, scores);
+            trial.Add(scores, mayPass: _surplus[candidate].Min() >= 0);
             if (trial.Meets is { } meets)
             {
                 Best = meets && !(Best < candidate) ? candidate : Best;

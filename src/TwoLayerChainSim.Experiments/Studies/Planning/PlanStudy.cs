@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
@@ -17,12 +18,8 @@ internal sealed class PlanStudy
     /// </summary>
     private const double HopelessLoad = 2;
 
-    /// <summary>Runs that figures show of each candidate at least, as far as they are allowed.</summary>
-    private const int RunsToShow = 5;
-
-    private readonly ResolvedScenario _scenario;
     private readonly PlanSettings _asked;
-    private readonly ImmutableArray<RunFactory> _factories;
+    private readonly Func<IReadOnlyList<PlannedRun>, Preparation> _prepare;
     private readonly ImmutableArray<(string Key, double Each)> _prices;
     private readonly double? _capture;
 
@@ -33,7 +30,7 @@ internal sealed class PlanStudy
     /// </exception>
     public PlanStudy(ResolvedScenario scenario, Func<IEventCalendar>? calendar = null, LearningPrograms? programs = null)
     {
-        (_scenario, _asked) = (scenario, scenario.Settings.Plan);
+        (Scenario, _asked) = (scenario, scenario.Settings.Plan);
         Axes = [.. _asked.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
         _prices = [.. _asked.Prices.Select(Price)];
         var captures = _asked.Targets.Select(PlanTarget.Capture).OfType<double>().ToArray();
@@ -42,7 +39,7 @@ internal sealed class PlanStudy
         if (Axes.IsEmpty || Targets.IsEmpty)
         {
             throw Axes.IsEmpty
-                ? Wrong("plan.vary", "nothing varies", "key=a,b,c")
+                ? Wrong("plan.vary", "nothing varies", "key=a,b,c; or ask with --devices, --sites and --deadline")
                 : Wrong("plan.targets", "nothing is asked of a run", PlanTarget.Forms);
         }
 
@@ -58,9 +55,15 @@ internal sealed class PlanStudy
                 .Select(run => run with { Key = run.Key with { Configuration = scenario.Configuration } }),
         ];
         Points = programs?.Introduce(Points) ?? Points;
-        (Data, var factories) = Preparation.Of(scenario, Points, calendar, programs);
-        _factories = [.. Points.Select(point => factories[point.Scenario])];
+        _prepare = points => Preparation.Of(scenario, points, calendar, programs);
+        (Data, var factories) = _prepare(Points);
+        Factories = [.. Points.Select(point => factories[point.Scenario])];
     }
+
+    public ResolvedScenario Scenario { get; }
+
+    /// <summary>Build the runs of each candidate.</summary>
+    public ImmutableArray<RunFactory> Factories { get; }
 
     /// <summary>What varies.</summary>
     public ImmutableArray<Axis> Axes { get; }
@@ -72,59 +75,73 @@ internal sealed class PlanStudy
     public ImmutableArray<PlanTarget> Targets { get; }
 
     /// <summary>What a reader of the question may not expect.</summary>
-    public ImmutableArray<string> Remarks =>
-        _scenario.Settings.World is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation } && Axes.Any(axis => axis.Key == "gmuc.shards")
-            ? [
-                "Each shard has a learning task of its own here, so more shards are more work; "
-                    + "load.tasks gives all candidates the same tasks.",
-            ]
-            : [];
+    public IEnumerable<string> Remarks
+    {
+        get
+        {
+            var world = Scenario.Settings.World;
+            if (world is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation } && Axes.Any(axis => axis.Key == "gmuc.shards"))
+            {
+                yield return "Each shard has a learning task of its own here, so more shards are more work; "
+                    + "load.tasks gives all candidates the same tasks.";
+            }
+
+            if (world is { Load.Tasks: > 0, BackboneFile: null, Backbone.Port: PortSharing.Pair })
+            {
+                yield return "Each MEC node has a port for every other one here, which overstates what a chain carries; "
+                    + "backbone.port=shared gives it one.";
+            }
+
+            if (OperatorQuestion.IsAsked(Scenario))
+            {
+                yield return OperatorQuestion.Setup(Scenario);
+            }
+        }
+    }
 
     /// <summary>The images with which devices train; none when nothing is learned.</summary>
     public IReadOnlyList<DataSource> Data { get; }
 
-    /// <summary>Finds the answer.</summary>
-    /// <param name="folder">Keeps the runs.</param>
-    /// <param name="progress">Told of each run that is used.</param>
-    /// <returns>All candidates, the cheapest first.</returns>
-    public ImmutableArray<PlanCandidate> Run(
-        ResultFolder folder, int threads, IProgress<ExperimentProgress> progress, CancellationToken cancellation)
+    /// <summary>All candidates before any run, the cheapest first.</summary>
+    public ImmutableArray<PlanCandidate> Candidates() => [.. Points.Select(Candidate)];
+
+    public ResolvedScenario ScenarioOf(PlanCandidate candidate) => Points.First(point => point.Key == candidate.Key).Scenario;
+
+    /// <summary>Makes one run.</summary>
+    public ReplicationResult Make(RunFactory factory, RunKey key, CancellationToken cancellation)
     {
-        PlanCandidate[] candidates = [.. Points.Select(Candidate)];
-        int[] tried = [.. Enumerable.Range(0, Points.Length).Where(k => candidates[k].Verdict != PlanVerdict.LeftOut)];
-        ImmutableArray<Metric<LoadReport>> shown = [.. Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>()];
-        var runs = new PlanRuns(
-            [.. tried.Select(k => Points[k].Key)],
-            (k, key) => PlanSample.Make(key, _factories[tried[k]].Create(key.Replication), shown, cancellation),
-            folder, threads);
-        var used = 0;
-        var search = new PlanSearch(
-            tried.Length, [.. Targets.Select(target => target.Demand)],
-            (k, first) => runs.From(k, first).Select(ImmutableArray<double> (run) =>
-            {
-                progress.Report(new(0, 0, $"run {++used}: {string.Join(", ", Points[tried[k]].Key.Swept)}"));
-                return [.. Targets.Select(target => target.Score(run))];
-            }),
-            _asked.Runs);
-        if (tried.Length > 0)
+        cancellation.ThrowIfCancellationRequested();
+        try
         {
-            search.Run();
+            return PlanSample.Make(
+                key, factory.Create(key.Replication), [.. Targets.Select(one => one.Shown).OfType<Metric<LoadReport>>()], cancellation);
         }
-
-        for (var k = 0; k < tried.Length; k++)
+        catch (Exception) when (cancellation.IsCancellationRequested)
         {
-            var left = Math.Min(RunsToShow, _asked.Runs - search.Spent) - runs.Used(k).Count;
-            _ = left > 0 ? runs.From(k, 0).Take(left).Count() : 0;
-            candidates[tried[k]] = Judged(candidates[tried[k]] with { Samples = runs.Used(k), Trial = search.Trials[k] }, search, k);
+            // Programs that train end with the plan, which is no failure of their run.
+            throw new OperationCanceledException(cancellation);
         }
-
-        return [.. candidates];
     }
 
-    private PlanCandidate Judged(PlanCandidate candidate, PlanSearch search, int k) =>
-        k == search.Best ? candidate with { Verdict = PlanVerdict.Answer }
-            : candidate.Trial!.Meets == false ? candidate.RefusedFor(Targets[candidate.Trial.Worst].Reason)
-            : candidate with { Verdict = search.Best < k ? PlanVerdict.Dearer : PlanVerdict.Open };
+    /// <summary>The first run of a changed candidate and what builds it; null where the change leaves the allowed range.</summary>
+    public (RunKey First, RunFactory Factory)? Varied(PlanCandidate candidate, PlanVariation variation)
+    {
+        var key = candidate.Key;
+        key = new(key.Scenario, key.Scheme, [.. key.Swept, new(PlanVariation.Column, variation.Name)], 0, key.Seed)
+        {
+            Configuration = key.Configuration,
+        };
+        try
+        {
+            return ScenarioOf(candidate).With(variation.Changes).Scenario is { } changed
+                ? (key, _prepare([new(key, changed, WorkEstimate.Of(changed))]).Factories[changed])
+                : null;
+        }
+        catch (InputException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>A candidate that is open, or left out because its chains are not safe.</summary>
     private PlanCandidate Candidate(PlannedRun point, int k)
@@ -134,23 +151,27 @@ internal sealed class PlanStudy
         var candidate = new PlanCandidate(point.Key, PriceOf(point), asked)
         {
             Verdict = PlanVerdict.Open,
+            Safety = ChainSafety.Of(point.Scenario, []),
             LimitSeconds = Targets.Min(target => target.LimitSeconds),
         };
-        if (_factories[k].Overload is { } overload)
+        if (Factories[k].Overload is { } overload)
         {
             return candidate with { Verdict = PlanVerdict.LeftOut, Reason = overload };
         }
 
-        if (_factories[k].Create(0).World.Shared is not { SmallestChain: > 0 } shared)
+        if (Factories[k].Create(0).World.Shared is not { SmallestChain: > 0 } shared)
         {
             return candidate;
         }
 
         var bounds = shared.Bounds();
         var most = bounds.Sum(same => same.Chains * same.Bound.BlocksPerSecond * Math.Min(same.Bound.PartsPerBlock, tasks));
+        var safety = ChainSafety.Of(point.Scenario, [.. bounds.SelectMany(same => Enumerable.Repeat(same.Members, same.Chains))]);
         var reason = shared.SmallestChain < SafeCommittee ? $"unsafe-committee: less than {SafeCommittee} members"
             : _capture is { } allowed && !(shared.CaptureProbabilityOf(_asked.ByzantineMecNodes) <= allowed)
                 ? "unsafe-committee: capture probability"
+            : safety?.Outages < _asked.Outages ? "unsafe-committee: the outages could stop a shard"
+            : most == 0 ? $"{PlanCandidate.Impossible}: its chains reach no decision; raise consensus.view-timeout"
             : asked > HopelessLoad * most
                 ? FormattableString.Invariant(
                     $"{PlanCandidate.Overloaded}: its chains carry at most {most:G2} episodes/s, {asked:G2} are asked")
@@ -159,6 +180,7 @@ internal sealed class PlanStudy
         {
             Verdict = reason.Length > 0 ? PlanVerdict.LeftOut : PlanVerdict.Open,
             Reason = reason,
+            Safety = safety,
             Bound = bounds.MinBy(same => same.Bound.BlocksPerSecond),
             Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
         };
@@ -178,12 +200,12 @@ internal sealed class PlanStudy
     }
 
     private PlanTarget Target(string text) =>
-        PlanTarget.Parse(text, _scenario.Settings.TimeUnit.TotalSeconds) is not { } target
+        PlanTarget.Parse(text, Scenario.Settings.TimeUnit.TotalSeconds) is not { } target
             ? throw Wrong("plan.targets", $"found '{text}'", PlanTarget.Forms)
-            : target.Reason == PlanTarget.TooInaccurate && !_scenario.Trains
+            : target.Reason == PlanTarget.TooInaccurate && !Scenario.Trains
                 ? throw Wrong("plan.targets", $"found '{text}', but nothing is learned (learning.mode is timing-only)")
                 : target;
 
     private InputException Wrong(string key, string problem, string? allowed = null) =>
-        new([new ScenarioDiagnostic(Severity.Error, _scenario[key].Origin, key, problem, allowed)]);
+        new([new ScenarioDiagnostic(Severity.Error, Scenario[key].Origin, key, problem, allowed)]);
 }

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Unit">The unit of what is measured; empty without one.</param>
 /// <param name="Least">The least mean score, in (0, 1).</param>
 /// <param name="EpisodesPerSecond">What a number of tasks ends when it is as fast as asked; 0 where that says nothing.</param>
-/// <param name="Score">The score of a run, in [0, 1].</param>
+/// <param name="Score">The score of a run, at most 1; below 0 only for a mean delay of more than twice the limit.</param>
 /// <param name="Measure">The measured number over all runs of a candidate.</param>
 internal sealed partial record PlanTarget(
     string Text, string Reason, string Unit, double Least, Func<int, double> EpisodesPerSecond, Func<PlanSample, double> Score,
@@ -30,6 +30,10 @@ internal sealed partial record PlanTarget(
 
     /// <summary>The quantity that a figure shows for it; null where that of all targets does.</summary>
     public Metric<LoadReport>? Shown { get; init; }
+
+    public bool IsQuantile => Shown is not null;
+
+    public bool IsMean => !IsQuantile && double.IsFinite(LimitSeconds);
 
     /// <summary>What the mean must differ by for a verdict: what may be left of the warm-up.</summary>
     public Demand Demand => new(Least, Math.Min(0.005, 0.1 * (1 - Least)));
@@ -58,7 +62,7 @@ internal sealed partial record PlanTarget(
             ("delay p", "<=", _) when unit is not null => Quantile(text, match.Groups["percent"].Value, limit),
             ("delay mean", "<=", _) when unit is not null => new(
                 text, "too-slow", "s", 0.5, tasks => tasks / limit,
-                run => run.Delays.IsEmpty ? 0 : Math.Max(0, 1 - (run.Delays.Average() / (2 * limit))),
+                run => run.Delays.IsEmpty ? 0 : 1 - (run.Delays.Average() / (2 * limit)),
                 runs => runs.SelectMany(run => run.Delays).DefaultIfEmpty(double.NaN).Average())
             { LimitSeconds = limit },
             ("throughput", ">=", "") => new(

@@ -12,21 +12,22 @@ internal sealed class Trial(ImmutableArray<Bet> bets, double level)
     /// <summary>The verdict; null as long as there is none.</summary>
     public bool? Meets { get; private set; }
 
-    /// <summary>Whether there are no more runs, because one failed: there will be no verdict.</summary>
+    /// <summary>Whether there are no more runs, because one failed or the plan has stopped: there will be no verdict.</summary>
     public bool HasFailed { get; set; }
 
     /// <summary>The target that is missed most clearly.</summary>
     public int Worst => Enumerable.Range(0, bets.Length).MaxBy(target => bets[target].Below);
 
     /// <param name="scores">What a run scores for each target.</param>
-    public void Add(ImmutableArray<double> scores)
+    /// <param name="mayPass">False while the candidate misses a target on average, counting the runs before its trial.</param>
+    public void Add(ImmutableArray<double> scores, bool mayPass = true)
     {
         for (var target = 0; target < bets.Length; target++)
         {
             bets[target].Add(scores[target]);
         }
 
-        Meets ??= bets.All(bet => bet.Above >= 1 / level) ? true
+        Meets ??= mayPass && bets.All(bet => bet.Above >= 1 / level) ? true
             : bets.Any(bet => bet.Below >= bets.Length / level) ? false
             : null;
     }

@@ -53,4 +53,7 @@ public sealed record CommitteeMember(int Node, IReplicaApplication Application, 
 
     /// <summary>The processor that it shares with other committees. Default one of its own.</summary>
     public FifoServer? Processor { get; init; }
+
+    /// <summary>Has it check the proposal of a height, once, and says when it is done. Default: checking takes no time.</summary>
+    internal Func<int, SimTime>? CheckedAt { get; init; }
 }

@@ -105,8 +105,17 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
 
     public void Commit(Decision decision) => _host.Commit(_index, decision);
 
+    /// <summary>Other messages pass a proposal while its entries are checked.</summary>
+    private void ReceiveAfter(SimDuration checking, Flight flight) => _simulator.After(checking, () => Receive(flight));
+
     private void Receive(Flight flight)
     {
+        if (_host.TimeToCheck(_index, flight.Message) is var checking && checking > SimDuration.Zero)
+        {
+            ReceiveAfter(checking, flight);
+            return;
+        }
+
         var message = flight.Take();
         _causes?.Received(message.Kind, _host.NodeOf(message.From));
         _host.Observer?.Delivered(_simulator.Now, _index, message);

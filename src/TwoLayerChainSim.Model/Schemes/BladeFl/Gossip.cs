@@ -81,12 +81,13 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
 
     /// <summary>
     /// The base station that a client uses: its own, or the nearest that works when its own malfunctions, which signatures show.
+    /// With no other in reach it keeps its own.
     /// </summary>
     private int StationOf(int client)
     {
         var cell = world.CellOf(client);
         return episode.Forwarding[cell].Malfunctions
-            ? world.Neighbours(cell).First(other => !episode.Forwarding[other].Malfunctions)
+            ? world.Neighbours(cell).FirstOrDefault(other => !episode.Forwarding[other].Malfunctions, cell)
             : cell;
     }
 

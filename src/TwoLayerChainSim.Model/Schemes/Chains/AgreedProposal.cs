@@ -35,7 +35,11 @@ internal static class BlockProposals
     /// <summary>The same block with a later time stamp: another digest, and just as valid.</summary>
     public static Proposal Variant(Proposal proposal)
     {
-        var block = (Block)proposal.Content!;
+        if (proposal.Content is not Block block)
+        {
+            return proposal; // The empty block of a chained protocol has no time stamp.
+        }
+
         var later = block.Header.Time + new Engine.SimDuration(VariantNanoseconds);
         return (block with { Header = block.Header with { Time = later } }).ToProposal(proposal.SizeBits);
     }

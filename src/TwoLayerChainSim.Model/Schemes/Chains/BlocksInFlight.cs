@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// order. A block whose predecessor was lost, or was decided otherwise than proposed, has to be proposed again.
 /// </summary>
 /// <param name="window">Blocks at most, positive.</param>
-internal sealed class BlocksInFlight(Simulator simulator, int window)
+/// <param name="full">Blocks with which the chain is fully busy; fewer than the window where its protocol sets the pace.</param>
+internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
 {
     private readonly List<BlockInFlight> _blocks = [];
     private SimDuration _work;
@@ -16,10 +17,14 @@ internal sealed class BlocksInFlight(Simulator simulator, int window)
 
     public int Count => _blocks.Count;
 
+    public int Full => full;
+
     public bool HasRoom => _blocks.Count < window;
 
     /// <summary>How long the window was full until now; a half-full one counts for half the time.</summary>
-    public SimDuration BusyTime => new((_work + ((simulator.Now - _since) * _blocks.Count)).Nanoseconds / window);
+    public SimDuration BusyTime => new(Work.Nanoseconds / full);
+
+    private SimDuration Work => _work + ((simulator.Now - _since) * Math.Min(full, _blocks.Count));
 
     /// <summary>The block that the next one names; null: the last one of the chain.</summary>
     private BlockInFlight? Tip => _blocks.FindLast(block => !block.IsInVain);
@@ -41,7 +46,7 @@ internal sealed class BlocksInFlight(Simulator simulator, int window)
         _blocks.Remove(place);
     }
 
-    private void CountTime() => (_work, _since) = (_work + ((simulator.Now - _since) * _blocks.Count), simulator.Now);
+    private void CountTime() => (_work, _since) = (Work, simulator.Now);
 }
 
 /// <summary>A block on which a chain decides, and the one that it names.</summary>

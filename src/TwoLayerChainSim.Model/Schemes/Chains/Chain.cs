@@ -13,6 +13,9 @@ internal sealed record Ballot
     /// <summary>Its place among blocks that are decided at the same time; null where one is decided after the other.</summary>
     public BlockInFlight? Place { get; init; }
 
+    /// <summary>Decides on it together with other blocks; null where it has a run of the committee to itself.</summary>
+    public BlockPipeline? Pipeline { get; init; }
+
     /// <summary>Finds what is wrong with the decided block that its own entries do not show; null for nothing.</summary>
     public Func<Block, string?>? FurtherCheck { get; init; }
 
@@ -77,8 +80,10 @@ internal class Chain(SimulatedWorld world, string name)
     public async Task<Block?> Decide(Episode episode, Ballot ballot)
     {
         var now = world.Simulator.Now;
+        ballot = world.Checkers.AreUsed ? WithChecks(ballot) : ballot;
+        var members = world.Options.Chain.WithStakes(ballot.Members);
         var wiring = world.Faults.Apply(
-            new(world.Options.Chain.WithStakes(ballot.Members), ballot.Transport, world.Keys) { Observer = ballot.Votes },
+            new(members, ballot.Transport, world.Keys) { Observer = ballot.Votes },
             new(name, ballot.Layer, episode.Number, episode.StartedAt, now, now + ballot.Options.LongestWait)
             {
                 FirstLeader = ballot.Options.FirstLeader,
@@ -87,10 +92,10 @@ internal class Chain(SimulatedWorld world, string name)
                 Poisoned = strength => new AgreedProposal(ballot.Poisoned(strength)),
             });
         var isFaultless = wiring.Rules.Count == 0 && wiring.Members.All(member => member.Fault is null && member.IsAwaited);
-        var run = CommitteeRun.Start(
-            world.Simulator, ballot.Options, isFaultless ? wiring with { Transport = ballot.PlainLinks ?? ballot.Transport } : wiring);
-        await run.Finished;
-        var outcome = run.Outcome;
+        wiring = isFaultless ? wiring with { Transport = ballot.PlainLinks ?? ballot.Transport } : wiring;
+        var (run, height, outcome) = await (
+            ballot.Pipeline?.Decide(ballot.Options, wiring, wiring.Members.Where((one, i) => !one.IsCorrect && one != members[i]).Any())
+            ?? BlockPipeline.DecideAlone(world.Simulator, ballot.Options, wiring));
         episode.Traffic.AddMessages(ballot.Layer, outcome.Messages);
         var devices = wiring.Members.Count(member => member.Node >= world.Options.MecNodes) / (double)wiring.Members.Count;
         var processing = outcome.Messages * world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
@@ -134,7 +139,24 @@ internal class Chain(SimulatedWorld world, string name)
         }
 
         var block = (Block)outcome.Decisions[0].Proposal.Content!;
-        return Append(block with { Certificate = run.Certify() }, run.Committee, ballot.Relayed, ballot.FurtherCheck);
+        return Append(block with { Certificate = run.Certify(height) }, run.Committee, ballot.Relayed, ballot.FurtherCheck);
+    }
+
+    /// <summary>Each member checks the entries of the block once, and the timers leave time for that.</summary>
+    private Ballot WithChecks(Ballot ballot)
+    {
+        CommitteeMember[] members = [.. ballot.Members];
+        var entries = ((Block)members[0].Application.Propose(0).Content!).Transactions.Length;
+        var done = new SimTime?[members.Length];
+        var extra = members.Max(one => world.Checkers.Backlog(one.Node) + world.Checkers.TimeFor(entries * one.ProcessingFactor)) * 2;
+        return ballot with
+        {
+            Members = members.Select((one, i) => one with
+            {
+                CheckedAt = _ => done[i] ??= world.Checkers.Check(one.Node, entries * one.ProcessingFactor),
+            }),
+            Options = world.Options.Chain.Extended(ballot.Options, extra),
+        };
     }
 
     private bool Misbehaves(Episode episode, int node) => node < world.Options.MecNodes

@@ -24,11 +24,21 @@ internal sealed class ChainCapacity(SimulatedWorld world, ImmutableArray<int> no
         var (members, takesTurns) = (nodes.Length, _chain.Leader == LeaderOrder.Turns);
         var processing = world.Units(_chain.ProcessingUnits).TotalSeconds;
         var sending = members > 1 ? _chain.BlockHeaderBits / world.Backbone.BroadcastRate(_places[0], _places) : 0;
-        var received = (double)ConsensusCatalog.FindCommittee(options.Protocol).Messages(members) / members;
+        var protocol = ConsensusCatalog.FindCommittee(options.Protocol);
+        var isChained = protocol.ChainedBlocks > 0 && window > 1;
+        var received = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
+        takesTurns |= isChained;
+        var turn = !takesTurns || window == 1 || members == 1 ? 0
+            : isChained ? (2 * HopSeconds()) + (protocol.Quorum(members) * processing)
+            : HopSeconds() + processing;
+
+        // A block has at least an entry for the model and one for each cell that a task has on the chain.
+        var entries = 1 + (world.Options.Gmuc is { Chains: ChainMembers.Area, Shards: > 1 } ? 1 : world.Options.CellsPerTask);
         (string What, double SecondsPerBlock)[] bounds =
         [
             ("the time of a decision", DecisionSeconds() / window),
-            ("the turns of its leaders", takesTurns && window > 1 && members > 1 ? HopSeconds() + processing : 0),
+            ("the turns of its leaders", turn),
+            ("the checking of entries", world.Checkers.TimeFor(entries).TotalSeconds / _chain.Workers),
             ("the processors of its members", received * processing),
             ("the ports of its members", world.Options.Backbone.Port == PortSharing.Shared ? sending / (takesTurns ? members : 1) : 0),
             ("the stores of its members", world.Units(_chain.StoreUnits).TotalSeconds),
@@ -38,11 +48,11 @@ internal sealed class ChainCapacity(SimulatedWorld world, ImmutableArray<int> no
             (world.Options.Gmuc.BlockLimitBits - _chain.BlockHeaderBits) / Ledger.Transaction.RecordBits, 0, int.MaxValue - 1));
     }
 
-    /// <summary>Mean time of a decision that is alone, until the block is stored.</summary>
+    /// <summary>Mean time of a decision that is alone, until the block is stored; infinite when none succeeds.</summary>
     private double DecisionSeconds()
     {
         var transport = new BackboneTransport(world.Backbone, _places);
-        var sum = 0.0;
+        var seconds = new List<double>();
         for (var turn = 0; turn < Decisions; turn++)
         {
             var (leader, started) = (turn % nodes.Length, world.Simulator.Now);
@@ -52,10 +62,10 @@ internal sealed class ChainCapacity(SimulatedWorld world, ImmutableArray<int> no
                 _chain.WithStakes(nodes.Select(node => new CommitteeMember(SimulatedWorld.NodeOfMec(node), new AgreedProposal(proposal)))),
                 transport, world.Keys));
             world.Simulator.Run();
-            sum += (run.Outcome.Decisions[0].Last - started).TotalSeconds;
+            seconds.AddRange(run.Outcome.Decisions.Select(decision => (decision.Last - started).TotalSeconds));
         }
 
-        return (sum / Decisions) + world.Units(_chain.StoreUnits).TotalSeconds;
+        return seconds.DefaultIfEmpty(double.PositiveInfinity).Average() + world.Units(_chain.StoreUnits).TotalSeconds;
     }
 
     /// <summary>Mean time from a leader to the next one.</summary>

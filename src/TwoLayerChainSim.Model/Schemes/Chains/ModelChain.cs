@@ -17,7 +17,8 @@ internal sealed class ModelChain : Chain, ISharedChain
     private readonly string _protocol;
     private readonly ImmutableArray<int> _places;
     private readonly BackboneTransport _transport;
-    private readonly List<ModelPart> _waiting = [];
+    private readonly WaitingParts _waiting;
+    private readonly BlockPipeline? _pipeline;
     private readonly int _window;
     private readonly BlocksInFlight _flight;
     private BlockInFlight? _awaitedByNextLeader;
@@ -29,8 +30,12 @@ internal sealed class ModelChain : Chain, ISharedChain
         : base(world, name)
     {
         (Nodes, _protocol, _places) = (nodes, protocol, [.. nodes.Select(world.BackboneNode)]);
-        _window = world.Options.Gmuc.Window ?? ConsensusCatalog.FindCommittee(protocol).Window;
-        _flight = new(world.Simulator, _window);
+        var committee = ConsensusCatalog.FindCommittee(protocol);
+        var isChained = committee.ChainedBlocks > 0 && world.Shared is not null && world.Options.Gmuc.Window != 1 && nodes.Length > 1;
+        _window = world.Options.Gmuc.Window ?? (isChained ? int.MaxValue : committee.Window);
+        _flight = new(world.Simulator, _window, isChained ? Math.Min(_window, committee.ChainedBlocks) : _window);
+        _pipeline = isChained ? new(world.Simulator, DecideBlock, () => _turn++) : null;
+        _waiting = new(world.Options);
         _transport = CreateTransport();
         world.Shared?.Add(this);
     }
@@ -63,6 +68,15 @@ internal sealed class ModelChain : Chain, ISharedChain
         var part = new ModelPart(episode, before, next, wanted, new(World.Simulator)) { Since = World.Simulator.Now };
         _waiting.Add(part);
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
+        if (_waiting.BatchTime > SimDuration.Zero)
+        {
+            _ = World.Simulator.Spawn(async () =>
+            {
+                await World.Simulator.Delay(_waiting.BatchTime, new("a block waited for more tasks"));
+                await DecideBlock();
+            });
+        }
+
         await DecideBlock();
         await part.Done;
         return part.Decided;
@@ -71,12 +85,13 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>Decides on those who wait, unless there is nobody, or the chain or its next leader is not ready.</summary>
     private async Task DecideBlock()
     {
-        if (!_flight.HasRoom || _awaitedByNextLeader is not null || _waiting.Count == 0)
+        if (!_flight.HasRoom || _awaitedByNextLeader is not null || _pipeline is { TakesBlock: false }
+            || !_waiting.IsBlockDue(World.Simulator.Now))
         {
             return;
         }
 
-        var (parts, sizeBits) = Take();
+        var (parts, sizeBits) = _waiting.Take();
         var use = ChainUse.Of(parts.Select(part => part.Since), World.Simulator.Now);
         Use = Use.And(use);
         var place = _flight.Begin();
@@ -97,7 +112,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         if (isInVain)
         {
             Use = Use.Since(use);
-            ProposeAgain(parts);
+            _waiting.PutBack(parts);
         }
         else
         {
@@ -114,31 +129,10 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>A node sends what it has just stored to others before it proposes the next block.</summary>
     private void GoOnSoon()
     {
-        if (_waiting.Count > 0)
+        if (!_waiting.IsEmpty)
         {
             World.Simulator.After(SimDuration.Zero, () => World.Simulator.Spawn(DecideBlock), priority: 1);
         }
-    }
-
-    /// <summary>Back to their places in the queue.</summary>
-    private void ProposeAgain(ImmutableArray<ModelPart> parts)
-    {
-        var place = _waiting.FindIndex(other => other.Since > parts[0].Since);
-        _waiting.InsertRange(place < 0 ? _waiting.Count : place, parts);
-    }
-
-    /// <summary>The first one who waits, and the next ones in order while there is room in the block.</summary>
-    private (ImmutableArray<ModelPart> Parts, long SizeBits) Take()
-    {
-        var (count, size, header) = (1, _waiting[0].Content.SizeBits, World.Options.Chain.BlockHeaderBits);
-        while (count < _waiting.Count && size + _waiting[count].Content.SizeBits - header <= World.Options.Gmuc.BlockLimitBits)
-        {
-            size += _waiting[count++].Content.SizeBits - header;
-        }
-
-        ImmutableArray<ModelPart> parts = [.. _waiting.Take(count)];
-        _waiting.RemoveRange(0, count);
-        return (parts, size);
     }
 
     /// <summary>What each part has in a block.</summary>
@@ -164,12 +158,21 @@ internal sealed class ModelChain : Chain, ISharedChain
         var right = Proposed(part => part.Next, leader);
         place.Proposed = (Block)right.Content!;
         var nextLeader = Leader;
-        _awaitedByNextLeader = _window > 1 && nextLeader != leader ? place : null;
-        var options = Options(turn, sizeBits);
+        _awaitedByNextLeader = _pipeline is null && _window > 1 && nextLeader != leader ? place : null;
+        if (_pipeline is null && _awaitedByNextLeader is null && _flight.HasRoom)
+        {
+            GoOnSoon();
+        }
+
+
+        // A leader whose block queues behind the updates of other tasks is busy, not faulty.
+        var backlog = World.Shared is null || _window == 1 || World.Options.Tasks == 1 ? default : _places.Max(World.Backbone.Backlog);
+        var options = World.Options.Chain.Extended(Options(turn, sizeBits), backlog);
         return new()
         {
             Layer = ChainLayers.Global,
             Place = place,
+            Pipeline = _pipeline,
             FurtherCheck = block => Divide(block, parts)
                 .Select(part => part.Part.Content.FurtherCheck?.Invoke(block with { Transactions = part.Entries }))
                 .FirstOrDefault(problem => problem is not null),
@@ -212,8 +215,12 @@ internal sealed class ModelChain : Chain, ISharedChain
 
     private CommitteeOptions Options(int turn, long proposalBits)
     {
+        // A leader that stays may fill the window right after this block.
+        var blocks = _pipeline is not null ? _flight.Full
+            : Math.Max(_flight.Count, World.Options.Chain.Leader == LeaderOrder.First ? Math.Min(_window, World.Options.Load.Tasks) : 0);
+
         // On shared nodes a decision waits for those of the other chains.
-        var chains = (World.Shared?.MostChainsOf(Nodes) ?? 1) * _flight.Count;
+        var chains = (World.Shared?.MostChainsOf(Nodes) ?? 1) * Math.Max(1, blocks);
         var leader = LeaderIn(turn);
         return World.Options.Chain.Committee(_protocol, World.Options.TimeUnit, new(
             chains * ConsensusCatalog.FindCommittee(_protocol).MaxMessagesReceived(Nodes.Length),
@@ -236,8 +243,10 @@ internal sealed class ModelChain : Chain, ISharedChain
         var load = new TransactionLoad(World.Simulator, World.Backbone, _places, World.Options.Transactions, () => World.IsOver)
         {
             IsNextFirst = isNextFirst,
+            Check = World.Checkers.AreUsed ? (member, entries) => World.Checkers.Check(Nodes[member], entries) : null,
         };
         load.Start();
+        World.Checkers.Announce(Nodes);
         var (interval, bits) = World.Options.Transactions.BatchesOf(_places.Length);
         foreach (var member in _places)
         {

@@ -19,6 +19,11 @@ public sealed class TransactionLoad(
     private readonly List<NamingBlock>[] _waiting = [.. nodes.Select(_ => new List<NamingBlock>())];
     private long _batches;
 
+    /// <summary>Has a member check some transactions and says when it is done; null where that takes no time.</summary>
+    internal Func<int, double, SimTime>? Check { get; init; }
+
+    private double TransactionsPerBatch => (double)_batch.Bits / options.SizeBits;
+
     private int Members => _onTheWay.Length;
 
     /// <summary>Begins to make batches, the members one after the other.</summary>
@@ -53,6 +58,18 @@ public sealed class TransactionLoad(
     void IEventHandler.Handle(long token)
     {
         var (batch, member) = Math.DivRem(token, Members);
+        if (Check is null)
+        {
+            Hold(batch, member);
+        }
+        else
+        {
+            simulator.After(Check((int)member, TransactionsPerBatch) - simulator.Now, () => Hold(batch, member));
+        }
+    }
+
+    private void Hold(long batch, long member)
+    {
         _onTheWay[member].Remove(batch);
         foreach (var block in _waiting[member].Where(block => block.HasAll).ToArray())
         {
@@ -69,6 +86,7 @@ public sealed class TransactionLoad(
         }
 
         var batch = _batches++;
+        Check?.Invoke(member, TransactionsPerBatch);
         foreach (var other in Enumerable.Range(0, Members).Where(other => other != member))
         {
             _onTheWay[other].Add(batch);

@@ -48,6 +48,14 @@ public sealed record ChainOptions
     [Setting("A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
     public double RelayProcessing { get; init; } = 1;
 
+    [Setting("Time a member needs to check one entry of a block, or one transaction of a batch, before it votes",
+        "Thakkar 2018: 7.1 ms; asonnino/hotstuff: 9.8 us (fitted)", "0 t", "10000 t", Before = "0 t")]
+    public double EntryProcessingUnits { get; init; }
+
+    [Setting("Blocks or batches that a MEC node checks at the same time (consensus.entry-processing)",
+        "asonnino/narwhal: workers", 1, 1000, Before = "1")]
+    public int Workers { get; init; } = 1;
+
     [Setting("Time to store a block at one node", "Feng 2022, Simulation setting: definition of t", "0 t", "10000 t")]
     public double StoreUnits { get; init; } = 1;
 
@@ -132,6 +140,10 @@ public sealed record ChainOptions
             QuorumSuffices = true,
         };
     }
+
+    /// <summary>The same consensus with a longer first timer.</summary>
+    internal CommitteeOptions Extended(CommitteeOptions options, SimDuration extra) =>
+        options with { BaseTimeout = options.BaseTimeout + extra, Patience = options.Patience + extra.Scale(Patience) };
 
     /// <summary>
     /// At least twice the time for which a decision keeps its busiest node and link at work, so that no committee is so large

@@ -69,6 +69,14 @@ public sealed record ShardOptions
         "Castro & Liskov 1999, Sec. 4.2: watermarks; Hyperledger Fabric, MaxInflightBlocks", 1, 1000, Unset = "auto")]
     public int? Window { get; init; }
 
+    [Setting("How long a block that has room waits for more tasks", "Hyperledger Fabric, BatchTimeout", "0 s", "1 h",
+        When = "load.tasks!=0", Before = "0 s")]
+    public SimDuration BatchTime { get; init; }
+
+    [Setting("Whether a task's MEC nodes in a shard share the sending of its model to other shards; else the first sends every copy",
+        "[P] all hold the certified model", When = "load.tasks!=0 and gmuc.chains=area", Before = "false")]
+    public bool SharedSending { get; init; }
+
     [Setting("How a global block records updates its members already hold, when tasks share MEC nodes (load.tasks)", "[P]",
         When = "load.tasks!=0")]
     public BlockContent BlockContent { get; init; } = BlockContent.Digests;

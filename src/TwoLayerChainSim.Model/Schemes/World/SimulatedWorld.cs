@@ -12,6 +12,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class SimulatedWorld
 {
     private readonly LinkBudget _budget;
+    private readonly double _reachMetres;
     private readonly double[] _frequencyHz;
     private readonly ImmutableArray<int> _taskOf;
     private readonly Dictionary<(int Task, ImmutableArray<int> Cells), ImmutableArray<int>> _devicesOfTasks = [];
@@ -24,12 +25,9 @@ public sealed class SimulatedWorld
     {
         (Options, Simulator, Streams, Threads) = (options, simulator, streams, threads);
         var tasks = FederatedTask.TasksOfCells(options);
-        Topology = topology ?? Topology.OnHexagonalGrid(
-            options.Placement,
-            [.. tasks.Select(here => here.Length * options.DevicesPerMec)],
-            options.BackboneGraph ?? BackboneGraph.FullMesh(options.MecNodes, options.Backbone),
-            streams,
-            options.Sites);
+        Topology = topology ?? Place(options, [.. tasks.Select(here => here.Length * options.DevicesPerMec)], streams);
+        _reachMetres = options.HasCellsAtSites ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres : double.PositiveInfinity;
+        Checkers = new(simulator, options);
         _taskOf = [.. Topology.Devices.Select(device => tasks[device.Cell][device.IndexInCell / options.DevicesPerMec])];
         DevicePositions = new(simulator, Topology, options.Placement, options.Movement, Areas(options), options.Trace, streams);
         Cellular = new(simulator, Topology, options.Radio, streams, DevicePositions);
@@ -81,6 +79,12 @@ public sealed class SimulatedWorld
     /// <summary>Processors and stores of the MEC nodes where tasks share them; null where each committee has its own.</summary>
     public SharedNodes? Shared { get; }
 
+    /// <summary>The share of time that the busiest node needs to check the transactions of others; above 1 it falls behind.</summary>
+    public double LastingCheckerShare => Checkers.LastingShare;
+
+    /// <summary>What nodes check entries with.</summary>
+    internal EntryCheckers Checkers { get; }
+
     /// <summary>True when all tasks have had their episodes.</summary>
     internal bool IsOver { get; set; }
 
@@ -125,7 +129,7 @@ public sealed class SimulatedWorld
 
     /// <summary>
     /// Attaches the devices of a task for an episode: those that move and those whose MEC node is down go to the MEC node to which
-    /// they have the best path now, or nowhere when there is none or they are away.
+    /// they have the best path now, or nowhere when none is in reach or they are away.
     /// </summary>
     /// <returns>The MEC nodes of the task that are up, in order.</returns>
     public ImmutableArray<int> Attach(FederatedTask task, int episode)
@@ -139,11 +143,15 @@ public sealed class SimulatedWorld
                 device,
                 up.IsEmpty || IsAway(device, episode) ? CellularNetwork.Nowhere
                     : DevicePositions.AreFixed && areUp.Contains(home) ? home
-                    : Cellular.BestCell(device, up));
+                    : BestCellInReach(device, up));
         }
 
         return up;
     }
+
+    /// <summary>The cell with the best path from a device, or <see cref="CellularNetwork.Nowhere"/> when none is in reach.</summary>
+    public int BestCellInReach(int device, IEnumerable<int> cells) =>
+        cells.Where(cell => Reaches(device, cell)).ToArray() is [_, ..] near ? Cellular.BestCell(device, near) : CellularNetwork.Nowhere;
 
     /// <summary>How long devices were on the air so far, also to base stations of other cells.</summary>
     public SimDuration UplinkAirtime(IReadOnlyList<int> devices)
@@ -157,8 +165,8 @@ public sealed class SimulatedWorld
         return airtime;
     }
 
-    /// <summary>The other cells, that with the nearest base station first.</summary>
-    public IEnumerable<int> Neighbours(int cell) => Topology.Cells.Where(other => other.Id != cell)
+    /// <summary>The other cells in radio reach, the nearest first.</summary>
+    public IEnumerable<int> Neighbours(int cell) => Topology.Cells.Where(other => other.Id != cell && AreInReach(cell, other.Id))
         .OrderBy(other => other.BaseStation.DistanceMetres(Topology.Cells[cell].BaseStation)).ThenBy(other => other.Id)
         .Select(other => other.Id);
 
@@ -214,12 +222,31 @@ public sealed class SimulatedWorld
             : Simulator.Until(mecNodes.Max(node => Shared.Stores[node].Enter(time)));
     }
 
+    /// <summary>Whether a device is in radio reach of a base station; on a grid it always is.</summary>
+    internal bool Reaches(int device, int cell) =>
+        double.IsInfinity(_reachMetres) || DevicePositions.ToStation(device, cell) <= _reachMetres;
+
+    private bool AreInReach(int cell, int other) =>
+        Topology.Cells[cell].BaseStation.DistanceMetres(Topology.Cells[other].BaseStation) <= _reachMetres;
+
+    private static Topology Place(WorldOptions options, int[] devicesPerCell, RandomStreams streams)
+    {
+        var graph = options.BackboneGraph ?? BackboneGraph.FullMesh(options.MecNodes, options.Backbone);
+        if (!options.HasCellsAtSites)
+        {
+            return Topology.OnHexagonalGrid(options.Placement, devicesPerCell, graph, streams, options.Sites);
+        }
+
+        var cells = SiteLayout.Cells(graph, options.Sites.In(graph, options.MecNodes, streams), options.Placement.CellRadiusMetres);
+        return Topology.Create(options.Placement, cells, devicesPerCell, graph, streams);
+    }
+
     private bool IsOf(int device, FederatedTask task) => Shared is null || _taskOf[device] == task.Index;
 
     private bool IsAway(int device, int episode) => Options.Movement.Churn > 0
         && Streams.Stream("churn", Topology.Devices[device].StableId, episode).NextDouble() < Options.Movement.Churn;
 
-    /// <summary>Each device that moves does so around the base stations of its task.</summary>
+    /// <summary>Each device that moves does so around the base stations of its task that are in reach of its home cell.</summary>
     private ImmutableArray<Area> Areas(WorldOptions options)
     {
         if (!options.Movement.Moves)
@@ -227,9 +254,10 @@ public sealed class SimulatedWorld
             return [];
         }
 
-        Area[] areas = [.. FederatedTask.CellsOfTasks(options).Select(cells => Area.Around(
-            [.. cells.Select(cell => Topology.Cells[cell].BaseStation)], options.Placement.CellRadiusMetres))];
-        return [.. _taskOf.Select(task => areas[task])];
+        var areas = FederatedTask.CellsOfTasks(options).Select(cells => cells.ToDictionary(home => home, home => Area.Around(
+            [.. cells.Where(cell => AreInReach(home, cell)).Select(cell => Topology.Cells[cell].BaseStation)],
+            options.Placement.CellRadiusMetres))).ToArray();
+        return [.. Topology.Devices.Select(device => areas[_taskOf[device.Id]][device.Cell])];
     }
 
     private static double DrawFrequency(DeviceOptions options, long stableId, RandomStreams streams) =>

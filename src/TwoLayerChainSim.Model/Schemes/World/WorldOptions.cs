@@ -75,6 +75,10 @@ public sealed record WorldOptions
     /// <summary>A given network between MEC nodes; null for the full mesh of <see cref="Backbone"/>.</summary>
     public BackboneGraph? BackboneGraph { get; init; }
 
+    /// <summary>Whether cells lie where the network has their sites, and not on a grid.</summary>
+    public bool HasCellsAtSites =>
+        Sites.CellsAtSites && Movement.Model != MovementModel.Trace && BackboneGraph is { } graph && SiteLayout.HasPositions(graph);
+
     /// <summary>Computing power and energy of the devices.</summary>
     [Section("devices")]
     public DeviceOptions Devices { get; init; } = new();

@@ -8,7 +8,7 @@ public enum SiteRule
     [Choice("The first nodes by id", "[P]")]
     First,
 
-    [Choice("Every node; network.mec-nodes must equal their number", "[P]")]
+    [Choice("Every node; network.mec-nodes must be at least their number", "[P]")]
     All,
 
     [Choice("The nodes with the most links; ties go to the first", "[P]")]
@@ -19,6 +19,9 @@ public enum SiteRule
 
     [Choice("Drawn uniformly in each replication", "[P]")]
     Random,
+
+    [Choice("Spread evenly over the network and numbered region by region, so that a shard is a region", "[P]")]
+    Spread,
 }
 
 /// <summary>Which nodes of a backbone carry the MEC nodes; all others only forward.</summary>
@@ -30,8 +33,16 @@ public sealed record MecSites(
         "[P]", Name = "site-names")]
     public ImmutableArray<string> Names { get; init; } = [];
 
-    /// <summary>The node of each MEC node.</summary>
-    /// <param name="graph">The backbone, with at least as many places as MEC nodes.</param>
+    [Setting("Whether cells lie where backbone.file puts their sites; else, and with a movement trace, they lie on a hexagonal grid",
+        "[P] one map for radio and links", When = "backbone.file!=none", Before = "false")]
+    public bool CellsAtSites { get; init; } = true;
+
+    [Setting("How far a device reaches the base station of another site, in cell radii, where cells lie at their sites",
+        "[P] covers all of an adjacent cell", 1, 100, When = "backbone.file!=none", Before = "3")]
+    public double ReachRadii { get; init; } = 3;
+
+    /// <summary>The node of each MEC node; where there are more MEC nodes than places, consecutive ones share a node.</summary>
+    /// <param name="graph">The backbone.</param>
     /// <param name="streams">The streams of the replication; "mec-sites" is used.</param>
     public ImmutableArray<int> In(BackboneGraph graph, int mecNodes, RandomStreams streams)
     {
@@ -44,11 +55,16 @@ public sealed record MecSites(
             case SiteRule.ByName:
                 nodes = [.. Names.Select(name => graph.Find(name) ?? throw new InvariantException($"there is no node {name}"))];
                 break;
+            case SiteRule.Spread when SiteLayout.HasPositions(graph):
+                nodes = SiteLayout.ByRegion(graph);
+                break;
             case SiteRule.Random:
                 streams.Stream("mec-sites").Shuffle<int>(nodes);
                 break;
         }
 
-        return [.. nodes.Take(mecNodes)];
+        return Rule == SiteRule.Spread || mecNodes > nodes.Length
+            ? [.. Enumerable.Range(0, mecNodes).Select(site => nodes[(long)site * nodes.Length / mecNodes])]
+            : [.. nodes.Take(mecNodes)];
     }
 }

@@ -1,0 +1,150 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Simulation;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The verb plan, asked in an operator's words.</summary>
+[Collection(InProcessCli.Collection)]
+public class OperatorPlanTests(TinyStudy study)
+{
+    private static readonly string[] Question = ["--devices", "8", "--sites", "8", "--deadline", "10s"];
+
+    [Fact]
+    public void The_tutorial_works_with_smaller_numbers()
+    {
+        var smaller = new Dictionary<string, string>
+        {
+            ["8000"] = "8",
+            ["120"] = "4",
+            ["3"] = "1",
+            ["Uninett.graphml"] = SensitivityContexts.GraphMl("towns.graphml"),
+        };
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "planning.md"));
+        var steps = Regex.Matches(page, "^twolayerchain plan (--devices.*)$", RegexOptions.Multiline).Select(command => Plan(
+            [.. Regex.Matches(command.Groups[1].Value, "\"[^\"]*\"|\\S+").Select(word => word.Value.Trim('"'))
+                .Select(word => smaller.GetValueOrDefault(word, word))])).ToArray();
+
+        Assert.Equal([0, 0, 0], steps.Select(step => step.Result.ExitCode));
+        var (estimate, answer, onMap) = (steps[0].Result.Out, steps[1].Result.Out, steps[2].Result.Out);
+        Assert.False(Directory.Exists(steps[0].Folder));
+        Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\n(\d+) runs\."), 0.8, 1.25);
+        Assert.Matches(@"^Use 1 shard of 4 validators: .*\n95 % of episodes finish within \S+ s; with 1 site down, \S+ s", answer);
+        Assert.Matches(@"costs no updates.*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 .*\nBottleneck: ", answer);
+        Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}\d+ runs", answer);
+        Assert.InRange(Count(onMap, @"costs (\S+) % of the updates"), 5, 20); // Two of the four sites have no neighbour.
+        Assert.Contains("Sites down: 1;", File.ReadAllText(Path.Combine(steps[2].Folder, "report.html")), StringComparison.Ordinal);
+        Assert.Empty(ResultFolderCheck.Problems(steps[2].Folder));
+    }
+
+    [Fact]
+    public void A_tried_assumption_gives_the_answer_of_a_plan_that_makes_it()
+    {
+        string[] question = ["--devices", "16", "--sites", "16", "--deadline", "12s"];
+        var (fast, slow) = (Plan([.. question, "--set", "backbone.rate=10Mbit/s", "--set", "plan.runs=200"]).Result.Out,
+            Plan([.. question, "--set", "backbone.rate=1Mbit/s"]).Result.Out);
+
+        Assert.StartsWith("Use 1 shard", fast, StringComparison.Ordinal);
+        Assert.InRange(Count(slow, @"^Use (\d) shards"), 2, 4);
+        Assert.Equal(Count(slow, @"^Use (\d) shards"), Count(fast, @"any\.\nWith links of 1 Mbit/s instead of 10: (\d) shards"));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(23)]
+    public void The_limit_of_runs_is_kept_exactly_and_ends_with_the_best_so_far(int runs)
+    {
+        var (result, folder) = Plan([.. Question, "--set", $"plan.runs={runs}", "--threads", "3"]);
+
+        Assert.Equal(4, result.ExitCode);
+        Assert.StartsWith("Best so far, not confirmed: 1 shard of 8 validators.", result.Out, StringComparison.Ordinal);
+        Assert.Equal(runs, ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).DistinctBy(row => row["run_id"]).Count());
+        Assert.Equal(result.Out, Plan(Path.Combine(folder, "config.yaml"), "--threads", "1").Result.Out);
+    }
+
+    [Fact]
+    public void An_interrupted_plan_answers_and_resumes_to_the_same_bytes()
+    {
+        var scenario = OperatorQuestion.Expand(
+            ScenarioReader.ReadText("plan: {devices: 8, sites: 8, deadline: 10 s, runs: 40}", "question.yaml")).Scenario!;
+        var (cut, whole) = (Path.Combine(study.NewFolder(), "results"), Path.Combine(study.NewFolder(), "results"));
+        using var stop = new CancellationTokenSource();
+        void StopAtFirstTable(IEnumerable<string> sentences, ResultTable? table)
+        {
+            if (table is not null)
+            {
+                stop.Cancel();
+            }
+        }
+
+        ExperimentOutcome Run(string folder, CancellationToken cancellation) =>
+            new Planner(new TickingClock()) { Show = StopAtFirstTable }.Run(
+                scenario, new() { Threads = 1, Location = new() { Output = folder, Resume = Directory.Exists(folder) } },
+                new Progress<ExperimentProgress>(), cancellation);
+
+        var early = Run(cut, stop.Token);
+
+        Assert.Matches(@"(?s)^Best so far.* \d runs so far\..*--resume", string.Join(' ', early.Findings));
+        Assert.Equal(Run(whole, CancellationToken.None).Findings, Run(cut, CancellationToken.None).Findings.AsEnumerable());
+        Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(cut));
+    }
+
+    [Fact]
+    public void The_time_left_is_known_early_when_all_runs_take_the_same_time()
+    {
+        var scenario = OperatorQuestion.Expand(ScenarioReader.ReadText("plan: {devices: 8, sites: 8, deadline: 10 s}", "q.yaml")).Scenario!;
+        var plan = new PlanStudy(scenario);
+        var left = new List<double>();
+        using var folder = ResultFolder.Create(
+            new() { Output = "results" }, new("q", "", ["gmuc.shards", PlanVariation.Column], []) { IsOpen = true },
+            new Measurements.MemoryStore(), TimeProvider.System);
+
+        new PlanSession(plan, new TickingClock(), CancellationToken.None).Run(folder, 1, (_, seconds) => left.Add(seconds()));
+
+        Assert.All(left.Index().SkipLast(20), after => Assert.InRange(after.Item / (left.Count - after.Index), 0.5, 2));
+    }
+
+    [Theory]
+    [InlineData("plan needs a scenario file or a question")]
+    [InlineData("(?s)plan.sites: is missing.*plan.deadline: is missing|plan.deadline: is missing.*plan.sites", "--devices", "9")]
+    [InlineData("--outages: .*survives at most 2 outages", "--devices", "9", "--sites", "9", "--deadline", "1s", "--outages", "3")]
+    [InlineData("--devices: .*each of the 9 sites needs a device", "--devices", "5", "--sites", "9", "--deadline", "1s")]
+    [InlineData("--time: found '5'", "--time", "5")]
+    [InlineData("--time: found 'min'", "--time", "min")]
+    public void A_bad_question_says_what_to_give(string message, params string[] arguments)
+    {
+        var (result, folder) = Plan(arguments);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Matches(message, result.Error);
+        Assert.False(Directory.Exists(folder));
+    }
+
+    private static double Count(string text, string pattern)
+    {
+        Assert.True(Regex.IsMatch(text, pattern), text);
+        return double.Parse(Regex.Match(text, pattern).Groups[1].Value, System.Globalization.CultureInfo.InvariantCulture);
+    }
+
+    private (CliResult Result, string Folder) Plan(params string[] arguments)
+    {
+        var folder = Path.Combine(study.NewFolder(), "results");
+        return (InProcessCli.RunReal(["plan", .. arguments, "--output", folder, "--progress", "off"]), folder);
+    }
+
+    /// <summary>A second passes whenever somebody looks.</summary>
+    private sealed class TickingClock : TimeProvider
+    {
+        private long _seconds;
+
+        public override long TimestampFrequency => 1;
+
+        public override long GetTimestamp() => _seconds++;
+    }
+}
