@@ -1,7 +1,5 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Model.Learning.Aggregation;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Schemes;
 using TwoLayerChainSim.Tests.Support;
 
@@ -11,7 +9,12 @@ namespace TwoLayerChainSim.Tests.Architecture;
 public class OwnPartsPageTests
 {
     private static readonly string[] Blocks = PageCode.Blocks("write-your-own.md");
-    private static readonly Lazy<System.Reflection.Assembly> Page = new(() => PageCode.Compile(Blocks));
+
+    [Fact]
+    public void The_page_shows_the_files_that_are_built_with_the_analyzers() => Assert.Equal(
+        Blocks,
+        ((string[])["PeerFl.cs", "EqualVotes.cs", "Backwards.cs"])
+            .Select(name => File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "code", name))));
 
     [Fact]
     public void Each_part_is_a_small_file()
@@ -23,7 +26,7 @@ public class OwnPartsPageTests
     [Fact]
     public void The_scheme_learns_and_its_stages_take_time()
     {
-        var entry = EntryOf<SchemeEntry>("PeerFl");
+        var entry = PeerFl.Entry;
         var host = SchemeRuns.Create("vanilla-ideal", SchemeRuns.Training, "episodes=6");
         var task = host.Tasks[0].Task;
         var scheme = entry.Create(new(host.World, [task], new())).Single();
@@ -38,7 +41,7 @@ public class OwnPartsPageTests
     [Fact]
     public void The_rule_counts_devices_instead_of_samples()
     {
-        var rule = (IAggregationRule)Activator.CreateInstance(Page.Value.GetType("EqualVotes")!)!;
+        var rule = new EqualVotes();
         var aggregate = new float[1];
 
         rule.Combine([new(0, 100, new float[] { 1 }), new(1, 1, new float[] { 3 })], aggregate);
@@ -49,11 +52,9 @@ public class OwnPartsPageTests
     [Fact]
     public void The_attack_turns_an_update_round()
     {
-        var attack = EntryOf<LearningAttack>("Backwards");
+        var attack = Backwards.Entry;
         var update = new HonestUpdate([1, -2], null, null, 1.5, new RandomStreams(1, 0).Stream("attack"));
 
         Assert.Equal([-1.5f, 3f], attack.Update!(update)!);
     }
-
-    private static T EntryOf<T>(string type) => (T)Page.Value.GetType(type)!.GetProperty("Entry")!.GetValue(null)!;
 }
