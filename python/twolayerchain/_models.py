@@ -12,9 +12,10 @@ class Model(Protocol):
     """What `serve` needs of a model."""
 
     net: Any
+    on_cpu: bool
 
-    def read(self) -> np.ndarray:
-        """All parameters, one after the other, as a new array."""
+    def parts(self) -> List[np.ndarray]:
+        """All parameters, as flat arrays that may share their memory."""
 
     def write(self, vector: np.ndarray) -> None:
         """Sets all parameters."""
@@ -40,6 +41,8 @@ def model_of(net: Any) -> Model:
 class ArrayModel:
     """Parameters in numpy arrays, which are changed in place."""
 
+    on_cpu = False  # Unknown: the arrays may feed any device.
+
     def __init__(self, net: Any) -> None:
         self.net = net
         arrays: Sequence[Any] = list(net.values()) if isinstance(net, dict) else [net] if isinstance(net, np.ndarray) else list(net)
@@ -47,8 +50,8 @@ class ArrayModel:
             raise TypeError("net must be a PyTorch module, or numpy arrays of floats: one, a list or a dictionary of them")
         self._arrays: List[np.ndarray] = list(arrays)
 
-    def read(self) -> np.ndarray:
-        return np.concatenate([array.ravel() for array in self._arrays]).astype(np.float32)
+    def parts(self) -> List[np.ndarray]:
+        return [array.ravel() for array in self._arrays]
 
     def write(self, vector: np.ndarray) -> None:
         at = 0
@@ -81,11 +84,11 @@ class TorchModel:
         self.net = net
         state = net.state_dict(keep_vars=True)
         self._floats = {name: value.data for name, value in state.items() if value.is_floating_point()}
+        self.on_cpu = all(value.device.type == "cpu" for value in self._floats.values())
         self._others = {name: (value.data, value.data.clone()) for name, value in state.items() if not value.is_floating_point()}
 
-    def read(self) -> np.ndarray:
-        flat = [value.detach().reshape(-1).to("cpu", self._torch.float32) for value in self._floats.values()]
-        return self._torch.cat(flat).numpy()
+    def parts(self) -> List[np.ndarray]:
+        return [value.detach().reshape(-1).to("cpu", self._torch.float32).numpy() for value in self._floats.values()]
 
     def write(self, vector: np.ndarray) -> None:
         torch, at = self._torch, 0

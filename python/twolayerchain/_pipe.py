@@ -13,7 +13,9 @@ import signal
 import struct
 import sys
 import threading
-from typing import BinaryIO, Optional, Tuple, Union
+from contextlib import suppress
+from importlib.machinery import PathFinder
+from typing import Any, BinaryIO, Optional, Tuple, Union
 
 import numpy as np
 
@@ -23,13 +25,40 @@ _SEED = os.environ.get("TWOLAYERCHAIN_SEED")
 _output: Optional[BinaryIO] = None
 
 
-def seed(value: int) -> None:
+def seed(value: int, on_cpu: bool = False) -> None:
     """Seeds every source of random numbers that a training may use."""
     random.seed(value)
     np.random.seed(value % 2**32)
     torch = sys.modules.get("torch")
     if torch is not None:
-        torch.manual_seed(value % 2**63)
+        on_cpu = on_cpu and not torch.cuda.is_initialized()
+        # torch.manual_seed records a stack trace for each kind of accelerator, which takes as long as a small training.
+        (torch.default_generator if on_cpu else torch).manual_seed(value % 2**63)
+
+
+class _SeedsTorch:
+    """Seeds PyTorch when it is imported after this package; on its own it draws another model in every process."""
+
+    @staticmethod
+    def find_spec(name: str, path: Any = None, target: Any = None) -> Any:
+        spec: Any = PathFinder.find_spec(name, path, target) if name == "torch" else None
+        if spec is not None and spec.loader is not None:
+            load = spec.loader.exec_module
+
+            def load_and_seed(torch: Any) -> None:
+                load(torch)
+                torch.manual_seed(int(_SEED or 0) % 2**63)
+
+            spec.loader.exec_module = load_and_seed
+        return spec
+
+
+def _widen(pipe: int) -> None:
+    """Lets a pipe of Linux hold 1 MB instead of 64 kB, so that a model crosses it in a few pieces."""
+    with suppress(ImportError, AttributeError, OSError):
+        import fcntl
+
+        fcntl.fcntl(pipe, fcntl.F_SETPIPE_SZ, 1 << 20)
 
 
 if _SEED is not None:  # Started by the simulator: standard output is the pipe, and what is printed goes to standard error.
@@ -37,6 +66,9 @@ if _SEED is not None:  # Started by the simulator: standard output is the pipe, 
     os.dup2(2, 1)
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C reaches the simulator, which ends this program.
     seed(int(_SEED))
+    sys.meta_path.insert(0, _SeedsTorch)
+    _widen(0)
+    _widen(_output.fileno())
 
 
 class Pipe:

@@ -64,7 +64,8 @@ class _Server:
         self._pipe, self._model, self._train, self._score = pipe, model, train, score
         self._aggregate, self._operations = aggregate, operations
         self._own = None if data is None else _own(data)
-        self._held = self._first = model.read()
+        self._held = self._first = np.concatenate(model.parts()).astype(np.float32)
+        self._update = np.empty_like(self._first)
         self._images: Tuple[np.ndarray, ...] = ()
         self._run, self._rules = -1, {}  # type: int, Dict[int, Aggregate]
 
@@ -97,10 +98,14 @@ class _Server:
         indices = np.frombuffer(body, np.int32, count, 20).astype(np.int64)
         labels = self._model.labels(np.frombuffer(body, np.uint8, count, 20 + 4 * count))
         self._model.write(self._held)
-        _pipe.seed(seed)
+        _pipe.seed(seed, self._model.on_cpu)
         task.samples, task.labels, task.is_test = self._samples(indices, test=False), labels, False
         used = self._train(self._model.net, task.samples, task.labels)
-        self._pipe.answer("T", struct.pack("<i", count if used is None else int(used)), self._model.read() - self._held)
+        at = 0
+        for part in self._model.parts():
+            np.subtract(part, self._held[at : at + part.size], out=self._update[at : at + part.size], dtype=np.float32)
+            at += part.size
+        self._pipe.answer("T", struct.pack("<i", count if used is None else int(used)), self._update)
 
     def _measure(self, body: bytearray) -> None:
         indices = np.frombuffer(body, np.int32, offset=4).astype(np.int64)
@@ -108,7 +113,7 @@ class _Server:
         labels = (self._own or self._images)[3 if test else 1]
         indices = np.arange(len(labels)) if test else indices
         self._model.write(self._held)
-        _pipe.seed(0)
+        _pipe.seed(0, self._model.on_cpu)
         task.samples, task.labels, task.is_test = self._samples(indices, test), self._model.labels(labels[indices]), test
         with self._model.scoring():
             accuracy, loss = self._score(self._model.net, task.samples, task.labels)

@@ -104,6 +104,20 @@ public class LearningProgramTests
     }
 
     [PythonFact]
+    public void Each_replication_draws_its_own_initial_model_and_all_schemes_share_it()
+    {
+        // Nothing is learned, and the accuracy is the first parameter.
+        using var folder = new ProgramFolder("serve(np.random.rand(4), lambda *_: None, lambda net, x, y: (net[0], 0.0))");
+
+        Done(folder.Study(
+            "sweep", "drawn", "--axis", "scheme=vanilla-ideal,flchain", "--replications", "3",
+            "--set", "attacks.malfunctioning-mec-nodes=0"));
+
+        Assert.Equal(3, Accuracies(folder, "drawn").Distinct().Count());
+        Assert.Empty(folder.Left());
+    }
+
+    [PythonFact]
     public void Looking_at_a_scenario_starts_no_program()
     {
         using var folder = new ProgramFolder();

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using TwoLayerChainSim.Model.Learning;
 
@@ -8,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// A program of the user's with its running processes. Training and scoring have no memory, so any idle process serves any run;
 /// aggregation may remember, so a run that aggregates has one of its own until it ends.
 /// </summary>
-/// <param name="seed">Seed of the study, from which the program draws its first model.</param>
+/// <param name="seed">Seed of the study, from which the program may draw its data.</param>
 internal sealed class LearningProgram(
     ProgramCommand command, ulong seed, TimeSpan timeout, CancellationToken cancellation) : IDisposable
 {
@@ -18,19 +19,59 @@ internal sealed class LearningProgram(
     private const string Introducing = "introducing itself";
     private const int HelloBytes = 28;
 
+    /// <summary>Parameters of all initial models that are kept for further runs of their replications: 256 MB.</summary>
+    private const long MostKept = 1 << 26;
+
     /// <summary>Bits of what the simulator asks, and of what the program says.</summary>
     private const int Aggregates = 1, HasData = 2;
 
     private readonly List<ProgramProcess> _idle = [];
     private readonly List<ProgramProcess> _all = [];
+    private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initial = new();
     private bool _isOver;
 
-    /// <summary>The parameters before the first episode.</summary>
-    public float[] Initial { get; private set; } = [];
+    /// <summary>The parameters that the program draws from the seed of the study.</summary>
+    private float[] _first = [];
+
+    /// <summary>True once another seed gave the same parameters: zeros, or a model that was trained before.</summary>
+    private volatile bool _isFixed;
 
     /// <summary>Starts the program and asks it about its model and its data.</summary>
     /// <exception cref="ProgramException">It does not answer as it should.</exception>
-    public ProgramFacts Introduce() => Use(_ => true, process =>
+    public ProgramFacts Introduce() => Use(_ => true, process => Greet(process, out _first));
+
+    /// <summary>
+    /// The initial model of a replication. Only the program knows what is random in its model and what is pretrained, so it is started
+    /// once more with this seed. That process trains nothing: it may have drawn other data.
+    /// </summary>
+    /// <exception cref="ProgramException">It does not answer as it should.</exception>
+    public float[] InitialModel(ulong modelSeed)
+    {
+        if (!_initial.ContainsKey(modelSeed) && (long)_initial.Count * _first.Length > MostKept)
+        {
+            _initial.Clear();
+        }
+
+        return _isFixed ? _first : _initial.GetOrAdd(modelSeed, key => new(() => Draw(key))).Value;
+    }
+
+    private float[] Draw(ulong modelSeed)
+    {
+        var process = Start(modelSeed);
+        try
+        {
+            Greet(process, out var drawn);
+            _isFixed = drawn.AsSpan().SequenceEqual(_first);
+            return drawn.Length == _first.Length ? drawn : throw process.Failure(
+                Introducing, $"its model has {_first.Length} parameters with one seed and {drawn.Length} with another; fix its size");
+        }
+        finally
+        {
+            Remove(process);
+        }
+    }
+
+    private ProgramFacts Greet(ProgramProcess process, out float[] initial)
     {
         process.Tell('H', Introducing, Bytes(Version));
         var answer = process.Hear('H', Introducing);
@@ -48,14 +89,14 @@ internal sealed class LearningProgram(
             throw process.Failure(Introducing, $"it answered {answer.Length} bytes for {parameters} parameters");
         }
 
-        Initial = MemoryMarshal.Cast<byte, float>(answer.AsSpan(HelloBytes, parameters * sizeof(float))).ToArray();
+        initial = MemoryMarshal.Cast<byte, float>(answer.AsSpan(HelloBytes, parameters * sizeof(float))).ToArray();
         var operations = BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(8));
         return new ProgramFacts(
             command, parameters, double.IsFinite(operations) && operations > 0 ? operations : 6.0 * parameters, (flags & Aggregates) != 0)
         {
             Data = (flags & HasData) == 0 ? null : Labels(process, answer.AsSpan(^(train + test)..), train),
         };
-    });
+    }
 
     /// <summary>Does something with an idle process; one more is started where there is none.</summary>
     /// <param name="isBest">Says which of several it had better be.</param>
@@ -90,7 +131,12 @@ internal sealed class LearningProgram(
             }
         }
 
-        var started = new ProgramProcess(command, Environment(), timeout, cancellation);
+        return Start(seed);
+    }
+
+    private ProgramProcess Start(ulong ownSeed)
+    {
+        var started = new ProgramProcess(command, Environment(ownSeed), timeout, cancellation);
         lock (_idle)
         {
             _all.Add(started);
@@ -112,7 +158,7 @@ internal sealed class LearningProgram(
         }
     }
 
-    /// <summary>Ends a process that failed.</summary>
+    /// <summary>Ends a process that failed or is no longer needed.</summary>
     public void Remove(ProgramProcess process)
     {
         lock (_idle)
@@ -158,13 +204,13 @@ internal sealed class LearningProgram(
     /// Each process is one of several that work at the same time, so its libraries get one thread; and what Python draws or orders by
     /// chance is the same every time.
     /// </summary>
-    private Dictionary<string, string> Environment()
+    private static Dictionary<string, string> Environment(ulong ownSeed)
     {
         var own = Path.Combine(AppContext.BaseDirectory, "python");
         var path = System.Environment.GetEnvironmentVariable("PYTHONPATH");
         var variables = new Dictionary<string, string>
         {
-            ["TWOLAYERCHAIN_SEED"] = seed.ToString(CultureInfo.InvariantCulture),
+            ["TWOLAYERCHAIN_SEED"] = ownSeed.ToString(CultureInfo.InvariantCulture),
             ["PYTHONPATH"] = string.IsNullOrEmpty(path) ? own : $"{own}{Path.PathSeparator}{path}",
         };
         foreach (var (name, value) in ((string, string)[])

@@ -19,7 +19,9 @@ internal sealed class ProgramTrainer(LearningProgram program, ProgramFacts facts
     public IModelSize Model => facts;
 
     /// <inheritdoc/>
-    public void Initialise(Span<float> parameters, RandomStream stream) => program.Initial.CopyTo(parameters);
+    /// <remarks>The seed has 31 bits, which every language accepts.</remarks>
+    public void Initialise(Span<float> parameters, RandomStream stream) =>
+        program.InitialModel(stream.NextUInt64() >> 33).CopyTo(parameters);
 
     /// <inheritdoc/>
     public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters) => ParallelLoop.Array(
