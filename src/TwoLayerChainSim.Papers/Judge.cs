@@ -31,6 +31,9 @@ public static class Judge
     /// <summary>The statistic of <see cref="Agrees"/>, in words.</summary>
     public const string Agreement = "formula less simulated mean, at most three standard errors,";
 
+    /// <summary>The same as reports print it; a public constant cannot change.</summary>
+    internal const string AgreementInWords = "formula minus simulated mean, at most three standard errors,";
+
     /// <summary>Whether a formula gives the mean of simulated replications.</summary>
     public static Finding Agrees(string reading, Estimate simulated, double formula) => That(
         reading,

@@ -77,7 +77,9 @@ public sealed record ReproductionRun(Reproduction Reproduction, ReproductionResu
         {
             var counts = Findings.GroupBy(row => row.Finding.Verdict).OrderBy(group => group.Key)
                 .Select(group => $"{group.Count()} {VerdictTables.Word(group.Key)}");
-            return $"{Reproduction.Id}: {Result.Claims.Count} claims, {Findings.Count()} verdicts: {string.Join(", ", counts)}.";
+            var (claims, checks) = (Result.Claims.Count, Findings.Count());
+            var readings = checks > claims ? $", checked under several readings ({checks} checks)" : "";
+            return $"{Reproduction.Id}: {claims} claim{(claims == 1 ? "" : "s")}{readings}: {string.Join(", ", counts)}.";
         }
     }
 }

@@ -19,7 +19,7 @@ public static class ReproductionPage
         foreach (var run in runs)
         {
             text.Append($"{Heading(run)}\n\n{run.Reproduction.Title}: {run.Reproduction.Source}. Seed {settings.Seed}, ")
-                .Append($"{settings.Replications} replications of what is random.\n\n")
+                .Append($"{settings.Replications} replications unless stated below.\n\n")
                 .AppendJoin("", run.Result.Choices.Select(choice => $"* {choice}\n")).Append(run.Result.Choices.Count > 0 ? "\n" : "")
                 .Append("| where | claim | judged by | verdict |\n|---|---|---|---|\n");
             foreach (var claim in run.Result.Claims)

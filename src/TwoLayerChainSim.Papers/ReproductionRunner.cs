@@ -30,15 +30,20 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var points = OutcomeTables.Points([.. runs.SelectMany(run => run.Result.Figures)]);
         var verdicts = VerdictTables.Exact(runs);
         string[] changes = [.. runs.SelectMany(RecordedVerdicts.OfThisVersion.Changes)];
+        var isBrief = reproductions.Count == ReproductionCatalog.All.Count;
         var leftOut = pieces.LeftOut;
         Publish(folder, runs, settings, verdicts, points, leftOut, runs.Length + leftOut.Count < reproductions.Count);
         return (
             new()
             {
                 Folder = folder.Path,
-                Findings = [.. changes, .. runs.SelectMany(run => run.Result.Choices.Prepend(run.Summary))],
+                Findings =
+                [
+                    .. changes, .. runs.SelectMany(run => (isBrief ? [] : run.Result.Choices).Prepend(run.Summary)),
+                    $"{VerdictTables.Headline(runs, RecordedVerdicts.OfThisVersion)} {ReportPage.FileName} shows each claim.",
+                ],
                 Tables = [verdicts, points],
-                Digest = [.. runs.Select(VerdictTables.Digest)],
+                Digest = isBrief ? [] : [.. runs.Select(VerdictTables.Digest)],
                 Failure = ExperimentRunner.Failure([.. leftOut], reproductions.Count),
                 IsAsExpected = changes.Length == 0,
             },
@@ -73,6 +78,8 @@ public sealed class ReproductionRunner(TimeProvider clock)
         folder.Write("points.csv", points.ToCsv(), points.Rows.Length);
         tables.AddRange(runs.SelectMany(run => run.Result.Figures).Select(figure => figure.WriteTo(folder)));
         folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, []));
+        folder.Write(ReportPage.FileName, ReproductionReport.Write(
+            runs, settings, RecordedVerdicts.OfThisVersion, isInterrupted ? ["Interrupted: figures are missing.", .. leftOut] : leftOut));
         var facts = new ExperimentFacts
         {
             Title = "Reproduction of published figures",

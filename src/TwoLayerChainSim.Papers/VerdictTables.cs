@@ -28,6 +28,19 @@ internal static class VerdictTables
         KeyColumns = 5,
     };
 
+    /// <summary>How a run compares with the record, in a sentence.</summary>
+    public static string Headline(IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record)
+    {
+        var (checks, changed) = (runs.Sum(run => run.Findings.Count()), runs.SelectMany(record.Changes).Count());
+        var reproduced = runs.Sum(run => run.Findings.Count(row => row.Finding.Verdict == ClaimVerdict.Reproduced));
+        return checks == 0 ? "No claim was checked." : $"{reproduced} of {checks} checks confirm what was published. " + changed switch
+        {
+            0 => "Every verdict matches the record.",
+            1 => "1 verdict differs from the record.",
+            _ => $"{changed} verdicts differ from the record.",
+        };
+    }
+
     /// <summary>The verdicts of one figure for people; a claim is written once.</summary>
     public static ResultTable Digest(ReproductionRun run) => new(
         run.Reproduction.Id, $"{run.Reproduction.Id}: {run.Reproduction.Title}",

@@ -11,7 +11,7 @@ internal sealed class ReproduceVerb(Interruption interruption) : IVerb
 
     private readonly Argument<string[]> _ids = new("id")
     {
-        Description = "Figures: " + string.Join(", ", ReproductionCatalog.All.Select(one => one.Id)),
+        Description = "A paper, such as feng2022, or figures: " + string.Join(", ", ReproductionCatalog.All.Select(one => one.Id)),
         Arity = ArgumentArity.ZeroOrMore,
         HelpName = "id",
     };
@@ -23,11 +23,11 @@ internal sealed class ReproduceVerb(Interruption interruption) : IVerb
 
     private readonly Option<long?> _seed = SharedOptions.WholeNumber("--seed", "Seed of all random streams (default: 1)", 0, long.MaxValue);
 
-    private readonly Option<bool> _quick = new("--quick") { Description = $"{QuickReplications} replications of what is random" };
+    private readonly Option<bool> _quick = new("--quick") { Description = $"{QuickReplications} replications" };
 
     private readonly Option<bool> _full = new("--full")
     {
-        Description = $"{FullReplications} replications of what is random (default: {new ReproductionSettings().Replications})",
+        Description = $"{FullReplications} replications (default: {new ReproductionSettings().Replications})",
     };
 
     public Command Create()
@@ -55,7 +55,7 @@ internal sealed class ReproduceVerb(Interruption interruption) : IVerb
                 Asked(parsed), settings, SharedOptions.Settings(parsed), progress, interruption.Token);
         }
 
-        if (parsed.GetValue(_all) && interruption.ExitCode is null)
+        if (parsed.GetValue(_all) && interruption.ExitCode is null && outcome.Failure is null)
         {
             UpdatePage(runs, settings);
         }
@@ -91,6 +91,7 @@ internal sealed class ReproduceVerb(Interruption interruption) : IVerb
         }
 
         var known = ReproductionCatalog.All.Select(one => one.Id).ToArray();
+        ids = [.. ids.SelectMany(id => known.Where(one => one.StartsWith($"{id}/", StringComparison.Ordinal)).DefaultIfEmpty(id))];
         var errors = ids.Except(known).Select(id =>
             $"unknown figure '{id}'" + (Suggestion.For(id, known) is { } meant ? $"; did you mean '{meant}'?" : "")).ToList();
         if (ids.Length == 0 || errors.Count > 0)

@@ -16,14 +16,18 @@ internal static class ReportPage
     public const string FileName = "report.html";
 
     /// <summary>A page up to the start of its body, whose policy allows these scripts and no others.</summary>
-    public static Html Begin(string title, params Markup[] scripts)
+    public static Html Begin(string title, params Markup[] scripts) => BeginStyled(title, default, scripts);
+
+    /// <summary>The same with further style rules.</summary>
+    public static Html BeginStyled(string title, Markup css, params Markup[] scripts)
     {
         var hashes = scripts.Select(script => $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script.Text)))}'");
         var policy = $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src {string.Join(' ', hashes)}";
         return new Html().Add($"<!doctype html>").Add($"<html lang=\"en\">").Add($"<head>").Add($"<meta charset=\"utf-8\" />")
             .Add($"<meta http-equiv=\"Content-Security-Policy\" content=\"{new Markup(policy)}\" />")
             .Add($"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\" />")
-            .Add($"<title>{title}</title>").Add($"<style>").Add($"{ReportStyle.Css}").Add($"</style>").Add($"</head>").Add($"<body>");
+            .Add($"<title>{title}</title>").Add($"<style>").Add($"{ReportStyle.Css}{css}").Add($"</style>")
+            .Add($"</head>").Add($"<body>");
     }
 
     public static string Write(
@@ -51,6 +55,10 @@ internal static class ReportPage
         AddList(html, "Limitations", [.. content.LeftOut, .. facts.Notes, .. facts.Limitations, .. ReportLimitations.Of(summary)]);
         return html.Add($"</main>").Add($"<script>{ReportScript.Text}</script>").Add($"</body>").Add($"</html>").ToString();
     }
+
+    public static void AddFigure(Html html, Figure figure) => AddDrawing(
+        html, figure.WidthMillimetres, figure.Id, figure.Title, figure.Description, figure.ToSvg(),
+        ("csv", "text/csv", figure.ToTable().ToCsv()), ("tex", "text/plain", figure.ToTex()));
 
     private static void AddHeader(Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table)
     {
@@ -142,9 +150,7 @@ internal static class ReportPage
         html.Add($"<section><h2>Figures</h2><div class=\"figures\">");
         foreach (var figure in content.Figures)
         {
-            AddDrawing(
-                html, figure.WidthMillimetres, figure.Id, figure.Title, figure.Description, figure.ToSvg(),
-                ("csv", "text/csv", figure.ToTable().ToCsv()), ("tex", "text/plain", figure.ToTex()));
+            AddFigure(html, figure);
         }
 
         if (content.Map is { } map)

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Papers.Attacks;
 
 /// <summary>Accuracy with robust rules of aggregation and with FedAvg, where clients flip labels.</summary>
 internal sealed class FashionMnist() : Reproduction(
-    "attacks/fashion-mnist", "Robust rules of aggregation against FedAvg, where clients flip labels",
+    "attacks/fashion-mnist", "Robust aggregation rules against FedAvg, where clients flip labels",
     "measurements in samuele-lolli/Aggregation-Federated-Learning-Analysis, results/tables (b34cf869)")
 {
     private const string Scenario = """
@@ -33,14 +33,14 @@ internal sealed class FashionMnist() : Reproduction(
             [
                 new(
                     "label flipping, IID", "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
-                    "accuracy less that of FedAvg, paired, with 95 % interval", Against(alike, (rule, fedAvg) => rule.Less(fedAvg))),
+                    "accuracy minus that of FedAvg, paired, with 95 % interval", Against(alike, (rule, fedAvg) => rule.Less(fedAvg))),
                 new(
                     "label flipping, α = 0.1",
                     "With strongly skewed data FedAvg is more accurate than robust rules, though 1 of 10 clients flips labels",
-                    "accuracy of FedAvg less that of the rule, paired, with 95 % interval",
+                    "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
                     Against(skewed, (rule, fedAvg) => fedAvg.Less(rule))),
             ],
-            $"{settings.Images} instead of Fashion-MNIST, 300 samples a client, an MLP instead of a CNN; 40 rounds as there; at most 5 "
+            $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds as there; at most 5 "
                 + "replications.",
             "The robust rules know how many clients flip labels.");
     }

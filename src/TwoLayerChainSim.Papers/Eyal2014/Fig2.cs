@@ -39,21 +39,21 @@ internal sealed class Fig2() : Reproduction(
             [
                 new(
                     "Eq. (8)", "The formula gives the revenue of the selfish miner",
-                    $"{Judge.Agreement} at 40 % of the hash power",
+                    $"{Judge.AgreementInWords} at 40 % of the hash power",
                     [.. Gammas.Select((gamma, i) => Judge.Agrees(
                         $"γ = {Judge.Text(gamma)}", simulated[i][^1].Item2, SelfishMining.Revenue(pools[^1], gamma)))]),
                 new(
                     "Eq. (9)", "It pays for every miner above (1 − γ) / (3 − 2γ) of the hash power",
-                    "revenue less hash power, 5 % above this, with 95 % interval",
+                    "revenue minus hash power, 5 % above this, with 95 % interval",
                     [.. Gammas.Where(gamma => gamma < 1).Select(gamma => Gain(gamma, 0.05, 1, settings))]),
                 new(
-                    "Eq. (9)", "It does not pay below that", "hash power less revenue, 5 % below this, with 95 % interval",
+                    "Eq. (9)", "It does not pay below that", "hash power minus revenue, 5 % below this, with 95 % interval",
                     [.. Gammas.Where(gamma => gamma < 1).Select(gamma => Gain(gamma, -0.05, -1, settings))]),
                 new(
                     "Sec. 4", "A majority has all the revenue", "mean share of the blocks with 60 % of the hash power",
                     Judge.Level("γ = 0", Revenues(0.6, 0, settings).Average(), 0.95, 1)),
             ],
-            $"Blocks reach all {Others + 1} miners at once. {Blocks} blocks a replication.",
+            $"Blocks reach all {Others + 1} miners at once. {Blocks} blocks per replication.",
             "With γ = 1 it pays for every miner, but for small ones too little to be told from noise.");
     }
 

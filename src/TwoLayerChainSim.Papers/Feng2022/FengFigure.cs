@@ -34,9 +34,9 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
     /// <summary>Runs that measure delays only: at least 30.</summary>
     protected static string Timings(ReproductionSettings settings) => Text(Math.Max(30, settings.Replications / 4));
 
-    /// <summary>A shipped scenario with changes.</summary>
+    /// <summary>A shipped scenario with changes. A run that measures delay has one episode, whatever compare takes.</summary>
     protected static ResolvedScenario Scenario(string file, ReproductionSettings settings, params IEnumerable<string> changes) =>
-        settings.Read(new ShippedScenario(file).Text, file, changes);
+        settings.Read(new ShippedScenario(file).Text, file, ["compare.delay-episodes=1", .. changes]);
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

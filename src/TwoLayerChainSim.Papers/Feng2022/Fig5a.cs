@@ -6,7 +6,8 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Papers.Feng2022;
 
 /// <summary>Fig. 5a: accuracy by episode among devices that tamper with labels, without and with malfunctions of MEC nodes.</summary>
-internal sealed class Fig5a() : FengFigure("fig5a", "Accuracy by episode, where devices cheat and MEC nodes malfunction", "Fig. 5a")
+internal sealed class Fig5a() : FengFigure(
+    "fig5a", "Accuracy by episode, with cheating devices and malfunctioning MEC nodes", "Fig. 5a")
 {
     /// <summary>Accuracies that differ by less are close.</summary>
     private const double Margin = 0.02;
@@ -26,10 +27,10 @@ internal sealed class Fig5a() : FengFigure("fig5a", "Accuracy by episode, where 
         return new(
             figures,
             [
-                Of("The ideal case, vanilla FL without cheating and malfunctions, is at least as accurate", "less that of the ideal case",
+                Of("The ideal case, vanilla FL without cheating and malfunctions, is at least as accurate", "minus that of the ideal case",
                     Schemes.Ideal, (reading, difference) => Judge.That(
                         reading, difference.Low is not > 0, $"difference {Judge.Text(difference)}")),
-                Of("The two-layer scheme comes very close to the ideal case", $"less that of the ideal case: within {Margin} of 0",
+                Of("The two-layer scheme comes very close to the ideal case", $"minus that of the ideal case: within {Margin} of 0",
                     Schemes.Ideal, (reading, difference) => Judge.That(
                         reading, (difference.Low ?? difference.Mean) > -Margin && (difference.High ?? difference.Mean) < Margin,
                         $"difference {Judge.Text(difference)}")),
@@ -37,13 +38,13 @@ internal sealed class Fig5a() : FengFigure("fig5a", "Accuracy by episode, where 
                 Better(Schemes.Mined),
             ],
             FormattableString.Invariant($"{settings.Images}, {scenario.Settings.Replications} replications. 30 % of the devices flip ")
-                + "labels; a malfunction adds noise of 3 times the size of an update. The paper gives neither share nor form.",
+                + "labels; a malfunction adds noise of 3 times the size of an update. The paper specifies neither.",
             "The paper compares the two-layer scheme, which checks updates, with schemes that do not. Its claims are judged like that, and "
                 + "once more where every scheme has the same check.",
-            "Which delays count changes no accuracy.");
+            "Accuracy does not depend on which delays are counted.");
 
         Claim Better(string other) => Of(
-            $"The two-layer scheme is more accurate than {Schemes.Label(other)}", $"less that of {Schemes.Label(other)}",
+            $"The two-layer scheme is more accurate than {Schemes.Label(other)}", $"minus that of {Schemes.Label(other)}",
             other, (reading, difference) => Judge.Positive(reading, difference, "difference"));
 
         Claim Of(string says, string what, string other, Func<string, Estimate, Finding> judge) => new(

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Papers.Feng2022;
 
 /// <summary>Fig. 5b: delay of an episode by the devices of a MEC node, with the delays that the paper states and with all.</summary>
-internal sealed class Fig5b() : FengFigure("fig5b", "Delay of an episode by the devices of a MEC node", "Fig. 5b")
+internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices per MEC node", "Fig. 5b")
 {
     /// <summary>Growth that still counts as nearly none, from the fewest to the most devices.</summary>
     private const double Flat = 1.5;
@@ -33,11 +33,11 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Delay of an episode by the 
             [
                 Lead(
                     readings, "One chain of all devices (BlockFL) has an advantage when they are few",
-                    $"delay in s with {few} devices of the nearer of the two others less that of BlockFL",
+                    $"delay in s with {few} devices of the closer competitor minus BlockFL's",
                     (reading, rival) => reading.Difference(rival, Schemes.OneChain, few, Rivals.Length)),
                 Lead(
                     readings, "The delay of BlockFL grows most with the number of devices",
-                    $"growth of the delay in s from {few} to {many} devices of BlockFL less that of the nearer of the two others",
+                    $"growth of the delay in s from {few} to {many} devices of BlockFL minus the closer competitor's",
                     (reading, rival) => reading.ExtraGrowth(Schemes.OneChain, rival, few, many, Rivals.Length)),
                 new(
                     "Fig. 5b", "The two-layer scheme is not sensitive to the number of devices",
@@ -45,7 +45,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Delay of an episode by the 
                     [.. readings.Select(reading => Flatness(reading, few, many))]),
                 new(
                     "Fig. 5b", "The two-layer scheme is faster than FLchain",
-                    "delay of FLchain less that of the two-layer scheme for each number of devices, paired, with simultaneous "
+                    "delay of FLchain minus that of the two-layer scheme for each number of devices, paired, with simultaneous "
                         + "95 % intervals",
                     [
                         .. numbers.Select(reading => Faster(reading, Schemes.TwoLayer, devices)),
@@ -58,10 +58,10 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Delay of an episode by the 
                         .. equal.Select(reading => Faster(reading, Schemes.TwoLayer, devices)),
                     ]),
             ],
-            $"{Timings(settings)} replications. A task uses 3 of 12 MEC nodes where nothing else is said; the paper gives no number.",
+            $"{Timings(settings)} replications. A task uses 3 of 12 MEC nodes unless stated otherwise; the paper gives no number.",
             "As the paper counts, FLchain sends the decided model once more to all MEC nodes, and BlockFL a copy of each vote to every "
                 + "device. Where nothing is sent twice, MEC nodes compute the model from its block, and a vote crosses each link once.",
-            "The paper gives powers and Shannon's formula, but no bandwidth: where only its delays count, the band has no limit.");
+            "The paper gives powers and Shannon's formula, but no bandwidth: where only its delays count, it is unlimited.");
     }
 
     /// <summary>Runs the figure of delay.</summary>

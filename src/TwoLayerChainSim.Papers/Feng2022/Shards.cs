@@ -52,7 +52,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             [
                 new(
                     "Sharding", "Task-specific chains are more efficient than one chain of all MEC nodes",
-                    "delay on one chain less that with a chain for each task, in s, paired, with 95 % interval",
+                    "delay on one chain minus that with a chain for each task, in s, paired, with 95 % interval",
                     [.. ComparisonFigures.DelayReadings.SelectMany(reading => MecNodes.Select(nodes => Gain(reading, nodes)))]),
                 new(
                     "Sharding", "Sharding gives both security and efficiency",
@@ -74,7 +74,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             var gain = PairedComparison.Of(OnFirst(areas), OnFirst(tasks)).Difference;
             var found = Judge.Positive(
                 $"{reading.Name}, {nodes} MEC nodes", gain,
-                $"{Judge.Text(points[0].Y, 3)} less {Judge.Text(tasks.Curve.Points[0].Y, 3)}:");
+                $"{Judge.Text(points[0].Y, 3)} minus {Judge.Text(tasks.Curve.Points[0].Y, 3)}:");
             var knee = points.First(point => point.Y <= MostGain * points.Min(other => other.Y));
             return found with { Found = $"{found.Found}; knee at {knee.X} shards" };
         }

@@ -55,7 +55,7 @@ internal sealed class ShapleyShares() : Game(
         return
         [
             $"The values of {game.Works.Count} clients sum to {Judge.Text(shapley.Values.Sum())}, what all of them add to nobody: "
-                + $"{Judge.Text(all)} less {Judge.Text(game.Value(0, 0))}. Found by {method}.",
+                + $"{Judge.Text(all)} minus {Judge.Text(game.Value(0, 0))}. Found by {method}.",
             negative == 0
                 ? "No value is negative."
                 : $"{negative} of the values {(negative == 1 ? "is" : "are")} negative, which gives a share of 0: such a client moves the "

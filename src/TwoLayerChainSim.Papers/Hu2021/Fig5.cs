@@ -48,11 +48,11 @@ internal sealed class Fig5() : Reproduction(
             [
                 new(
                     "Fig. 5, left", "The more data, the higher the accuracy",
-                    "accuracy after the last round less that with the next smaller amount, paired, with 95 % interval",
+                    "accuracy after the last round minus that with the next smaller amount, paired, with 95 % interval",
                     Steps(shares, ends)),
                 new(
                     "Fig. 5, right", "The more edge servers share the same data, the slower they converge",
-                    "rounds to the accuracy that all three reach, less those of the next smaller number, paired, with 95 % interval",
+                    "rounds to the accuracy that all three reach, minus those of the next smaller number, paired, with 95 % interval",
                     Steps(servers, rounds)),
             ],
             $"{settings.Images} instead of FEMNIST: 10 classes for 62, with as many samples of each at a server. An MLP instead of a "

@@ -101,7 +101,7 @@ internal sealed class Fig6() : Reproduction(
         return new(
             "Sec. IV-C",
             "f + 1 replies at the leader are enough to agree",
-            "nodes that two quorums share at least, less the f that may lie, least over the swept numbers of nodes: at least 1",
+            "nodes that two quorums share at least, minus the f that may lie, least over the swept numbers of nodes: at least 1",
             Of("f + 1 replies, as published", faults => faults + 1),
             Of("2f + 1 votes, as in PBFT", faults => (2 * faults) + 1));
 

@@ -24,7 +24,7 @@ internal sealed class Fig8() : PaymentFigure(
                     Stable),
                 Claim(
                     "Sec. V-C", "The scheme is fair: both end with similar utilities",
-                    "utility of the leader less that of the requestor in the last quarter, greatest over the starts: within 0.05", plays,
+                    "utility of the leader minus that of the requestor in the last quarter, greatest over the starts: within 0.05", plays,
                     Fair),
                 Claim(
                     "Fig. 8, right", "The higher the initial cooperation, the faster the greatest utilities are reached",

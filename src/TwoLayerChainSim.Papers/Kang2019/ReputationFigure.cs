@@ -76,13 +76,13 @@ internal sealed class ReputationFigure() : Reproduction(
         [
             Of(
                 "Fig. 3", "Misbehaviour costs more reputation under the multi-weight logic than under the traditional one",
-                $"flippers in week {end}, traditional less multi-weight", end, week => week.LabelFlipper.Reputation, 1),
+                $"flippers in week {end}, traditional minus multi-weight", end, week => week.LabelFlipper.Reputation, 1),
             Of(
                 "Fig. 3", "After it the reputation comes back more slowly under the multi-weight logic",
-                $"flippers in week {last}, traditional less multi-weight", last, week => week.LabelFlipper.Reputation, 1),
+                $"flippers in week {last}, traditional minus multi-weight", last, week => week.LabelFlipper.Reputation, 1),
             Of(
                 "Sec. VII", "Compromised publishers harm honest workers less under the multi-weight logic",
-                $"honest workers in week {last}, multi-weight less traditional", last, week => week.Honest.Reputation, -1),
+                $"honest workers in week {last}, multi-weight minus traditional", last, week => week.Honest.Reputation, -1),
         ];
 
         Claim Of(string source, string says, string whose, int week, Func<ReputationWeek, double> of, int sign) => new(
@@ -107,7 +107,7 @@ internal sealed class ReputationFigure() : Reproduction(
         ];
 
         Claim Of(string says, string what, string others, Func<ReputationWeek, double> of) => new(
-            "Sec. VII", says, $"{what} in week {Steady.Weeks}, honest less {others}, with 95 % interval",
+            "Sec. VII", says, $"{what} in week {Steady.Weeks}, honest minus {others}, with 95 % interval",
             Judge.Positive("threshold 0.5", Estimate.OfMean([.. steady.Select(trial => of(trial[Steady.Weeks - 1]))]), "difference"));
     }
 }

@@ -38,7 +38,7 @@ internal sealed class Fig3() : Reproduction(
                     Course.FallsThenRises, seconds => seconds),
                 Channels(channels), Formula(settings), Proposition(), Place(),
             ],
-            "Mean time of an epoch; the paper draws the time of the whole learning and does not state its number of epochs.",
+            "Mean time of an epoch; the paper plots the total training time and does not state its number of epochs.",
             "All miners begin when the waiting time ends, as in the paper's approximation.");
     }
 
@@ -57,7 +57,7 @@ internal sealed class Fig3() : Reproduction(
         var rate = Setting.OptimalRateHz;
         var simulated = SimulatedEpochs.Seconds(Setting, rate, settings);
         return new(
-            "Eq. (9)", "The formula gives the mean time of an epoch", $"{Judge.Agreement} at the best rate",
+            "Eq. (9)", "The formula gives the mean time of an epoch", $"{Judge.AgreementInWords} at the best rate",
             Judge.Agrees("as published, Eq. (9)", simulated, Setting.AsPublished.EpochSeconds(rate)),
             Judge.Agrees(Literally, simulated, Setting.EpochSeconds(rate)));
     }

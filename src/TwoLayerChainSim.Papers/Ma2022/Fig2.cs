@@ -40,7 +40,7 @@ internal sealed class Fig2() : Reproduction(
                     accuracies => accuracies.Average()),
                 new(
                     "Fig. 2", "Noise that decays when the accuracy stops rising brings a higher accuracy at the same ε",
-                    "accuracy with decaying less that with constant noise, mean over ε, paired, with 95 % interval",
+                    "accuracy with decaying minus that with constant noise, mean over ε, paired, with 95 % interval",
                     Judge.Positive("rule of the released code", Means(readings[1]).Less(Means(readings[0])), "difference")),
             ],
             MaSetting.Choices(settings),

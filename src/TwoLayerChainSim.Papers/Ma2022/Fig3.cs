@@ -18,8 +18,8 @@ internal sealed class Fig3() : Reproduction(
         Reading<double[]>[] readings = [.. Ratios.Select(ratio => Sweep(ratio, settings))];
         return new(
             [Losses(readings)], [Optimum(readings), Printed(readings[0]), Spread(readings), Derived(readings)], MaSetting.Choices(settings),
-            "T_sum = 200 and t_B = 2 as in the paper; each round trains as many epochs as fit; 20 samples a client, step 0.01, loss of the "
-                + "test set.");
+            "T_sum = 200 and t_B = 2 as in the paper; each round trains as many epochs as fit; 20 samples per client, step 0.01, "
+                + "loss of the test set.");
     }
 
     /// <summary>The loss for numbers of rounds up to those with which only one epoch fits into each.</summary>
@@ -53,7 +53,7 @@ internal sealed class Fig3() : Reproduction(
     /// <summary>The best number of rounds is neither the smallest nor the largest.</summary>
     private static Claim Optimum(Reading<double[]>[] readings) => new(
         "Fig. 3", "For each ratio θ there is a number of rounds in between with the least loss",
-        "loss at the fewest and at the most rounds less that at the best number, the smaller of both, paired, with 95 % interval",
+        "loss at the fewest and at the most rounds minus that at the best number, the smaller of both, paired, with 95 % interval",
         [
             .. readings.Select(reading =>
             {
@@ -64,7 +64,7 @@ internal sealed class Fig3() : Reproduction(
         ]);
 
     private static Claim Spread(Reading<double[]>[] readings) => new(
-        "Fig. 3", "The least loss depends on the ratio θ", "least loss at θ = 2 less that at θ = 0.4, paired, with 95 % interval",
+        "Fig. 3", "The least loss depends on the ratio θ", "least loss at θ = 2 minus that at θ = 0.4, paired, with 95 % interval",
         Judge.Positive("best numbers of rounds", Best(readings[^1]).At.Less(Best(readings[0]).At), "difference"));
 
     private static Claim Printed(Reading<double[]> reading)

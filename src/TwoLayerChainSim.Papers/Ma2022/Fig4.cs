@@ -23,8 +23,8 @@ internal sealed class Fig4() : Reproduction(
                     names.Zip(runs)),
             ],
             [
-                Of("Lazy clients lower the accuracy", "without less that with lazy clients", ends[0].Less(ends[1])),
-                Of("Watermarks win accuracy back", "with less that without watermarks", ends[2].Less(ends[1])),
+                Of("Lazy clients lower the accuracy", "without minus that with lazy clients", ends[0].Less(ends[1])),
+                Of("Watermarks win accuracy back", "with minus that without watermarks", ends[2].Less(ends[1])),
                 new(
                     "Fig. 4", "30 % lazy clients cost 20 % of the accuracy", "the share that is lost, within 0.15 to 0.25",
                     Judge.Level(

@@ -49,13 +49,14 @@ internal sealed class Eq3() : Reproduction(
             ],
             [
                 new(
-                    "Eq. (3)", "A round takes (τ_out + T_g) / (1 − p_fork) + τ_global + τ_gdn", $"{Judge.Agreement} at 0.4 Hz",
+                    "Eq. (3)", "A round takes (τ_out + T_g) / (1 − p_fork) + τ_global + τ_gdn", $"{Judge.AgreementInWords} at 0.4 Hz",
                     Judge.Agrees(published.Name, rounds[4].Item2, Time(rates[4], 0)),
                     Judge.Agrees(whole.Name, rounds[4].Item2, Time(rates[4], Setting.BlockTransferSeconds))),
                 ((Reading<double>[])[published, whole]).Claim(
                     "Sec. IV-A", "There is a block arrival rate with the least delay", Course.FallsThenRises, seconds => seconds),
                 new(
-                    "Sec. IV-B", "Updates wait in an M/M/c queue whose c servers are the miners", $"{Judge.Agreement} with 10 miners",
+                    "Sec. IV-B", "Updates wait in an M/M/c queue whose c servers are the miners",
+                    $"{Judge.AgreementInWords} with 10 miners",
                     Judge.Agrees("M/M/c", races[3].Item2, servers[3].Item2),
                     Judge.Agrees(
                         "M/M/1 with the rate of all miners", races[3].Item2, new ErlangQueue(ArrivalsHz, BlocksHz, 1).TotalSeconds)),

@@ -71,7 +71,7 @@ internal sealed class Fig2() : Reproduction(
         yield return new(
             "Fig. 2, left",
             "The optimal strategy of a client beats a random one",
-            $"total client utility {at}, less that of random clients at the same prices (Theorem 3.2)",
+            $"total client utility {at}, minus that of random clients at the same prices (Theorem 3.2)",
             Judge.Positive(Finding.AsPublished, Difference(last.Published.Clients, last.RandomClient.Clients), "difference"),
             Judge.Positive(Finding.Exact, Difference(last.ExactClient.Clients, last.RandomClient.Clients), "difference"));
         yield return new(

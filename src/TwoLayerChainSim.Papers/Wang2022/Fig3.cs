@@ -78,7 +78,7 @@ internal sealed class Fig3() : Reproduction(
             new(
                 "Theorems 3.2, 4.1",
                 "Knowing the clients does not harm the model owner",
-                "utility with complete less that with incomplete information, least over both sweeps",
+                "utility with complete minus that with incomplete information, least over both sweeps",
                 Judge.That(
                     Finding.AsPublished, gains.Max() <= 0,
                     $"the gain of not knowing is {Judge.Text(gains.Min())} to {Judge.Text(gains.Max())}")),

@@ -84,7 +84,7 @@ internal sealed class Fig5() : Reproduction(
         return new(
             "Eqs. (4), (5)",
             "Shapley values tell clients with different work apart",
-            "greatest less least value of 10 clients with works up to 5 GHz min: above 0",
+            "greatest minus least value of 10 clients with works up to 5 GHz min: above 0",
             Spread("as printed, G the mean over all clients", _ => game.Value(works.Length, works.Sum())),
             Spread("G the mean over the set", game.Value));
 

@@ -66,6 +66,17 @@ public sealed class ReproduceVerbTests : IDisposable
     }
 
     [Fact]
+    public void A_paper_stands_for_all_its_figures_and_they_share_one_page()
+    {
+        Assert.Equal(0, Reproduce("a", "wang2022").ExitCode);
+
+        var page = File.ReadAllText(Path.Combine(_folder.Folder, "a", "report.html"));
+        Assert.Equal(5, page.Split("<section id=\"wang2022/").Length - 1);
+        Assert.Equal(Directory.GetFiles(Path.Combine(_folder.Folder, "a", "figures"), "*.svg").Length, page.Split("<figure").Length - 1);
+        Assert.DoesNotContain("<mark>", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_figures_are_listed() =>
         Assert.Contains("hu2021/fig7", InProcessCli.Run("list", "--reproductions").Out, StringComparison.Ordinal);
 

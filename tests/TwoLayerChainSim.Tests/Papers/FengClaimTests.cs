@@ -39,7 +39,7 @@ public class FengClaimTests
     [Fact]
     public void A_chain_for_each_task_is_faster_only_where_there_are_several()
     {
-        const string says = "more efficient than one chain", reading = "on a real edge";
+        const string says = "more efficient than one chain", reading = "with all delays";
         var claims = new Shards { MecNodes = [4, 16] }.Run(new() { Changes = ["replications=3"] }).Claims;
 
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(claims, says, $"{reading}, 16 MEC nodes"));

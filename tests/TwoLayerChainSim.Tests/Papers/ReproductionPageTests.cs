@@ -43,7 +43,7 @@ public class ReproductionPageTests
         var page = File.ReadAllText(Page);
         var replaced = ReproductionPage.Replace(page, "new\n")!;
 
-        Assert.StartsWith("# Figures and claims of papers, run again", replaced, StringComparison.Ordinal);
+        Assert.StartsWith("# Reproducing the papers", replaced, StringComparison.Ordinal);
         Assert.EndsWith(" -->\n\nnew\n" + page[page.LastIndexOf("<!--", StringComparison.Ordinal)..], replaced, StringComparison.Ordinal);
     }
 

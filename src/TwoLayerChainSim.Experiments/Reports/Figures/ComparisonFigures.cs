@@ -19,7 +19,7 @@ internal static class ComparisonFigures
     [
         new("stated", "", "as Feng et al. count time",
             "Only what they state takes time: propagation, storing a block, and sending in a band without limit."),
-        new("all", "-edge", "on a real edge", "Radio, links and processors take time."),
+        new("all", "-edge", "with all delays", "Radio, links and processors take time."),
     ];
 
     /// <summary>Both, for each task and each point of the other swept keys.</summary>

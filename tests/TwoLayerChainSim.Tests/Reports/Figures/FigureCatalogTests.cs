@@ -66,7 +66,7 @@ public class FigureCatalogTests
         var figures = ComparisonFigures.Delay(rows);
 
         Assert.Equal(["fig5b", "fig5b-edge"], figures.Select(figure => figure.Id));
-        Assert.Equal("Delay by number of devices, on a real edge", figures[1].Title);
+        Assert.Equal("Delay by number of devices, with all delays", figures[1].Title);
         Assert.True(figures[0].IsAlone(figures));
     }
 

@@ -1,0 +1,112 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+
+namespace TwoLayerChainSim.Papers;
+
+/// <summary>report.html of the verb reproduce: for each claim what the paper says, what is on record and what this run found.</summary>
+internal static class ReproductionReport
+{
+    private static readonly Markup Css = new("""
+        header, main { max-width: 84rem; }
+        .beside { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); gap: 1.5rem; align-items: start; }
+        .beside figure { margin-bottom: 1rem; font-size: .85rem; }
+        .beside h3 { font-size: 1rem; margin: .5rem 0 0; break-after: avoid; }
+        .beside p { margin: 0; font-size: .9rem; }
+        .beside table { width: 100%; table-layout: fixed; }
+        .beside th, .beside td { text-align: left; vertical-align: top; white-space: normal; overflow-wrap: break-word; }
+        .verdict { display: block; border-left: .3rem solid var(--soft); padding-left: .3rem; }
+        .verdict.Reproduced { border-color: #009E73; }
+        .verdict.Contradicted { border-color: #D55E00; }
+        @media (max-width: 60rem) { .beside { display: block; } .beside td { padding: .25rem; font-size: .8rem; } }
+        """);
+
+    private static readonly (ClaimVerdict Verdict, string Meaning)[] Verdicts =
+    [
+        (ClaimVerdict.Reproduced, "the numbers agree with the paper"),
+        (ClaimVerdict.TrendOnly, "only the direction agrees"),
+        (ClaimVerdict.LowerBound, "the simulator is faster than the measurement, because it leaves something out"),
+        (ClaimVerdict.NotReproducible, "the result depends on noise or on something that the paper does not state"),
+        (ClaimVerdict.Contradicted, "the numbers disagree with the paper"),
+    ];
+
+    /// <param name="missing">What failed or did not run, a sentence each.</param>
+    public static string Write(
+        IReadOnlyList<ReproductionRun> runs, ReproductionSettings settings, RecordedVerdicts record, IEnumerable<string> missing)
+    {
+        const string Title = "The papers' claims, checked";
+        var usual = new ReproductionSettings();
+        var html = ReportPage.BeginStyled(Title, Css, ReportScript.Text);
+        html.Add($"<header><h1>{Title}</h1><p class=\"soft\">TwoLayerChainSim {ToolVersion.Text}.")
+            .Add($"This run: seed {settings.Seed}, up to {settings.Replications} replications. {settings.Images}.")
+            .Add($"The built-in record: seed {usual.Seed}, up to {usual.Replications} replications. {usual.Images}.</p>")
+            .Add($"</header><main><p class=\"answer\">{VerdictTables.Headline(runs, record)}</p>");
+        AddList(html, [.. missing, .. runs.SelectMany(record.Changes)]);
+        html.Add($"<p>Where a paper can be read in several ways, a claim gets one check per reading. ± gives the 95 % interval.</p>");
+        AddList(html, [.. Verdicts.Select(one => $"{VerdictTables.Word(one.Verdict)}: {one.Meaning}")]);
+        AddOverview(html, runs, record);
+        foreach (var run in runs)
+        {
+            html.Add($"<section id=\"{run.Reproduction.Id}\"><h2>{run.Reproduction.Title}</h2>")
+                .Add($"<p class=\"soft\">{run.Reproduction.Source}. <code>twolayerchain reproduce {run.Reproduction.Id}</code></p>");
+            AddList(html, run.Result.Choices);
+            html.Add($"<div class=\"beside\"><div>");
+            foreach (var figure in run.Result.Figures)
+            {
+                ReportPage.AddFigure(html, figure);
+            }
+
+            html.Add($"</div><div>");
+            foreach (var claim in run.Result.Claims)
+            {
+                AddClaim(html, claim, finding => record.Find(run, claim, finding));
+            }
+
+            html.Add($"</div></div></section>");
+        }
+
+        return html.Add($"</main><script>{ReportScript.Text}</script></body></html>").ToString();
+    }
+
+    private static void AddOverview(Html html, IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record)
+    {
+        html.Add($"<div class=\"scroll\" tabindex=\"0\"><table><caption>Checks by verdict</caption><tr><th>figure</th><th>record</th>");
+        Array.ForEach(Verdicts, one => html.Add($"<th>{VerdictTables.Word(one.Verdict)}</th>"));
+        foreach (var run in runs)
+        {
+            html.Add($"</tr><tr><td><a href=\"#{run.Reproduction.Id}\">{run.Reproduction.Id}</a></td>")
+                .Add($"<td>{new Markup(record.Changes(run).Any() ? "<mark>differs</mark>" : "matches")}</td>");
+            Array.ForEach(Verdicts, one => html.Add($"<td>{run.Findings.Count(row => row.Finding.Verdict == one.Verdict)}</td>"));
+        }
+
+        html.Add($"</tr></table></div>");
+    }
+
+    private static void AddClaim(Html html, Claim claim, Func<Finding, Finding?> recordOf)
+    {
+        html.Add($"<h3><span class=\"soft\">Published ({claim.Source}):</span> {claim.Says}</h3>")
+            .Add($"<p class=\"soft\">Checked by: {claim.Statistic}.</p>")
+            .Add($"<table><tr><th>reading</th><th>recorded</th><th>this run</th></tr>");
+        foreach (var finding in claim.Findings)
+        {
+            var recorded = recordOf(finding);
+            html.Add($"<tr><td>{finding.Reading}{new Markup(recorded?.Verdict == finding.Verdict ? "" : " <mark>differs</mark>")}</td>");
+            foreach (var one in (Finding?[])[recorded, finding])
+            {
+                var word = one is null ? "not on record" : VerdictTables.Word(one.Verdict);
+                html.Add($"<td><strong class=\"verdict {one?.Verdict}\">{word}</strong>{one?.Found}</td>");
+            }
+
+            html.Add($"</tr>");
+        }
+
+        html.Add($"</table>");
+    }
+
+    private static void AddList(Html html, IReadOnlyList<string> sentences)
+    {
+        if (sentences.Count > 0)
+        {
+            sentences.Aggregate(html.Add($"<ul>"), (list, sentence) => list.Add($"<li>{sentence}</li>")).Add($"</ul>");
+        }
+    }
+}
