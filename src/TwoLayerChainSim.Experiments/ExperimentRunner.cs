@@ -59,11 +59,13 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
         }
 
         var facts = FactsOf(job.Scenario, job.Runs, data);
+        string[] loads = [.. job.Runs.Select(run => factories[run.Scenario].HeavyLoad).OfType<string>().Distinct()];
         batch.Execute(folder.Holds, folder.Append, settings.Threads, cancellation);
         progress.Report(new(0, 0, "writing tables and figures"));
         try
         {
-            return Conclude(job, folder, facts, settings.Threads);
+            var outcome = Conclude(job, folder, facts with { Notes = [.. loads, .. facts.Notes] }, settings.Threads);
+            return outcome with { Findings = [.. outcome.Findings, .. loads] };
         }
         catch (Exception e) when (e is not ResultFolderException)
         {

@@ -27,7 +27,7 @@ internal static class InputFile
         }
         catch (InvalidDataException exception)
         {
-            throw new IOException($"{path}: the gzip stream is damaged; pack the file again, or unpack it", exception);
+            throw new IOException($"{path}: the gzip stream is damaged or cut off; copy or compress the file again", exception);
         }
     }
 

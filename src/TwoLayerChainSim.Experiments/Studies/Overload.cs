@@ -32,6 +32,17 @@ internal static class Overload
             $"{Beginning}the links carry at most {run.World.Options.Transactions.Rate / share:N0} transactions/s; the slowest is {link}");
     }
 
+    /// <summary>A warning where the links carry the load but have less than half of their rate left; else null.</summary>
+    public static string? NearlyOf(SchemeRun run)
+    {
+        var (share, link) = run.World.Backbone.BusiestWithLastingTraffic;
+        var rate = run.World.Options.Transactions.Rate;
+        return share is <= 0.5 or > 1 ? null : string.Create(
+            CultureInfo.InvariantCulture,
+            $"{rate:N0} transactions/s fill {share:P0} of the link {link}, which carries at most {rate / share:N0}. Blocks and votes queue "
+                + $"behind them, so a chain can time out and make no progress; lower {Key} or use faster links.");
+    }
+
     /// <summary>Whether a run has no numbers because of an overload, which is a finding and no failure.</summary>
     public static bool IsReason(string reason) => reason.StartsWith(Beginning, StringComparison.Ordinal);
 

@@ -58,6 +58,7 @@ internal sealed record Preparation(
                 () => factories[point].Create(0, change: point.Trains ? null : new(0, world => world with { DevicesPerMec = 1 })),
                 "learning.samples-per-device", "learning.data-directory");
             factories[point].Overload = Overload.Of(first);
+            factories[point].HeavyLoad = Overload.NearlyOf(first);
         }
 
         if (schemes.Length == runs.Count && schemes.All(run => factories[run.Scenario].Overload is not null)
@@ -75,6 +76,11 @@ internal sealed record Preparation(
         try
         {
             return step();
+        }
+        catch (ProgramException exception)
+        {
+            const string Key = "learning.program";
+            throw new InputException([new ScenarioDiagnostic(Severity.Error, scenario[Key].Origin, Key, exception.Message)], exception);
         }
         catch (Exception exception) when (
             exception is InputException { Diagnostics.Count: 0 } or NotEnoughSamplesException or ArgumentException)

@@ -91,6 +91,10 @@ public sealed class InputFileTests : IDisposable
         Assert.Contains(
             "Overloaded and not run: flchain, transactions.rate = 15000. There " + carried, Words(swept.Out), StringComparison.Ordinal);
         Assert.Contains(carried, File.ReadAllText(PathOf("swept", "report.html")), StringComparison.Ordinal);
+
+        var near = InProcessCli.RunReal("run", PathOf("load.yaml"), "--set", "transactions.rate=9700", "--output", PathOf("near"));
+        Assert.Contains("9,700 transactions/s fill 99 % of the link", Words(near.Out), StringComparison.Ordinal);
+        Assert.DoesNotContain("transactions/s fill", Words(swept.Out), StringComparison.Ordinal);
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);

@@ -132,7 +132,7 @@ public sealed class IdxReaderTests : IDisposable
         { "label 255", TrainLabels, Idx([3], [1, 2, 255]), "offset 10, label of image 2: found 255, expected 0..9" },
         { "other shape", TestImages, Idx([1, 1, 4], new byte[4]), "test images are 1 x 4, expected 2 x 2" },
         { "damaged gzip", TrainImages, Damaged(Gzip(Idx([3, 2, 2], new byte[12]))), "the gzip stream is damaged" },
-        { "cut gzip", TrainImages, Gzip(Idx([3, 2, 2], RandomBytes(12)))[..24], "the file ends" },
+        { "cut gzip", TrainImages, Gzip(Idx([3, 2, 2], RandomBytes(12)))[..24], "expected a complete gzip file" },
         { "gzip bomb", TrainImages, Gzip(Idx([3, 2, 2], new byte[50_000_000])), "offset 28: found trailing bytes" },
     };
 

@@ -94,7 +94,7 @@ public class ScenarioReaderTests
     [InlineData("attacks: { malicious-fraction: 50 % }", "not a number")]
     [InlineData("d2d: { enabled: yes }", "did you mean 'true'?")]
     [InlineData("d2d: { enabled: off }", "did you mean 'false'?")]
-    [InlineData("d2d: { enabled: True }", "did you mean 'true'?")]
+    [InlineData("d2d: { enabled: tRUE }", "did you mean 'true'?")]
     [InlineData("time-unit: 0.1", "the unit is missing")]
     [InlineData("time-unit: 0.1 S", "did you mean '0.1 s'?")]
     [InlineData("time-unit: 5 Hz", "unknown unit of time")]

@@ -78,13 +78,12 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
         var text = new StringBuilder("""
             # The zoo: planted bugs and what finds them
 
-            Each bug is compiled into the tests only (tests/TwoLayerChainSim.Tests/Zoo). A bug in a protocol counts as found when the
-            checker and clause named here are the first to notice it in a scenario of the swarm whose faults are within the bound. The
-            same scenarios are clean without the bug. "Scenarios" is how many were needed from a fixed seed; a directed campaign draws
-            only scenarios of the kind that the bug needs. "Shrunk to" is what the shrinker made of the failing scenario: replicas, and
-            decisions of the adversary (faulty replicas, partitions, messages that it drops, holds or copies). To find and to shrink
-            a bug takes at most 4 s on one core, all of them 12 s.
-            This page is generated: UPDATE_GOLDEN=1 writes it anew.
+            These bugs exist only in the tests (tests/TwoLayerChainSim.Tests/Zoo). A protocol bug counts as found when the check named
+            here is the first to catch it, in a random scenario with no more faults than the protocol tolerates. The same scenarios pass
+            without the bug. "Scenarios" counts the tries from a fixed seed; a directed campaign draws only the kind that the bug needs.
+            "Shrunk to" gives the size of the reduced scenario: replicas, then the adversary's moves (faulty replicas, partitions, and
+            dropped, delayed or copied messages). Finding and shrinking a bug takes at most 4 s on one core.
+            The tests generate this page when UPDATE_GOLDEN=1 is set.
 
             | bug | planted in | found by | scenarios | campaign | shrunk to |
             |---|---|---|---|---|---|

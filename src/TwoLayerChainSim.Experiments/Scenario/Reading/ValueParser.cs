@@ -105,8 +105,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseBoolean(ScenarioKey key, TextNode node) => node.Value switch
     {
-        "true" => new("true", "true", 1, []),
-        "false" => new("false", "false", 0, []),
+        "true" or "True" or "TRUE" => new("true", "true", 1, []),
+        "false" or "False" or "FALSE" => new("false", "false", 0, []),
         _ => Refuse(key, node, null, node.Value.ToUpperInvariant() switch
         {
             "YES" or "ON" or "Y" or "1" or "TRUE" => "true",

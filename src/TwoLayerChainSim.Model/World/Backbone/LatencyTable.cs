@@ -13,6 +13,9 @@ internal sealed class LatencyTable
     private readonly List<Row> _rows;
     private readonly CellNumbers _numbers;
 
+    /// <summary>The unit that the file names for its numbers, in ms; null while it names none.</summary>
+    private double? _unitMs;
+
     private LatencyTable(string text)
     {
         using var csv = CsvReader.Create(new StringReader(text), new()
@@ -27,7 +30,7 @@ internal sealed class LatencyTable
         _rows = [];
         while (csv.Read())
         {
-            _rows.Add(new((int)csv.LineNumber, csv.Current.ToArray()));
+            _rows.Add(new((int)csv.LineNumber, [.. csv.Current.ToArray().Select(ColumnHeading.WithPlainSpaces)]));
         }
 
         _numbers = new([.. _rows.SelectMany(row => row.Cells)], csv.Separator);
@@ -62,11 +65,17 @@ internal sealed class LatencyTable
     private void DropDecoration()
     {
         _rows.RemoveAll(row => row.Length == 0);
+        Row[] all = [.. _rows];
         _rows.RemoveRange(0, _rows.TakeWhile((row, index) => row.Filled == 1 && index + 2 < _rows.Count).Count());
         _rows.RemoveAll(row => row != _rows[0] && row.Cells[0].Length == 0 && row.Cells.All(cell => _numbers.Read(cell) is null));
         if (_rows.Count == 0)
         {
             return;
+        }
+
+        foreach (var row in all.Except(_rows))
+        {
+            Array.ForEach(row.Cells, cell => NoteUnit(cell, row.Line));
         }
 
         var width = _rows.Max(row => row.Length);
@@ -87,6 +96,15 @@ internal sealed class LatencyTable
         }
     }
 
+    /// <summary>Takes the unit that a title or heading ends with. <c>rtt_min</c> is a minimum, and US is a country.</summary>
+    private void NoteUnit(string heading, int line)
+    {
+        if (ColumnHeading.Of(heading).Seconds is <= 1 and var seconds && heading.TrimEnd(')', ']').Split(' ', '(', '[')[^1] != "US")
+        {
+            Demand((_unitMs ??= seconds * 1e3) == seconds * 1e3, line, $"one unit for all round trips, found another in '{heading}'");
+        }
+    }
+
     private static bool IsMissing(string cell) => Missing.Contains(cell, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Whether the rows begin with two places, and not with one that stands above the columns too.</summary>
@@ -94,7 +112,7 @@ internal sealed class LatencyTable
     {
         Row[] below = [.. _rows.Skip(1)];
         return below.Length > 0 && (
-            below.All(row => row.Cells.Count(cell => !IsMissing(cell) && _numbers.Read(cell) is null) >= 2)
+            below.Count(row => row.Cells.Count(cell => !IsMissing(cell) && _numbers.Read(cell) is null) >= 2) > below.Length / 2
             || below.All(row => row.Length == 3 && !_rows[0].Cells.Contains(row.Cells[0]) && row.Cells[..2].All(IsNumbered)));
 
         static bool IsNumbered(string cell) => cell.All(char.IsAsciiDigit);
@@ -106,11 +124,13 @@ internal sealed class LatencyTable
         var ms = Enumerable.Range(0, 3).LastOrDefault(
             column => _rows.Skip(1).All(row => row.Cells.ElementAtOrDefault(column) is not { } cell
                 || IsMissing(cell) || _numbers.Read(cell) is not null), 2);
+        NoteUnit(_rows[0].Cells.ElementAtOrDefault(ms) ?? "", _rows[0].Line);
         Row[] pairs =
         [
             .. _rows.Skip(_numbers.Read(_rows[0].Cells.ElementAtOrDefault(ms) ?? "") is null ? 1 : 0).Select(row => new Row(
                 row.Line, [.. row.Cells.Where((_, column) => column != ms), row.Cells.ElementAtOrDefault(ms) ?? ""])),
         ];
+        Array.ForEach(pairs, row => Demand(row.Cells is [not "", not "", _, ..], row.Line, "two places and their round trip"));
         SetPlaces([.. pairs.SelectMany(row => row.Cells.Take(2)).Distinct()], pairs[0].Line);
         var lines = new Dictionary<(int, int), int>();
         foreach (var row in pairs)
@@ -133,7 +153,8 @@ internal sealed class LatencyTable
             names = names with { Cells = ["", .. names.Cells] }; // write.table of R has no cell above the names of the rows
         }
 
-        SetPlaces([.. names.Cells.Skip(1)], names.Line);
+        NoteUnit(names.Cells[0], names.Line);
+        SetPlaces([.. names.Cells.Skip(1).Select(cell => PlaceAbove(cell, names.Line))], names.Line);
         var lines = new Dictionary<int, int>();
         foreach (var row in below)
         {
@@ -149,6 +170,21 @@ internal sealed class LatencyTable
         }
 
         RequireAll(lines);
+    }
+
+    /// <summary>The place that heads a column, without its unit.</summary>
+    private string PlaceAbove(string cell, int line)
+    {
+        var heading = ColumnHeading.Of(cell);
+        if (HasRow(cell) || !(HasRow(heading.Name) || heading.Unit == "ms") || heading.Seconds is not <= 1)
+        {
+            return cell;
+        }
+
+        NoteUnit(cell, line);
+        return heading.Name;
+
+        bool HasRow(string name) => _rows.Skip(1).Any(row => row.Cells[0].Equals(name, StringComparison.OrdinalIgnoreCase));
     }
 
     /// <param name="lines">The line of each place that has one.</param>
@@ -181,7 +217,7 @@ internal sealed class LatencyTable
         }
 
         Demand(!_numbers.IsAmbiguous(cell), row.Line, $"a number without thousands separators, found '{cell}'");
-        var number = _numbers.Read(cell);
+        var number = _numbers.Read(cell) * (cell.EndsWith("ms", StringComparison.OrdinalIgnoreCase) ? 1 : _unitMs ?? 1);
         Demand(number is >= 0 and <= LongestMs, row.Line, $"0 to {LongestMs} ms, found '{cell}'");
         return number;
     }

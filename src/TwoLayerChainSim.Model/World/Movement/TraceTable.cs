@@ -27,52 +27,66 @@ internal static class TraceTable
             TrackLineNumbers = true,
             TrimWhitespace = true,
         });
-        var columns = FindColumns(csv, fileName);
+        var (headings, kinds) = FindColumns(csv, fileName);
+        var head = Place(csv, fileName);
         var nodes = new OrderedDictionary<(int, string), TraceNode>();
         while (csv.Read())
         {
-            foreach (var (id, x, y) in columns.Nodes.Where(kind => !csv.IsEmpty(kind.Id)))
+            if (nodes.Count == 0 && Cell(kinds[0].Id) is null && Cell(kinds[0].X)?.Any(char.IsDigit) == false)
             {
-                var key = (id, csv.GetString(id));
+                // A row of units below the names.
+                headings = [.. headings.Select(
+                    (one, i) => one with { Unit = Cell(i)?.Trim('(', ')', '[', ']').ToLowerInvariant() ?? one.Unit })];
+                continue;
+            }
+
+            foreach (var (time, id, x, y) in kinds.Where(kind => (Cell(kind.Id) ?? Cell(kind.X)) is not null))
+            {
+                var place = Place(csv, fileName);
+                var key = (id, Cell(id) ?? throw new TraceException($"{place}: {headings[id].Name} is missing; every position needs one"));
                 if (!nodes.TryGetValue(key, out var node))
                 {
-                    nodes.Add(key, node = new());
+                    nodes.Add(key, node = new() { Units = (Seconds(headings[time]), Metres(headings[x]), Metres(headings[y])) });
                 }
 
-                node.Add(FormattableString.Invariant($"{fileName}:{csv.LineNumber}"), Cell(columns.Time), Cell(x), Cell(y));
+                node.Add(place, Numeral(time), Numeral(x), Numeral(y));
             }
         }
 
-        return [.. nodes.Values.Select(node => node.Waypoints)];
+        List<IReadOnlyList<Waypoint>> ways = [.. nodes.Values.Select(node => node.Waypoints)];
+        return headings[kinds[0].Time] is { Unit: "", Name: var name } && TraceUnits.MayBeDays(ways)
+            ? throw new TraceException($"{head}: {name} looks like days, as spreadsheets count them; "
+                + $"call the column '{name} (d)' if so, or '{name} (s)' for seconds")
+            : ways;
+
+        string? Cell(int index) =>
+            !csv.IsEmpty(index) && ColumnHeading.WithPlainSpaces(csv.GetString(index)) is { Length: > 0 } cell ? cell : null;
 
         // Where cells are not separated by commas, a comma is a decimal sign.
-        string? Cell(int index) => csv.IsEmpty(index) ? null
-            : csv.Separator == ',' ? csv.GetString(index)
-            : csv.GetString(index).Replace(',', '.');
+        string? Numeral(int index) => (csv.Separator == ',' ? Cell(index) : Cell(index)?.Replace(',', '.'))?.Replace('\u2212', '-');
+
+        double Seconds(ColumnHeading heading) => heading.Unit is "" or "utc" ? 1
+            : heading.Seconds ?? throw Unknown(heading, "ns, us, ms, s, min, h, d");
+
+        double Metres(ColumnHeading heading) => heading.Unit.Length == 0 || heading.IsDegrees ? 1
+            : heading.Metres ?? throw Unknown(heading, "mm, cm, m, km, ft, deg");
+
+        TraceException Unknown(ColumnHeading heading, string allowed) =>
+            new($"{head}: {heading.Name} has the unknown unit '{heading.Unit}'; allowed: {allowed}");
     }
 
     /// <summary>Reads up to the row of names; titles may stand above it.</summary>
-    private static (int Time, (int Id, int X, int Y)[] Nodes) FindColumns(CsvReader csv, string fileName)
+    private static (ColumnHeading[] Headings, TraceColumns[] Kinds) FindColumns(CsvReader csv, string fileName)
     {
         string[] first = [];
         for (var row = 0; row < MostTitles && csv.Read(); row++)
         {
-            string[] names = [.. csv.Current.ToArray().Select(name => name.Trim().ToLowerInvariant())];
-            first = first.Length == 0 ? names : first;
-            var time = Column(names, "", "time", "timestep_time", "timestamp", "t");
-            (int Id, int X, int Y)[] nodes =
-            [
-                .. from id in Enumerable.Range(0, names.Length)
-                   where names[id] == "node" || names[id].EndsWith("id", StringComparison.Ordinal)
-                   let prefix = names[id][..(names[id].LastIndexOf('_') + 1)]
-                   let x = Column(names, prefix, "x", "lon", "lng", "longitude")
-                   let y = Column(names, prefix, "y", "lat", "latitude")
-                   where x >= 0 && y >= 0
-                   select (id, x, y),
-            ];
-            if (time >= 0 && nodes.Length > 0)
+            var cells = csv.Current.ToArray();
+            first = first.Length == 0 ? cells : first;
+            ColumnHeading[] headings = [.. cells.Select(ColumnHeading.Of)];
+            if (TraceColumns.Find(headings, Place(csv, fileName)) is { Length: > 0 } kinds)
             {
-                return (time, nodes);
+                return (headings, kinds);
             }
         }
 
@@ -80,6 +94,5 @@ internal static class TraceTable
             $"{fileName}:1: the columns are {string.Join(", ", first.Where(name => name.Length > 0))}; needed are time, id, x and y");
     }
 
-    private static int Column(string[] names, string prefix, params string[] known) =>
-        known.Select(name => Array.IndexOf(names, prefix + name)).FirstOrDefault(index => index >= 0, -1);
+    private static string Place(CsvReader csv, string fileName) => FormattableString.Invariant($"{fileName}:{csv.LineNumber}");
 }

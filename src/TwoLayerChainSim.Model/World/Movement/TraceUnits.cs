@@ -24,6 +24,16 @@ internal static class TraceUnits
             : places.Distinct().Skip(1).Any() && Extent(places, place => place.XMetres) < 1 && Extent(places, place => place.YMetres) < 1;
     }
 
+    /// <summary>
+    /// True where the times can hardly be seconds: there would be more than 200 records a second, or nodes would go faster than 1 km/s.
+    /// </summary>
+    public static bool MayBeDays(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
+    {
+        double[] steps = [.. nodes.SelectMany(node => node.Zip(node.Skip(1), (from, to) => to.Seconds - from.Seconds)).Order()];
+        double[] speeds = [.. nodes.SelectMany(Speeds).Where(speed => speed > 0).Order()];
+        return speeds.Length > 0 && (steps[steps.Length / 2] < 0.005 || speeds[speeds.Length / 2] > 1000);
+    }
+
     /// <summary>The same in metres, east and north of the middle.</summary>
     public static IReadOnlyList<IReadOnlyList<Waypoint>> ToMetres(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
     {

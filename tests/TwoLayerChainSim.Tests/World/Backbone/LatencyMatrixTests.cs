@@ -9,6 +9,14 @@ public class LatencyMatrixTests
     [Theory]
     [InlineData("ms,a,b\na,2,30\nb,50,2", 20)] // the mean of both directions, halved
     [InlineData("ms,a,b\r\na,,30\r\nb,,\r\n", 15)]
+    [InlineData("from,to,RTT (s)\na,b,0.03", 15)]
+    [InlineData("from,to,rtt_us\na,b,30000", 15)]
+    [InlineData("from,to,rtt_min\na,b,30", 15)]
+    [InlineData("s,a,b\na,,0.03\nb,,", 15)]
+    [InlineData(",a [s],b [s]\na,,0.03\nb,,", 15)]
+    [InlineData(",a,b\n,s,s\na,,0.03\nb,,", 15)]
+    [InlineData("Round trips in seconds\n,a,b\na,,0.03\nb,,", 15)]
+    [InlineData("Round trips in the US\n,a,b\na,,30\nb,,", 15)]
     public void A_message_takes_half_of_the_round_trip(string text, double expected) =>
         Assert.Equal(expected, Ms(LatencyMatrix.Parse(text).Between(["a", "b"], 2, 1e9), 0, 1), 9);
 
@@ -40,6 +48,7 @@ public class LatencyMatrixTests
     [InlineData("PING,New York,Zürich,c,Remarks\n,ms,ms,ms,\nNEW YORK,0,90.5,10,checked\nZürich,90.5,0,1200,\nc,10,1200,0,")]
     [InlineData("ms;to;from\n90,5;Zürich;New York\n1200;c;Zürich\n10;c;New York\n")]
     [InlineData("from,to,ms\nNew York,Zürich,90.5\nc,Zürich,1200\nNew York,c,10\n")]
+    [InlineData("from,to,ms\nNew\u00a0York,Zürich\u00a0,90.5\nc,Zürich,1\u00a0200\nNew York,c,10\n")]
     public void Tables_are_read_as_people_have_them(string text)
     {
         var graph = LatencyMatrix.Parse(text).Between(["New York", "Zürich", "c"], 3, 1e9);
@@ -58,6 +67,8 @@ public class LatencyMatrixTests
     [InlineData("ms,a,b\na,,\nb,,", "3: expected a round trip from b to a")]
     [InlineData("from,to,ms\na,b,3\na,b,4", "3: expected each pair once, this one is in line 2 too")]
     [InlineData("from,to,ms\na,b,3\na,c,4", "3: expected a round trip from c to b")]
+    [InlineData(",a (s),b (ms)\na,,1\nb,,", "1: expected one unit for all round trips")]
+    [InlineData("from,to,ms\na,b,3\na,c,4\nTotal,,7", "4: expected two places and their round trip")]
     public void What_is_no_matrix_is_refused_with_its_line(string text, string message) => Assert.StartsWith(
         message, Assert.Throws<FormatException>(() => LatencyMatrix.Parse(text)).Message, StringComparison.Ordinal);
 

@@ -89,7 +89,7 @@ public sealed class MovementTraceTests : IDisposable
     }
 
     [Fact]
-    public void Packed_traces_are_read()
+    public void Packed_traces_are_read_unless_they_are_cut_off()
     {
         using (var packed = new GZipStream(File.Create(_path), CompressionLevel.Fastest))
         {
@@ -97,12 +97,21 @@ public sealed class MovementTraceTests : IDisposable
         }
 
         Assert.Equal(40, MovementTrace.ReadFile(_path).WidthMetres);
+
+        File.WriteAllBytes(_path, File.ReadAllBytes(_path)[..^9]);
+        Assert.Contains("cut off", Assert.Throws<IOException>(() => MovementTrace.ReadFile(_path)).Message, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("time,id,x,y\n0,a,0,0\n0,b,5,5\n10,a,40,0\n")]
     [InlineData("timestep_time;vehicle_angle;vehicle_id;vehicle_x;vehicle_y\n0.00;90;a;0;0\n0.00;90;b;5;5\n10.00;90;a;40;0\n")]
     [InlineData("\"id\" \"t\" \"x\" \"y\"\n\"a\" 0 0 0\n\"b\" 0 5 5\n\"a\" 10 40 0\n")]
+    [InlineData("time,laneid,id,x,y\n0,l1,a,0,0\n0,l2,b,5,5\n10,l3,a,40,0\n")]
+    [InlineData("id,time,vehicle_id,x,y\n1,0,a,0,0\n2,0,b,5,5\n3,10,a,40,0\n")]
+    [InlineData("Time (ms),id,x [km],y_m\n0,a,0,0\n0,b,0.005,5\n10000,a,0.04,0\n")]
+    [InlineData("time,id,x,y\nms,,km,m\n0,a,0,0\n0,b,0.005,5\n10000,a,0.04,0\n")]
+    [InlineData("time,id,x,y\n2024-01-31 23:59:55,a,0,0\n2024-01-31T23:59:55Z,b,5,5\n2024-02-01 00:00:05,a,40,0\n")]
+    [InlineData("time,id,x,y\n0,car\u00a01,0,0\n0,b,5,5\n10,car 1,40\u00a0,0\n")]
     public void A_table_has_a_record_a_line(string text)
     {
         var trace = Read(text);
@@ -141,6 +150,10 @@ public sealed class MovementTraceTests : IDisposable
     [InlineData("0 7 1 2\n1 7 1 3", ":2: each line has one record, and their times differ")]
     [InlineData("time,x,y\n0,1,2", ":1: the columns are time, x, y; needed are time, id, x and y")]
     [InlineData("$node_(0) set X_ 1.0", ": the file begins with '$node_(0) set X_ 1.0'; allowed are the FCD output of SUMO")]
+    [InlineData("time,id,x,y\n45322.5,a,0,0\n45322.500116,a,40,0", ":1: time looks like days")]
+    [InlineData("time,id,x (mi),y\n0,a,0,0", ":1: x has the unknown unit 'mi'")]
+    [InlineData("time,busid,tripid,x,y\n0,a,b,0,0", ":1: each of the columns busid, tripid could say who moves")]
+    [InlineData("time,id,x,y\n0,a,0,0\n1,,5,5", ":3: id is missing")]
     public void What_is_wrong_is_named_with_its_line(string text, string problem)
     {
         var message = Assert.Throws<TraceException>(() => Read(text)).Message;

@@ -1,0 +1,54 @@
+using System.Text.RegularExpressions;
+
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>The heading of a column, split into name and unit: <c>time (ms)</c>, <c>x [km]</c>, <c>rtt_us</c>, <c>RTT in s</c>.</summary>
+/// <param name="Unit">In lower case; empty for none.</param>
+internal sealed partial record ColumnHeading(string Name, string Unit)
+{
+    /// <summary>The unit in seconds; null when it is no unit of time.</summary>
+    public double? Seconds => Unit switch
+    {
+        "ns" or "nanoseconds" => 1e-9,
+        "us" or "µs" or "μs" or "usec" or "microseconds" => 1e-6,
+        "ms" or "msec" or "milliseconds" => 1e-3,
+        "s" or "sec" or "seconds" => 1,
+        "min" or "minutes" => 60,
+        "h" or "hours" => 3600,
+        "d" or "days" => 86400,
+        _ => null,
+    };
+
+    /// <summary>The unit in metres; null when it is no unit of length.</summary>
+    public double? Metres => Unit switch
+    {
+        "mm" => 1e-3,
+        "cm" => 1e-2,
+        "ft" or "feet" => 0.3048,
+        "m" or "metres" or "meters" => 1,
+        "km" => 1e3,
+        _ => null,
+    };
+
+    public bool IsDegrees => Unit is "°" or "deg" or "degrees";
+
+    /// <summary>Anything in brackets is a unit; a last word only if it is a known one.</summary>
+    public static ColumnHeading Of(string cell)
+    {
+        cell = WithPlainSpaces(cell);
+        var match = Parts().Match(cell);
+        var heading = new ColumnHeading(match.Groups["name"].Value, match.Groups["unit"].Value.Trim().ToLowerInvariant());
+        return match.Success && (cell[^1] is ')' or ']' || (heading.Seconds ?? heading.Metres) is not null || heading.IsDegrees)
+            ? heading
+            : new(cell, "");
+    }
+
+    /// <summary>Text that was pasted from a web page has non-breaking spaces and invisible characters.</summary>
+    public static string WithPlainSpaces(string cell) => Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim();
+
+    [GeneratedRegex(@"\A(?<name>.{0,200}?)( ?[(\[](in )?(?<unit>[^()\[\]]+)[)\]]|(\A| in |[ _/]{1,3})(?<unit>[\p{L}°]+))\z")]
+    private static partial Regex Parts();
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Spaces();
+}
