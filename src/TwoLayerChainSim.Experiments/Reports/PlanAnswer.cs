@@ -134,7 +134,9 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         if (state.Outage is { } outage)
         {
             yield return $"{Results(best)}; with {outage.Variation.Words}, {Number(outage.Seconds)} s ({outage.Runs} runs)"
-                + (outage.Seconds > study.Targets[0].LimitSeconds ? ", which misses the deadline." : ".");
+                + (outage.Seconds > study.Targets[0].LimitSeconds
+                    ? $", which misses the deadline; the longest stage is then '{outage.Stage}'."
+                    : ".");
             yield return outage.LostShare > 0
                 ? $"The outage costs {Number(100 * outage.LostShare)} % of the updates."
                 : "The outage costs no updates: neighbouring sites take over the devices.";

@@ -36,7 +36,7 @@ internal static class PlanWords
         0 => "A shard tolerates no Byzantine validator. ",
         1 => "A shard tolerates 1 Byzantine validator. ",
         _ => $"A shard tolerates up to {safety.Byzantine} Byzantine validators. ",
-    } + "Risk of capture: " + string.Join(", ", safety.Risks.Select((risk, i) =>
+    } + "Risk of capture: " + string.Join(", ", safety.Risks.DistinctBy(risk => (float)risk.Probability).Select((risk, i) =>
         $"{(risk.Probability < 1e-4 ? "below 0.01" : Number(100 * risk.Probability))} % with {risk.Nodes}"
         + (i > 0 ? "" : risk.Nodes == 1 ? " Byzantine MEC node" : " Byzantine MEC nodes"))) + ".";
 

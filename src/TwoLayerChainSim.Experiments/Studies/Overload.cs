@@ -18,10 +18,11 @@ internal static class Overload
     /// <param name="run">A run of the point before it begins.</param>
     public static string? Of(SchemeRun run)
     {
+        double Most(double load) => Math.Floor(Math.Round(run.World.Options.Transactions.Rate / load, 6));
         var (share, link) = run.World.Backbone.BusiestWithLastingTraffic;
         if (run.World.LastingCheckerShare is > 1 and var checking && checking > share)
         {
-            var most = run.World.Options.Transactions.Rate / checking;
+            var most = Most(checking);
             return string.Create(
                 CultureInfo.InvariantCulture,
                 $"{Beginning}a chain checks at most {most:N0} transactions/s (consensus.entry-processing, consensus.workers)");
@@ -29,7 +30,7 @@ internal static class Overload
 
         return share <= 1 ? null : string.Create(
             CultureInfo.InvariantCulture,
-            $"{Beginning}the links carry at most {run.World.Options.Transactions.Rate / share:N0} transactions/s; the slowest is {link}");
+            $"{Beginning}the links carry at most {Most(share):N0} transactions/s; the slowest is {link}");
     }
 
     /// <summary>A warning where the links carry the load but have less than half of their rate left; else null.</summary>

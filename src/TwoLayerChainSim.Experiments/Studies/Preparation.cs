@@ -101,6 +101,15 @@ internal static class DryRun
     /// <summary>Adds what a run would refuse to what reading found.</summary>
     public static ScenarioReadResult Check(ScenarioReadResult read)
     {
+        try
+        {
+            read = OperatorQuestion.Expand(read);
+        }
+        catch (InputException exception) when (exception.Diagnostics.Count > 0)
+        {
+            return new(null, [.. exception.Diagnostics]);
+        }
+
         if (read.Scenario is not { } scenario)
         {
             return read;
@@ -116,11 +125,7 @@ internal static class DryRun
 
     private static IEnumerable<Func<IReadOnlyList<PlannedRun>>> Plans(ResolvedScenario scenario)
     {
-        if (!OperatorQuestion.IsAsked(scenario))
-        {
-            yield return () => Study.OfScheme(scenario).Runs();
-        }
-
+        yield return () => Study.OfScheme(scenario).Runs();
         if (HasKeysOf(scenario, "compare"))
         {
             yield return () => Comparison.Runs(scenario);
@@ -133,7 +138,7 @@ internal static class DryRun
 
         if (HasKeysOf(scenario, "plan"))
         {
-            yield return () => new PlanStudy(OperatorQuestion.Expand(new(scenario, [])).Scenario!).Points;
+            yield return () => new PlanStudy(scenario).Points;
         }
 
         if (HasKeysOf(scenario, "sweep"))

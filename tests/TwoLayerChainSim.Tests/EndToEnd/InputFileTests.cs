@@ -81,7 +81,7 @@ public sealed class InputFileTests : IDisposable
             backbone: {rate: 10 Mbit/s}
 
             """);
-        const string carried = "the links carry at most 9,766 transactions/s; the slowest is ";
+        const string carried = "the links carry at most 9,765 transactions/s; the slowest is ";
 
         Refused(carried, "run", PathOf("load.yaml"), "--set", "transactions.rate=15000", "--output", PathOf("refused"));
         var swept = InProcessCli.RunReal(

@@ -95,9 +95,17 @@ public class ChainCapacityTests
         Assert.True(Latency(1 + tolerance) > 1.5 * idle);
         Assert.Null(Overload.Of(SchemeRuns.Create("two-layer", At(1 - tolerance))));
         Assert.Contains(
-            Invariant($"checks at most {1e6 * workers / microseconds:N0} transactions/s"),
+            Invariant($"checks at most {Math.Floor(1e6 * workers / microseconds):N0} transactions/s"),
             Overload.Of(SchemeRuns.Create("two-layer", At(1 + tolerance))), StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData(4, "shared", "325,520")]
+    [InlineData(10, "pair", "2,441,406")]
+    public void The_links_bound_the_transactions(int members, string port, string most) => Assert.Contains(
+        $"at most {most} transactions/s",
+        Overload.Of(SchemeRuns.Create("two-layer", $"network.mec-nodes={members}", $"backbone.port={port}", "transactions.rate=5000000")),
+        StringComparison.Ordinal);
 
     /// <summary>Every part gets its block, in the order in which they came: <see cref="Feed"/> checks that.</summary>
     [Theory]

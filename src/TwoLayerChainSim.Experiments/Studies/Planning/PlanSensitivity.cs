@@ -9,7 +9,8 @@ internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds,
 
 /// <summary>What failed sites do to the recommended candidate.</summary>
 /// <param name="LostShare">Share of the updates that no longer reach the global model.</param>
-internal sealed record OutageEffect(PlanVariation Variation, double Seconds, int Runs, double LostShare);
+/// <param name="Stage">The longest stage of the slowest run.</param>
+internal sealed record OutageEffect(PlanVariation Variation, double Seconds, int Runs, double LostShare, string Stage);
 
 /// <summary>Tries the answer to an operator's question with failed sites and with other assumptions.</summary>
 /// <param name="deadline">The target that the deadline stands for.</param>
@@ -35,7 +36,8 @@ internal sealed class PlanSensitivity(
         var pairs = Paired(samples);
         return pairs.Length == 0 ? null : new(
             variation, deadline.Measure(samples), samples.Length,
-            1 - (pairs.Sum(pair => pair.Changed.Updates) / pairs.Sum(pair => pair.Asked.Updates)));
+            1 - (pairs.Sum(pair => pair.Changed.Updates) / pairs.Sum(pair => pair.Asked.Updates)),
+            samples.MaxBy(run => deadline.Measure([run]))!.Stages.MaxBy(stage => stage.Seconds).Stage.ToLowerInvariant());
     }
 
     /// <summary>Those that change the answer come first, then those that change the delay most.</summary>

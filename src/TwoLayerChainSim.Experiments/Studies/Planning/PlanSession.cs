@@ -30,6 +30,8 @@ internal sealed class PlanSession
     /// <summary>The cheapest candidates get one run each before the search, so that a first table comes early.</summary>
     private const int FirstLook = 16;
 
+    private const int TrialRounds = 20;
+
     private readonly PlanStudy _study;
     private readonly TimeProvider _clock;
     private readonly CancellationToken _cancellation;
@@ -52,17 +54,21 @@ internal sealed class PlanSession
     public PlanState Beforehand => new(_candidates, 0);
 
     /// <summary>Times a few runs, which are not kept, and predicts the work on each candidate.</summary>
-    /// <param name="enough">After this time no further round of runs begins.</param>
+    /// <param name="enough">After this time and two rounds of runs, no further round begins; zero for no run at all.</param>
     public ImmutableArray<(PlanCandidate Candidate, int Runs, double Seconds)> Estimate(TimeSpan enough)
     {
         var start = _clock.GetTimestamp();
-        for (var round = 0; round < 4 * PlanForecast.RunsToShow && _clock.GetElapsedTime(start) < enough; round++)
+        var rounds = enough > TimeSpan.Zero ? TrialRounds : 0;
+        for (var round = 0; round < rounds && (round < 2 || _clock.GetElapsedTime(start) < enough); round++)
         {
             for (var k = 0; k < Math.Min(FirstLook, _tried.Length); k++)
             {
                 var key = _candidates[_tried[k]].Key.At(round);
-                if (PlanRuns.Attempt(key, () => Timed(k, key, threads: 1)) is { CensoredBecause: null } run)
+                var (factory, began, used) = (_study.Factories[_tried[k]], _clock.GetTimestamp(), Environment.CpuUsage.TotalTime);
+                if (PlanRuns.Attempt(key, () => _study.Make(factory, key, _cancellation)) is { CensoredBecause: null } run)
                 {
+                    // Other programs inflate the wall time, and the compiler's threads the processor time.
+                    _forecast.AddTime(k, new[] { _clock.GetElapsedTime(began), Environment.CpuUsage.TotalTime - used }.Min().TotalSeconds);
                     _forecast.Add(k, PlanSample.Of(run));
                 }
             }
