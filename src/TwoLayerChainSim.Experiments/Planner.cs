@@ -11,6 +11,9 @@ namespace TwoLayerChainSim.Experiments;
 /// <param name="clock">The wall clock, for folder names, timing.json and progress; no result depends on it.</param>
 internal sealed class Planner(TimeProvider clock)
 {
+    /// <summary>The first runs are slow while code is being compiled, and would overstate the time left.</summary>
+    private const int RunsBeforeForecast = 6;
+
     private static readonly TimeSpan ForecastInterval = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan FirstTable = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan TableInterval = TimeSpan.FromSeconds(30);
@@ -107,9 +110,10 @@ internal sealed class Planner(TimeProvider clock)
             }
 
             nextForecast = elapsed + ForecastInterval;
-            var answer = new PlanAnswer(study, state());
+            var now = state();
+            var answer = new PlanAnswer(study, now);
             var total = Math.Min(elapsed.TotalSeconds + secondsLeft(), TimeLimit > elapsed ? TimeLimit.TotalSeconds : double.MaxValue);
-            progress.Report(new(elapsed.TotalSeconds, total, answer.SoFar));
+            progress.Report(new(now.Runs < RunsBeforeForecast ? 0 : elapsed.TotalSeconds, total, answer.SoFar));
             if (elapsed >= nextTable)
             {
                 nextTable = elapsed + TableInterval;

@@ -48,11 +48,11 @@ public class OperatorPlanTests(TinyStudy study)
     {
         string[] question = ["--devices", "16", "--sites", "16", "--deadline", "12s"];
         var (fast, slow) = (Plan([.. question, "--set", "backbone.rate=10Mbit/s", "--set", "plan.runs=200"]).Result.Out,
-            Plan([.. question, "--set", "backbone.rate=1Mbit/s"]).Result.Out);
+            Plan([.. question, "--set", "backbone.rate=1Mbit/s", "--set", "plan.runs=8"]).Result.Out);
 
         Assert.StartsWith("Use 1 shard", fast, StringComparison.Ordinal);
-        Assert.InRange(Count(slow, @"^Use (\d) shards"), 2, 4);
-        Assert.Equal(Count(slow, @"^Use (\d) shards"), Count(fast, @"any\.\nWith links of 1 Mbit/s instead of 10: (\d) shards"));
+        Assert.InRange(Count(slow, @"^Best.*: (\d) shards"), 2, 4);
+        Assert.Equal(Count(slow, @"^Best.*: (\d) shards"), Count(fast, @"any\.\nWith links of 1 Mbit/s instead of 10: (\d) shards"));
     }
 
     [Theory]

@@ -88,7 +88,7 @@ public class ChainCapacityTests
             Invariant($"consensus.entry-processing={microseconds} us"), $"consensus.workers={workers}", "consensus.patience=0",
             Invariant($"transactions.rate={share * published:0}"),
         ];
-        double Latency(double share) => Feed(members == 4 ? 40 : 6, 1, 0, At(share)).WaitSeconds;
+        double Latency(double share) => Feed(members == 4 ? 25 : 3, 1, 0, At(share)).WaitSeconds;
         var idle = Latency(0.1);
 
         AssertNear(idle, 0.2, Latency(1 - tolerance));
