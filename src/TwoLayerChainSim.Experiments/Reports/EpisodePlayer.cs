@@ -58,7 +58,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
         html.Add($"<section class=\"player\" data-activities=\"{string.Join(' ', Enum.GetNames<Activity>())}\">")
             .Add($"<h2>Episode {recordings[0].Episode.Episode}, step by step</h2>")
             .Add($"<p class=\"soft\">One replication, timed without training{(setting.Length > 0 ? $" ({setting})" : "")}.")
-            .Add($"■ MEC node, ● device, ▲ malicious device, ◆ block at its proposer.</p>")
+            .Add($"■&#160;MEC node, ●&#160;device, ▲&#160;malicious device, ◆&#160;block at its proposer.</p>")
             .Add($"<noscript>The player needs JavaScript.</noscript><div class=\"episodes\">");
         foreach (var recording in recordings)
         {

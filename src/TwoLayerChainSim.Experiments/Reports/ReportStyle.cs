@@ -36,6 +36,7 @@ internal static class ReportStyle
         table { border-collapse: collapse; font-variant-numeric: tabular-nums; margin: .5rem 0 1rem; font-size: .9rem; }
         caption { text-align: left; font-weight: 600; padding: .25rem 0; }
         th, td { padding: .25rem .5rem; border-bottom: 1px solid var(--line); text-align: right; white-space: nowrap; }
+        thead th { white-space: normal; vertical-align: bottom; }
         th:first-child, td:first-child { text-align: left; }
         pre { background: var(--card); padding: .75rem; overflow-x: auto; font-size: .85rem; }
         code { overflow-wrap: anywhere; }
@@ -59,6 +60,7 @@ internal static class ReportStyle
           figure.wide { overflow-x: auto; }
           figure.wide svg { min-width: 44rem; }
           figure.wide > :not(svg) { position: sticky; left: 0; }
+          figure.wide figcaption::before { content: "Swipe to see the whole figure."; display: block; font-style: italic; }
           caption { max-width: calc(100vw - 2rem); }
           button { min-height: 2rem; }
         }
@@ -74,6 +76,7 @@ internal static class ReportStyle
           figcaption :is(a, button) { display: none; }
           :root { --page: #ffffff; --ink: #000000; --soft: #333333; --line: #999999; --card: #ffffff; }
           body { font-size: 10pt; }
+          figure:not(.wide) svg { max-width: 88mm; }
           .figures { grid-template-columns: 1fr 1fr; }
           h2 { break-after: avoid; }
           .curves, .player .controls > :not(output) { display: none; }

@@ -4,7 +4,7 @@
   const GREY = "#80808a"; // Readable on white, in the dark and on paper.
   const COLOURS = {
     Training: "#009E73", Checking: "#8F9A00", D2D: "#CC79A7", Uplink: "#0072B2", Backbone: "#D55E00",
-    Votes: "#8E6BE0", Blocks: "#E69F00", Downlink: "#3FA7DE", Other: GREY,
+    Votes: "#8E6BE0", Blocks: "#E69F00", Downlink: "#3FA7DE", Waiting: GREY, Other: GREY,
   };
   const PLAY_SECONDS = 15; // What the longest episode takes on screen at normal speed.
   const MOST_MARKS = 400; // Per activity and frame; more would only cover each other.
@@ -20,9 +20,12 @@
   // Clears a canvas and returns a pen that draws in CSS pixels.
   function penOf(canvas) {
     const [width, height, ratio] = [canvas.clientWidth, canvas.clientHeight, devicePixelRatio];
-    [canvas.width, canvas.height] = [width * ratio, height * ratio];
+    const pixels = [width, height].map(length => Math.round(length * ratio));
+    if (canvas.width !== pixels[0] || canvas.height !== pixels[1]) [canvas.width, canvas.height] = pixels;
     const pen = canvas.getContext("2d");
-    pen.scale(ratio, ratio);
+    pen.setTransform(ratio, 0, 0, ratio, 0, 0);
+    pen.clearRect(0, 0, width, height);
+    pen.lineWidth = 1;
     return { pen, width, height };
   }
 
@@ -82,7 +85,7 @@
     const [[left, right], [bottom, top]] = near
       ? [0, 1].map(axis => [Math.min(...near.map(at => at[axis])) - 20, Math.max(...near.map(at => at[axis])) + 20])
       : episode.bounds;
-    const scale = Math.min((width - 16) / (right - left), (height - 16) / (top - bottom));
+    const scale = 0.95 * Math.min(width / (right - left), height / (top - bottom));
     const places = metres.map(([x, y]) => [width / 2 + (x - (left + right) / 2) * scale, height / 2 - (y - (bottom + top) / 2) * scale]);
     return { places, scale };
   }

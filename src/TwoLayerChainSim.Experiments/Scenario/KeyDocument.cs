@@ -10,26 +10,25 @@ internal static class KeyDocument
     private const string Introduction = """
         # Scenarios
 
-        A scenario is a YAML file (UTF-8) with the keys below; every key that is not written has its default. A value with a
+        A scenario is a YAML file (UTF-8) with the keys below; omitted keys take their defaults. A value with a
         dimension needs a unit (`0.1 s` and `100 ms` are the same value); delays may also be written in `t`, whose length is the
         key `time-unit`. Numbers are decimal (`010`, `1_000` and `.nan` are refused), booleans are `true` and `false`, lists are
         `[a, b]`. Paths are relative to the file. Aliases, tags and several documents in a file are refused.
-        All errors of a file are reported at once by
+        To list all errors in a file:
 
             twolayerchain validate my.yaml
 
         On the command line `--set key=value` sets any key, for instance `--set network.devices-per-mec=20`. `twolayerchain
-        show-config FILE` shows every value and where it came from, `twolayerchain list` the words to choose from.
+        show-config FILE` shows every value and where it came from, `twolayerchain list` the choices.
 
-        The key `environment` sets several keys to measured values, which have a table at the end; a value in the scenario goes before.
-        The defaults in the other tables are those of `feng2022`, which a scenario without this key has.
+        The key `environment` sets several keys to [measured values](#environments); the scenario's own values override them.
+        The defaults in the other tables are those of `feng2022`, the default environment.
 
         Files here: [feng2022.yaml](feng2022.yaml), the main job; [faults-example.yaml](faults-example.yaml), faults in phases;
         [stress-gmuc.yaml](stress-gmuc.yaml), for the verb stress; games/, for the verb game: [docs/games.md](../docs/games.md).
 
-        An item of the list `faults` is written `- {kind: crash, on: mec-nodes, count: 1, from-episode: 2, to-episode: 3}`; its
-        fields are those of the section faults below. The list cannot be changed item by item on the command line, but `--set
-        faults=[]` switches all of it off. Where several faults hit one message, the first of the list that does something counts.
+        Write a fault as `- {kind: crash, on: mec-nodes, count: 1, from-episode: 2, to-episode: 3}`; see [its fields](#faults).
+        The command line can only replace the whole list; `--set faults=[]` turns it off.
 
         Sources marked [P] are decisions of this project where no paper gives the value, with the reason. References: Castro &
         Liskov 1999 (PBFT, OSDI); Feng 2022 (Two-Layered Blockchain Architecture for Federated Learning over the Mobile Edge
@@ -49,9 +48,9 @@ internal static class KeyDocument
 
         ## Network files
 
-        `backbone.file` is GraphML, plain or packed by gzip, as the Internet Topology Zoo, yEd, networkx, igraph, Gephi, Cytoscape and
-        Neo4j write it. A link carries both directions: an edge with a direction and one back are one link, and an edge alone is
-        one too. Links of a node to itself and attributes that are not below are passed over. Names may be in any case.
+        `backbone.file` is GraphML, plain or gzipped, as the Internet Topology Zoo, yEd, networkx, igraph, Gephi, Cytoscape and
+        Neo4j write it. A link carries both directions: a directed edge makes one link, with or without its reverse.
+        Self-loops and unlisted attributes are ignored. Names are case-insensitive.
 
         | of | attribute | meaning |
         |---|---|---|
@@ -76,7 +75,7 @@ internal static class KeyDocument
             text.Append(Row($"`{key.Path}`", initial, key.Allowed, key.Description, key.Source));
         }
 
-        text.Append("\n## Words to choose from\n\n| key | word | meaning | source |\n|---|---|---|---|\n");
+        text.Append("\n## Choices\n\n| key | word | meaning | source |\n|---|---|---|---|\n");
         foreach (var key in ScenarioKeys.WithFaultFields.Where(key => key.Kind == KeyKind.Choice))
         {
             foreach (var choice in key.Choices)

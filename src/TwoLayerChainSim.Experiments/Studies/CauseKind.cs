@@ -11,6 +11,7 @@ internal enum Activity
     Votes,
     Blocks,
     Downlink,
+    Waiting,
     Other,
 }
 
@@ -36,9 +37,9 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         new(Activity.Blocks, "block storage", "stored"),
         new(Activity.Blocks, "mining", "found a block"),
         new(Activity.Blocks, "block propagation", "reached miner", "reached the others"),
-        new(Activity.Other, "cellular access delays", "access network"),
-        new(Activity.Other, "timeouts", "ran out", "deadline", "block to itself", "nobody reached"),
-        new(Activity.Other, "devices that wait to copy updates", "waited to copy"),
+        new(Activity.Waiting, "cellular access delays", "access network"),
+        new(Activity.Waiting, "timeouts", "ran out", "deadline", "block to itself", "nobody reached"),
+        new(Activity.Waiting, "devices that wait to copy updates", "waited to copy"),
     ];
 
     private static readonly (string Start, string Plural)[] Resources =

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>The time of a PBFT round over blocks of model updates.</summary>
 internal sealed class PbftTimes() : Game(
-    "pbft-timing", "The time in which blockchain nodes agree on a block with the updates of edge servers", Hu)
+    "pbft-timing", "How long blockchain nodes take to agree on a block of edge servers' updates", Hu)
 {
     private const string Hu = "Hu et al. 2021, Fig. 6";
     private const int MostCurves = 5;

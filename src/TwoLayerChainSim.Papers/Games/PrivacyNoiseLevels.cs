@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>How much noise a promise of differential privacy costs, by every way to count it.</summary>
 internal sealed class PrivacyNoiseLevels() : Game(
-    "privacy", "The noise with which the releases of a training keep a promise of privacy", "Abadi 2016, arXiv 1607.00133")
+    "privacy", "How much noise a training run needs to meet a privacy guarantee", "Abadi 2016, arXiv 1607.00133")
 {
     [Setting("Total epsilon over all releases, for which to find the noise", "[P]", 1e-3, 1000)]
     public double Epsilon { get; init; } = 8;

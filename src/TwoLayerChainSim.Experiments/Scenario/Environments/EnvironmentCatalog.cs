@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Environments;
 /// <summary>The environments with their measured values; a scenario chooses one by the key <c>environment</c>.</summary>
 internal static class EnvironmentCatalog
 {
-    private const string Measured = "Measurements of 2017 to 2024, at each value";
+    private const string Measured = "Measurements of 2017 to 2024, cited with each value";
 
     private static readonly ImmutableArray<EnvironmentValue> PublicFiveG =
     [
@@ -44,7 +44,7 @@ internal static class EnvironmentCatalog
         },
         new("consensus.processing", "0.086 ms", "Ed25519 verified by OpenSSL on a server, measured in 2026"),
         new("consensus.device-processing", "2.8", "lib25519 2024: 0.24 ms on a Cortex-A72 at 1.8 GHz"),
-        new("consensus.relay-processing", "0", "[P] who passes a message on verifies nothing"),
+        new("consensus.relay-processing", "0", "[P] a relay verifies nothing"),
         new("consensus.store", "20 ms", "Median of 18 commits in public logs of Hyperledger Fabric peers, 2019 to 2023"),
         new("two-layer.reference-trainer", "mec-node", "[P] the samples are its own; a phone would take as long as for training"),
     ];
@@ -54,7 +54,7 @@ internal static class EnvironmentCatalog
     /// environment of a scenario that does not say otherwise.
     /// </summary>
     public static EnvironmentEntry Feng2022 { get; } = new(
-        "feng2022", "What Feng et al. state, else the first defaults of this project: 0.2 s between MEC nodes, 25,450 parameters",
+        "feng2022", "The values of Feng et al., with this project's defaults for the rest: 0.2 s between MEC nodes, 25,450 parameters",
         "Feng 2022, Simulation setting; [P]");
 
     /// <summary>The environment with which the others have most values in common.</summary>
@@ -74,7 +74,7 @@ internal static class EnvironmentCatalog
     [
         Metro,
         new(
-            "rural-lte", "Edge sites some 300 km apart, LTE with a slow uplink, else as metro-5g", Measured,
+            "rural-lte", "Edge sites some 300 km apart, LTE with a slow uplink; otherwise like metro-5g", Measured,
             [
                 new("backbone.delay-mean", "4 ms", "Narayanan 2021: a server 320 km away answers 8 ms later than one near by"),
                 new("backbone.delay-deviation", "1.5 ms", "[P] a guess"),
@@ -86,7 +86,7 @@ internal static class EnvironmentCatalog
                 .. Everywhere,
             ]),
         new(
-            "wide-area", "Organisations in five regions of the world, each with devices in its city, else as metro-5g",
+            "wide-area", "Organisations in five regions of the world, each with devices in its city; otherwise like metro-5g",
             Measured,
             [
                 new("backbone.regions", "[us-east-1, eu-north-1, ap-southeast-2, us-west-1, ap-northeast-1]",
@@ -99,7 +99,7 @@ internal static class EnvironmentCatalog
                 .. Everywhere,
             ]),
         new(
-            "campus", "A factory or campus with 5G of its own and its servers in one building", Measured,
+            "campus", "A factory or campus with private 5G and its servers in one building", Measured,
             [
                 new("backbone.delay-mean", "0.045 ms", "IBM Cloud 2024: half of 0.09 ms within a zone"),
                 new("backbone.delay-deviation", "0.01 ms", "[P] a guess; the table has two digits"),
