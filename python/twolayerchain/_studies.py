@@ -163,17 +163,15 @@ def _call(verb: str, scenario: Optional[PathLike], settings: Optional[Settings],
 
 
 def _listen(stream: Any, messages: List[str]) -> None:
-    """Passes on progress, which ends with a carriage return, and keeps messages."""
-    line = ""
-    while character := stream.read(1):
-        if character not in "\r\n":
-            line += character
-            continue
-        if character == "\n" and line.strip():
+    """Shows progress, which ends with a carriage return, and warnings; keeps all messages."""
+    stream.reconfigure(newline="")  # Or each carriage return would arrive as the end of a message.
+    for line in stream:
+        if line.endswith("\r"):
+            print(f"\r{line[:-1]}", end="", file=sys.stderr, flush=True)
+        elif line.strip():
             messages.append(line.strip())
-        elif line:
-            print(f"\r{line}", end="", file=sys.stderr, flush=True)
-        line = ""
+            if "warning: " in line or line.startswith("note: starts "):
+                print(f"\r{line.strip()}", file=sys.stderr, flush=True)
 
 
 def _text(value: Any) -> str:

@@ -47,6 +47,17 @@ public sealed class ExampleTests : IDisposable
         Assert.Matches(@"\n10 +0\.\d+ ", result.Out);
     }
 
+    [PythonFact]
+    public void Python_shows_progress_and_warnings_and_raises_messages_without_progress()
+    {
+        _cli.Environment["TWOLAYERCHAIN"] = "sh " + _cli.Write("fails.sh", @"printf 'warning: odd\n\r50 done\r \rerror: no\n' >&2; exit 2");
+        _cli.Environment["PYTHONPATH"] = Path.Combine(SourceTree.Root, "python");
+
+        var error = _cli.Execute(Python.WithNumpy!, "-c", "import twolayerchain; twolayerchain.run()").Error;
+
+        Assert.Matches("(?s)warning: odd\n.*\r50 done.*Traceback.*SimulatorError: warning: odd\nno\n$", error);
+    }
+
     [Fact]
     public void A_scheme_in_one_file_runs_from_a_package_in_an_empty_folder()
     {

@@ -83,7 +83,8 @@ internal sealed class YamlTree
         }
         catch (YamlException e)
         {
-            diagnostics.Error(tree.At(e.Start), key, $"not YAML: {TextNode.Printable(FirstSentence(e.Message), MessageLength)}");
+            diagnostics.Error(tree.At(e.Start), key, $"not YAML: {TextNode.Printable(FirstSentence(e.Message), MessageLength)}"
+                + InvisibleCause(text));
         }
         catch (Exception e) when (e is ArgumentException or InvalidOperationException or FormatException or OverflowException)
         {
@@ -93,6 +94,14 @@ internal sealed class YamlTree
         }
 
         return null;
+    }
+
+    /// <summary>Names characters that look like spaces where YAML needs real ones.</summary>
+    private static string InvisibleCause(string text)
+    {
+        var line = Array.FindIndex(
+            text.Split('\n'), one => one.TrimStart(' ') is ['\t' or '\u00A0', ..] || one.Contains(":\u00A0", StringComparison.Ordinal));
+        return line < 0 ? "" : $" Line {line + 1} has a tab or a non-breaking space; replace it with ordinary spaces.";
     }
 
     private ScenarioNode? Document()
