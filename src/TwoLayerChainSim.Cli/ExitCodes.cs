@@ -15,7 +15,7 @@ internal static class ExitCodes
     /// <summary>A verdict is not what the scenario expects.</summary>
     public const int NotAsExpected = 3;
 
-    /// <summary>No configuration is known to meet the targets, or a claim of a paper is judged otherwise than recorded.</summary>
+    /// <summary>No configuration meets the targets, a calibration misses, or a paper's claim gets another verdict than recorded.</summary>
     public const int NotMet = 4;
 
     /// <summary>Stopped by Ctrl-C (128 + SIGINT); finished work is kept.</summary>

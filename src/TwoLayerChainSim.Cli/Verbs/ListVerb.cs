@@ -43,7 +43,7 @@ internal sealed class ListVerb : IVerb
     private static void Write(ResultTable? table, string format) => TableWriter.Write(
         table ?? Choices(),
         format,
-        table is null ? ScenarioKeys.WithFaultFields.Where(key => key.Kind == KeyKind.Choice).Select(Choices) : null);
+        table is null ? ScenarioKeys.WithFaultFields.Where(key => key is { IsList: false, Choices.IsEmpty: false }).Select(Choices) : null);
 
     /// <summary>For people: the words of one key.</summary>
     private static ResultTable Choices(ScenarioKey key) => ResultTable.Of(
@@ -67,7 +67,7 @@ internal sealed class ListVerb : IVerb
             new("source", row => row.Choice.Source),
         ],
         from key in ScenarioKeys.WithFaultFields
-        where key.Kind == KeyKind.Choice
+        where key is { IsList: false, Choices.IsEmpty: false }
         from choice in key.Choices
         select (Key: key, Choice: choice));
 

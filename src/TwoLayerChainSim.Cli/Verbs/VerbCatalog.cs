@@ -13,6 +13,7 @@ internal static class VerbCatalog
         new MapVerb(interruption, runner),
         new CollectVerb(),
         new PlanVerb(interruption),
+        new CalibrateVerb(interruption),
         new RunVerb(interruption, runner),
         new WhyVerb(interruption),
         new ValidateVerb(),

@@ -76,7 +76,7 @@ internal static class KeyDocument
         }
 
         text.Append("\n## Choices\n\n| key | word | meaning | source |\n|---|---|---|---|\n");
-        foreach (var key in ScenarioKeys.WithFaultFields.Where(key => key.Kind == KeyKind.Choice))
+        foreach (var key in ScenarioKeys.WithFaultFields.Where(key => key is { IsList: false, Choices.IsEmpty: false }))
         {
             foreach (var choice in key.Choices)
             {

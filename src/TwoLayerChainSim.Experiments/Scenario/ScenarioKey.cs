@@ -82,6 +82,7 @@ internal sealed record ScenarioKey
         KeyKind.TextList => "a list [a, b] of distinct texts, or []",
         KeyKind.WholeList => $"a list [a, b] of increasing whole numbers from {Minimum} to {Maximum}",
         KeyKind.NumberList => $"a list [a, b] of increasing numbers from {Minimum} to {Maximum}",
+        KeyKind.Name when !Choices.IsEmpty => $"{ChoiceNames}, or a name",
         KeyKind.Name => "1 to 64 of A-Z a-z 0-9 _ . -, the first a letter or digit",
         KeyKind.Text => "one line of at most 200 characters that does not start with = + - @",
         KeyKind.File => "none, or an existing file",

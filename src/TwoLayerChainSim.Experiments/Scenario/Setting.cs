@@ -82,6 +82,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
                     : type == typeof(double) ? KeyKind.NumberList
                     : choices.IsEmpty ? KeyKind.TextList : KeyKind.ChoiceList
                 : type == typeof(ProgramCommand) ? KeyKind.Command
+                : setting is Model.Schemes.WordOrNameAttribute ? KeyKind.Name
                 : !choices.IsEmpty ? KeyKind.Choice
                 : dimension is not null ? KeyKind.Quantity
                 : type == typeof(bool) ? KeyKind.Boolean

@@ -20,6 +20,13 @@ internal static class BackboneFile
             throw At(scenario, "consensus.client", $"found '{client}', but no backbone node has that name");
         }
 
+        if (world.Chain.LeaderNode is { } leader
+            && (graph.Find(leader) is not { } node
+                || (world.Sites.Rule == SiteRule.First && !graph.Places.Take(world.MecNodes).Contains(node))))
+        {
+            throw At(scenario, "consensus.leader", $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
+        }
+
         if (graph.IsFullMesh)
         {
             return graph;

@@ -10,6 +10,7 @@ public class CommandLineTests
     [InlineData("compare")]
     [InlineData("run")]
     [InlineData("why")]
+    [InlineData("calibrate")]
     [InlineData("validate")]
     [InlineData("show-config")]
     [InlineData("list")]

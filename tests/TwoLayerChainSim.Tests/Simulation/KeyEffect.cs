@@ -109,6 +109,7 @@ internal static class KeyEffect
             KeyKind.FaultList => ["[{kind: slow-device, count: 1, factor: 10}]"],
             KeyKind.File when key.Path == "movement.trace-file" => [SensitivityContexts.Trace("12-others.movements")],
             KeyKind.File => [SensitivityContexts.GraphMl("traps.graphml")],
+            KeyKind.Name when key.Path == "consensus.leader" => ["first", "mec2"],
             _ => ["other"],
         };
     }

@@ -26,6 +26,12 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
     /// <summary>Its position on <see cref="Figure.CurveAxis"/>, where that has numbers.</summary>
     public double Place { get; init; }
 
+    /// <summary>Whether a line joins its points. Default true.</summary>
+    internal bool HasLine { get; init; } = true;
+
+    /// <summary>Whether its points have markers. Default true.</summary>
+    internal bool HasMarkers { get; init; } = true;
+
     /// <summary>The point at a position; null when there is none.</summary>
     public CurvePoint? At(double x) => Points.Where(point => point.X == x).Select(point => (CurvePoint?)point).FirstOrDefault();
 }

@@ -132,11 +132,14 @@ internal sealed class LineDrawing
     {
         _canvas.Part(curve.Style.Label);
         var points = curve.Points.Select(point => (X: _frame.X(point.X), Y: _frame.Y(point.Y))).ToArray();
-        _canvas.Curve(points, curve.Style.Color, LineWidth, curve.Style.Dash);
+        if (curve.HasLine)
+        {
+            _canvas.Curve(points, curve.Style.Color, LineWidth, curve.Style.Dash);
+        }
 
         // Many points: every k-th has a marker, and each curve starts elsewhere so that markers do not hide each other.
-        var step = (points.Length + MostMarkers - 1) / MostMarkers;
-        for (var i = step * index / _curves.Count; i < points.Length; i += step)
+        var step = curve.HasLine ? (points.Length + MostMarkers - 1) / MostMarkers : 1;
+        for (var i = step * index / _curves.Count; curve.HasMarkers && i < points.Length; i += step)
         {
             _canvas.Marker(points[i].X, points[i].Y, curve.Style);
         }
@@ -155,7 +158,11 @@ internal sealed class LineDrawing
         for (var i = 0; i < ends.Length; i++)
         {
             _canvas.Part(ends[i].Style.Label);
-            _canvas.Line(_frame.X(ends[i].Points[^1].X), wanted[i], _frame.Right + LeaderLength, places[i], ends[i].Style.Color);
+            if (ends[i].HasLine)
+            {
+                _canvas.Line(_frame.X(ends[i].Points[^1].X), wanted[i], _frame.Right + LeaderLength, places[i], ends[i].Style.Color);
+            }
+
             DrawName(places[i], ends[i].Style);
         }
     }

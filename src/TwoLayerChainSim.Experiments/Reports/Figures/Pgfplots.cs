@@ -139,7 +139,8 @@ internal static class Pgfplots
     private static string Plot(Figure figure, Curve curve)
     {
         var style = curve.Style;
-        var look = figure.Form != FigureForm.Lines ? $"fill={Color(style.Fill)}" : Mark(style);
+        var look = figure.Form != FigureForm.Lines ? $"fill={Color(style.Fill)}"
+            : !curve.HasMarkers ? "no marks" : (curve.HasLine ? "" : "only marks,mark repeat=1,") + Mark(style);
         var x = figure.Form == FigureForm.Stacks ? "x expr=\\coordindex+1" : $"x={FigureTable.ColumnOf(figure.X)}";
         return $"\\addplot[color={Color(style.Color)},{Dash(style)}{look}]"
             + $" table[{x},y={FigureTable.Mean(figure, curve)}]{{{figure.Id}.csv}};"

@@ -34,6 +34,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             KeyKind.WholeOrWord => text.Value == key.Unset ? Word(key.Unset) : ParseNumber(key, text, isWhole: true),
             KeyKind.Boolean => ParseBoolean(key, text),
             KeyKind.Choice => ParseChoice(key, text),
+            KeyKind.Name when key.IsChoice(text.Value) => new(text.Value, text.Value, 0, []),
             KeyKind.Name => NameRule.IsName(text.Value) ? Quoted(text.Value) : Refuse(key, text),
             KeyKind.Text => ParseText(key, text),
             _ => ParsePath(key, text, folder),

@@ -20,6 +20,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     private readonly WaitingParts _waiting;
     private readonly BlockPipeline? _pipeline;
     private readonly int _window;
+    private readonly int _fixedLeader;
     private readonly BlocksInFlight _flight;
     private BlockInFlight? _awaitedByNextLeader;
     private int _turn = 1;
@@ -36,6 +37,9 @@ internal sealed class ModelChain : Chain, ISharedChain
         _flight = new(world.Simulator, _window, isChained ? Math.Min(_window, committee.ChainedBlocks) : _window);
         _pipeline = isChained ? new(world.Simulator, DecideBlock, () => _turn++) : null;
         _waiting = new(world.Options);
+        _fixedLeader = world.Options.Chain.LeaderNode is { } leader
+            ? Math.Max(0, _places.IndexOf(world.Topology.Backbone.Find(leader) ?? -1))
+            : 0;
         _transport = CreateTransport();
         world.Shared?.Add(this);
     }
@@ -260,7 +264,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     }
 
     /// <summary>Index of the member that leads a decision first.</summary>
-    private int LeaderIn(int turn) => World.Options.Chain.Leader == LeaderOrder.First ? 0 : turn % Nodes.Length;
+    private int LeaderIn(int turn) => World.Options.Chain.Leader == LeaderOrder.First ? _fixedLeader : turn % Nodes.Length;
 
     private ChainClient? Client(int turn)
     {

@@ -35,6 +35,12 @@ public enum LeaderOrder
     First,
 }
 
+/// <summary>A setting that takes a word of an enumeration or any other name.</summary>
+internal sealed class WordOrNameAttribute(Type words, string meaning, string source) : SettingAttribute(meaning, source)
+{
+    public override ImmutableArray<KeyChoice> Choices => KeyChoice.Of(words);
+}
+
 /// <summary>Blocks and consensus of all schemes.</summary>
 public sealed record ChainOptions
 {
@@ -89,8 +95,19 @@ public sealed record ChainOptions
             + "or crowdsensing.consensus=pos|dpos")]
     public double StakeSkew { get; init; }
 
-    [Setting("Which MEC node leads first in each decision; rotating protocols continue from there", "[P]")]
-    public LeaderOrder Leader { get; init; }
+    [WordOrName(typeof(LeaderOrder), "Which MEC node starts as the leader of each decision: turns, first, or the name of its backbone "
+        + "node; a chain without that node takes its first", "[P]", Name = "leader")]
+    public string LeaderName { get; init; } = "turns";
+
+    /// <summary>Whether leaders take turns or one member always starts.</summary>
+    public LeaderOrder Leader
+    {
+        get => LeaderName == "turns" ? LeaderOrder.Turns : LeaderOrder.First;
+        init => LeaderName = KeyChoice.Word(value.ToString());
+    }
+
+    /// <summary>The backbone node that always starts as the leader; null when none is named.</summary>
+    public string? LeaderNode => LeaderName is "turns" or "first" ? null : LeaderName;
 
     [Setting("Backbone node or region of a client that requests each block and waits for replies (metric client_wait); the "
         + "chain does not wait for it; empty for no client", "[P]", Form = TextForm.Line)]

@@ -1,0 +1,124 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies.Calibration;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The answer of the verb calibrate: what was fitted, and how well it predicts the rows that the fit did not see.</summary>
+/// <param name="tolerance">The largest relative error that passes.</param>
+internal sealed class CalibrationAnswer(
+    MeasuredFile file, ImmutableArray<FitConstant> constants, ImmutableArray<PredictedRow> rows, double tolerance)
+{
+    private const string Title = "Measured and simulated";
+    private readonly PredictedRow[] _fitted = [.. rows.Where(one => one.Row.IsFitted)];
+    private readonly PredictedRow[] _heldOut = [.. rows.Where(one => !one.Row.IsFitted)];
+
+    public string Headline =>
+        (constants.IsEmpty ? "Nothing was fitted: no constant affects the rows; name others with --fit. "
+            : $"Fitted on {Count(_fitted)}: {string.Join(" and ", constants.Select(constant => constant.Phrase))}. ")
+        + (Array.Find(Judged, one => double.IsNaN(one.Error)) is { } lost ? $"Line {lost.Row.Line} then has no simulated value."
+            : _heldOut.Length == 0 ? $"The largest error is {Worst(_fitted)}, but no row was held out to test a prediction."
+            : $"The other {(_heldOut.Length == 1 ? "row is" : $"{Count(_heldOut)} are")} " + (IsMet
+                ? $"predicted within {Worst(_heldOut)}." : $"off by up to {Worst(_heldOut)}; --within allows {Percent(tolerance)}."));
+
+    public Verdict Verdict => new(
+        $"The {(_heldOut.Length > 0 ? "held-out" : "fitted")} rows are met within {Percent(tolerance)}",
+        IsMet ? "holds" : "does not hold", IsMet, $"{Judged.Count(one => one.IsWithin(tolerance))} of {Count(Judged)}");
+
+    private PredictedRow[] Judged => _heldOut.Length > 0 ? _heldOut : _fitted;
+
+    private bool IsMet => Array.TrueForAll(Judged, one => one.IsWithin(tolerance));
+
+    private ResultTable Digest => ResultTable.Of(
+        "calibration", Title,
+        [
+            new("line", one => one.Row.Line),
+            new("metric", one => one.Row.Metric.Name),
+            new("use", one => Use(one)),
+            new("measured", one => WithUnit(one.Row, one.Row.Value)),
+            new("simulated", one => double.IsNaN(one.Error) ? "none" : WithUnit(one.Row, one.Simulated)),
+            new("error", one => double.IsNaN(one.Error) ? "" : FormattableString.Invariant($"{one.Error * 100:+0.0;-0.0;0.0} %")),
+        ],
+        rows);
+
+    /// <param name="remarks">What the fit has to add.</param>
+    /// <param name="trial">The trial that has the fitted values.</param>
+    public ReportContent Content(ResolvedScenario scenario, IEnumerable<string> remarks, int trial) => new(
+        [.. rows.Where(one => !double.IsNaN(one.Error)).GroupBy(one => one.Row.Metric.Unit).Select(FigureOf)],
+        [Headline, .. Caveats(scenario), .. remarks, $"The result folder has the scenario as {CalibratedScenario.FileName}."])
+    {
+        Tables = new([Exact(trial)], [Digest]),
+    };
+
+    private IEnumerable<string> Caveats(ResolvedScenario scenario)
+    {
+        if (IsMet && !Array.TrueForAll(_fitted, one => one.IsWithin(tolerance)))
+        {
+            yield return $"The fitted rows themselves are off by up to {Worst(_fitted)}.";
+        }
+
+        if (rows.Any(one => Math.Abs(one.Error) > tolerance))
+        {
+            yield return new ErrorPattern(scenario, [.. rows.Where(one => !double.IsNaN(one.Error))], tolerance).Describe();
+        }
+
+        if (!file.HasMarks && rows.Length > 1)
+        {
+            yield return "No row is marked for the fit, so every second one was fitted; the table shows which.";
+        }
+
+        PredictedRow[] repeats =
+            [.. _heldOut.Where(one => _fitted.Any(seen => (seen.Row.Setup, seen.Row.Metric) == (one.Row.Setup, one.Row.Metric)))];
+        if (repeats.Length > 0)
+        {
+            yield return $"Held-out rows that repeat a fitted setup test no prediction: {repeats.Length} of {_heldOut.Length}.";
+        }
+    }
+
+    private ResultTable Exact(int trial) => ResultTable.Of(
+        "calibration", Title,
+        [
+            new("line", "integer", "Line in the file of measurements.", one => one.Row.Line),
+            new("metric", "string", "What was measured.", one => one.Row.Metric.Name),
+            new("use", "string", "Whether the row was fitted or held out.", one => Use(one)),
+            new("measured", "number", "The measured value.", one => one.Row.Value),
+            new("simulated", "number", "The mean of the calibrated runs.", one => one.Simulated),
+            new("unit", "string", "Unit of both values.", one => one.Row.Metric.Unit),
+            new("error", "number", "Simulated divided by measured, minus 1.", one => one.Error),
+            new("trial", "integer", "The trial of metrics.csv that has the fitted values.", _ => trial),
+        ],
+        rows);
+
+    private static Figure FigureOf(IEnumerable<PredictedRow> rows, int index)
+    {
+        var first = rows.First().Row;
+        var points = rows.Select(one => (Use: Use(one), X: first.InOwnUnit(one.Row.Value), Y: first.InOwnUnit(one.Simulated)))
+            .OrderBy(point => point.X).ToArray();
+        var equal = points.Select(point => (point.X, point.X)).Prepend((0, 0)).Distinct();
+        var figure = CurveChart.Of(
+            index == 0 ? "calibration" : $"calibration-{index + 1}", "Simulated against measured",
+            "One point per measurement. On the dashed line, simulation and measurement agree.",
+            new("measured", "Measured", first.Unit.Symbol) { Lowest = 0 }, new("simulated", "Simulated", first.Unit.Symbol) { Lowest = 0 },
+            Points("held out", 0), Points("fitted", 1), CurveChart.Curve("equal", 4, CurveLine.Dashed, equal) with { HasMarkers = false });
+        return figure with { EstimateWords = "mean over the replications" };
+
+        Curve Points(string use, int color) =>
+            CurveChart.Curve(use, color, CurveLine.Solid, from one in points where one.Use == use select (one.X, one.Y)) with
+            {
+                HasLine = false,
+            };
+    }
+
+    private static string Use(PredictedRow one) => one.Row.IsFitted ? "fitted" : "held out";
+
+    private static string Count(PredictedRow[] some) => some.Length == 1 ? "1 row" : $"{some.Length} rows";
+
+    private static string Worst(PredictedRow[] some) => Percent(Math.Ceiling(some.Max(one => Math.Abs(one.Error)) * 1000) / 1000);
+
+    private static string Percent(double share) => FormattableString.Invariant($"{share * 100:0.###} %");
+
+    private static string WithUnit(MeasuredRow row, double value) =>
+        row.InOwnUnit(value).ToString(row.InOwnUnit(row.Value) < 10 ? "G3" : "0.0", CultureInfo.InvariantCulture)
+        + (row.Unit.Symbol == "1" ? "" : $" {row.Unit.Symbol}");
+}

@@ -1,0 +1,102 @@
+using System.Collections.Concurrent;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies.Programs;
+
+namespace TwoLayerChainSim.Experiments.Studies.Calibration;
+
+/// <summary>Simulates measured rows. Each set of constants is a numbered trial; all trials use the same random numbers.</summary>
+internal sealed class CalibrationRuns(
+    ResolvedScenario scenario, MeasuredFile file, ExperimentSettings settings, LearningPrograms programs,
+    IProgress<ExperimentProgress> progress, CancellationToken cancellation)
+{
+    /// <summary>The columns that name a run: its trial, and the first line with its setup.</summary>
+    public static readonly ImmutableArray<string> Columns = ["trial", "line"];
+
+    private readonly Dictionary<string, int> _trials = [];
+
+    /// <summary>Runs each setup once, to find rows that the scenario cannot answer before anything is written.</summary>
+    /// <exception cref="InputException">There is such a row.</exception>
+    public (IReadOnlyList<PlannedRun> Runs, IReadOnlyList<DataSource> Data) Check()
+    {
+        var runs = Plan(file.Rows, [], "");
+        var results = new ConcurrentDictionary<RunKey, ReplicationResult>();
+        PlannedRun[] all = [.. runs.Values.SelectMany(same => same)];
+        var data = Execute(all, run => run.Replication > 0, result => results[result.Run] = result);
+        foreach (var row in file.Rows)
+        {
+            var result = results[runs[row.Setup][0].Key];
+            if (double.IsNaN(Mean(row, [result])))
+            {
+                throw file.Error(row.Line, "metric", $"the simulation of this row has no {row.Metric.Name}; " + (result.CensoredBecause
+                    ?? "check that the scheme reports it, that its chain can decide, and for client_wait that consensus.client is set"));
+            }
+        }
+
+        return (all, data);
+    }
+
+    /// <summary>The simulated value of each row; NaN where there is none. Runs that the folder holds are not repeated.</summary>
+    public double[] Simulate(ResultFolder folder, IReadOnlyList<MeasuredRow> rows, ImmutableArray<FitConstant> constants)
+    {
+        try
+        {
+            var runs = Plan(rows, constants, folder.Plan.Configuration);
+            if (runs.Values.SelectMany(same => same).Where(run => !folder.Holds(run.Key)).ToArray() is { Length: > 0 } left)
+            {
+                Execute(left, folder.Holds, folder.Append);
+            }
+
+            return [.. rows.Select(row => Mean(row, runs[row.Setup].Select(run => folder.Find(run.Key)!)))];
+        }
+        catch (InputException)
+        {
+            // The rows have passed the check, so these constants are at fault: the fit takes a shorter step.
+            return [.. rows.Select(_ => double.NaN)];
+        }
+    }
+
+    /// <summary>The number of the trial with these constants; 0 is the scenario itself.</summary>
+    public int TrialOf(ImmutableArray<FitConstant> constants)
+    {
+        var name = string.Join(',', constants.Where(one => one.Value != scenario[one.Key.Path].Value.Number).Select(one => one.Phrase));
+        _trials.TryAdd(name, _trials.Count);
+        return _trials[name];
+    }
+
+    /// <summary>The mean over replications of the value of a whole run or, where a metric has none, of its episodes.</summary>
+    private static double Mean(MeasuredRow row, IEnumerable<ReplicationResult> results) => results.Average(result =>
+    {
+        var numbers = result.Measurements.Where(number => number.Metric.Name == row.Metric.Name).ToLookup(number => number.Episode is null);
+        return numbers[numbers.Contains(true)].Average(number => number.Value) ?? double.NaN;
+    });
+
+    private Dictionary<string, PlannedRun[]> Plan(IEnumerable<MeasuredRow> rows, ImmutableArray<FitConstant> constants, string hash) =>
+        rows.DistinctBy(row => row.Setup).ToDictionary(row => row.Setup, row =>
+        {
+            var read = scenario.With([.. row.Keys, .. constants.Select(constant => constant.Override)]);
+            var line = file.Rows.First(first => first.Setup == row.Setup).Line;
+            SweptValue[] swept = [new(Columns[0], $"{TrialOf(constants)}"), new(Columns[1], $"{line}")];
+            return Study.OfScheme(read.Scenario ?? throw new InputException(read.Diagnostics)).Runs().Select(run => run with
+            {
+                Key = new(scenario.Name, run.Key.Scheme, swept, run.Key.Replication, run.Key.Seed) { Configuration = hash },
+            }).ToArray();
+        });
+
+    private IReadOnlyList<DataSource> Execute(PlannedRun[] runs, Func<RunKey, bool> isDone, Action<ReplicationResult> keep)
+    {
+        var (data, factories) = Preparation.Of(scenario, runs, settings.Calendar, programs);
+        new RunBatch(factories, runs, progress).Execute(isDone, keep, settings.Threads, cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        return data;
+    }
+}
+
+/// <summary>A measurement beside its simulated value, which is NaN where a run gave none.</summary>
+internal sealed record PredictedRow(MeasuredRow Row, double Simulated)
+{
+    /// <summary>The relative error: positive where the simulation is too high.</summary>
+    public double Error => (Simulated / Row.Value) - 1;
+
+    public bool IsWithin(double tolerance) => Math.Abs(Error) <= tolerance;
+}

@@ -1,0 +1,182 @@
+using CsvHelper;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Studies.Calibration;
+
+/// <summary>One measurement of a real system.</summary>
+/// <param name="Value">In the unit of the metric; positive.</param>
+/// <param name="Unit">The unit in which the file gives it.</param>
+/// <param name="Keys">Where the measured system differs from the scenario.</param>
+internal sealed record MeasuredRow(int Line, Metric Metric, double Value, Unit Unit, bool IsFitted, ImmutableArray<ScenarioOverride> Keys)
+{
+    /// <summary>Equal for rows that one run answers.</summary>
+    public string Setup { get; } = string.Join(", ", Keys.Select(key => $"{key.Key} = {key.Value}"));
+
+    /// <summary>The cell of a key; empty where the scenario's value holds.</summary>
+    public string ValueOf(string key) => Keys.Where(one => one.Key == key).Select(one => one.Value).FirstOrDefault("");
+
+    /// <summary>Converts from the unit of the metric to that of this row.</summary>
+    public double InOwnUnit(double value) => value / Unit.ToSi("1", 0);
+}
+
+/// <summary>A CSV file of measurements: metric, value, unit, fit, and one column per scenario key that varies.</summary>
+internal sealed class MeasuredFile
+{
+    private const int MaxRows = 1000;
+    private static readonly string[] OwnColumns = ["metric", "value", "unit", "fit", "note", "notes", "comment"];
+    private readonly string[] _columns;
+    private readonly CellNumbers _numbers;
+
+    /// <exception cref="InputException">The file cannot be used.</exception>
+    public MeasuredFile(string path)
+    {
+        Path = path;
+        var (lines, separator) = ReadLines();
+        var header = lines.FindIndex(line => line.Cells.Contains("metric", StringComparer.OrdinalIgnoreCase));
+        if (header < 0)
+        {
+            throw Error(1, "", "found no header; start the file with metric,value,unit");
+        }
+
+        _columns = [.. lines[header].Cells.Select(name => ScenarioKeys.NameOf(name.ToLowerInvariant()))];
+        CheckColumns(lines[header].Number);
+        var body = lines[(header + 1)..];
+        if (body.Count is 0 or > MaxRows)
+        {
+            throw Error(lines[header].Number, "", $"found {(body.Count == 0 ? "no" : "too many")} measurements", $"1 to {MaxRows} rows");
+        }
+
+        _numbers = new([.. body.SelectMany(line => line.Cells)], separator);
+        var rows = body.ConvertAll(line => ReadRow(line.Number, line.Cells));
+        HasMarks = rows.Exists(row => row.IsFitted);
+        Rows = [.. rows.Select((row, index) => HasMarks ? row : row with { IsFitted = index % 2 == 0 })];
+    }
+
+    public string Path { get; }
+
+    public ImmutableArray<MeasuredRow> Rows { get; }
+
+    /// <summary>Whether the file marks rows for the fit; if not, every second row is fitted.</summary>
+    public bool HasMarks { get; }
+
+    /// <summary>The scenario keys among the columns.</summary>
+    public IEnumerable<string> Keys => _columns.Where(ScenarioKeys.IsKey);
+
+    public InputException Error(int line, string column, string problem, string? allowed = null, string? suggestion = null) =>
+        new([new ScenarioDiagnostic(Severity.Error, new($"{Path}:{line}"), column, problem, allowed, suggestion)]);
+
+    private (List<(int Number, string[] Cells)> Lines, char Separator) ReadLines()
+    {
+        try
+        {
+            var text = File.Exists(Path) ? InputFile.ReadText(Path) : throw new IOException("there is no such file");
+
+            // Cells below the header may hold lists with commas, so the header alone tells the separator.
+            var header = text.Split('\n', '\r').FirstOrDefault(
+                line => !line.StartsWith('#') && line.Contains("metric", StringComparison.OrdinalIgnoreCase), "");
+            var separator = ",;\t|".MaxBy(sign => header.Count(character => character == sign));
+            using var csv = CsvReader.Create(new StringReader(text), new()
+            {
+                HasHeader = false,
+                CommentPrefix = '#',
+                Separator = separator,
+                TrackLineNumbers = true,
+                TrimWhitespace = true,
+            });
+            var lines = new List<(int, string[])>();
+            while (lines.Count < 2 * MaxRows && csv.Read())
+            {
+                var cells = Array.ConvertAll(csv.Current.ToArray(), cell => cell.Trim() is not ("NA" or "N/A") and var own ? own : "");
+                if (Array.Exists(cells, cell => cell.Length > 0))
+                {
+                    lines.Add(((int)csv.LineNumber, cells));
+                }
+            }
+
+            return (lines, separator);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or CsvFormatException)
+        {
+            throw new InputException($"{Path} cannot be read: {exception.Message}", exception);
+        }
+    }
+
+    private void CheckColumns(int line)
+    {
+        foreach (var name in _columns.Where(name => name.Length > 0))
+        {
+            if (!OwnColumns.Contains(name) && !ScenarioKeys.IsKey(name))
+            {
+                throw Error(
+                    line, name, "unknown column", "metric, value, unit, fit, note and scenario keys",
+                    Suggestion.For(name, OwnColumns.Concat(ScenarioKeys.All.Select(key => key.Path))));
+            }
+
+            if (ScenarioKeys.IsKey(name) && ScenarioKeys.Of(name).Kind == KeyKind.Command)
+            {
+                throw Error(line, name, "measurements cannot name a program; set it in the scenario");
+            }
+
+            if (_columns.Count(other => other == name) > 1)
+            {
+                throw Error(line, name, "this column appears twice; remove one");
+            }
+        }
+
+        if (!_columns.Contains("value"))
+        {
+            throw Error(line, "value", "this column is missing; start the file with metric,value,unit");
+        }
+    }
+
+    private MeasuredRow ReadRow(int line, string[] cells)
+    {
+        string Cell(string column) => cells.ElementAtOrDefault(Array.IndexOf(_columns, column)) ?? "";
+        if (cells.Skip(Array.FindLastIndex(_columns, name => name.Length > 0) + 1).Any(cell => cell.Length > 0))
+        {
+            throw Error(line, "", "the row has more cells than the header; put cells that contain commas in double quotes");
+        }
+
+        var metric = FindMetric(line, Cell("metric").ToLowerInvariant());
+        ImmutableArray<Unit> units = metric.Unit == "1" ? [new("1"), new("%", -2)]
+            : Dimension.OfQuantity($"1 {metric.Unit}") is { } dimension && dimension.SiUnit == metric.Unit ? dimension.Units
+            : [new(metric.Unit)];
+        var symbol = Cell("unit").Replace('µ', 'u').Replace('μ', 'u');
+        var unit = units.FirstOrDefault(unit => unit.Symbol == (symbol.Length == 0 ? "1" : symbol))
+            ?? throw Error(line, "unit", $"found '{symbol}'", string.Join(", ", units.Select(unit => unit.Symbol)));
+        var text = Cell("value");
+        if (_numbers.IsAmbiguous(text) || _numbers.Read(text) is not (>= 1e-15 and <= 1e18 and var value) || char.IsLetter(text[^1]))
+        {
+            throw Error(line, "value", $"found '{text}'", "a number above 0, without unit or thousands separators");
+        }
+
+        var isFitted = Cell("fit").ToLowerInvariant() switch
+        {
+            "yes" or "y" or "true" or "1" or "x" => true,
+            "no" or "n" or "false" or "0" or "" => false,
+            _ => throw Error(line, "fit", $"found '{Cell("fit")}'", "yes, no or an empty cell"),
+        };
+        return new(
+            line, metric, unit.ToSi(NumberText.Shortest(value), 0), unit, isFitted,
+            [.. Keys.Where(key => Cell(key).Length > 0).Select(key => new ScenarioOverride(key, Cell(key), $"{Path}:{line}"))]);
+    }
+
+    private Metric FindMetric(int line, string name)
+    {
+        try
+        {
+            return MetricCatalog.Find(name);
+        }
+        catch (FormatException)
+        {
+            throw Error(
+                line, "metric", $"found '{name}'", "a metric of metrics.csv, such as delay or client_wait",
+                Suggestion.For(name, MetricCatalog.OfRuns.Select(metric => metric.Name)));
+        }
+    }
+}
