@@ -28,6 +28,7 @@ public static class ReproductionCatalog
         new Deployments.BftSmartAws(),
         new Deployments.HotStuffPaper(),
         new Deployments.HotStuffRust(),
+        new Deployments.DagLatencies(),
         new Ma2022.Fig2(),
         new Ma2022.Fig3(),
         new Ma2022.Fig4(),

@@ -114,7 +114,8 @@ internal sealed class SwarmMonitor(
             var key = (message.From, message.Kind, message.Height, message.View);
             probes.Note(
                 SwarmProbe.Equivocation,
-                message.Kind != MessageKind.Decision && !_shown.TryAdd(key, message.Value) && _shown[key] != message.Value);
+                message.Kind is not (MessageKind.Decision or MessageKind.Echo or MessageKind.Relay)
+                && !_shown.TryAdd(key, message.Value) && _shown[key] != message.Value);
 
             return;
         }

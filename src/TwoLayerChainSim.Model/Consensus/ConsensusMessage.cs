@@ -114,6 +114,18 @@ public enum MessageKind
 
     /// <summary>A replica tells the digest of all that it has decided up to a height.</summary>
     Checkpoint,
+
+    /// <summary>A block of a DAG protocol, with its author's vote. A leader's block is a <see cref="PrePrepare"/>.</summary>
+    Block,
+
+    /// <summary>A replica vouches for a block of a certified DAG.</summary>
+    Echo,
+
+    /// <summary>A replica lists the blocks that it holds and asks for the rest.</summary>
+    Sync,
+
+    /// <summary>A block, an echo or a certificate, sent again in answer to a <see cref="Sync"/>.</summary>
+    Relay,
 }
 
 /// <summary>What messages stand for.</summary>
@@ -124,7 +136,7 @@ public static class MessageKinds
     {
         MessageKind.PrePrepare or MessageKind.NewView or MessageKind.Prepare => VotePhase.Prepare,
         MessageKind.PreCommit => VotePhase.PreCommit,
-        MessageKind.Commit => VotePhase.Commit,
+        MessageKind.Commit or MessageKind.Block => VotePhase.Commit,
         _ => null,
     };
 }

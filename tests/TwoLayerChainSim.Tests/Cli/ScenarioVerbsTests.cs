@@ -147,7 +147,7 @@ public sealed class ScenarioVerbsTests : IDisposable
 
         using var document = JsonDocument.Parse(result.Out);
         var rows = document.RootElement.EnumerateArray().ToList();
-        Assert.Equal(ScenarioKeys.WithFaultFields.Where(key => key.Kind == KeyKind.Choice).Sum(key => key.Choices.Length), rows.Count);
+        Assert.Equal(ScenarioKeys.WithFaultFields.Where(key => !key.IsList).Sum(key => key.Choices.Length), rows.Count);
         Assert.All(rows, row => Assert.NotEmpty(row.GetProperty("source").GetString()!));
     }
 

@@ -26,7 +26,10 @@ public class ConsensusConformanceTests
             Assert.Equal((ConsensusStatus.Decided, protocol.Messages(replicas)), (outcome.Status, outcome.Messages));
             (outcome, checkers) = new ConsensusScenario((ulong)replicas, replicas).Judge(protocol);
             NoViolation(checkers, $"n = {replicas}, links of several lengths");
-            Assert.InRange(outcome.Messages, 0, protocol.Messages(replicas));
+
+            // A DAG protocol cannot tell a very late block from a lost one, and asks for it.
+            var repairs = outcome.MessagesByKind[(int)MessageKind.Sync] + outcome.MessagesByKind[(int)MessageKind.Relay];
+            Assert.InRange(outcome.Messages - repairs, 0, protocol.Messages(replicas));
             Assert.Equal(ConsensusStatus.Decided, outcome.Status);
         }
     }

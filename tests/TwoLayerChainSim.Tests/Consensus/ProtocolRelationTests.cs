@@ -128,7 +128,8 @@ public class ProtocolRelationTests
         // The last two backups change places, if both have a vote or neither, and none leads a later block
         // or may be drawn to lead.
         var plain = Committee(protocol, replication);
-        if (Protocol(plain).Voters(plain.Replicas) == plain.Replicas - 1 || protocol is "hotstuff-chained" or "hotstuff-two-chain" or "pos")
+        if (Protocol(plain).Voters(plain.Replicas) == plain.Replicas - 1 || protocol is "hotstuff-chained" or "hotstuff-two-chain" or "pos"
+            || (protocol, plain.Replicas) is ("mysticeti", 4))
         {
             return;
         }

@@ -31,6 +31,8 @@ public class TwinsTests
     [InlineData("pbft")]
     [InlineData("ibft")]
     [InlineData("hotstuff")]
+    [InlineData("mysticeti")]
+    [InlineData("sailfish")]
     public void No_sampled_schedule_breaks_a_protocol(string protocol)
     {
         var report = new TwinsCampaign(ConsensusCatalog.FindCommittee(protocol)).Run(4, SampleEvery, 2);
