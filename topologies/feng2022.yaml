@@ -26,4 +26,14 @@ compare:
   delay-schemes: [two-layer, flchain, blockfl-bft, vanilla-ideal]
   delay-devices: [2, 5, 10, 20, 30, 50]
   delay-mec-nodes: 12         # the paper gives no number; a task needs 3 of them, so that sharding can act
-  stated-delays: true         # once with the delays that the paper states, once with all
+  delay-replications: 6
+  delay-episodes: 3           # the first episode is not typical: nobody has a reputation yet
+  stated-delays: true         # one figure of delay under the paper's conditions ...
+  edge: metro-5g              # ... and everything else with measured links, phones and model
+  what-if:                    # each is tried alone; the answer says which change the winner
+    200 Mbit/s between MEC nodes: {backbone.rate: 200 Mbit/s}
+    200 ms between MEC nodes: {backbone.delay-mean: 200 ms}
+    a model of 62,006 parameters: {learning.parameters: 62006}
+    D2D at the rate of Wi-Fi Direct: {d2d.spectrum: own, d2d.channel-bandwidth: 10 MHz}
+    no attackers: {attacks.malicious-fraction: 0}
+    each design's own defence (6 episodes): {compare.defence: own, learning.mode: real, episodes: 6, replications: 2}

@@ -65,7 +65,7 @@ internal sealed class CommandLine(IEnumerable<IVerb> verbs, Interruption interru
         var verbNames = string.Join(", ", command.Subcommands.Select(verb => verb.Name));
         IEnumerable<string> errors = command is not RootCommand ? parsed.Errors.Select(error => OneLine(error.Message))
             : parsed.UnmatchedTokens is [var word, ..] ? [$"unknown verb or option '{word}'; verbs: {verbNames}"]
-            : [$"a verb is missing: {verbNames}"];
+            : [$"No command given. Available commands: {verbNames}"];
         foreach (var error in errors)
         {
             Console.Error.WriteLine($"error: {error}");

@@ -53,7 +53,7 @@ internal sealed class Interruption : IDisposable
             Console.Error.WriteLine(); // The line of progress ends here.
         }
 
-        Console.Error.WriteLine($"stopping; finished replications are kept (this takes {Patience.TotalSeconds:0} s at most)");
+        Console.Error.WriteLine($"Stopping (up to {Patience.TotalSeconds:0} s). Finished runs are saved.");
         _deadline = new Timer(_ => Environment.Exit(exitCode), null, Patience, Timeout.InfiniteTimeSpan);
         _source.Cancel();
     }

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>Reads the scenario that the command line asks for.</summary>
@@ -17,6 +19,11 @@ internal static class ScenarioSource
         var result = file is null
             ? ScenarioReader.ReadText(BuiltInScenario.Text, BuiltInScenario.Name, overrides)
             : ScenarioReader.ReadFile(file, overrides);
+        if (parsed.GetValue(SharedOptions.Variant) is { Length: > 0 } variants && result.Scenario is not null)
+        {
+            result = VariantReader.Replace(result.Scenario, variants);
+        }
+
         return parsed.GetValue(SharedOptions.Quick) && result.Scenario is { } scenario ? Quick(scenario) : result;
     }
 

@@ -35,6 +35,12 @@ internal static class SharedOptions
 
     public static Option<string[]> Set { get; } = Pairs("--set", "Set a scenario key; repeatable", "key=value");
 
+    public static Option<string[]> Variant { get; } = new("--variant")
+    {
+        Description = "A named curve to compare, or the name of one in compare.variants; repeatable",
+        HelpName = "\"NAME: key=value, ...\"",
+    };
+
     public static Option<bool> Quick { get; } = new("--quick")
     {
         Description = "Fewer replications: 2 for training, 5 per delay point, 1 and 50 trials per stress point",
@@ -111,6 +117,10 @@ internal static class SharedOptions
             if (parsed.GetValue(option) is { } value)
             {
                 yield return new(key, value, option.Name);
+                if (key == "map.between")
+                {
+                    yield return new("compare.variants", "{}", option.Name);
+                }
             }
         }
 

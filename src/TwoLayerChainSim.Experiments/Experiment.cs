@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Programs;
@@ -47,15 +48,25 @@ internal sealed record Experiment
     /// <summary>Whether the report plays an episode.</summary>
     internal bool Plays { get; private init; }
 
-    /// <summary>Whether the answer says why the slowest scheme is slow.</summary>
-    internal bool ExplainsDelay { get; private init; }
+    /// <summary>The figures of which the answer says why the slowest scheme is slow; null for none.</summary>
+    internal Func<IReadOnlyList<SummaryRow>, IReadOnlyList<Figure>>? ExplainedDelays { get; private init; }
+
+    /// <summary>The names of what is compared.</summary>
+    internal Legend Legend { get; private init; } = Legend.OfSchemes;
 
     /// <summary>Accuracy against episode and delay against devices per MEC node, or several incentives against each other.</summary>
-    public static Experiment OfComparison(ResolvedScenario scenario) => new(scenario, Comparison.Runs(scenario))
+    public static Experiment OfComparison(ResolvedScenario scenario)
     {
-        ExplainsDelay = true,
-        Plays = true,
-    };
+        var compare = scenario.Settings.Compare;
+        var report = new ComparisonReport(compare, compare.HasEdge ? Comparison.AtEdge(scenario)["environment"].Value.Text : null);
+        return new(scenario, Comparison.Runs(scenario))
+        {
+            ContentOf = report.Of,
+            ExplainedDelays = report.Delays,
+            Plays = true,
+            Legend = LegendOf(scenario),
+        };
+    }
 
     /// <summary>The replications of the scenario's scheme, episode by episode.</summary>
     public static Experiment OfScheme(ResolvedScenario scenario)
@@ -73,7 +84,7 @@ internal sealed record Experiment
                 var setUp = OutcomeTables.OfRuns("setup", "Once, before the first episode", Metrics.SetUp, means);
                 var load = OutcomeTables.OfRuns("load", "MEC nodes that tasks share, after a warm-up", LoadMetrics.All, means);
                 return (scenario.Settings.Replications == 1 ? episodes.And(ledgers.Table, ledgers.Failed) : episodes)
-                    .And(setUp, setUp).And(load, load);
+                    .And(setUp, setUp).And(load, OutcomeTables.WithBottleneck(load, means));
             },
         };
     }
@@ -81,7 +92,8 @@ internal sealed record Experiment
     /// <summary>Failure of consensus and accuracy against the number of those who misbehave.</summary>
     public static Experiment OfStress(ResolvedScenario scenario) => new(scenario, new StressPlan(scenario).Runs)
     {
-        ContentOf = ReportContent.OfStress,
+        ContentOf = (_, summary) => ReportContent.OfStress(summary, LegendOf(scenario)),
+        Legend = LegendOf(scenario),
         ExpectsVerdicts = false,
     };
 
@@ -93,6 +105,14 @@ internal sealed record Experiment
     {
         var asked = scenario.Settings.Sweep;
         axes = axes.IsEmpty ? Axis.OfSweep(scenario) : [.. axes.Select(axis => axis.RequireVariable())];
+        if (Axis.OfVariants(scenario) is { } variants)
+        {
+            axes = axes.FirstOrDefault(axis => axis.Keys.Contains(Swept.Scheme)) is { } schemes
+                ? throw new InputException($"{schemes.Source}: scheme: the variants are the curves; remove this axis, "
+                    + $"or the variants by --set \"{Variant.Key}={{}}\"")
+                : axes.Add(variants);
+        }
+
         if (axes.IsEmpty)
         {
             throw new InputException($"sweep.axes: nothing varies; write --axis key=a,b,c");
@@ -115,7 +135,8 @@ internal sealed record Experiment
         {
             Remark = string.Concat(comments) + (metric is null ? string.Empty : $"# Drawn: {metric}\n"),
             ContentOf = (table, _) =>
-                new SweepReport(table, [.. axes.Select(axis => axis.Key)], runs.Select(run => run.Key)).Of(drawn),
+                new SweepReport(table, [.. axes.Select(axis => axis.Key)], runs.Select(run => run.Key), LegendOf(scenario)).Of(drawn),
+            Legend = LegendOf(scenario),
             ExpectsVerdicts = false,
         };
     }
@@ -128,6 +149,7 @@ internal sealed record Experiment
         return new(scenario, study.Runs)
         {
             ContentOf = (table, _) => new MapReport(table, study, scenario.Settings.Map.By).Content,
+            Legend = LegendOf(scenario),
             ExpectsVerdicts = false,
         };
     }
@@ -146,4 +168,6 @@ internal sealed record Experiment
         Scenario = scenario,
         Runs = [.. Runs.Select(run => run with { Key = run.Key with { Configuration = scenario.Configuration } })],
     };
+
+    private static Legend LegendOf(ResolvedScenario scenario) => new(scenario.Settings.Compare.Variants);
 }

@@ -111,9 +111,9 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
             && folder.Find(run.Key) is { CensoredBecause: null });
         var player = pieces.Make("the episode player", () => EpisodePlayer.OfStudy(job.Scenario, playable), null);
         var published = Publication.Write(
-            folder, facts, (table, summary) => job.ContentOf(table, summary) with { Map = map, Player = player },
-            (table, summary) => job.ExplainsDelay && !facts.IsInterrupted
-                ? DelayReason.Of(table, summary, job.Runs, run => folder.Find(run)!.Measurements, threads)
+            folder, facts, (table, summary) => job.ContentOf(table, summary).Naming(job.Legend) with { Map = map, Player = player },
+            (table, summary) => job.ExplainedDelays is { } delays && !facts.IsInterrupted
+                ? DelayReason.Of(table, delays(summary), job.Legend, job.Runs, run => folder.Find(run)!.Measurements, threads)
                 : [],
             job.Means);
         var tables = pieces.Make("the tables on the screen", () => job.TablesOf(published, ledgers), new([], []));
@@ -164,7 +164,7 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
         ResolvedScenario scenario, IEnumerable<PlannedRun> runs, IReadOnlyList<DataSource> data) => new()
         {
             Title = scenario.Settings.Description is { Length: > 0 } description ? description : scenario.Name,
-            Setting = Circumstances.Of([.. runs.Where(run => run.Trains).Select(run => run.Scenario.Settings)]),
+            Setting = Circumstances.Of([.. runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)]),
             DataSet = string.Join(", ", data.Select(source => source.Name).Distinct()),
             DataSetSha256 = string.Join(", ", data.Select(source => source.Sha256)),
             Notes = [.. Notes(scenario.Settings), .. ReportLimitations.OfChecks(runs)],
@@ -177,11 +177,7 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
                 + $"the same command with --resume --output {folder.Path} does the others."]
             : [];
 
-    private static string Sentence(Verdict verdict)
-    {
-        var remark = verdict.IsAsExpected == false ? ", not as expected" : string.Empty;
-        return $"{verdict.Claim}: {verdict.Outcome}{remark} ({verdict.Evidence}).";
-    }
+    private static string Sentence(Verdict verdict) => $"{(verdict.IsAsExpected == false ? "Not as expected: " : "")}{verdict.Evidence}.";
 
     private static string[] Notes(ScenarioSettings settings) =>
     [

@@ -6,6 +6,6 @@ internal sealed class CompareVerb(Interruption interruption, IExperimentRunner r
     public override Command Create() => Create(
         "compare", "Compares the schemes: accuracy against episode, and delay against devices per MEC node",
         "compare topologies/feng2022.yaml --quick",
-        [SharedOptions.Incentive],
+        [SharedOptions.Variant, SharedOptions.Incentive],
         (scenario, _) => Experiment.OfComparison(scenario));
 }

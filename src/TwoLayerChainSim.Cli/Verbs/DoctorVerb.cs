@@ -27,8 +27,8 @@ internal sealed class DoctorVerb : IVerb
         }
 
         Console.Out.WriteLine(problems.Count == 0
-            ? $"{folder}: all {files} files are as they were written"
-            : $"{folder}: {problems.Count} of {files} files are not as they were written");
+            ? $"{folder}: all {files} files are intact"
+            : $"{folder}: {problems.Count} of {files} files are changed or missing");
         return problems.Count == 0 ? ExitCodes.Done : ExitCodes.Failed;
     }
 

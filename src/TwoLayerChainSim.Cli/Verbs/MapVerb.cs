@@ -6,6 +6,6 @@ internal sealed class MapVerb(Interruption interruption, IExperimentRunner runne
     public override Command Create() => Create(
         "map", "Shows which design wins for each combination of two settings, and why",
         "map topologies/map-size.yaml --x network.devices-per-mec=5,20 --y network.mec-nodes=4,7 --replications 3",
-        [.. SharedOptions.OfMap.Select(one => one.Option)],
+        [.. SharedOptions.OfMap.Select(one => one.Option), SharedOptions.Variant],
         (scenario, _) => Experiment.OfMap(scenario));
 }

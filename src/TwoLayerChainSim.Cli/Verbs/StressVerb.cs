@@ -6,6 +6,6 @@ internal sealed class StressVerb(Interruption interruption, IExperimentRunner ru
     public override Command Create() => Create(
         "stress", "Sweeps malicious devices and Byzantine MEC nodes: failure of consensus, accuracy, heat maps",
         "stress topologies/stress-gmuc.yaml --quick",
-        [],
+        [SharedOptions.Variant],
         (scenario, _) => Experiment.OfStress(scenario));
 }

@@ -12,8 +12,8 @@ internal sealed class SweepVerb(Interruption interruption, IExperimentRunner run
         metric.AcceptOnlyFromAmong([.. metrics, .. RenamedWords.OldNames(metrics)]);
         return Create(
             "sweep", "Runs a scenario for every combination of the given settings",
-            "sweep topologies/feng2022.yaml --quick --axis gmuc.shards=1,3 --axis scheme=two-layer,flchain",
-            [axes, metric, SharedOptions.Scheme],
+            "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis scheme=two-layer,flchain",
+            [axes, metric, SharedOptions.Scheme, SharedOptions.Variant],
             (scenario, parsed) => Experiment.OfSweep(scenario, AxesOf(parsed.GetValue(axes) ?? []), parsed.GetValue(metric)));
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using MathNet.Numerics.Distributions;
 using MathNet.Numerics.RootFinding;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
@@ -59,6 +60,13 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
         var halfWidth = StudentQuantile(count - 1, (1 + level) / 2) * deviation / Math.Sqrt(count);
         return new Estimate(count, mean, deviation, mean - halfWidth, mean + halfWidth);
     }
+
+    /// <summary>The interval cut to what a metric can be: a share is at most 1, and only money and payoffs can be negative.</summary>
+    internal Estimate CutTo(Metric metric) => this with
+    {
+        Low = Low < 0 && Mean >= 0 && metric.Unit != "token" && !metric.Name.StartsWith("payoff", StringComparison.Ordinal) ? 0 : Low,
+        High = High > 1 && metric.IsShare ? 1 : High,
+    };
 
     /// <summary>Quantile of Student's t.</summary>
     /// <param name="freedom">Degrees of freedom, at least 1.</param>

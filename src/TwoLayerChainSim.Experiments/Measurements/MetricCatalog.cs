@@ -67,31 +67,31 @@ internal record TrialReport
 internal static class TrialMetrics
 {
     public static readonly Metric<TrialReport> Trials = new(
-        "trials", "1", "This number of committees was tried, each once.", report => report.Trials);
+        "trials", "1", "Committees simulated, each once.", report => report.Trials);
 
     public static readonly Metric<TrialReport> NoProgress = new(
-        "trials_no_progress", "1", "In this number of trials the correct members came to no decision.", report => report.NoProgress);
+        "trials_no_progress", "1", "Trials in which the correct members reached no decision.", report => report.NoProgress);
 
     public static readonly Metric<TrialReport> Captured = new(
-        "trials_captured", "1", "In this number of trials was decided what the Byzantine members want.", report => report.Captured);
+        "trials_captured", "1", "Trials in which the Byzantine members got their value decided.", report => report.Captured);
 
     public static readonly Metric<TrialReport> Diverged = new(
-        "trials_diverged", "1", "In this number of trials two correct members decided different values.", report => report.Diverged);
+        "trials_diverged", "1", "Trials in which two correct members decided different values.", report => report.Diverged);
 
     public static readonly Metric<TrialReport> FailureProbability = new(
-        "failure_probability", "1", "This share of the trials failed: without progress, captured or diverged.",
+        "failure_probability", "1", "Share of trials that stalled, were captured or diverged.",
         report => (double)report.Failures / report.Trials)
     { IsShare = true };
 
     public static readonly Metric<TrialReport> ClosedForm = new(
-        "failure_closed_form", "1", "A committee drawn at random has enough Byzantine members to fail with this probability.",
+        "failure_closed_form", "1", "Probability that a random committee has enough Byzantine members to fail.",
         report => report.ClosedForm);
 
     public static readonly Metric<TrialReport> Size = new(
-        "committee_size", "1", "A committee that is tried has this number of members.", report => report.Size);
+        "committee_size", "1", "Members of a simulated committee.", report => report.Size);
 
     public static readonly Metric<TrialReport> Tolerated = new(
-        "byzantine_tolerated", "1", "Such a committee tolerates this number of Byzantine members.", report => report.Tolerated);
+        "byzantine_tolerated", "1", "Byzantine members that such a committee tolerates.", report => report.Tolerated);
 
     public static ImmutableArray<Metric<TrialReport>> All { get; } =
         [Trials, NoProgress, Captured, Diverged, FailureProbability, ClosedForm, Size, Tolerated];

@@ -28,7 +28,7 @@ internal sealed class MetricTable
 {
     private ILookup<string, MetricRow>? _byMetric;
 
-    /// <summary>Sorts the rows and checks that no number stands there twice.</summary>
+    /// <summary>Sorts the rows and checks that no number is listed twice.</summary>
     public MetricTable(IReadOnlyList<string> sweptKeys, IEnumerable<MetricRow> rows)
     {
         SweptKeys = [.. sweptKeys];

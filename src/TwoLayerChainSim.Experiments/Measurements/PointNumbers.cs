@@ -56,7 +56,7 @@ internal sealed class PointNumbers(RunKey first)
                 $"{metric.Name} of {first.Scheme} {string.Join(", ", first.Swept)} has {values.Count} values of {planned} planned runs");
             var row = new SummaryRow(
                 first.Scheme, first.Swept, task, metric, episode,
-                metric == Metrics.Completed ? Share(values) : Estimate.OfMean(values), planned)
+                metric == Metrics.Completed ? Share(values) : Estimate.OfMean(values).CutTo(metric), planned)
             {
                 Median = values.Count == 0 ? null : new TargetTimes([.. values.Order()], []).Median,
             };

@@ -15,12 +15,13 @@ internal static class Circumstances
         string[] same =
         [
             .. from part in (Func<ScenarioSettings, string?>[])
-                   [run => Devices(run.World), run => Nodes(run.World), run => Data(run.World), Check]
+                   [run => $"environment {run.Environment}", run => Devices(run.World), run => Nodes(run.World), run =>
+                       Data(run.World), Check]
                let said = runs.Select(part).OfType<string>().Distinct().ToArray()
                where said.Length == 1
                select said[0],
         ];
-        return same.Length == 0 ? string.Empty : $"Where devices learn, {string.Join("; ", same)}.";
+        return same.Length == 0 ? string.Empty : $"Setup: {string.Join("; ", same)}.";
     }
 
     private static string Devices(WorldOptions world)
@@ -34,7 +35,7 @@ internal static class Circumstances
         ];
         return attacks.MaliciousFraction == 0 || deeds.Length == 0
             ? "no device tampers with its labels"
-            : FormattableString.Invariant($"{100 * attacks.MaliciousFraction:0.##} % of the devices {string.Join(" and ", deeds)}");
+            : FormattableString.Invariant($"{100 * attacks.MaliciousFraction:0.##} % of devices {string.Join(" and ", deeds)}");
     }
 
     private static string Nodes(WorldOptions world) => world.Attacks.MalfunctioningMecNodes switch
@@ -55,5 +56,5 @@ internal static class Circumstances
     }
 
     private static string Data(WorldOptions world) =>
-        $"the partition of their data is {KeyChoice.Word(world.Learning.Partition.ToString())}";
+        $"the data split is {KeyChoice.Word(world.Learning.Partition.ToString())}";
 }

@@ -16,14 +16,13 @@ internal static class DelayReason
     /// <param name="numbersOf">All numbers of a run; the tables may have those of last episodes only.</param>
     /// <param name="threads">Runs at the same time, at least 1.</param>
     public static IReadOnlyList<string> Of(
-        MetricTable table, IReadOnlyList<SummaryRow> summary, IReadOnlyList<PlannedRun> runs,
+        MetricTable table, IReadOnlyList<Figure> figures, Legend legend, IReadOnlyList<PlannedRun> runs,
         Func<RunKey, IEnumerable<Measurement>> numbersOf, int threads)
     {
-        var figures = ComparisonFigures.Delay(summary);
         var differences =
             from figure in figures
             let end = figure.Positions[^1]
-            from pair in SchemeComparisons.Of(table, figure.Rows!, end)
+            from pair in SchemeComparisons.Of(table, figure.Rows!, end, legend)
             where pair.Comparison.Difference is { Low: > 0 } or { High: < 0 }
             orderby Math.Abs(pair.Comparison.Difference.Mean!.Value) descending
             select (figure, end, pair);
@@ -53,8 +52,8 @@ internal static class DelayReason
         var position = string.Format(CultureInfo.InvariantCulture, delays.Words!.At, FigureText.OfTick(at));
         return explanation.Path is not { } path ? [] :
         [
-            $"{ReportAnswer.PanelOf(delays, figures)}{SchemeStyle.Of(slow).Label} is slower than "
-                + $"{SchemeStyle.Of(fast).Label} {position}, mainly because of {Reason(explanation, path, faster)}.",
+            $"{ReportAnswer.PanelOf(delays, figures)}{legend.Label(slow)} is slower than "
+                + $"{legend.Label(fast)} {position}, mainly because of {Reason(explanation, path, faster)}.",
         ];
     }
 

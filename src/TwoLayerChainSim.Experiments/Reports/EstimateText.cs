@@ -21,11 +21,16 @@ internal static class EstimateText
         if (estimate is { StandardDeviation: null, Low: { } low, High: { } high })
         {
             // The interval of a share is not symmetric.
-            return string.Create(CultureInfo.InvariantCulture, $"{mean:0.000} [{low:0.000}, {high:0.000}]");
+            return $"{Short(mean)} [{Short(low)}, {Short(high)}]";
+
+            string Short(double value) => high <= 1 ? Fixed(value, 3) : Significant(value, 3);
         }
 
         var decimals = IsRounding(half, mean) ? Decimals(mean, 4) : DecimalsOfUncertainty(half);
-        return $"{Fixed(mean, decimals)} ± {Fixed(half, decimals)}";
+        var isCut = estimate is { Low: 0 } or { High: 1 } && !IsRounding(half, mean);
+        return isCut
+            ? $"{Fixed(mean, decimals)} [{Fixed(estimate.Low!.Value, decimals)}, {Fixed(estimate.High!.Value, decimals)}]"
+            : $"{Fixed(mean, decimals)} ± {Fixed(half, decimals)}";
     }
 
     /// <summary>E.g. <c>0.925 ± 0.004</c>, or the mean alone; the number of replications is in a column of its own.</summary>
@@ -47,6 +52,20 @@ internal static class EstimateText
         var family = comparisons == 1 ? string.Empty : $", simultaneous over {comparisons} comparisons";
         return $"{Signed(mean, decimals)} (95 % CI {Signed(low, decimals)} to {Signed(high, decimals)}{family})";
     }
+
+    /// <summary>A difference as a verb, e.g. <c>falls by 0.70 s</c>.</summary>
+    public static string OfChange(Estimate difference, string unit) => difference is { Low: <= 0, High: >= 0 } or { Mean: 0 }
+        ? "does not change significantly"
+        : $"{(difference.Mean > 0 ? "rises" : "falls")} by {Significant(Math.Abs(difference.Mean!.Value), 2)}"
+            + (unit == "1" ? "" : $" {unit}");
+
+    /// <summary>The interval that goes with <see cref="OfChange"/>, in brackets.</summary>
+    public static string IntervalOfChange(Estimate difference) => difference switch
+    {
+        { Low: { } low, High: { } high and < 0 } => $" (95 % CI {Significant(-high, 2)} to {Significant(-low, 2)})",
+        { Low: { } low, High: { } high } => $" (95 % CI {Significant(low, 2)} to {Significant(high, 2)})",
+        _ => difference.Count == 1 ? " (one replication)" : " (the same in each replication)",
+    };
 
     /// <summary>A number with a few significant digits, never in exponent form.</summary>
     public static string Significant(double value, int digits) => Fixed(value, Decimals(value, digits));

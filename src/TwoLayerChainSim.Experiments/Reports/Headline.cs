@@ -6,6 +6,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The answer as a person would say it: for each quantity one sentence that ranks the schemes, from the tables alone.</summary>
 internal static class Headline
 {
+    /// <summary>Accuracies closer than this change their order with the seed and the test set.</summary>
+    private const double SmallestRankedShare = 0.01;
+
     /// <summary>
     /// Ranks the schemes at the end of the x axis. <c>and</c> joins those that are not shown to differ from the first one among
     /// them, <c>then</c> parts those that are (paired replications, intervals simultaneous over all).
@@ -21,7 +24,7 @@ internal static class Headline
     private static string Ranking(MetricTable table, Figure figure)
     {
         var (at, words) = (figure.Positions[^1], figure.Words!);
-        var place = string.Format(CultureInfo.InvariantCulture, words.At, FigureText.OfTick(at));
+        var place = figure.LastPlace;
         var curves = figure.Curves.Where(curve => curve.At(at) is not null).OrderBy(curve => curve.At(at)!.Value.Y).ToList();
         if (!words.IsLessBetter)
         {
@@ -46,15 +49,18 @@ internal static class Headline
             }
         }
 
-        var ranks = tiers.Select(tier => string.Join(" and ", tier.Select(curve => $"{curve.Style.Label} {Value(curve)}")));
+        var ranks = tiers.Select(tier => string.Join(" and ", tier.Select(Named)));
         return tiers.Count == 1
-            ? $"No scheme is shown to be {words.Best} {place}: {ranks.Single()}."
+            ? $"No clear difference in {figure.Y.Column} {place}: {string.Join(", ", curves.Select(Named))}."
             : $"{char.ToUpperInvariant(words.Best[0])}{words.Best[1..]} {place}: {string.Join(", then ", ranks)}.";
+
+        string Named(Curve curve) => $"{curve.Style.Label} {Value(curve)}";
 
         string Value(Curve curve) => EstimateText.Significant(curve.At(at)!.Value.Y, 3) + (figure.Y.Unit == "1" ? "" : $" {figure.Y.Unit}");
 
         bool AreApart(Curve one, Curve other) =>
-            PairedComparison.Of(SchemeComparisons.Values(table, figure.Rows!, at, one.Scheme),
+            (!figure.Rows!.Metric.IsShare || Math.Abs(one.At(at)!.Value.Y - other.At(at)!.Value.Y) >= SmallestRankedShare)
+            && PairedComparison.Of(SchemeComparisons.Values(table, figure.Rows!, at, one.Scheme),
                 SchemeComparisons.Values(table, figure.Rows!, at, other.Scheme), curves.Count - 1)
                 .Difference is { Low: > 0 } or { High: < 0 };
     }

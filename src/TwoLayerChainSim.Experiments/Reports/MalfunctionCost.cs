@@ -9,20 +9,21 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class MalfunctionCost
 {
     /// <summary>A sentence with the schemes whose episodes are shown to take longer; empty without any.</summary>
-    public static string Of(MetricTable table)
+    public static string Of(MetricTable table, Legend? legend = null)
     {
+        legend ??= Legend.OfSchemes;
         var schemes = table.Of(Metrics.Delay)
             .Where(row => row.Measurement is { Episode: null, Value: not null }
                 && row.Run.ValueOf(Study.PurposeColumn) == Comparison.Malfunctions)
-            .GroupBy(row => row.Run.Scheme).OrderBy(scheme => SchemeStyle.Rank(scheme.Key)).ToArray();
+            .GroupBy(row => row.Run.Scheme).OrderBy(scheme => legend.Rank(scheme.Key)).ToArray();
         string[] costs =
         [
             .. from scheme in schemes
                let difference = PairedComparison.Of(Delays(scheme, areMet: true), Delays(scheme, areMet: false), schemes.Length).Difference
                where difference.Low > 0
-               select $"{SchemeStyle.Of(scheme.Key).Label} {EstimateText.Significant(difference.Mean!.Value, 2)} s",
+               select $"{legend.Label(scheme.Key)} {EstimateText.Significant(difference.Mean!.Value, 2)} s",
         ];
-        return costs.Length == 0 ? string.Empty : $"Such malfunctions also cost time: {string.Join(", ", costs)} an episode.";
+        return costs.Length == 0 ? string.Empty : $"These malfunctions also add delay per episode: {string.Join(", ", costs)}.";
     }
 
     private static Dictionary<(int Replication, string Task), double> Delays(IEnumerable<MetricRow> rows, bool areMet) => rows

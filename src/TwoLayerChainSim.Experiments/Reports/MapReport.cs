@@ -60,8 +60,8 @@ internal sealed class MapReport
     {
         Id = $"map-{_goal.Metric.Name}",
         Title = $"Which {Leaf(_study.Between.Key)} {_goal.Best}, by {_x.Name} and {_y.Name}",
-        Description = "Colour and marker of a cell say who is best there, its number by how much the next best is behind, in the "
-            + "mean over the replications. Where no winner is certain a cell is blank.",
+        Description = "Colour and marker show the winner of each cell, the number its mean lead over the runner-up. "
+            + "Cells without a clear winner stay blank.",
         WidthMillimetres = Figure.TwoColumns,
         Form = FigureForm.Winners,
         X = new(_study.X.Key, _study.X.Key, UnitOf(_study.X.Key)) { Names = _x.Places },
@@ -88,7 +88,7 @@ internal sealed class MapReport
         : ValueOf(run, key);
 
     private PlotStyle StyleOf(string rival) => _study.Between.Key == Scheme
-        ? SchemeStyle.Of(rival)
+        ? new Legend(_study.Between.Variants).Style(rival)
         : CurveChart.Curve(
             CsvNumbers.TryParse(rival) is null ? rival : Named(_study.Between.Key, rival),
             Array.IndexOf(_rivals, rival) % SchemeStyle.Colors.Count, CurveLine.Solid,

@@ -58,6 +58,15 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         where mean is not null
         select (Metric: metric, Mean: mean));
 
+    /// <summary>The table of the load for people: its title names the bottleneck, which files hold as a code.</summary>
+    public static ResultTable WithBottleneck(ResultTable load, RunMeans means)
+    {
+        var busiest = Enum.GetValues<StationKind>().MaxBy(kind => means.OfAll(LoadMetrics.Busy[(int)kind]));
+        return OfRuns(
+            load.Name, $"{load.Title}. Bottleneck: {busiest.ToString().ToLowerInvariant()}",
+            LoadMetrics.All.Where(metric => metric.Name != "binding_station"), means);
+    }
+
     /// <summary>Every point of the figures, a row each.</summary>
     public static ResultTable Points(IReadOnlyList<Figure> figures) => ResultTable.Of(
         "points",

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class ParetoAnswer
 {
     /// <summary>Of each figure who is not dominated, and how much each incentive changes against the first one.</summary>
-    public static IReadOnlyList<string> Of(MetricTable table, IReadOnlyList<Figure> figures) =>
-        [.. figures.SelectMany(figure => Changes(table, figure).Prepend(Front(figure)))];
+    public static IReadOnlyList<string> Of(MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
+        [.. figures.SelectMany(figure => Changes(table, figure, legend ?? Legend.OfSchemes).Prepend(Front(figure)))];
 
     private static string Front(Figure figure)
     {
@@ -17,7 +17,7 @@ internal static class ParetoAnswer
         return $"Not dominated in {quantities} together, by the means: {string.Join("; ", front)}.";
     }
 
-    private static IEnumerable<string> Changes(MetricTable table, Figure figure)
+    private static IEnumerable<string> Changes(MetricTable table, Figure figure, Legend legend)
     {
         foreach (var scheme in figure.Curves.GroupBy(point => point.Scheme))
         {
@@ -30,7 +30,7 @@ internal static class ParetoAnswer
                     let comparison = PairedComparison.Of(Values(table, other, axis), Values(table, first, axis))
                     select $"{axis.Column} {EstimateText.OfDifference(comparison.Difference)}{(axis.Unit == "1" ? "" : $" {axis.Unit}")}";
                 var against = first.Incentive == "none" ? "no incentive" : SchemeStyle.Of(first.Incentive).Label;
-                yield return $"{SchemeStyle.Of(other.Incentive).Label} against {against} in {SchemeStyle.Of(scheme.Key).Label}: "
+                yield return $"{SchemeStyle.Of(other.Incentive).Label} against {against} in {legend.Label(scheme.Key)}: "
                     + $"{string.Join(", ", changes)}.";
             }
         }

@@ -30,35 +30,17 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     public IEnumerable<string> RemarksOn(ExperimentFacts facts) =>
         new[] { facts.Setting, Remark, Glossary.Of(Answer) }.Where(remark => remark.Length > 0);
 
-    /// <summary>The content of compare and run; where incentives are compared, each curve would be one of many.</summary>
-    public static ReportContent OfComparison(MetricTable table, IReadOnlyList<SummaryRow> summary)
-    {
-        var pieces = new Salvage();
-        var hasIncentives = summary.Any(row => row.ValueOf(ParetoFigures.Incentive).Length > 0);
-        var pareto = pieces.Make("the comparison of incentives", () => ParetoFigures.From(summary), []);
-        var curves = pieces.Make("the curves of the schemes", () => hasIncentives ? [] : ComparisonFigures.From(summary), []);
-        var stages = pieces.Make<IReadOnlyList<Figure>>(
-            "the stages of the delay",
-            () => [.. StageFigures.Beside([.. curves.Where(figure => figure.Rows!.XKey is not null)], summary)], []);
-        var headline = pieces.Make("the ranking of the schemes", () => Headline.Of(table, curves), []);
-        var details = pieces.Make("the comparison of the schemes in pairs", () => ReportAnswer.Of(table, curves), []);
-        var changes = pieces.Make("the answer about incentives", () => ParetoAnswer.Of(table, pareto), []);
-        var scores = pieces.Make("the time to an accuracy", () => curves.Count == 0 ? [] : SchemeScores.Of(table), []);
-        return new(
-            [.. curves, .. SchemeScores.Figures(scores), .. stages, .. pareto],
-            [.. headline.Count > 0 ? headline : details, .. SchemeScores.Sentences(scores), .. changes])
-        {
-            Tables = SchemeScores.Tables(scores),
-            Remark = pieces.Make("the cost of malfunctions", () => MalfunctionCost.Of(table), string.Empty),
-            Details = headline.Count > 0 ? details : [],
-            LeftOut = pieces.LeftOut,
-        };
-    }
+    /// <summary>The same with the table that names the variants.</summary>
+    public ReportContent Naming(Legend legend) => this with { Tables = Tables with { Exact = [.. Tables.Exact, .. legend.Tables] } };
 
-    public static ReportContent OfStress(MetricTable table, IReadOnlyList<SummaryRow> summary)
+    /// <summary>The content of run, and of any table of plain schemes.</summary>
+    public static ReportContent OfComparison(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
+        new ComparisonReport(new(), null).Of(table, summary);
+
+    public static ReportContent OfStress(IReadOnlyList<SummaryRow> summary, Legend legend)
     {
         var pieces = new Salvage();
-        var results = StressResults.From(summary);
+        var results = StressResults.From(summary) with { Legend = legend };
         var figures = pieces.Make("the figures", () => StressFigures.From(results), []);
         return new(figures, pieces.Make("the answer in words", () => StressAnswer.Of(results), [])) { LeftOut = pieces.LeftOut };
     }

@@ -10,8 +10,9 @@ internal static class ReportAnswer
     /// For each figure the values at the end of the x axis and how the first scheme compares there; for a swept key also the
     /// values at its start and the growth between.
     /// </summary>
-    public static IReadOnlyList<string> Of(MetricTable table, IReadOnlyList<Figure> figures) =>
-        [.. figures.SelectMany(figure => Sentences(table, figure).Select(sentence => PanelOf(figure, figures) + sentence))];
+    public static IReadOnlyList<string> Of(MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
+        [.. figures.SelectMany(figure => Sentences(table, figure, legend ?? Legend.OfSchemes)
+            .Select(sentence => PanelOf(figure, figures) + sentence))];
 
     /// <summary>E.g. <c>Task 1: </c> when the tasks have figures of their own.</summary>
     public static string PanelOf(Figure figure, IReadOnlyList<Figure> figures)
@@ -20,7 +21,7 @@ internal static class ReportAnswer
         return panel.Length == 0 || figure.IsAlone(figures) ? string.Empty : $"{char.ToUpperInvariant(panel[0])}{panel[1..]}: ";
     }
 
-    private static IEnumerable<string> Sentences(MetricTable table, Figure figure)
+    private static IEnumerable<string> Sentences(MetricTable table, Figure figure, Legend legend)
     {
         var (first, last, quantity, words) = (figure.Positions[0], figure.Positions[^1], figure.Y.TitleWithUnit, figure.Words!);
         if (figure.Rows!.XKey is null || first == last)
@@ -34,15 +35,15 @@ internal static class ReportAnswer
             yield return $"Growth factor between the two: {Growth(figure, first, last)}.";
         }
 
-        var comparisons = SchemeComparisons.Of(table, figure.Rows, last);
+        var comparisons = SchemeComparisons.Of(table, figure.Rows, last, legend);
         foreach (var (scheme, other, comparison) in comparisons)
         {
             var difference = comparison.Difference;
             var finding = difference.Low is null ? "cannot be compared statistically with"
                 : difference.Low > 0 ? $"is {words.More} than"
-                : difference.High < 0 ? $"is {words.Less} than" : "is not shown to differ from";
+                : difference.High < 0 ? $"is {words.Less} than" : "does not differ significantly from";
             var unpaired = comparison.Unpaired > 0 ? $", without a partner {comparison.Unpaired}" : string.Empty;
-            yield return $"{SchemeStyle.Of(scheme).Label} {finding} {SchemeStyle.Of(other).Label} {At(figure, last)}: difference "
+            yield return $"{legend.Label(scheme)} {finding} {legend.Label(other)} {At(figure, last)}: difference "
                 + $"{EstimateText.OfDifference(difference, comparisons.Count)}, {difference.Count} pairs of replications"
                 + $"{unpaired}.";
         }
@@ -68,10 +69,10 @@ internal static class SchemeComparisons
     /// <summary>The first scheme (two-layer where it is present) against each other one, in the order of legends.</summary>
     /// <param name="x">A position on its x axis.</param>
     public static IReadOnlyList<(string First, string Other, PairedComparison Comparison)> Of(
-        MetricTable table, FigureRows rows, double x)
+        MetricTable table, FigureRows rows, double x, Legend? legend = null)
     {
         var schemes = table.Of(rows.Metric).Where(row => rows.IsAt(x, row)).Select(row => row.Run.Scheme).Distinct()
-            .OrderBy(SchemeStyle.Rank).ThenBy(scheme => scheme, StringComparer.Ordinal).ToArray();
+            .OrderBy((legend ?? Legend.OfSchemes).Rank).ThenBy(scheme => scheme, StringComparer.Ordinal).ToArray();
         return [.. schemes.Skip(1).Select(other => (schemes[0], other, PairedComparison.Of(
             Values(table, rows, x, schemes[0]), Values(table, rows, x, other), schemes.Length - 1)))];
     }

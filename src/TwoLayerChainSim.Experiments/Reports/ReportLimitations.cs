@@ -18,7 +18,7 @@ internal static class ReportLimitations
     /// <summary>Says where some of the compared runs judge updates by clean samples that others do not have.</summary>
     public static IEnumerable<string> OfChecks(IEnumerable<PlannedRun> runs)
     {
-        var judges = runs.Where(run => run.Trains).Select(run => run.Scenario.Settings)
+        var judges = runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)
             .Select(settings => (Scheme: SchemeCatalog.Find(settings.Scheme), Settings: settings))
             .Where(run => !run.Scheme.IgnoresAttacks)
             .Select(run => (run.Scheme.Name, Check: run.Scheme.Check(run.Settings.World, run.Settings.Schemes)))
@@ -28,8 +28,8 @@ internal static class ReportLimitations
                 judge => $"{SchemeStyle.Of(judge.Name).Label} (check: {KeyChoice.Word(judge.Check.ToString())})");
         return judges.Count < 2 ? [] :
         [
-            $"Not all compared have the same knowledge: clean samples at the MEC nodes, by which updates are judged, belong to "
-                + $"{string.Join(", ", judges[true])}, not to {string.Join(", ", judges[false])}. They are worth a lot by themselves.",
+            $"Not like for like: clean reference data filter the updates of {string.Join(", ", judges[true])}, "
+                + $"but not those of {string.Join(", ", judges[false])}. Much of a gap can come from the filter.",
         ];
     }
 

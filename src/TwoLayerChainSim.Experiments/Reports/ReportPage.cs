@@ -66,7 +66,7 @@ internal static class ReportPage
         var state = facts.IsInterrupted ? "Interrupted: " : string.Empty;
         html.Add($"<header><h1>{facts.Title}</h1>");
         html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.")
-            .Add($"{state}{completed.Sum()} of {completed.Length} planned runs used.</p></header>");
+            .Add($"{state}{completed.Sum()} of {completed.Length} planned runs completed.</p></header>");
     }
 
     private static void AddVerdicts(Html html, ExperimentFacts facts)

@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal sealed record SchemeScore(
     string Scheme, string Panel, Estimate Accuracy, double? Delay, double Target, TargetTimes Times)
 {
-    public string Label => SchemeStyle.Of(Scheme).Label;
+    public required string Label { get; init; }
 
     /// <summary>The median time to the target, or that it is longer than the longest run.</summary>
     public string Time => Times.Median is { } median
@@ -27,7 +27,7 @@ internal sealed record SchemeScore(
 internal static class SchemeScores
 {
     /// <summary>The scores, the soonest first; none where nothing is learned.</summary>
-    public static ImmutableArray<SchemeScore> Of(MetricTable table)
+    public static ImmutableArray<SchemeScore> Of(MetricTable table, Legend legend)
     {
         var accuracies = RowsBySeries(table.Of(Metrics.Accuracy));
         var delays = RowsBySeries(table.Of(Metrics.Delay).Where(row => row.Measurement.Episode is not null));
@@ -40,23 +40,27 @@ internal static class SchemeScores
                 select new SchemeScore(
                     series.Key.Scheme,
                     series.Key.Panel,
-                    Estimate.OfMean([.. ValuesOf(accuracies[series.Key].Where(row => row.Measurement.Episode == last))]),
+                    Estimate.OfMean([.. ValuesOf(accuracies[series.Key].Where(row => row.Measurement.Episode == last))])
+                        .CutTo(Metrics.Accuracy),
                     new TargetTimes([.. ValuesOf(delays[series.Key]).Order()], []).Median,
                     ValuesOf(series.Where(row => row.Measurement.Metric == target.Value)).First(),
-                    TargetTimes.Of(target, series)));
+                    TargetTimes.Of(target, series))
+                {
+                    Label = legend.Label(series.Key.Scheme),
+                });
         }
 
         return
         [
             .. scores.OrderBy(score => score.Panel, StringComparer.Ordinal).ThenBy(score => score.Target)
-                .ThenBy(score => score.Times.Median ?? double.PositiveInfinity).ThenBy(score => SchemeStyle.Rank(score.Scheme)),
+                .ThenBy(score => score.Times.Median ?? double.PositiveInfinity).ThenBy(score => legend.Rank(score.Scheme)),
         ];
     }
 
     /// <summary>One line a scheme and target.</summary>
     public static OutcomeTables Tables(ImmutableArray<SchemeScore> scores)
     {
-        const string Name = "scores", Title = "Accuracy after the last episode, and time to an accuracy";
+        const string Name = "scores", Title = "Final accuracy, median episode, and median time to the target accuracy";
         if (scores.IsEmpty)
         {
             return new([], []);
@@ -86,22 +90,22 @@ internal static class SchemeScores
             new("Scheme", score => score.Label),
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
             new("Accuracy", score => EstimateText.InTable(score.Accuracy)),
-            new("Episode (s), median", score => score.Delay),
+            new("Episode (s)", score => score.Delay),
             new("Target", score => score.Target),
-            new("Time to it (s), median", score => score.Time),
-            new("Runs that reach it", score => score.Reached),
+            new("Time (s)", score => score.Time),
+            new("Reached", score => score.Reached),
         ];
         return new([exact], [ResultTable.Of(Name, Title, [.. columns], scores) with { KeyColumns = hasPanels ? 2 : 1 }]);
     }
 
     /// <summary>Bars with the median times, one for each target; a scheme whose median run never gets there has none.</summary>
-    public static IEnumerable<Figure> Figures(ImmutableArray<SchemeScore> scores)
+    public static IEnumerable<Figure> Figures(ImmutableArray<SchemeScore> scores, Legend legend)
     {
         var panels = scores.Where(score => score.Times.Median is not null).GroupBy(score => score.Panel).ToArray();
         foreach (var panel in panels)
         {
             string[] schemes = [.. scores.Where(score => score.Panel == panel.Key).Select(score => score.Scheme).Distinct()
-                .OrderBy(SchemeStyle.Rank)];
+                .OrderBy(legend.Rank)];
             var rows = new FigureRows(AccuracyTarget.At(1).Time, null, panel.Key);
             yield return CurveChart.WithBars(new()
             {
@@ -110,7 +114,8 @@ internal static class SchemeScores
                 Description = "Simulated time until the global model first reaches an accuracy, median over the runs, one bar per scheme "
                     + "and accuracy. Whiskers are the shortest and the longest run. A scheme without a bar does not get there in most "
                     + "runs.",
-                X = new("scheme", "Scheme", "1") { Names = [.. schemes.Select(scheme => SchemeStyle.Of(scheme).Label)] },
+                WidthMillimetres = schemes.Length > 3 ? Figure.TwoColumns : Figure.OneColumn,
+                X = new("scheme", "Scheme", "1") { Names = [.. schemes.Select(legend.Label)] },
                 Y = FigureAxis.Of(AccuracyTarget.At(1).Time, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
                 Curves =
@@ -136,7 +141,7 @@ internal static class SchemeScores
 
         var first = scores.Where(score => score.Target == scores[0].Target).ToArray();
         var there = first.Where(score => score.Times.Median is not null).Select(score => $"{score.Label} {score.Time} s");
-        var never = first.Where(score => score.Times.Median is null).Select(score => $"{score.Label} in {score.Reached} runs");
+        var never = first.Where(score => score.Times.Median is null).Select(score => $"{score.Label} (reached in {score.Reached} runs)");
         yield return string.Create(CultureInfo.InvariantCulture, $"Time to an accuracy of {scores[0].Target} (median): ")
             + $"{string.Join(", then ", [.. there, .. never])}.";
     }

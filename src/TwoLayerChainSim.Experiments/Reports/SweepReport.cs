@@ -7,8 +7,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>What the verb sweep shows: a metric over the first axis, with a curve for each combination of the others.</summary>
 /// <param name="planned">The runs in the order in which the values of the axes were given.</param>
-internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes, IEnumerable<RunKey> planned)
+internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes, IEnumerable<RunKey> planned, Legend? names = null)
 {
+    private readonly Legend _legend = names ?? Legend.OfSchemes;
     private readonly string[] _places = [.. planned.Select(run => ValueOf(run, axes[0])).Distinct()];
     private readonly string[] _points = [.. planned.Select(run => PointOf(run, axes)).Distinct()];
 
@@ -24,7 +25,7 @@ internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes,
             [
                 .. measured.SelectMany(one => IsTable && one.Metric.IsShare
                     ? Maps(one.Metric, one.Curves)
-                    : [Figure(one.Metric, [.. one.Curves.Select(Drawn)])]),
+                    : [Figure(one.Metric, [.. one.Curves.Select((runs, i) => Drawn(one.Metric, runs, i))])]),
             ],
             [.. measured.SelectMany(one => one.Curves.Select(runs => Difference(one.Metric, runs, one.Curves.Length)).OfType<string>())]);
     }
@@ -39,16 +40,17 @@ internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes,
         let place = map.Key.Length == 0 ? "" : $", {map.Key}"
         select Figure(metric, [.. map.Reverse().Select((runs, i) =>
         {
-            var row = Drawn(runs, i);
+            var row = Drawn(metric, runs, i);
             var name = ValueOf(runs[0].Key, axes[1]);
-            return row with { Place = i + 1, Style = row.Style with { Label = axes[1] == Scheme ? SchemeStyle.Of(name).Label : name } };
+            return row with { Place = i + 1, Style = row.Style with { Label = axes[1] == Scheme ? _legend.Label(name) : name } };
         })]) with
         {
             Id = string.Join(
                 '-', [metric.Name.Replace('_', '-'), "map", .. map.Key.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)]),
             Title = $"{Title(metric)} by {Leaf(axes[0])} and {Leaf(axes[1])}{place}",
-            Description = $"{Title(metric)} at the end of a run, mean over replications{place}. Darker is more.",
+            Description = $"{Title(metric)} at the end of a run, mean over replications{place}. Darker means higher.",
             Form = FigureForm.Cells,
+            X = new(axes[0], axes[0], "1") { Names = [.. _places] },
             Y = FigureAxis.Of(metric, Title(metric)),
             CurveAxis = new(axes[1], Leaf(axes[1]), "1") { Names = [.. map.Reverse().Select(runs => ValueOf(runs[0].Key, axes[1]))] },
         };
@@ -68,11 +70,11 @@ internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes,
         var figure = CurveChart.Of(
             $"{metric.Name.Replace('_', '-')}-by-{Leaf(axes[0])}",
             $"{Title(metric)} by {axes[0]}",
-            $"{Title(metric)} of a run over {axes[0]}, a curve for each value of the other axes. Bands are 95 % confidence intervals "
-                + "of the mean over replications.",
+            $"{Title(metric)} of a run over {axes[0]}, a curve for each value of the other axes. Bands and whiskers are 95 % "
+                + "confidence intervals of the mean over replications.",
             new(axes[0], axes[0], UnitOf(axes[0]), HasNumbers && Ticks.AreWide(points.Select(point => point.X)))
             {
-                Names = HasNumbers ? [] : [.. _places],
+                Names = HasNumbers ? [] : [.. _places.Select(NameOf)],
             },
             FigureAxis.Of(metric, Title(metric)) with { IsLogarithmic = HasNumbers && Ticks.AreWide(points.Select(point => point.Y)) },
             curves) with
@@ -82,14 +84,15 @@ internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes,
         return HasNumbers ? figure : CurveChart.WithBars(figure);
     }
 
-    private Curve Drawn(SweptRun[] runs, int index)
+    private Curve Drawn(Metric metric, SweptRun[] runs, int index)
     {
         const int colors = 5;
         var values = axes.Skip(1).Select(axis => (Axis: axis, Value: ValueOf(runs[0].Key, axis))).ToArray();
         var curve = CurveChart.Curve(Label(runs), index % colors, (CurveLine)(index / colors % 3), Array.Empty<(double, double)>());
         return curve with
         {
-            Style = values is [(Scheme, var scheme)] ? SchemeStyle.Of(scheme) : curve.Style,
+            Scheme = !_legend.HasVariants || values is [] ? curve.Scheme : string.Join('-', values.Select(value => value.Value)),
+            Style = values is [(Scheme, var scheme)] ? _legend.Style(scheme) : curve.Style,
             Points =
             [
                 .. from run in runs
@@ -97,7 +100,7 @@ internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes,
                    let known = point.OfType<double>().ToArray()
                    where known.Length > 0
                    orderby point.Key
-                   select new CurvePoint(point.Key, Estimate.OfMean(known), point.Count() - known.Length),
+                   select new CurvePoint(point.Key, Estimate.OfMean(known).CutTo(metric), point.Count() - known.Length),
             ],
         };
     }
@@ -108,19 +111,22 @@ internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes,
         var (first, last) = (runs.Min(run => run.X), runs.Max(run => run.X));
         var (before, after) = (At(first), At(last));
         var difference = PairedComparison.Of(after, before, comparisons).Difference;
+        var subject = axes is [Scheme] ? Title(metric) : $"With {Label(runs)}, {Title(metric).ToLowerInvariant()}";
         return first == last || difference.Mean is null ? null
-            : $"{Title(metric)} of {Label(runs)} at {axes[0]} = {Place(last)} minus that at {Place(first)}: "
-                + $"{EstimateText.OfDifference(difference, comparisons)}{(metric.Unit == "1" ? string.Empty : $", in {metric.Unit}")}.";
+            : $"{subject} {EstimateText.OfChange(difference, metric.Unit)} from {(axes[0] == Scheme ? "" : $"{Leaf(axes[0])} ")}"
+                + $"{Place(first)} to {Place(last)}{EstimateText.IntervalOfChange(difference)}.";
 
         Dictionary<int, double> At(double x) => runs.Where(run => run.X == x && run.Value is not null)
             .ToDictionary(run => run.Key.Replication, run => run.Value!.Value);
-        string Place(double x) => HasNumbers ? FigureText.OfTick(x) : _places[(int)x - 1];
+        string Place(double x) => HasNumbers ? Quantity(axes[0], x) : NameOf(_places[(int)x - 1]);
     }
 
     /// <summary>What tells the curve apart: the other axes; without any the scheme, unless that is on the first one.</summary>
     private string Label(SweptRun[] runs) => axes.Count > 1
-        ? string.Join(", ", axes.Skip(1).Select(axis => Named(axis, ValueOf(runs[0].Key, axis))))
+        ? string.Join(", ", axes.Skip(1).Select(axis => Named(axis, ValueOf(runs[0].Key, axis), _legend)))
         : axes[0] == Scheme ? "every scheme" : Named(Scheme, runs[0].Key.Scheme);
+
+    private string NameOf(string place) => axes[0] == Scheme ? _legend.Label(place) : place;
 
     private double X(RunKey run) => HasNumbers
         ? CsvNumbers.TryParse(ValueOf(run, axes[0]))!.Value

@@ -28,8 +28,8 @@ internal static class Swept
         .Average(task => task.MaxBy(measurement => measurement.Episode ?? int.MaxValue).Value);
 
     /// <summary>An axis at one of its values, for people.</summary>
-    public static string Named(string axis, string value) =>
-        axis == Scheme ? SchemeStyle.Of(value).Label : $"{Leaf(axis)} {value}";
+    public static string Named(string axis, string value, Legend? legend = null) =>
+        axis == Scheme ? (legend ?? Legend.OfSchemes).Label(value) : $"{Leaf(axis)} {value}";
 
     /// <summary>An axis without its sections.</summary>
     public static string Leaf(string axis) => string.Join("-", axis.Split('+').Select(key => key[(key.LastIndexOf('.') + 1)..]));
@@ -39,4 +39,13 @@ internal static class Swept
         ScenarioKeys.IndexOf(axis) is >= 0 and var index ? ScenarioKeys.All[index].Dimension?.SiUnit ?? "1" : "1";
 
     public static string Title(Metric metric) => char.ToUpperInvariant(metric.Name[0]) + metric.Name[1..].Replace('_', ' ');
+
+    /// <summary>A value of an axis with a handy unit, such as <c>20 Mbit/s</c>.</summary>
+    public static string Quantity(string axis, double value)
+    {
+        var unit = UnitOf(axis);
+        var thousands = unit is "bit/s" or "Hz" or "bit" && value >= 1 ? Math.Min(3, (int)Math.Log10(value) / 3) : 0;
+        var number = (value / Math.Pow(1000, thousands)).ToString("G12", CultureInfo.InvariantCulture);
+        return unit == "1" ? number : $"{number} {new[] { "", "k", "M", "G" }[thousands]}{unit}";
+    }
 }

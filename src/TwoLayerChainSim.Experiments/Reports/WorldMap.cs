@@ -14,7 +14,7 @@ internal sealed class WorldMap : IReportMap
 {
     public const string Id = "world";
 
-    public const string Title = "Who is where";
+    public const string Title = "Map of the scenario";
 
     /// <summary>Devices and links of a map that people can read; larger worlds have none.</summary>
     private const int MostParts = 2000;

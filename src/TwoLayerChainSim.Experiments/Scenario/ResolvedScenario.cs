@@ -60,11 +60,14 @@ internal sealed class ResolvedScenario
     }
 
     /// <summary>The same scenario with other values, checked like the first one.</summary>
-    public ScenarioReadResult With(params IEnumerable<ScenarioOverride> overrides)
+    public ScenarioReadResult With(params IEnumerable<ScenarioOverride> overrides) => WithChanges([], overrides);
+
+    /// <summary>The same with the changes of a variant, then other values.</summary>
+    public ScenarioReadResult WithChanges(IEnumerable<ResolvedValue> changes, IEnumerable<ScenarioOverride> overrides)
     {
         var diagnostics = new DiagnosticList();
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
-        binder.BindResolved(Values);
+        binder.BindResolved(Values.Concat(changes));
         binder.BindOverrides(overrides);
         var read = ScenarioResolver.Resolve(binder.Written, diagnostics);
         return _program is null ? read : read with { Scenario = read.Scenario?.Knowing(_program) };
@@ -80,7 +83,8 @@ internal sealed class ResolvedScenario
     {
         var yaml = new StringBuilder(FirstLine + "\n");
         var section = "";
-        foreach (var (key, value, _) in Portable)
+        var varies = Settings.Compare is not { Variants.IsEmpty: true, WhatIf.IsEmpty: true, HasEdge: false };
+        foreach (var (key, value, origin) in Portable)
         {
             if (key.Section != section)
             {
@@ -88,7 +92,10 @@ internal sealed class ResolvedScenario
                 yaml.Append(section).Append(":\n");
             }
 
-            yaml.Append(section.Length == 0 ? "" : "  ").Append(key.Leaf).Append(": ").Append(value.Yaml).Append('\n');
+            // Written out, such a default would no longer follow what a variant changes.
+            var follows = varies && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path);
+            yaml.Append(section.Length == 0 ? "" : "  ").Append(follows ? "# " : "")
+                .Append(key.Leaf).Append(": ").Append(value.Yaml).Append('\n');
         }
 
         return yaml.ToString();

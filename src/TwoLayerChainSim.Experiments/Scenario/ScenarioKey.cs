@@ -22,6 +22,7 @@ internal enum KeyKind
     Folder,
     FaultList,
     Command,
+    Variants,
 }
 
 /// <summary>One line of the table of scenario keys; reader, validator, <c>--set</c>, <c>list</c> and documents are fed by it.</summary>
@@ -87,6 +88,7 @@ internal sealed record ScenarioKey
         KeyKind.Text => "one line of at most 200 characters that does not start with = + - @",
         KeyKind.File => "none, or an existing file",
         KeyKind.Command => "a list [program, argument, ...], or []",
+        KeyKind.Variants => "names with the keys that each changes, such as {No D2D: {d2d.enabled: false}}, or {}",
         KeyKind.FaultList => "a list of faults such as {kind: crash, count: 1}, or []",
         _ => "none, or an existing folder",
     };

@@ -67,6 +67,7 @@ internal static class ScenarioSchema
         KeyKind.WholeList => List(Range("integer", key)),
         KeyKind.NumberList => List(Range("number", key)),
         KeyKind.TextList or KeyKind.Command => List(new() { ["type"] = "string" }),
+        KeyKind.Variants => new() { ["type"] = "object", ["additionalProperties"] = new JsonObject { ["type"] = "object" } },
         KeyKind.FaultList => List(Section(Keys.FaultKeys.All)),
         _ => new() { ["type"] = new JsonArray("string", "number") }, // A name may consist of digits.
     };

@@ -12,6 +12,9 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
     /// <summary>The faults of a list of faults, else empty.</summary>
     public ImmutableArray<ScenarioFault> Faults { get; init; } = [];
 
+    /// <summary>The variants of a key that names some, else empty.</summary>
+    public ImmutableArray<Variant> Variants { get; init; } = [];
+
     /// <summary>The folder to which paths in a command are relative, else empty.</summary>
     public string Folder { get; init; } = "";
 

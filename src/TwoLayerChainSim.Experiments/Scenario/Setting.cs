@@ -25,6 +25,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         KeyKind.Boolean => value.Number != 0,
         KeyKind.WholeOrWord => value.Text == Key.Unset ? null : (int)value.Number,
         KeyKind.FaultList => value.Faults,
+        KeyKind.Variants => value.Variants,
         KeyKind.Command => new ProgramCommand(value.Items, value.Folder),
         KeyKind.WholeList => value.Items.Select(item => int.Parse(item, CultureInfo.InvariantCulture)).ToImmutableArray(),
         KeyKind.NumberList => value.Items.Select(item => double.Parse(item, CultureInfo.InvariantCulture)).ToImmutableArray(),
@@ -78,6 +79,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
             Path = section.Length == 0 ? leaf : $"{section}.{leaf}",
             Kind = type != property.PropertyType
                 ? type == typeof(ScenarioFault) ? KeyKind.FaultList
+                    : type == typeof(Variant) ? KeyKind.Variants
                     : type == typeof(int) ? KeyKind.WholeList
                     : type == typeof(double) ? KeyKind.NumberList
                     : choices.IsEmpty ? KeyKind.TextList : KeyKind.ChoiceList
@@ -118,6 +120,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         Enum member => KeyChoice.Word(member.ToString()),
         string text => text,
         ProgramCommand command => Text(command.Words, null, setting),
+        ImmutableArray<Variant> => "{}",
         IEnumerable list => $"[{string.Join(", ", list.Cast<object>().Select(item => Text(item, null, setting)))}]",
         SimDuration time => dimension!.Write(time.TotalSeconds, setting),
         SimTime time => dimension!.Write(time.TotalSeconds, setting),

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
@@ -63,6 +64,19 @@ internal sealed record CompareSettings
     [Setting("Whether to add a delay figure that counts only the delays the paper states (delays: stated)",
         "Feng 2022, Fig. 5b")]
     public bool StatedDelays { get; init; }
+
+    [Setting("Named curves that replace the lists of schemes in compare, sweep, stress, map and why", "[P]", Before = "{}")]
+    public ImmutableArray<Variant> Variants { get; init; } = [];
+
+    [EnvironmentSetting(
+        "Environment that compare uses in place of feng2022; the figure of stated delays then keeps the paper's conditions", "[P]",
+        Before = "feng2022")]
+    public string Edge { get; init; } = EnvironmentCatalog.Feng2022.Name;
+
+    [Setting("Named changes that compare tries one by one, to say which of them change the winner", "[P]", Before = "{}")]
+    public ImmutableArray<Variant> WhatIf { get; init; } = [];
+
+    public bool HasEdge => Edge != EnvironmentCatalog.Feng2022.Name;
 }
 
 /// <summary>The verb sweep: what varies.</summary>

@@ -61,19 +61,22 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
             + (_captured == 0 ? string.Empty : $"; captured by a coalition: {_captured} of the decisions");
         if (problems.Length == 0)
         {
-            return $"{Rows.Length} ledgers with {Rows.Sum(entry => entry.Verdict.Blocks)} blocks verify{remarks}";
+            return (Rows.Length == 1 ? "The ledger is" : $"All {Rows.Length:N0} ledgers are")
+                + $" safe and live ({Rows.Sum(entry => entry.Verdict.Blocks):N0} blocks verify){remarks}";
         }
 
         var diverged = problems.Count(problem => problem.Verdict.Kind == VerdictKind.Diverged);
-        return $"of {Rows.Length} ledgers {problems.Length - diverged} without progress, {diverged} diverged: "
-            + First(problems) + remarks;
+        var fate = diverged == 0 ? "stopped making progress"
+            : diverged == problems.Length ? "diverged" : $"failed ({diverged} diverged, the others stopped making progress)";
+        var foreseen = expected is { } kinds && Rows.All(entry => kinds.Contains(entry.Verdict.Kind)) ? ", as the scenario expects" : "";
+        return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {fate}{foreseen}: {First(problems)}{remarks}";
     }
 
     private static string Swept(RunKey run) => string.Concat(run.Swept.Select(swept => $"{swept}, "));
 
     private static string First(LedgerRow[] problems)
     {
-        const int most = 5;
+        var most = problems.Any(problem => problem.Run.Swept.Count > 0) ? 1 : 5; // Points of a study have long names.
         var sentences = problems
             .OrderByDescending(problem => problem.Verdict.Kind)
             .ThenBy(problem => problem.Run.Scheme, StringComparer.Ordinal)
@@ -82,6 +85,6 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
             .ThenBy(problem => problem.Verdict.Chain, StringComparer.Ordinal)
             .Select(problem => $"{problem.Verdict.Chain} of {problem.Run.Scheme}, {Swept(problem.Run)}replication "
                 + $"{problem.Run.Replication}: {problem.Verdict.Problem}");
-        return string.Join("; ", sentences.Take(most)) + (problems.Length > most ? "; …" : string.Empty);
+        return string.Join("; ", sentences.Take(most)) + (problems.Length > most ? "; the rest are in verdicts.csv" : string.Empty);
     }
 }

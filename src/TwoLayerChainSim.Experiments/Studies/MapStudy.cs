@@ -8,7 +8,7 @@ internal sealed class MapStudy
     /// <exception cref="InputException">An axis is missing or cannot be used.</exception>
     public MapStudy(ResolvedScenario scenario)
     {
-        (X, Y, Between) = (AxisOf("map.x"), AxisOf("map.y"), AxisOf("map.between"));
+        (X, Y, Between) = (AxisOf("map.x"), AxisOf("map.y"), Axis.OfVariants(scenario) ?? AxisOf("map.between"));
         if (Between.Values.Length < 2)
         {
             throw new InputException($"{Between.Source}: found one value; allowed: two or more that compete");

@@ -27,7 +27,8 @@ internal sealed record Preparation(
         var data = learning.DistinctBy(run => DataSource.IdentityOf(run.Scenario)).ToDictionary(
             run => DataSource.IdentityOf(run.Scenario),
             run => At(run.Scenario, () => DataSource.Load(run.Scenario), "learning.data-directory"));
-        var alike = runs.Where(run => run.Trains && SchemeCatalog.Find(run.Key.Scheme).TrainsAll).Select(run => run.Key.Scheme);
+        var alike = runs.Where(run => run.Trains && SchemeCatalog.Find(run.Scenario.Settings.Scheme).TrainsAll)
+            .Select(run => run.Key.Scheme);
         var common = alike.Distinct().Count() > 1 ? new CommonTraining() : null;
         var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(point => point, point => At(
             point,

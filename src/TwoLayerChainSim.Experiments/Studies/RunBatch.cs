@@ -104,7 +104,7 @@ internal sealed class RunBatch
         var (reports, verdicts) = (new List<EpisodeReport>(), ImmutableArray<ChainVerdict>.Empty);
         var setUp = Array.Empty<Measurement>();
         ParallelLoop.For(
-            SchemeCatalog.Find(planned.Key.Scheme).HasSetUp ? 2 : 1,
+            SchemeCatalog.Find(planned.Scenario.Settings.Scheme).HasSetUp ? 2 : 1,
             part =>
             {
                 if (part == 0)

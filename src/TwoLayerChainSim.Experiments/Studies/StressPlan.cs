@@ -24,6 +24,8 @@ internal sealed class StressPlan(ResolvedScenario scenario)
 
     private readonly StressSettings _stress = scenario.Settings.Stress;
 
+    private readonly Axis _schemes = Axis.OfCurves(scenario, "stress.schemes");
+
     private readonly int[] _byzantine =
         [.. scenario.Settings.Stress.ByzantineMecNodes.Where(nodes => nodes <= scenario.Settings.World.MecNodes)];
 
@@ -52,7 +54,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     private IEnumerable<PlannedRun> Training()
     {
         var usual = scenario.Settings.World.Attacks.MalfunctioningMecNodes;
-        return Training(_stress.Schemes[..1], _byzantine.Append(usual).Distinct()).Concat(Training(_stress.Schemes[1..], [usual]));
+        return Training(_schemes.Values[..1], _byzantine.Append(usual).Distinct()).Concat(Training(_schemes.Values[1..], [usual]));
     }
 
     private ImmutableArray<PlannedRun> Training(ImmutableArray<string> schemes, IEnumerable<int> malfunctioning)
@@ -61,7 +63,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
         return new Study(
             scenario,
             [
-                new("scheme", schemes),
+                _schemes.Only(schemes),
                 new("attacks.malfunctioning-mec-nodes", nodes) { Column = new(ByzantineMecNodes, nodes) },
                 new("attacks.malicious-fraction", [.. _stress.MaliciousDevices.Select(share => NumberText.Shortest(share / 100.0))])
                 {
@@ -78,7 +80,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
         from run in new Study(
             scenario,
             [
-                new("scheme", _stress.Schemes[..1]),
+                _schemes.Only(_schemes.Values[..1]),
                 new(Misbehaviours, Alone([misbehaviour])),
                 new(Targets, Alone([FaultKeys.Word(target)])),
                 new(

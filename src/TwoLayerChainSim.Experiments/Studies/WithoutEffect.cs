@@ -8,7 +8,7 @@ internal static class WithoutEffect
     /// <summary>What reading a scenario found about these runs, and the keys and faults that change none of them.</summary>
     public static IReadOnlyList<ScenarioDiagnostic> Remarks(ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
     {
-        string[] schemes = [.. runs.Where(run => run.Trials is null).Select(run => run.Key.Scheme).Distinct()];
+        string[] schemes = [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
         return
         [
             .. read.Diagnostics.Where(diagnostic => diagnostic.Scheme is null || schemes.Contains(diagnostic.Scheme)),

@@ -1,4 +1,6 @@
 using System.Buffers.Binary;
+using System.IO.Hashing;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
 namespace TwoLayerChainSim.Model.Ledger;
@@ -37,6 +39,13 @@ public readonly record struct Digest
         Span<byte> digest = stackalloc byte[Bytes];
         SHA256.HashData(content, digest);
         return new(digest);
+    }
+
+    /// <summary>Identifies a vector of parameters. Nobody forges one in a run, so the faster XxHash128 stands in for SHA-256.</summary>
+    internal static Digest OfParameters(ReadOnlySpan<float> parameters)
+    {
+        var hash = XxHash128.HashToUInt128(MemoryMarshal.AsBytes(parameters));
+        return new((ulong)(hash >> 64), (ulong)(hash & ulong.MaxValue), 0, 0);
     }
 
     /// <summary>Writes the 32 bytes.</summary>

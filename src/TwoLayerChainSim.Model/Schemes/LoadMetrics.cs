@@ -9,11 +9,11 @@ public static class LoadMetrics
 
     /// <summary>What the faster half of the episodes takes.</summary>
     public static readonly Metric<LoadReport> DelayOfHalf =
-        new(DelayOfShare + "50", "s", "Half of all episodes take at most this time.", report => report.DelaySeconds(0.5));
+        new(DelayOfShare + "50", "s", "Median duration of an episode.", report => report.DelaySeconds(0.5));
 
     /// <summary>What all but the slowest episodes take.</summary>
     public static readonly Metric<LoadReport> DelayOfMost =
-        new(DelayOfShare + "95", "s", "Of all episodes 95 % take at most this time.", report => report.DelaySeconds(0.95));
+        new(DelayOfShare + "95", "s", "Time within which 95 % of episodes finish.", report => report.DelaySeconds(0.95));
 
     /// <summary>The same of other shares, as far as somebody asked; a metric is one object.</summary>
     private static readonly ConcurrentDictionary<string, Metric<LoadReport>> OtherDelays =
@@ -21,28 +21,28 @@ public static class LoadMetrics
 
     /// <summary>What a task waits for chains.</summary>
     public static readonly Metric<LoadReport> ChainWait = new(
-        "chain_wait", "s", "A task waits this time for its turn on a chain.",
+        "chain_wait", "s", "Time that a task waits for its turn on a chain.",
         report => report.Chains.Waited.TotalSeconds / report.Chains.Parts);
 
     /// <summary>How often it waits for one.</summary>
     public static readonly Metric<LoadReport> PartsPerEpisode = new(
-        "parts_per_episode", "1", "A task needs a decision of this number of shards.",
+        "parts_per_episode", "1", "Shards that must decide for one task.",
         report => (double)report.Parts / report.Delays.Length);
 
     /// <summary>Episodes in a second.</summary>
     public static readonly Metric<LoadReport> Throughput = new(
-        "throughput", "1/s", "All tasks together end this number of episodes in a second.", report => report.EpisodesPerSecond);
+        "throughput", "1/s", "Episodes completed per second, all tasks together.", report => report.EpisodesPerSecond);
 
     /// <summary>How much of the chains is in use.</summary>
     public static readonly Metric<LoadReport> ChainsAtWork = new(
-        "chains_at_work", "1", "This number of chains is at work on average.", report => report.ChainsAtWork);
+        "chains_at_work", "1", "Mean number of busy chains.", report => report.ChainsAtWork);
 
     /// <summary>How busy stations are, by <see cref="StationKind"/>.</summary>
     public static ImmutableArray<Metric<LoadReport>> Busy { get; } =
     [
         .. Enum.GetValues<StationKind>().Select(kind => new Metric<LoadReport>(
             $"busy_{kind.ToString().ToLowerInvariant()}", "1",
-            $"The busiest {kind.ToString().ToLowerInvariant()} is at work in this share of the time.", report => report.Busy[(int)kind])),
+            $"Utilisation of the busiest {kind.ToString().ToLowerInvariant()}.", report => report.Busy[(int)kind])),
     ];
 
     /// <summary>How safe chains are against 1 Byzantine MEC node, 2 and so on.</summary>
@@ -58,7 +58,7 @@ public static class LoadMetrics
     /// <summary>The time that a share of the episodes takes at most.</summary>
     /// <param name="percent">The share in percent, such as <c>90</c> or <c>97.5</c>.</param>
     public static Metric<LoadReport> DelayOf(string percent) => OtherDelays.GetOrAdd(percent, share => new(
-        DelayOfShare + share.Replace('.', '_'), "s", $"Of all episodes {share} % take at most this time.",
+        DelayOfShare + share.Replace('.', '_'), "s", $"Time within which {share} % of episodes finish.",
         report => report.DelaySeconds(double.Parse(share, CultureInfo.InvariantCulture) / 100)));
 
     /// <summary>The same by the name of the metric; null for the name of another one.</summary>
@@ -72,22 +72,22 @@ public static class LoadMetrics
     /// <summary>All rows.</summary>
     public static ImmutableArray<Metric<LoadReport>> All { get; } =
     [
-        new("load_delay", "s", "An episode takes this time on average over all tasks, after the warm-up.",
+        new("load_delay", "s", "Mean duration of an episode over all tasks, after the warm-up.",
             report => report.Delays.IsEmpty ? double.NaN : report.Delays.Average(delay => delay.TotalSeconds)),
         DelayOfHalf,
         DelayOfMost,
         Throughput,
-        new("throughput_updates", "1/s", "All tasks together aggregate this number of updates in a second.",
+        new("throughput_updates", "1/s", "Updates aggregated per second, all tasks together.",
             report => report.Updates / report.Length.TotalSeconds),
         ChainWait,
-        new("parts_per_block", "1", "A block records the models of this number of tasks.",
+        new("parts_per_block", "1", "Tasks whose models share a block.",
             report => (double)report.Chains.Parts / report.Chains.Blocks),
         PartsPerEpisode,
-        new("bytes_between_shards", "B", "A task sends this much from shard to shard in an episode.",
+        new("bytes_between_shards", "B", "Bytes that a task sends between shards per episode.",
             report => report.CrossingBits / 8.0 / report.Delays.Length),
         .. Busy,
         ChainsAtWork,
-        new("binding_station", "1", $"This kind of station is busy most: {string.Join(", ", Enum.GetValues<StationKind>()
+        new("binding_station", "1", $"The bottleneck, as a code: {string.Join(", ", Enum.GetValues<StationKind>()
             .Select(kind => $"{(int)kind} {kind.ToString().ToLowerInvariant()}"))}.", report => (int)report.Binding),
         .. Captures,
     ];

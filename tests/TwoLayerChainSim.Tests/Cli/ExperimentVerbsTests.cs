@@ -68,13 +68,13 @@ public sealed class ExperimentVerbsTests : IDisposable
         using var process = Start("cleanup");
 
         Send(signal, process);
-        Assert.Contains("finished replications are kept", process.StandardError.ReadLine(), StringComparison.Ordinal);
+        Assert.Contains("Finished runs are saved", process.StandardError.ReadLine(), StringComparison.Ordinal);
         Send(signal, process);
         var result = CliRunner.Finish(process);
 
         Assert.Equal(exitCode, result.ExitCode);
         Assert.True(File.Exists(Path.Combine(_cli.Folder, "kept.txt")));
-        Assert.DoesNotContain("stopping", result.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("Stopping", result.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class ExperimentVerbsTests : IDisposable
         using var process = Start("deaf");
 
         Send("TERM", process);
-        Assert.Contains("stopping", process.StandardError.ReadLine(), StringComparison.Ordinal);
+        Assert.Contains("Stopping", process.StandardError.ReadLine(), StringComparison.Ordinal);
         Send("INT", process);
 
         Assert.True(process.WaitForExit(TimeSpan.FromSeconds(10)));

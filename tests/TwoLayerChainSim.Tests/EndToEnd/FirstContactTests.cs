@@ -24,7 +24,7 @@ public sealed class FirstContactTests : IDisposable
         Assert.Equal(folder, File.ReadAllText(Path.Combine(_cli.Folder, "output", "built-in", "latest")).TrimEnd('\n'));
         Assert.Equal(["output"], Directory.EnumerateFileSystemEntries(_cli.Folder).Select(Path.GetFileName));
         Assert.DoesNotContain('\u001b', result.Out + result.Error);
-        Assert.Contains("Every ledger is safe and live: holds", result.Out, StringComparison.Ordinal);
+        Assert.Contains("All 5 ledgers are safe and live", result.Out, StringComparison.Ordinal);
         Assert.Equal(8, result.Out.Split('\n').Count(line => line.TrimStart() is [>= '1' and <= '8', ' ', ..]));
     }
 

@@ -27,7 +27,7 @@ public sealed class InterruptionTests : IDisposable
 
         Assert.InRange(clock.Elapsed, TimeSpan.Zero, Limit);
         Assert.Equal(exitCode, result.ExitCode);
-        Assert.Contains("stopping; finished replications are kept", result.Error, StringComparison.Ordinal);
+        Assert.Contains("Finished runs are saved", result.Error, StringComparison.Ordinal);
         Assert.Contains("Interrupted: ", result.Out, StringComparison.Ordinal);
         var folder = Path.Combine(_cli.Folder, "results");
         Assert.Contains($"with --resume --output {folder} does the others", result.Out, StringComparison.Ordinal);

@@ -17,7 +17,7 @@ public class OutcomeTests(TinyStudy study)
             "run", "--replications", "1", "--set", "network.mec-nodes=2", "--set", "attacks.malfunctioning-mec-nodes=1");
 
         Assert.Equal(3, result.ExitCode);
-        Assert.Contains("Every ledger is safe and live: does not hold, not as expected (", result.Out, StringComparison.Ordinal);
+        Assert.Matches(@"Not as expected: \d+ of \d+ ledgers stopped making progress", result.Out);
         Assert.Contains("gmuc-shard-0 of two-layer, replication 0: no progress", result.Out, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(folder));
         var verdict = ResultFolderCheck.Manifest(folder).GetProperty("verdicts")[0];
@@ -38,7 +38,7 @@ public class OutcomeTests(TinyStudy study)
 
         Assert.Equal(exitCode, result.ExitCode);
         Assert.Contains(
-            exitCode == 0 ? "does not hold, as the scenario expects (" : "not as expected (", result.Out, StringComparison.Ordinal);
+            exitCode == 0 ? "progress, as the scenario expects:" : "Not as expected: ", result.Out, StringComparison.Ordinal);
         Assert.Matches(@"\n\s*gmuc-shard-0\s+no progress since 0 s\s", result.Out);
         var ledgers = ResultFolderCheck.Rows(Path.Combine(folder, "verdicts.csv"));
         Assert.DoesNotContain("lmuc-", result.Out, StringComparison.Ordinal);
@@ -52,9 +52,9 @@ public class OutcomeTests(TinyStudy study)
         var (result, folder) = Run("run", "--set", "learning.mode=timing-only", "--set", "attacks.malicious-fraction=0");
 
         Assert.DoesNotContain("lmuc-0", result.Out, StringComparison.Ordinal);
-        Assert.Matches(@"holds \(\d+ ledgers with \d+ blocks verify\)", result.Out);
+        Assert.Matches(@"All 10 ledgers are safe and live \(20 blocks verify\)", result.Out);
         var page = File.ReadAllText(Path.Combine(folder, "report.html")).Replace("\n", "", StringComparison.Ordinal);
-        Assert.StartsWith("<strong>Who is where.", Assert.Single(page.Split("<figcaption>")[1..]), StringComparison.Ordinal);
+        Assert.StartsWith("<strong>Map of the scenario.", Assert.Single(page.Split("<figcaption>")[1..]), StringComparison.Ordinal);
         Assert.Contains("<details open=\"open\"><summary>All numbers", page, StringComparison.Ordinal);
     }
 

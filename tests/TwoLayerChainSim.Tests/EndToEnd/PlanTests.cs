@@ -86,7 +86,7 @@ public class PlanTests(TinyStudy study)
 
     [Theory]
     [InlineData("  vary: ['gmuc.shards']", "plan.vary: found 'gmuc.shards'; allowed: key=a,b,c")]
-    [InlineData("  vary: ['gmuc.shards=1,1']", "plan.vary: gmuc.shards = 1 of two-layer stands there twice")]
+    [InlineData("  vary: ['gmuc.shards=1,1']", "plan.vary: gmuc.shards = 1 of two-layer is listed twice")]
     [InlineData("  vary: ['gmuc.shards=1,none']", "plan.vary: gmuc.shards: found 'none' (not a number); allowed: a whole number from")]
     [InlineData("  targets: ['delay < 3']", "plan.targets: found 'delay < 3'; allowed: delay p95 <= 5 s")]
     [InlineData("  prices: ['scheme=1']", "plan.prices: found 'scheme=1'; allowed: key=price")]

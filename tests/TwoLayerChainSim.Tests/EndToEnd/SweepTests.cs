@@ -27,7 +27,7 @@ public class SweepTests(TinyStudy study)
             figures.SelectMany(ResultFolderCheck.FilesOf),
             Directory.GetFiles(Path.Combine(folder, "figures")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         Assert.Matches(
-            @"Delay of Two-layer at gmuc.shards = 2 minus that at 1: \S+ \(95 % CI .*\), in s\.", result.Out.ReplaceLineEndings(" "));
+            @"With Two-layer, delay does not change .* from shards 1 to 2 \(95 % CI .*\)\.", result.Out.ReplaceLineEndings(" "));
         Assert.Matches(@"\n\s+gmuc\.shards\s+Two-layer\n[^\n]+\n\s+1\s+\S+ ± \S+\n\s+2\s+\S+ ± \S+\n", result.Out);
     }
 
@@ -82,10 +82,10 @@ public class SweepTests(TinyStudy study)
 
         Assert.Equal(0, result.ExitCode);
         Assert.Empty(ResultFolderCheck.Problems(folder));
-        Assert.Matches(@"\n\s+two-layer\s+\S+ ± \S+\s+\S+ ± \S+\n", result.Out);
-        Assert.Contains(">flchain<", File.ReadAllText(Path.Combine(folder, "figures", "delay-by-scheme.svg")), StringComparison.Ordinal);
+        Assert.Matches(@"\n\s+Two-layer\s+\S+ ± \S+\s+\S+ ± \S+\n", result.Out);
+        Assert.Contains(">FLchain<", File.ReadAllText(Path.Combine(folder, "figures", "delay-by-scheme.svg")), StringComparison.Ordinal);
         Assert.Contains(
-            "xticklabels={two-layer,flchain}", File.ReadAllText(Path.Combine(folder, "figures", "delay-by-scheme.tex")),
+            "xticklabels={{Two-layer},{FLchain}}", File.ReadAllText(Path.Combine(folder, "figures", "delay-by-scheme.tex")),
             StringComparison.Ordinal);
     }
 
@@ -108,7 +108,7 @@ public class SweepTests(TinyStudy study)
 
         Assert.Equal(0, result.ExitCode);
         Assert.Empty(ResultFolderCheck.Problems(folder));
-        Assert.Matches(@"\n\s+flchain\s+\d+\.\d+\n", result.Out);
+        Assert.Matches(@"\n\s+FLchain\s+\d+\.\d+\n", result.Out);
     }
 
     [Theory]
@@ -116,7 +116,7 @@ public class SweepTests(TinyStudy study)
     [InlineData("--axis: gmuc.shard: unknown key; did you mean 'gmuc.shards'?", "--axis", "gmuc.shard=1")]
     [InlineData("--axis: gmuc.shards: found 5 (above network.mec-nodes, which is 4)", "--axis", "gmuc.shards=1,5")]
     [InlineData("--axis: gmuc.shards: duplicate key", "--axis", "gmuc.shards=1", "--axis", "gmuc.shards=2")]
-    [InlineData("stands there twice", "--axis", "backbone.delay-mean=2 t,200 ms")]
+    [InlineData("is listed twice", "--axis", "backbone.delay-mean=2 t,200 ms")]
     [InlineData("--axis: seed: all points have the same; write --seed n", "--axis", "seed=1,2")]
     [InlineData("--axis gmuc.shards: write --axis key=a,b,c", "--axis", "gmuc.shards")]
     [InlineData("nothing varies")]

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Tests.Reports;
 public class CircumstancesTests
 {
     [Theory]
-    [InlineData("30 % of the devices tamper with their labels (flip);")]
-    [InlineData("30 % of the devices falsify their updates (absolute);", "attacks.label-attack=none", "attacks.update-attack=absolute")]
+    [InlineData("30 % of devices tamper with their labels (flip);")]
+    [InlineData("30 % of devices falsify their updates (absolute);", "attacks.label-attack=none", "attacks.update-attack=absolute")]
     [InlineData("tamper with their labels (flip) and falsify their updates (absolute);", "attacks.update-attack=absolute")]
     [InlineData("no device tampers with its labels;", "attacks.label-attack=none")]
     [InlineData("no MEC node malfunctions;", "attacks.malfunction-strength=0")]

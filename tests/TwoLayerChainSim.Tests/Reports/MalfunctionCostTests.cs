@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Reports;
 public class MalfunctionCostTests
 {
     [Theory]
-    [InlineData(0.9, "Such malfunctions also cost time: Two-layer 0.90 s an episode.")]
+    [InlineData(0.9, "These malfunctions also add delay per episode: Two-layer 0.90 s.")]
     [InlineData(0.0, "")]
     public void The_cost_is_that_of_pairs(double cost, string sentence)
     {

@@ -8,8 +8,8 @@ public class ReportLimitationsTests
 {
     [Fact]
     public void Clean_samples_that_only_some_of_the_compared_have_are_a_limitation() => Assert.Equal(
-        "Not all compared have the same knowledge: clean samples at the MEC nodes, by which updates are judged, belong to Two-layer "
-            + "(check: reference), not to FLchain (check: none), BlockFL (PoW) (check: none). They are worth a lot by themselves.",
+        "Not like for like: clean reference data filter the updates of Two-layer (check: reference), but not those of "
+            + "FLchain (check: none), BlockFL (PoW) (check: none). Much of a gap can come from the filter.",
         Assert.Single(Of(SchemeRuns.Training, "compare.defence=own")));
 
     [Theory]

@@ -128,7 +128,7 @@ public class ReportPageTests
 
         var page = Parse(Page(SampleExperiment.Facts with { IsInterrupted = true, Verdicts = [] }, table: table));
 
-        Assert.Contains("Interrupted: 0 of 24 planned runs used", page.Descendants("header").Single().Value, StringComparison.Ordinal);
+        Assert.Contains("Interrupted: 0 of 24 planned runs completed", page.Descendants("header").Single().Value, StringComparison.Ordinal);
         Assert.Contains("No claim was judged", page.Value, StringComparison.Ordinal);
         Assert.Equal(["Verdicts", "Configuration", "Limitations"], page.Descendants("h2").Select(h => h.Value));
     }

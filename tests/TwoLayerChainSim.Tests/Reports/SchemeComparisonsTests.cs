@@ -37,7 +37,7 @@ public class SchemeComparisonsTests
     /// and the interval beside it must say the same.
     /// </summary>
     [Theory]
-    [InlineData(0.10, "is not shown to differ from")]
+    [InlineData(0.10, "does not differ significantly from")]
     [InlineData(0.40, "is more accurate than")]
     [InlineData(-0.40, "is less accurate than")]
     public void A_finding_agrees_with_its_interval_which_says_over_what_it_is_simultaneous(double difference, string finding)

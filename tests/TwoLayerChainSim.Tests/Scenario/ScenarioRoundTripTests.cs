@@ -95,6 +95,7 @@ public class ScenarioRoundTripTests
             KeyKind.Boolean => random.Next(2) == 0 ? "true" : "false",
             KeyKind.Name => "a-" + random.Next(100),
             KeyKind.Text => "\"a 'b' \\\"c\\\" \\\\ d # e: \u00fc\"",
+            KeyKind.Variants => "{'A, \"b\"': {backbone.rate: 20 Mbit/s, faults: [{kind: crash, count: 1}]}, C: {}}",
             KeyKind.FaultList => Faults(random),
             KeyKind.Command => random.Next(2) == 0 ? "[]" : "[python, -m, \"my model\", --rate, 0.10, --rate, 010]",
             _ => key.Default.Length == 0 ? "\"\"" : key.Default,

@@ -106,6 +106,7 @@ internal static class KeyEffect
             KeyKind.WholeList => ["[3]"],
             KeyKind.NumberList => ["[0.3]"],
             KeyKind.TextList => ["[3, 10]"],
+            KeyKind.Variants => ["{Slow: {backbone.rate: 1 Mbit/s}}"],
             KeyKind.FaultList => ["[{kind: slow-device, count: 1, factor: 10}]"],
             KeyKind.File when key.Path == "movement.trace-file" => [SensitivityContexts.Trace("12-others.movements")],
             KeyKind.File => [SensitivityContexts.GraphMl("traps.graphml")],

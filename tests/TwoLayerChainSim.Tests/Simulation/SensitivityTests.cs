@@ -30,6 +30,7 @@ public class SensitivityTests
         ["plan.outages"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.model-size"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.runs"] = "says when it gives up",
+        ["compare.edge"] = "chooses the environment of the compared runs; see WhatIfTests",
         ["compare.defence"] = "says which checks the compared schemes have; see ComparisonTermsTests",
         ["expect.verdicts"] = "decides about the exit code; see OutcomeTests",
     };

@@ -35,17 +35,28 @@ internal static class ComparisonFigures
         new("after episode {0}", "more accurate", "less accurate", "most accurate", IsLessBetter: false));
 
     /// <summary>Delay of an episode against the number of devices per MEC node; none when that is not swept.</summary>
-    public static IReadOnlyList<Figure> Delay(IReadOnlyList<SummaryRow> summary)
+    public static IReadOnlyList<Figure> Delay(IReadOnlyList<SummaryRow> summary, string? edge = null)
     {
         var panels = FigureRows.Panels(summary, Metrics.Delay, DevicesPerMec);
         var readings =
-            from reading in DelayReadings
+            from reading in edge is null ? DelayReadings : Beside(edge)
             let read = panels.Where(panel => panel.Rows.Panel.Contains($"delays = {reading.Word}", StringComparison.Ordinal)).ToArray()
             where read.Length > 0
             from figure in Delay(read, reading)
             select figure;
         return readings.ToArray() is { Length: > 0 } figures ? figures : [.. Delay(panels, null)];
     }
+
+    /// <summary>The paper's conditions beside a measured environment.</summary>
+    private static ImmutableArray<DelayReading> Beside(string edge) =>
+    [
+        DelayReadings[0] with
+        {
+            Name = "under the paper's conditions",
+            Explanation = "Only the delays that Feng et al. state count, nobody attacks, and FLchain sends the decided model again.",
+        },
+        DelayReadings[1] with { Name = $"in {edge}" },
+    ];
 
     private static IEnumerable<Figure> Delay(
         IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> panels, DelayReading? reading) => Of(

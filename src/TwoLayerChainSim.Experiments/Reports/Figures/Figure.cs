@@ -90,6 +90,9 @@ public sealed record Figure
     internal bool IsAlone(IEnumerable<Figure> figures) =>
         figures.Count(other => other.Rows?.Metric == Rows!.Metric && other.Words == Words) == 1;
 
+    /// <summary>The end of the x axis in words, such as <c>after episode 30</c>.</summary>
+    internal string LastPlace => string.Format(CultureInfo.InvariantCulture, Words!.At, FigureText.OfTick(Positions[^1]));
+
     /// <summary>Width in points.</summary>
     internal double WidthPoints => PointsOf(WidthMillimetres);
 

@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </summary>
 internal static class FigureTable
 {
+    private const string Position = "position";
+
     /// <summary>Curves over x in columns, cells in long form, points that weigh quantities in rows.</summary>
     public static ResultTable Of(Figure figure) => figure.Form switch
     {
@@ -16,18 +18,25 @@ internal static class FigureTable
             figure.Id,
             figure.Title,
             [
-                figure.Form == FigureForm.Stacks
-                    ? new(figure.X.Column, "string", figure.X.Title, figure.X.Cell)
+                !figure.X.Names.IsEmpty
+                    ? new(ColumnOf(figure.X), "string", figure.X.Title, x => ForLatex(figure.X.TextOf(x)))
                     : new(ColumnOf(figure.X), "number", figure.X.TitleWithUnit, x => x),
                 .. figure.Curves.SelectMany(curve => Columns<double>(
                     Mean(figure, curve), $"{figure.Y.TitleWithUnit}, {curve.Scheme}", "the 95 % confidence interval",
                     x => curve.At(x)?.Estimate ?? default)),
+                .. PositionOf(figure) == Position
+                    ? [new(Position, "number", "place of the name on the axis", x => x)]
+                    : Array.Empty<Column<double>>(),
             ],
             figure.Positions),
     };
 
     /// <summary>The column of a quantity with its unit.</summary>
     public static string ColumnOf(FigureAxis axis) => Plain(axis.Unit == "1" ? axis.Column : $"{axis.Column}_{axis.Unit}");
+
+    /// <summary>The column with the numbers of the x axis; stacks have a row for every name and need none.</summary>
+    public static string PositionOf(Figure figure) =>
+        figure.X.Names.IsEmpty || figure.Form == FigureForm.Stacks ? ColumnOf(figure.X) : Position;
 
     /// <summary>The column of a curve's means; those of its interval have an ending more.</summary>
     public static string Mean(Figure figure, Curve curve) => $"{Plain(curve.Scheme)}_{ColumnOf(figure.Y)}";
@@ -87,6 +96,10 @@ internal static class FigureTable
         new($"{name}_ci95_low", "number", $"{title}: lower end of {interval}", row => of(row).Low),
         new($"{name}_ci95_high", "number", $"{title}: upper end of {interval}", row => of(row).High),
     ];
+
+    /// <summary>pgfplots knows no quoted cells, and TeX reads some signs as commands.</summary>
+    private static string ForLatex(string name) =>
+        string.Concat(name.Replace(',', ';').Select(sign => "\"#%{}\\^~".Contains(sign, StringComparison.Ordinal) ? '_' : sign));
 
     private static string Plain(string name) =>
         string.Concat(name.Select(character => char.IsAsciiLetterOrDigit(character) ? character : '_'));

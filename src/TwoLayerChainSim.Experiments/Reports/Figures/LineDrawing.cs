@@ -11,6 +11,9 @@ internal sealed class LineDrawing
     /// <summary>Distance from the plot to the markers of the names.</summary>
     private const double LeaderLength = 12;
 
+    /// <summary>Names that need more than this share of the width go below the plot.</summary>
+    private const double WidestNames = 0.32;
+
     private const double LineWidth = 1.25;
     private const double NameHeight = FigureText.Size + 2;
     private const int MostMarkers = 8;
@@ -19,6 +22,7 @@ internal sealed class LineDrawing
     private readonly IReadOnlyList<Curve> _curves;
     private readonly FigureMark? _mark;
     private readonly PlotFrame _frame;
+    private readonly double? _legendTop;
 
     private LineDrawing(IFigureCanvas canvas, Figure figure)
     {
@@ -26,10 +30,13 @@ internal sealed class LineDrawing
         var width = figure.WidthPoints;
         var height = figure.WidthMillimetres == Figure.OneColumn ? 0.66 * width : 0.48 * width;
         var names = _curves.Max(curve => FigureText.Width(curve.Style.Label));
+        var areNamesBelow = names > WidestNames * width;
         _frame = new(
             (figure.X, FigureTicks.OfX(figure)), (figure.Y, FigureTicks.OfY(figure)),
-            start: 0, width - names - LeaderLength - 6, height - PlotFrame.Below);
-        canvas.Begin(width, height);
+            start: 0, width - (areNamesBelow ? 2 : names + LeaderLength) - 6, height - PlotFrame.Below);
+        height += _frame.WrappedHeight;
+        _legendTop = areNamesBelow ? height + 2 : null;
+        canvas.Begin(width, height + (areNamesBelow ? (_curves.Count * NameHeight) + 4 : 0));
     }
 
     public static void Draw(Figure figure, IFigureCanvas canvas)
@@ -79,6 +86,11 @@ internal sealed class LineDrawing
                 var (foot, end) = (_frame.Y(below), _frame.Y(below + point.Y));
                 var (left, right) = (_frame.X(start), _frame.X(start + width));
                 _canvas.Shape([(left, foot), (left, end), (right, end), (right, foot)], style.Color, style.Fill, style.Dash);
+                if (point.Estimate is { Low: { } low, High: { } high })
+                {
+                    DrawWhisker((left + right) / 2, Math.Min(3, (right - left) / 4), _frame.Y(low), _frame.Y(high));
+                }
+
                 if (areStacked && foot - end > FigureText.Size && FigureText.Width(style.Label) < right - left)
                 {
                     _canvas.CentredText(
@@ -88,10 +100,17 @@ internal sealed class LineDrawing
             }
 
             var row = areStacked ? _curves.Count - 1 - i : i;
-            DrawName(_frame.Top + ((row + 0.5) * NameHeight), style);
+            DrawName((_legendTop ?? _frame.Top) + ((row + 0.5) * NameHeight), style);
         }
 
         _canvas.Line(_frame.Left, _frame.Y(0), _frame.Right, _frame.Y(0), SchemeStyle.Black);
+    }
+
+    private void DrawWhisker(double x, double cap, double low, double high)
+    {
+        _canvas.Line(x, low, x, high, SchemeStyle.Black);
+        _canvas.Line(x - cap, low, x + cap, low, SchemeStyle.Black);
+        _canvas.Line(x - cap, high, x + cap, high, SchemeStyle.Black);
     }
 
     /// <summary>One band for each run of neighbouring points that have an interval.</summary>
@@ -158,6 +177,13 @@ internal sealed class LineDrawing
         for (var i = 0; i < ends.Length; i++)
         {
             _canvas.Part(ends[i].Style.Label);
+            if (_legendTop + ((i + 0.5) * NameHeight) is { } y)
+            {
+                _canvas.Curve([(_frame.Left - 20, y), (_frame.Left, y)], ends[i].Style.Color, LineWidth, ends[i].Style.Dash);
+                DrawName(y, ends[i].Style);
+                continue;
+            }
+
             if (ends[i].HasLine)
             {
                 _canvas.Line(_frame.X(ends[i].Points[^1].X), wanted[i], _frame.Right + LeaderLength, places[i], ends[i].Style.Color);
@@ -169,7 +195,7 @@ internal sealed class LineDrawing
 
     private void DrawName(double y, PlotStyle style)
     {
-        var marker = _frame.Right + LeaderLength;
+        var marker = _legendTop is null ? _frame.Right + LeaderLength : _frame.Left;
         _canvas.Marker(marker, y, style);
         _canvas.CentredText(marker + 5, y, style.Label, TextAnchor.Start);
     }

@@ -23,14 +23,14 @@ internal static class ParetoFigures
     ];
 
     /// <summary>A figure for each task; none when nobody was paid and no incentives are compared.</summary>
-    public static IReadOnlyList<Figure> From(IReadOnlyList<SummaryRow> summary)
+    public static IReadOnlyList<Figure> From(IReadOnlyList<SummaryRow> summary, Legend? legend = null)
     {
         var rows = summary.Where(row => row.Swept.All(value => value.Key is Incentive or Study.PurposeColumn)).ToArray();
         var paid = rows.Any(row => row.Metric == Metrics.Payment && (row.ValueOf(Incentive).Length > 0 || row.Estimate.Mean > 0));
         SummaryRow[][] tasks = paid
             ? [.. rows.Where(row => row.Task.Length > 0).GroupBy(row => row.Task).Select(task => task.ToArray())]
             : [];
-        return [.. tasks.Select(task => Of(task, tasks.Length)).OfType<Figure>()];
+        return [.. tasks.Select(task => Of(task, tasks.Length, legend ?? Legend.OfSchemes)).OfType<Figure>()];
     }
 
     /// <summary>Positions in <see cref="Figure.Quantities"/> of those that are drawn, that of the x axis first.</summary>
@@ -59,11 +59,11 @@ internal static class ParetoFigures
     internal static ResultCell NameOf(Curve point) =>
         point.Incentive.Length == 0 ? point.Scheme : $"{point.Scheme}-{point.Incentive}";
 
-    private static Figure? Of(SummaryRow[] rows, int tasks)
+    private static Figure? Of(SummaryRow[] rows, int tasks, Legend legend)
     {
         var cells = rows.GroupBy(row => (row.Scheme, Incentive: row.ValueOf(Incentive)))
             .Where(cell => Value(cell, Metrics.Payment) is not null)
-            .OrderBy(cell => SchemeStyle.Rank(cell.Key.Scheme)).ThenBy(cell => cell.Key.Scheme, StringComparer.Ordinal)
+            .OrderBy(cell => legend.Rank(cell.Key.Scheme)).ThenBy(cell => cell.Key.Scheme, StringComparer.Ordinal)
             .ThenBy(cell => SchemeStyle.Rank(cell.Key.Incentive)).ThenBy(cell => cell.Key.Incentive, StringComparer.Ordinal)
             .ToArray();
         var wanted = Wanted.Where(quantity => Array.TrueForAll(cells, cell => Value(cell, quantity.Metric) is not null)).ToArray();
@@ -101,16 +101,16 @@ internal static class ParetoFigures
                     [.. wanted.Select((quantity, i) => new CurvePoint(i + 1, Value(cell, quantity.Metric)!.Value, 0))])
                 {
                     Incentive = cell.Key.Incentive,
-                    Style = StyleOf(cell.Key.Scheme, cell.Key.Incentive, hasOneScheme),
+                    Style = StyleOf(legend.Style(cell.Key.Scheme), cell.Key.Incentive, hasOneScheme),
                 }),
             ],
         };
     }
 
     /// <summary>Colour of the scheme and marker of the incentive, unless only one of them varies.</summary>
-    private static PlotStyle StyleOf(string scheme, string incentive, bool hasOneScheme)
+    private static PlotStyle StyleOf(PlotStyle ofScheme, string incentive, bool hasOneScheme)
     {
-        var (ofScheme, ofIncentive) = (SchemeStyle.Of(scheme), SchemeStyle.Of(incentive));
+        var ofIncentive = SchemeStyle.Of(incentive);
         return incentive.Length == 0 ? ofScheme
             : hasOneScheme ? ofIncentive
             : ofScheme with

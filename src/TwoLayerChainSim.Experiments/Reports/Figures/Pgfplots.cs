@@ -127,7 +127,7 @@ internal static class Pgfplots
 
     private static string Band(Figure figure, Curve curve, int i)
     {
-        var (x, mean) = (FigureTable.ColumnOf(figure.X), FigureTable.Mean(figure, curve));
+        var (x, mean) = (FigureTable.PositionOf(figure), FigureTable.Mean(figure, curve));
         string Edge(string end) =>
             $"\\addplot[name path={end}{i},draw=none,forget plot] table[x={x},y={mean}_ci95_{end}]{{{figure.Id}.csv}};\n";
         return figure.Form != FigureForm.Lines || curve.Points.Count(point => point.Estimate.HalfWidth is not null) < 2
@@ -141,7 +141,13 @@ internal static class Pgfplots
         var style = curve.Style;
         var look = figure.Form != FigureForm.Lines ? $"fill={Color(style.Fill)}"
             : !curve.HasMarkers ? "no marks" : (curve.HasLine ? "" : "only marks,mark repeat=1,") + Mark(style);
-        var x = figure.Form == FigureForm.Stacks ? "x expr=\\coordindex+1" : $"x={FigureTable.ColumnOf(figure.X)}";
+        var x = figure.Form == FigureForm.Stacks ? "x expr=\\coordindex+1" : $"x={FigureTable.PositionOf(figure)}";
+        if (figure.Form == FigureForm.Bars && curve.Points.All(point => point.Estimate.HalfWidth is not null))
+        {
+            look += ",error bars/.cd,y dir=both,y explicit,error bar style={black,solid,thin}";
+            x += "," + Errors("y", FigureTable.Mean(figure, curve));
+        }
+
         return $"\\addplot[color={Color(style.Color)},{Dash(style)}{look}]"
             + $" table[{x},y={FigureTable.Mean(figure, curve)}]{{{figure.Id}.csv}};"
             + $" \\addlegendentry{{{Escape(style.Label)}}}\n";
@@ -160,7 +166,10 @@ internal static class Pgfplots
             figure.X.IsLogarithmic ? "xmode=log" : $"xtick={{{Numbers(x.Major)}}}",
             .. figure.X.Names.IsEmpty
                 ? Array.Empty<string>()
-                : [$"xticklabels={{{Escape(string.Join(',', x.Major.Select(figure.X.TextOf)))}}}"],
+                : [
+                    $"xticklabels={{{string.Join(',', x.Major.Select(tick => $"{{{Escape(figure.X.TextOf(tick))}}}"))}}}",
+                    $"x tick label style={{align=center,text width={(figure.WidthMillimetres - 20) / figure.X.Names.Length}mm}}",
+                ],
             $"xlabel={{{Escape(figure.X.TitleWithUnit)}}}", $"ylabel={{{Escape(figure.Y.TitleWithUnit)}}}",
             .. figure.Y.IsLogarithmic ? ["ymode=log"] : Array.Empty<string>(),
             .. figure.Mark is { } mark
@@ -173,7 +182,9 @@ internal static class Pgfplots
             .. every > 1 ? [$"each nth point={every}", "filter discard warning=false"] : Array.Empty<string>(),
             "label style={font=\\small}", "tick label style={font=\\small}",
             "every axis plot/.append style={line width=1pt}", "mark repeat=" + Repeat(figure),
-            "legend style={font=\\small,at={(0.5,1.03)},anchor=south,draw=none}", "legend columns=2", "legend cell align=left",
+            "legend style={font=\\small,at={(0.5,1.03)},anchor=south,draw=none}",
+            $"legend columns={(figure.Curves.Max(curve => curve.Style.Label.Length) > figure.WidthMillimetres / 4.5 ? 1 : 2)}",
+            "legend cell align=left",
         ];
     }
 
@@ -240,6 +251,13 @@ internal static class Pgfplots
         return $"mark={mark},mark options={{solid{(style.Marker == Marker.TriangleDown ? ",rotate=180" : string.Empty)}}}";
     }
 
-    private static string Escape(string text) => string.Concat(text.Select(character =>
-        "#$%&_{}".Contains(character, StringComparison.Ordinal) ? $"\\{character}" : $"{character}"));
+    private static string Escape(string text) => string.Concat(text.Select(character => character switch
+    {
+        '#' or '$' or '%' or '&' or '_' or '{' or '}' => $"\\{character}",
+        '\\' => "\\textbackslash{}",
+        '~' => "\\textasciitilde{}",
+        '^' => "\\textasciicircum{}",
+        '<' or '>' or '|' => $"${character}$",
+        _ => $"{character}",
+    }));
 }

@@ -28,6 +28,9 @@ internal sealed class PlotFrame
 
     public double Bottom { get; }
 
+    /// <summary>Room beyond <see cref="Below"/> for names that take several lines.</summary>
+    public double WrappedHeight => _x.Ticks.Major.Select(tick => LinesOf(tick).Count - 1).DefaultIfEmpty().Max() * FigureText.Size;
+
     public double X(double value) => Left + ((Right - Left) * Share(value, _x));
 
     public double Y(double value) => Bottom - ((Bottom - Top) * Share(value, _y));
@@ -50,13 +53,35 @@ internal sealed class PlotFrame
         foreach (var tick in _x.Ticks.Major)
         {
             canvas.Line(X(tick), Bottom, X(tick), Bottom + 3, SchemeStyle.Black);
-            canvas.Text(X(tick), Bottom + 3 + FigureText.Size, _x.Axis.TextOf(tick), TextAnchor.Middle);
+            foreach (var (row, line) in LinesOf(tick).Index())
+            {
+                canvas.Text(X(tick), Bottom + 3 + ((row + 1) * FigureText.Size), line, TextAnchor.Middle);
+            }
         }
 
         canvas.Line(Left, Top, Left, Bottom, SchemeStyle.Black);
         canvas.Line(Left, Bottom, Right, Bottom, SchemeStyle.Black);
-        canvas.Text((Left + Right) / 2, Bottom + Below - 3, _x.Axis.TitleWithUnit, TextAnchor.Middle);
+        canvas.Text((Left + Right) / 2, Bottom + Below + WrappedHeight - 3, _x.Axis.TitleWithUnit, TextAnchor.Middle);
         canvas.Text(_start + FigureText.Size, (Top + Bottom) / 2, _y.Axis.TitleWithUnit, TextAnchor.Middle, isVertical: true);
+    }
+
+    /// <summary>The text of a tick, broken between words to fit beside its neighbours.</summary>
+    private List<string> LinesOf(double tick)
+    {
+        var (lines, room) = (new List<string>(), ((Right - Left) / _x.Ticks.Major.Count) - 2);
+        foreach (var word in _x.Axis.TextOf(tick).Split(' '))
+        {
+            if (lines.Count > 0 && (_x.Axis.Names.IsEmpty || FigureText.Width($"{lines[^1]} {word}") <= room))
+            {
+                lines[^1] += $" {word}";
+            }
+            else
+            {
+                lines.Add(word);
+            }
+        }
+
+        return lines;
     }
 
     /// <summary>Position in [0, 1]; what lies beyond the axis is cut at its end.</summary>

@@ -24,9 +24,9 @@ internal static class StageFigures
         select new Figure
         {
             Id = $"{delay.Id}-stages",
-            Title = $"Stages of the delay {string.Format(CultureInfo.InvariantCulture, delay.Words!.At, FigureText.OfTick(at))}",
-            Description = "Which share of the mean delay of an episode each stage takes, one bar per scheme. A stage lasts from the latest "
-                + "end of the stages before it to its own latest end.",
+            Title = $"Stages of the delay {delay.LastPlace}",
+            Description = "Share of each stage in the mean delay of an episode, one bar per scheme. "
+                + "Each stage is counted from the end of the previous one.",
             WidthMillimetres = Figure.TwoColumns,
             Form = FigureForm.Stacks,
             X = new("scheme", "Scheme", "1") { Names = [.. schemes.Select(scheme => scheme.Style.Label)] },

@@ -79,8 +79,11 @@ internal static class StressFigures
             Y = Accuracy,
             Curves =
             [
-                .. usual.GroupBy(row => row.Scheme).OrderBy(curve => SchemeStyle.Rank(curve.Key))
-                    .Select(curve => CurveOf(curve.Key, curve, StressPlan.MaliciousDevices)),
+                .. usual.GroupBy(row => row.Scheme).OrderBy(curve => results.Legend.Rank(curve.Key))
+                    .Select(curve => CurveOf(curve.Key, curve, StressPlan.MaliciousDevices) with
+                    {
+                        Style = results.Legend.Style(curve.Key),
+                    }),
             ],
         });
 
@@ -90,7 +93,7 @@ internal static class StressFigures
         .Select(figure => new Figure
         {
             Id = $"accuracy-{figure.Key}",
-            Title = $"Accuracy of {SchemeStyle.Of(figure.First().Scheme).Label} when chosen ones {Words(figure.Key)}",
+            Title = $"Accuracy of {results.Legend.Label(figure.First().Scheme)} when chosen ones {Words(figure.Key)}",
             Description = "Share of the test set that the global model classifies correctly after the last episode, against the number of "
                 + "those who misbehave. Bands are 95 % confidence intervals of the mean over replications.",
             X = new("taken", "Chosen ones that misbehave", "1"),
@@ -112,7 +115,7 @@ internal static class StressFigures
         .Select(scheme => new Figure
         {
             Id = "map-accuracy",
-            Title = $"Accuracy of {SchemeStyle.Of(scheme.Key).Label} by malicious devices and malfunctioning MEC nodes",
+            Title = $"Accuracy of {results.Legend.Label(scheme.Key)} by malicious devices and malfunctioning MEC nodes",
             Description = "Share of the test set that the global model classifies correctly after the last episode, mean over "
                 + "replications. The malfunctioning MEC nodes are drawn anew in each episode among all. Darker is more accurate.",
             Form = FigureForm.Cells,

@@ -33,6 +33,8 @@ internal sealed record FailurePoint(string Committee, string Misbehaviour, int B
 internal sealed record StressResults(
     IReadOnlyList<FailurePoint> Failures, IReadOnlyList<SummaryRow> Accuracies, IReadOnlyList<SummaryRow> Aimed)
 {
+    public Legend Legend { get; init; } = Legend.OfSchemes;
+
     public static StressResults From(IReadOnlyList<SummaryRow> summary)
     {
         var points = summary.GroupBy(row => (

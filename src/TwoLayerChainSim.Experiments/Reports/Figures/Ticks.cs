@@ -73,6 +73,11 @@ internal static class FigureTicks
     {
         var positions = figure.Positions;
         Require.That(positions.Length > 0, $"figure {figure.Id} has no point");
+        if (figure is { Form: FigureForm.Bars or FigureForm.Stacks, X.Names.Length: > 0 and var names })
+        {
+            return new(0.5, names + 0.5, [.. Enumerable.Range(1, names)], []);
+        }
+
         var most = figure.WidthMillimetres == Figure.OneColumn ? IntervalsInOneColumn : IntervalsInTwoColumns;
         var intervals = positions.All(double.IsInteger) ? Math.Clamp(positions[^1] - positions[0], 1, most) : most;
         var ticks = Of(positions, figure.X.IsLogarithmic, (int)intervals);

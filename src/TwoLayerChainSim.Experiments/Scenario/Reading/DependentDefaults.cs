@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.World;
 
@@ -29,6 +30,13 @@ internal sealed class DependentDefaults
             Set("learning.train-samples", Math.Max(Number("learning.train-samples"), needed));
         }
     }
+
+    /// <summary>The keys whose defaults follow other keys or the environment, and those that keep an environment from acting.</summary>
+    public static ImmutableHashSet<string> Keys { get; } =
+    [
+        Radius, Nearest, From, To, "learning.train-samples", "reputation.success-probability-min", "reputation.success-probability-max",
+        .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values).SelectMany(value => value.Unless.Add(value.Key)),
+    ];
 
     /// <summary>The scenario with such defaults as fit.</summary>
     public static ResolvedScenario In(ResolvedScenario scenario)

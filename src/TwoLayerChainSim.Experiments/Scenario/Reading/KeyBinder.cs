@@ -24,7 +24,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             var node = value.Yaml.StartsWith('"')
                 ? YamlTree.Parse(value.Yaml, origin.Source, isFile: false, diagnostics)
                 : YamlTree.ParseValue(value.Yaml, origin.Source, diagnostics, key.Path);
-            var known = key.Kind is KeyKind.File or KeyKind.Folder ? value : null;
+            var known = key.Kind is KeyKind.File or KeyKind.Folder or KeyKind.Variants ? value : null;
             _written[table.IndexOf(key.Path)] = new(node!, origin, value.Folder.Length > 0 ? value.Folder : null, known);
         }
     }

@@ -18,6 +18,11 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     /// <param name="folder">Folder to which paths are relative; null when the value does not come from a file.</param>
     public ScenarioValue? Parse(ScenarioKey key, ScenarioNode node, string? folder)
     {
+        if (key.Kind == KeyKind.Variants)
+        {
+            return new VariantReader(diagnostics, this, key).Read(node, folder);
+        }
+
         if (key.IsList)
         {
             return node is not ListNode list ? Refuse(key, node)

@@ -11,9 +11,9 @@ internal sealed record BladeFlReport(double DepositLeft, bool IsMinerMalicious)
         [
             Metrics.Aggregated,
             Metrics.Payment,
-            new("deposit_left", "token", "The contract holds this for later episodes; stakes that clients lost are in it.",
+            new("deposit_left", "token", "Funds that the contract holds for later episodes, including forfeited stakes.",
                 report => (report.Own as BladeFlReport)?.DepositLeft),
-            new("mined_by_malicious", "1", "Malicious clients found this share of the blocks.",
+            new("mined_by_malicious", "1", "Share of blocks that malicious clients mined.",
                 report => report.Own is BladeFlReport own ? own.IsMinerMalicious ? 1 : 0 : null)
             {
                 HasMean = true,

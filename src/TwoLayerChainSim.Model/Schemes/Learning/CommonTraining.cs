@@ -13,6 +13,19 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class CommonTraining(long mostParameters = 1 << 24)
 {
     private readonly ConcurrentDictionary<TrainingKey, Lazy<LocalUpdate>> _updates = new();
+    private readonly ConcurrentDictionary<(Digest Model, LabelledImages Test), Lazy<EvaluationResult>> _scores = new();
+
+    /// <summary>The score of a model, computed by the first run that reaches it.</summary>
+    internal EvaluationResult Evaluate(Digest model, LabelledImages test, Func<EvaluationResult> score)
+    {
+        const int maxScores = 4096;
+        if (_scores.Count >= maxScores)
+        {
+            _scores.Clear();
+        }
+
+        return _scores.GetOrAdd((model, test), new Lazy<EvaluationResult>(score)).Value;
+    }
 
     /// <summary>The updates of some devices. Those that another run is at work on come last.</summary>
     /// <param name="train">Computes an update by its place; may run on any thread.</param>

@@ -1,0 +1,49 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>A comparison says what its ranking depends on.</summary>
+[Collection(InProcessCli.Collection)]
+public class WhatIfTests(TinyStudy study)
+{
+    [Fact]
+    public void The_answer_separates_changes_that_keep_the_winner_from_those_that_do_not()
+    {
+        var page = Report(
+            "what-if", "--set", "compare.delay-schemes=[two-layer, flchain]", "--set", "consensus.store=10 s", "--set",
+            "compare.what-if={slow links: {backbone.rate: 10 kbit/s}, fast links: {backbone.rate: 10 Gbit/s}, "
+                + "no check: {compare.defence: none, learning.mode: real}}");
+
+        Assert.Matches("FLchain beats Two-layer [^.]* in all 4 replications, and also with fast links", page);
+        Assert.Contains("With slow links the order changes: Two-layer", page, StringComparison.Ordinal);
+        Assert.Contains("Accuracy with no check: ", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("Left out", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_close_race_is_said_to_depend_on_the_seed()
+    {
+        var page = Report(
+            "close", "--variant", "A:", "--variant", "B: d2d.scheduling=random", "--set", "compare.what-if={x: {backbone.rate: 2 Gbit/s}}");
+
+        Assert.Contains("depends on the seed", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Only_stated_delays_keep_the_conditions_of_the_paper_also_when_a_result_is_run_again()
+    {
+        var scenario = ScenarioReader.ReadText("compare: {edge: metro-5g, stated-delays: true, delay-devices: [2]}", "a.yaml").Scenario!;
+        var runs = Comparison.Runs(scenario);
+        var again = Comparison.Runs(ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!);
+
+        Assert.All(runs, run => Assert.Equal(
+            run.Key.ValueOf("delays") == "stated" ? (0.2, "separate") : (0.00079, "block"),
+            (Math.Round(run.Scenario["backbone.delay-mean"].Value.Number, 9), run.Scenario["flchain.transfer"].Value.Text)));
+        Assert.Equal(runs.Select(run => run.Scenario.ConfigHash), again.Select(run => run.Scenario.ConfigHash));
+    }
+
+    private string Report(string name, params string[] more) => File.ReadAllText(Path.Combine(
+        study.Compare(name, ["--set", "attacks.malicious-votes=false", "--set", "compare.delay-replications=4", .. more]), "report.html"));
+}

@@ -1,0 +1,30 @@
+# yaml-language-server: $schema=scenario.schema.json
+# For the verb map; docs/map.md has the result. Keys that are not written here have the defaults of README.md in this folder.
+name: map-backbone
+description: Where two-layer at its best beats FLchain, by backbone rate and devices per MEC node
+environment: metro-5g
+episodes: 2
+replications: 6
+
+map:
+  x: backbone.rate=20 Mbit/s,100 Mbit/s,500 Mbit/s,1 Gbit/s,10 Gbit/s
+  y: network.devices-per-mec=5,10,20,40
+
+compare:
+  variants:
+    Two-layer:                # certified uplink, and D2D at the rate of Wi-Fi Direct
+      scheme: two-layer
+      two-layer.uplink: certified
+      d2d.spectrum: own
+      d2d.channel-bandwidth: 10 MHz
+    FLchain: {scheme: flchain, aggregation.check: reference}
+
+network:
+  mec-nodes: 12
+
+gmuc:
+  shard-mec-nodes: 4
+
+attacks:                      # recovery from attacks would hide the costs of the designs themselves
+  malicious-fraction: 0
+  malfunctioning-mec-nodes: 0
