@@ -109,7 +109,7 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
         var map = pieces.Make("the map of the scenario", () => WorldMap.Of(job.Scenario), null);
         var playable = job.Runs.Where(run => job.Plays && !facts.IsInterrupted && run.Key.Replication == 0
             && folder.Find(run.Key) is { CensoredBecause: null });
-        var player = pieces.Make("the episode player", () => EpisodePlayer.OfStudy(job.Scenario, playable), null);
+        var player = pieces.Make("the episode player", () => EpisodePlayer.OfStudy(job.Scenario, job.Legend, playable), null);
         var published = Publication.Write(
             folder, facts, (table, summary) => job.ContentOf(table, summary).Naming(job.Legend) with { Map = map, Player = player },
             (table, summary) => job.ExplainedDelays is { } delays && !facts.IsInterrupted

@@ -38,8 +38,8 @@ internal sealed class WhyVerb(Interruption interruption) : IVerb
             "why topologies/feng2022.yaml --episode 3",
             file,
             [
-                Episode, SharedOptions.Scheme, SharedOptions.Beside, Play, Trace, TraceNodes, SharedOptions.Set, SharedOptions.Seed,
-                SharedOptions.Threads, SharedOptions.Format,
+                Episode, SharedOptions.Scheme, SharedOptions.Variant, SharedOptions.Beside, Play, Trace, TraceNodes, SharedOptions.Set,
+                SharedOptions.Seed, SharedOptions.Threads, SharedOptions.Format,
             ]);
         command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
         return command;
@@ -72,22 +72,25 @@ internal sealed class WhyVerb(Interruption interruption) : IVerb
 
         if (page is not null)
         {
-            var html = new EpisodePlayer([.. explainers.Zip(explained, (explainer, one) => explainer.Record(
-                SchemeStyle.Of(one.Scheme).Label, one.Episode.Episode, one.Episode.Task, EpisodePlayer.MostEvents, interruption.Token))])
-                .ToPage(scenario.Name);
+            var recordings = explained.Select((one, i) => explainers[i].Record(
+                subjects[i].Label, one.Episode.Episode, one.Episode.Task, EpisodePlayer.MostEvents, interruption.Token));
+            var html = new EpisodePlayer([.. recordings]).ToPage(scenario.Name);
             Save(Play, page, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
         }
 
         return ExitCodes.Done;
     }
 
-    /// <summary>What is to be explained; the first one picks the episode.</summary>
-    private static (string Name, ResolvedScenario Scenario)[] Subjects(ResolvedScenario scenario, ParseResult parsed)
+    /// <summary>The variants, or else the scheme, then what goes beside them. The first one picks the episode.</summary>
+    private static Subject[] Subjects(ResolvedScenario scenario, ParseResult parsed)
     {
-        var others = parsed.GetValue(SharedOptions.Beside)!
-            .Select(scheme => scenario.With(new ScenarioOverride("scheme", scheme, SharedOptions.Beside.Name)))
-            .Select(read => read.Scenario ?? throw new InputException(read.Diagnostics));
-        return [.. others.Prepend(scenario).Select(one => (Name: one.Settings.Scheme, one)).DistinctBy(subject => subject.Name)];
+        static Subject OfScheme(ResolvedScenario one) => new(one.Settings.Scheme, SchemeStyle.Of(one.Settings.Scheme).Label, one);
+        var isOneScheme = parsed.GetValue(SharedOptions.Scheme) is not null && parsed.GetValue(SharedOptions.Variant) is null or [];
+        var variants = isOneScheme ? [] : scenario.Settings.Compare.Variants;
+        var others = parsed.GetValue(SharedOptions.Beside)!.Distinct()
+            .Select(scheme => OfScheme(scenario.Changed(new ScenarioOverride("scheme", scheme, SharedOptions.Beside.Name))));
+        var named = variants.Select(variant => new Subject(variant.Name, variant.Name, scenario.As(variant)));
+        return [.. named.DefaultIfEmpty(OfScheme(scenario)), .. others];
     }
 
     /// <summary>The file for the player, if one is asked for. Its ending keeps a misplaced argument from being overwritten.</summary>
@@ -147,4 +150,6 @@ internal sealed class WhyVerb(Interruption interruption) : IVerb
 
         Console.Error.WriteLine(path);
     }
+
+    private sealed record Subject(string Name, string Label, ResolvedScenario Scenario);
 }

@@ -65,7 +65,11 @@ internal static class DelayReason
         var steps = path.Segments.GroupBy(segment => segment.Cause.What)
             .MaxBy(kind => Time(path, kind.Key) - Time(faster, kind.Key))!.ToArray();
         var total = explanation.Episode.Delay.Total;
-        var without = explanation.Savings is [{ Time: var saved, If: var condition }, ..] && saved > SimDuration.Zero
+
+        // A saving elsewhere would help the faster scheme too; one without a resource is a fault.
+        var remedy = explanation.Savings.FirstOrDefault(
+            saving => saving.Resource.What is null || saving.Resource.What == steps[0].Cause.Resource.What);
+        var without = remedy is { Time: var saved, If: var condition } && saved > SimDuration.Zero
             ? $". {char.ToUpperInvariant(condition[0])}{condition[1..]}, it would take {Seconds(total - saved)}"
             : string.Empty;
         var what = CauseKind.Of(steps[0].Cause)?.Noun ?? $"steps such as '{explanation.Names.Of(steps[0].Cause)}'";

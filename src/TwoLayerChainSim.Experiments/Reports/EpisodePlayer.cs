@@ -28,22 +28,28 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     public static long DevicesOf(ResolvedScenario scenario) =>
         (long)scenario.Settings.World.Tasks * scenario.Settings.World.CellsPerTask * scenario.Settings.World.DevicesPerMec;
 
-    /// <summary>The first episode of each scheme at the point of a study that is closest to its scenario; null if none is small.</summary>
-    public static EpisodePlayer? OfStudy(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
+    /// <summary>The first episode of each curve at the point of a study that is most like its scenario; null if none is small.</summary>
+    public static EpisodePlayer? OfStudy(ResolvedScenario scenario, Legend legend, IEnumerable<PlannedRun> runs)
     {
         var point = runs.Where(run => DevicesOf(run.Scenario) <= DevicesInReport)
             .GroupBy(run => string.Join(", ", run.Key.Swept))
-            .MinBy(same => Math.Abs(DevicesOf(same.First().Scenario) - DevicesOf(scenario)));
+            .MinBy(same => (
+                -same.Count(run => run.Trains), -same.Count(), Math.Abs(DevicesOf(same.First().Scenario) - DevicesOf(scenario)),
+                same.First().Key.ValueOf("delays") == "stated"));
         Recording[] recorded =
         [
-            .. from run in point?.DistinctBy(run => run.Key.Scheme).Take(EpisodesInReport) ?? []
+            .. from run in point?.OrderBy(run => legend.Rank(run.Key.Scheme)).Take(EpisodesInReport) ?? []
                let timed = run.Scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario
                where timed is not null
                select new Explainer(timed, run.Key.Replication).Record(
-                   SchemeStyle.Of(run.Key.Scheme).Label, 1, null, EventsInReport, CancellationToken.None),
+                   legend.Label(run.Key.Scheme), 1, null, EventsInReport, CancellationToken.None),
         ];
-        return recorded.Length == 0 ? null : new(recorded, point!.Key);
+        return recorded.Length == 0 ? null : new(recorded, SettingOf(point!));
     }
+
+    private static string SettingOf(IEnumerable<PlannedRun> point) => string.Join(", ", [
+        $"environment {string.Join(" or ", point.Select(run => run.Scenario["environment"].Value.Text).Distinct())}",
+        .. point.First().Key.Swept.Where(swept => swept.Key != "study").Select(swept => swept.ToString())]);
 
     /// <summary>A page with nothing else, which starts by itself.</summary>
     public string ToPage(string title)

@@ -36,7 +36,7 @@ internal static class ReportStyle
         table { border-collapse: collapse; font-variant-numeric: tabular-nums; margin: .5rem 0 1rem; font-size: .9rem; }
         caption { text-align: left; font-weight: 600; padding: .25rem 0; }
         th, td { padding: .25rem .5rem; border-bottom: 1px solid var(--line); text-align: right; white-space: nowrap; }
-        thead th { white-space: normal; vertical-align: bottom; }
+        th[scope="col"] { white-space: normal; vertical-align: bottom; }
         th:first-child, td:first-child { text-align: left; }
         pre { background: var(--card); padding: .75rem; overflow-x: auto; font-size: .85rem; }
         code { overflow-wrap: anywhere; }

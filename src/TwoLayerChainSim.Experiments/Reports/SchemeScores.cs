@@ -90,7 +90,7 @@ internal static class SchemeScores
             new("Scheme", score => score.Label),
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
             new("Accuracy", score => EstimateText.InTable(score.Accuracy)),
-            new("Episode (s)", score => score.Delay),
+            new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, 3) : null),
             new("Target", score => score.Target),
             new("Time (s)", score => score.Time),
             new("Reached", score => score.Reached),

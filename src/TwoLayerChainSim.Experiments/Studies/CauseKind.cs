@@ -25,6 +25,7 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         new(Activity.Checking, "reference training", "trained the reference"),
         new(Activity.Training, "local training", " trained"),
         new(Activity.Checking, "update checks", "judged updates", " verified "),
+        new(Activity.Checking, "entry checks", "checked entries"),
         new(Activity.D2D, "device-to-device transfers", "sent over D2D", "from device {0} to device {1}"),
         new(Activity.Uplink, "device uploads", "device {0} sent to"),
         new(Activity.Downlink, "downloads to devices", "MEC node {1} sent to"),
@@ -48,7 +49,7 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         ("edge server", "training on edge servers"), ("the message processor", "vote processing"), ("the way", "vote delivery"),
         ("the radio link", "cellular links"), ("the access network", "cellular access"), ("the D2D link", "D2D propagation"),
         ("the D2D radio", "D2D transfers"), ("the link from", "backbone links"), ("the transmitter", "backbone transfers"),
-        ("the port", "backbone transfers"), ("the relay", "relaying"), ("the stor", "block storage"),
+        ("the port", "backbone transfers"), ("the relay", "relaying"), ("the stor", "block storage"), ("the checker", "entry checks"),
     ];
 
     /// <summary>Null for words that a user's scheme brings.</summary>

@@ -74,11 +74,19 @@ public class PlayerTests(TinyStudy study)
     }
 
     [Fact]
-    public void A_comparison_plays_its_schemes()
+    public void Variants_are_explained_and_played_under_their_names()
     {
-        var folder = study.Compare("plays", "--set", "learning.mode=timing-only", "--set", "compare.delay-schemes=[two-layer, flchain]");
+        string[] variants = ["--variant", "With D2D:", "--variant", "<b>, no D2D: d2d.enabled=false"];
+        var path = Path.Combine(study.NewFolder(), "episode.html");
 
-        Assert.Equal(2, Episodes(File.ReadAllText(Path.Combine(folder, "report.html"))).Length);
+        var result = InProcessCli.RunReal(["why", study.Scenario, "--play", path, "--format", "json", .. variants]);
+        var folder = study.Compare("plays", ["--set", "learning.mode=timing-only", .. variants]);
+
+        Assert.Equal("<b>, no D2D", (string?)JsonNode.Parse(result.Out)!["beside"]![0]!["scheme"]);
+        Assert.All([path, Path.Combine(folder, "report.html")], page => Assert.Equal(
+            [("With D2D", true), ("<b>, no D2D", false)],
+            Episodes(File.ReadAllText(page)).Select(one => (
+                (string)one["label"]!, one["events"]!.AsArray().Chunk(5).Any(numbers => (int)numbers[2]! == (int)Activity.D2D)))));
     }
 
     [Theory]
