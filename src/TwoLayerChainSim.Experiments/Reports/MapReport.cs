@@ -129,8 +129,13 @@ internal sealed class MapReport
         var unit = _goal.Metric.Unit == "1" ? "" : $" {_goal.Metric.Unit}";
         var (least, most) = (EstimateText.Significant(leads.Min(), 2), EstimateText.Significant(leads.Max(), 2));
         var range = least == most ? least : $"{least} to {most}";
-        return $"{StyleOf(won[0].Best.Name).Label} {_goal.Best} {Region.Of([.. won.Select(victory => victory.Cell)], _x, _y)}, "
-            + $"by {range}{unit}{Reason(won)}.";
+        var region = Region.Of([.. won.Select(victory => victory.Cell)], WithUnit(_x, _study.X), WithUnit(_y, _study.Y));
+        return $"{StyleOf(won[0].Best.Name).Label} {_goal.Best} {region}, by {range}{unit}{Reason(won)}.";
+
+        static MapAxis WithUnit(MapAxis axis, Axis of) => axis with
+        {
+            Places = [.. axis.Places.Select(place => CsvNumbers.TryParse(place) is { } value ? Quantity(value, UnitOf(of.Key)) : place)],
+        };
     }
 
     private string Reason(Victory[] won)

@@ -118,7 +118,7 @@ internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes,
 
         Dictionary<int, double> At(double x) => runs.Where(run => run.X == x && run.Value is not null)
             .ToDictionary(run => run.Key.Replication, run => run.Value!.Value);
-        string Place(double x) => HasNumbers ? Quantity(axes[0], x) : NameOf(_places[(int)x - 1]);
+        string Place(double x) => HasNumbers ? Quantity(x, UnitOf(axes[0])) : NameOf(_places[(int)x - 1]);
     }
 
     /// <summary>What tells the curve apart: the other axes; without any the scheme, unless that is on the first one.</summary>

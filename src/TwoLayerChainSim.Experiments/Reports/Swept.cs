@@ -40,10 +40,9 @@ internal static class Swept
 
     public static string Title(Metric metric) => char.ToUpperInvariant(metric.Name[0]) + metric.Name[1..].Replace('_', ' ');
 
-    /// <summary>A value of an axis with a handy unit, such as <c>20 Mbit/s</c>.</summary>
-    public static string Quantity(string axis, double value)
+    /// <summary>A value with a handy unit, such as <c>20 Mbit/s</c>.</summary>
+    public static string Quantity(double value, string unit)
     {
-        var unit = UnitOf(axis);
         var thousands = unit is "bit/s" or "Hz" or "bit" && value >= 1 ? Math.Min(3, (int)Math.Log10(value) / 3) : 0;
         var number = (value / Math.Pow(1000, thousands)).ToString("G12", CultureInfo.InvariantCulture);
         return unit == "1" ? number : $"{number} {new[] { "", "k", "M", "G" }[thousands]}{unit}";

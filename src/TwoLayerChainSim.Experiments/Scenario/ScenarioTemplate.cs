@@ -1,4 +1,5 @@
 using System.Text;
+using TwoLayerChainSim.Experiments.Scenario.Environments;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -43,7 +44,7 @@ internal static class ScenarioTemplate
             text.Append(CultureInfo.InvariantCulture, $"{indent}# {key.Description}: {key.Allowed}\n");
             var initial = scheme is not null && key.Path is "compare.accuracy-schemes" or "compare.delay-schemes"
                 ? key.Default.Replace("]", $", {scheme}]", StringComparison.Ordinal)
-                : key.Default;
+                : key.Path == "environment" ? EnvironmentCatalog.Metro.Name : key.Default;
             text.Append(CultureInfo.InvariantCulture, $"{indent}{key.Leaf}: {initial}\n");
         }
 

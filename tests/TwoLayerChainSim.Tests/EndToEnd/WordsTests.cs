@@ -1,3 +1,4 @@
+using System.CommandLine.Parsing;
 using TwoLayerChainSim.Cli;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Tests.Architecture;
@@ -55,7 +56,8 @@ public class WordsTests(TinyStudy study)
 
     /// <summary>Those that install the program are tested by <see cref="ToolPackageTests"/>.</summary>
     [Theory]
-    [InlineData("README.md", 10)]
+    [InlineData("README.md", 5)]
+    [InlineData("docs/compare.md", 3)]
     [InlineData("docs/tutorial.md", 5)]
     public void The_commands_of_a_page_work(string page, int least)
     {
@@ -67,7 +69,7 @@ public class WordsTests(TinyStudy study)
         {
             string[] calls = ["twolayerchain ", $"dotnet run -c Release --project {Project} -- "];
             var call = Assert.Single(calls, command.StartsWith);
-            Execute(command[call.Length..].Split(' '));
+            Execute([.. CommandLineParser.SplitCommandLine(command[call.Length..])]);
         }
     }
 
@@ -87,6 +89,7 @@ public class WordsTests(TinyStudy study)
         [
             .. arguments.Select(word => word.StartsWith("topologies/", StringComparison.Ordinal)
                 ? Path.Combine(SourceTree.Root, word)
+                : word == "--all" ? "eyal2014/fig2" // The tests of the papers run the others.
                 : arguments[0] == "plan" && word is "8000" or "120" ? "10"
                 : word == "path/to/mnist" ? study.MakeImages() : word),
         ];

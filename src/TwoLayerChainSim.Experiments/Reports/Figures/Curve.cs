@@ -69,5 +69,6 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     public ResultCell Cell(double position) => Names.IsEmpty ? position : Names[(int)position - 1];
 
     /// <summary>A position as the text of a tick.</summary>
-    public string TextOf(double position) => Cell(position).Text ?? FigureText.OfTick(position);
+    public string TextOf(double position) => Cell(position).Text is not { } name ? FigureText.OfTick(position)
+        : CsvNumbers.TryParse(name) is { } number and >= 1e6 && Unit != "1" ? Swept.Quantity(number, Unit) : name;
 }

@@ -47,7 +47,7 @@ internal static class FigureTable
         $"{figure.Title}, with the {char.ToLowerInvariant(figure.Y.Title[0])}{figure.Y.TitleWithUnit[1..]}",
         [
             new($"{figure.CurveAxis!.TitleWithUnit} / {figure.X.TitleWithUnit}", row => figure.CurveAxis.TextOf(row)),
-            .. figure.X.Names.Select((name, column) => new Column<int>(name, row => figure.Curves
+            .. figure.X.Names.Select((_, column) => new Column<int>(figure.X.TextOf(column + 1), row => figure.Curves
                 .Where(curve => curve.Place == row && curve.At(column + 1) is not null)
                 .Select(best => $"{best.Style.Label} {EstimateText.Significant(best.At(column + 1)!.Value.Y, 2)}")
                 .FirstOrDefault(""))),

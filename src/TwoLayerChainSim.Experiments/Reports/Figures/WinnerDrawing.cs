@@ -17,7 +17,7 @@ internal static class WinnerDrawing
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
         const double size = FigureText.Size;
-        string[] rows = [.. figure.CurveAxis!.Names];
+        string[] rows = [.. figure.CurveAxis!.Names.Select((_, row) => figure.CurveAxis.TextOf(row + 1))];
         double[] columns = [.. Enumerable.Range(1, figure.X.Names.Length).Select(column => (double)column)];
         PlotStyle[] winners = [.. figure.Curves.Select(curve => curve.Style).Distinct()];
         var frame = new CellFrame(figure, columns, rows, top: 3.6 * size);
