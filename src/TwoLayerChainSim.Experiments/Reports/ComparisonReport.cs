@@ -32,9 +32,10 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
         var scores = pieces.Make("the time to an accuracy", () => curves.Count == 0 ? [] : SchemeScores.Of(table, _legend), []);
         var trials = pieces.Make(
             "what the ranking depends on", () => new WhatIfAnswer(all, settings.WhatIf, _legend).Of(curves), new([], []));
+        var drawn = curves.OrderBy(figure => edge is not null && figure.Rows!.XKey is null); // The two worlds go on top, side by side.
         var tables = SchemeScores.Tables(scores);
         return new(
-            [.. curves, .. SchemeScores.Figures(scores, _legend), .. stages, .. pareto],
+            [.. drawn, .. SchemeScores.Figures(scores, _legend), .. stages, .. pareto],
             [.. headline.Count > 0 ? headline : details, .. SchemeScores.Sentences(scores), .. trials.Answer, .. changes])
         {
             Tables = new([.. tables.Exact, .. trials.Tables.Exact], [.. tables.Digest, .. trials.Tables.Digest]),

@@ -87,7 +87,7 @@ internal static class ReportPage
                 false => ("unexpected", " (not as expected)"),
                 null => ("open", string.Empty),
             };
-            html.Add($"<li class=\"{look}\"><strong>{verdict.Outcome}{remark}</strong>: {verdict.Claim}.");
+            html.Add($"<li class=\"{look}\">“{verdict.Claim}” <strong>{verdict.Outcome}{remark}</strong>.");
             html.Add($"<span class=\"soft\">{verdict.Evidence}</span></li>");
         }
 

@@ -114,7 +114,7 @@ internal static class SchemeScores
                 Description = "Simulated time until the global model first reaches an accuracy, median over the runs, one bar per scheme "
                     + "and accuracy. Whiskers are the shortest and the longest run. A scheme without a bar does not get there in most "
                     + "runs.",
-                WidthMillimetres = schemes.Length > 3 ? Figure.TwoColumns : Figure.OneColumn,
+                WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
                 X = new("scheme", "Scheme", "1") { Names = [.. schemes.Select(legend.Label)] },
                 Y = FigureAxis.Of(AccuracyTarget.At(1).Time, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
@@ -141,9 +141,11 @@ internal static class SchemeScores
 
         var first = scores.Where(score => score.Target == scores[0].Target).ToArray();
         var there = first.Where(score => score.Times.Median is not null).Select(score => $"{score.Label} {score.Time} s");
-        var never = first.Where(score => score.Times.Median is null).Select(score => $"{score.Label} (reached in {score.Reached} runs)");
-        yield return string.Create(CultureInfo.InvariantCulture, $"Time to an accuracy of {scores[0].Target} (median): ")
-            + $"{string.Join(", then ", [.. there, .. never])}.";
+        var never = first.Where(score => score.Times.Median is null).Select(score => $"{score.Label} ({score.Reached} runs do)");
+        var target = CsvNumbers.Text(scores[0].Target);
+        yield return !there.Any() ? $"Most runs end before they reach an accuracy of {target}."
+            : $"Time to an accuracy of {target} (median): {string.Join(", then ", there)}."
+                + (never.Any() ? $" Most runs do not reach it with {string.Join(", ", never)}." : "");
     }
 
     private static Estimate Spread(TargetTimes times) => new(

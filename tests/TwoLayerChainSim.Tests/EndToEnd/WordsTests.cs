@@ -108,6 +108,7 @@ public class WordsTests(TinyStudy study)
                 "--x", "network.devices-per-mec=1,2", "--y", "network.mec-nodes=4,6", "--set", "episodes=2", "--set", "replications=2",
                 "--progress", "off", "--output", study.NewFolder(),
             ],
+            "why" when arguments[^1] == "--play" => [study.PathOf("episode.html")],
             "reproduce" or "game" => ["--output", study.NewFolder()],
             _ => [],
         };

@@ -30,7 +30,7 @@ internal sealed class LineDrawing
         var width = figure.WidthPoints;
         var height = figure.WidthMillimetres == Figure.OneColumn ? 0.66 * width : 0.48 * width;
         var names = _curves.Max(curve => FigureText.Width(curve.Style.Label));
-        var areNamesBelow = names > WidestNames * width;
+        var areNamesBelow = names > WidestNames * width || figure is { Form: FigureForm.Bars, WidthMillimetres: Figure.OneColumn };
         _frame = new(
             (figure.X, FigureTicks.OfX(figure)), (figure.Y, FigureTicks.OfY(figure)),
             start: 0, width - (areNamesBelow ? 2 : names + LeaderLength) - 6, height - PlotFrame.Below);
