@@ -140,11 +140,14 @@ public class ResultFolderContentTests(TinyStudy study)
             var mean = values.Average();
             var deviation = Math.Sqrt(values.Sum(value => (value - mean) * (value - mean)) / (values.Length - 1));
             var half = values.Length == 1 ? 0 : student * deviation / Math.Sqrt(values.Length);
+            var isShare = row["metric"] is "accuracy" or "honest_used" or "malicious_kept_out"
+                || row["metric"].StartsWith("recall_", StringComparison.Ordinal);
+            var (low, high) = (Math.Max(0, mean - half), isShare ? Math.Min(1, mean + half) : mean + half);
             (string Column, double Value)[] expected = row["metric"] == "time_to_accuracy" && row["mean"].Length == 0
                 ? [("planned", values.Length)] // runs that do not get there have no time, so there is a median, but no mean
                 : row["metric"] == "completed" || values.Length == 1
                 ? [("n", values.Length), ("mean", mean)]
-                : [("n", values.Length), ("mean", mean), ("sd", deviation), ("ci95_low", mean - half), ("ci95_high", mean + half)];
+                : [("n", values.Length), ("mean", mean), ("sd", deviation), ("ci95_low", low), ("ci95_high", high)];
             differences.AddRange(expected
                 .Where(number => !(Math.Abs(Number(row[number.Column]) - number.Value) <= 1e-12 * Math.Max(1, Math.Abs(mean) + half)))
                 .Select(number => $"{key}: {number.Column} is {row[number.Column]} instead of {number.Value:R}"));

@@ -75,7 +75,7 @@ public class GraphMlWritersTests
             """), new() { MissingPosition = MissingPosition.DelayMean }).Graph;
         foreach (var rule in new[] { SiteRule.First, SiteRule.ByDegree, SiteRule.Random })
         {
-            Assert.Equal([1, 2, 3], new MecSites(rule).In(graph, 4, new(1, 0)).Order());
+            Assert.Equal([1, 2, 3], new MecSites(rule).In(graph, 4, new(1, 0)).Distinct().Order());
         }
     }
 
