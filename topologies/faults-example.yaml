@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: faults-example
-description: Faults in phases; at most one of four MEC nodes at a time, so that the global chain goes on
+description: Faults in phases; at most one of four MEC nodes at a time, so that the global chain keeps working
 environment: feng2022
 seed: 11
 episodes: 8

@@ -12,7 +12,7 @@ spec:
   backoffLimitPerIndex: 2
   podFailurePolicy:
     rules:
-      - action: Ignore        # the node was drained or another pod came first: what is finished is kept, and the share goes on elsewhere
+      - action: Ignore        # the node was drained or another pod came first: what is finished is kept, and the part resumes elsewhere
         onPodConditions:
           - type: DisruptionTarget
       - action: FailJob       # bad input: no other pod would do better

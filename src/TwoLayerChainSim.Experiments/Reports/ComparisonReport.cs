@@ -33,10 +33,11 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
         var trials = pieces.Make(
             "what the ranking depends on", () => new WhatIfAnswer(all, settings.WhatIf, _legend).Of(curves), new([], []));
         var drawn = curves.OrderBy(figure => edge is not null && figure.Rows!.XKey is null); // The two worlds go on top, side by side.
+        string[] ranking = [.. headline.Count > 0 ? headline : details, .. SchemeScores.Sentences(scores)];
         var tables = SchemeScores.Tables(scores);
         return new(
             [.. drawn, .. SchemeScores.Figures(scores, _legend), .. stages, .. pareto],
-            [.. headline.Count > 0 ? headline : details, .. SchemeScores.Sentences(scores), .. trials.Answer, .. changes])
+            [.. curves is [{ Curves.Count: 1 }] ? [string.Join(' ', ranking)] : ranking, .. trials.Answer, .. changes])
         {
             Tables = new([.. tables.Exact, .. trials.Tables.Exact], [.. tables.Digest, .. trials.Tables.Digest]),
             Remark = pieces.Make("the cost of malfunctions", () => MalfunctionCost.Of(table, _legend), string.Empty),
