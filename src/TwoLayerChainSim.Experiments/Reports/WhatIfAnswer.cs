@@ -36,7 +36,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             yield break;
         }
 
-        foreach (var (figure, rivals) in panels.Where(panel => !IsClear(panel.Ranked)))
+        foreach (var (figure, rivals) in panels.Where(panel => !IsClear(panel.Ranked) && panel.Ranked[0].Mean != panel.Ranked[1].Mean))
         {
             yield return $"The winner {figure.LastPlace} depends on the seed: {legend.Label(rivals[0].Id)} is ahead in "
                 + $"{Wins(rivals)} of {rivals[0].Values.Count} replications, by too little to be sure.";
@@ -50,9 +50,9 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
                 + (kept.Length > 0 ? $", and also with {string.Join("; ", kept.Select(trial => trial.Name))}." : ".");
         }
 
-        foreach (var trial in IsClear(ranked) ? trials.Except(kept) : trials)
+        foreach (var trial in IsClear(ranked) ? trials.Except(kept) : trials.Where(trial => IsClear(trial.Ranked)))
         {
-            var finding = !IsClear(trial.Ranked) ? "there is no clear winner" : IsClear(ranked) ? "the order changes" : "one is ahead";
+            var finding = !IsClear(trial.Ranked) ? "there is no clear winner" : IsClear(ranked) ? "the order changes" : "there is a winner";
             yield return $"With {trial.Name} {finding}: {Values(trial.Ranked[..2], " s")}.";
         }
     }

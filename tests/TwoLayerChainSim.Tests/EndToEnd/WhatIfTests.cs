@@ -26,7 +26,8 @@ public class WhatIfTests(TinyStudy study)
     public void A_close_race_is_said_to_depend_on_the_seed()
     {
         var page = Report(
-            "close", "--variant", "A:", "--variant", "B: d2d.scheduling=random", "--set", "compare.what-if={x: {backbone.rate: 2 Gbit/s}}");
+            "close", "--variant", "A:", "--variant", "B: backbone.delay-mean=2.5 t, backbone.delay-deviation=0 t",
+            "--set", "compare.what-if={x: {backbone.rate: 2 Gbit/s}}");
 
         Assert.Contains("depends on the seed", page, StringComparison.Ordinal);
     }

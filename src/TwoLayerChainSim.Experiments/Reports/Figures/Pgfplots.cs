@@ -145,7 +145,10 @@ internal static class Pgfplots
         if (figure.Form == FigureForm.Bars && curve.Points.All(point => point.Estimate.HalfWidth is not null))
         {
             look += ",error bars/.cd,y dir=both,y explicit,error bar style={black,solid,thin}";
-            x += "," + Errors("y", FigureTable.Mean(figure, curve));
+
+            // Adding 0 makes a number of the empty cells of a missing bar.
+            x += "," + Errors("y", FigureTable.Mean(figure, curve))
+                .Replace("\\thisrow", "(\\thisrow", StringComparison.Ordinal).Replace("}", "}+0)", StringComparison.Ordinal);
         }
 
         return $"\\addplot[color={Color(style.Color)},{Dash(style)}{look}]"
