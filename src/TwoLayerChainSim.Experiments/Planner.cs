@@ -73,8 +73,10 @@ internal sealed class Planner(TimeProvider clock)
                 : [];
             var results = folder.Results();
             var ledgers = new LedgerVerdicts(results, null);
-            var facts = ExperimentRunner.FactsOf(scenario, study.Points, study.Data) with
+            var facts = ExperimentRunner.FactsOf(scenario, study.Points, study.Data);
+            facts = facts with
             {
+                Title = OperatorQuestion.IsAsked(scenario) && facts.Title == scenario.Name ? OperatorQuestion.Title(scenario) : facts.Title,
                 Verdicts = [answer.Verdict, .. ledgers.Verdicts],
                 Ledgers = ledgers.Rows,
                 IsInterrupted = state.IsInterrupted,

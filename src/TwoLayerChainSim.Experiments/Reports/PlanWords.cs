@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>How the sentences and tables of a plan name candidates and their numbers.</summary>
 internal static class PlanWords
 {
+    private const string Shards = "gmuc.shards";
+
     /// <summary>Such as "1, 2 or 3 shards"; other keys are named as they are written.</summary>
     public static string Names(params IReadOnlyList<PlanCandidate> some)
     {
@@ -22,6 +24,9 @@ internal static class PlanWords
     public static string FullName(PlanCandidate one) => IsAboutShards(one) && one.Safety is { } safety
         ? $"{Names(one)} of {string.Join(" or ", safety.Members.Distinct().Order())} validators"
         : Names(one);
+
+    /// <summary>A key that varies, as the title of an axis.</summary>
+    public static string Axis(string key) => key == Shards ? "Number of shards" : key;
 
     public static string Measured(PlanTarget target, PlanCandidate one) =>
         $"{Number(target.Measure(one.Samples))} {target.Unit}".TrimEnd();
@@ -52,5 +57,5 @@ internal static class PlanWords
 
     public static string Percent(double share) => Invariant($"{share:0 %}");
 
-    private static bool IsAboutShards(PlanCandidate one) => one.Key.Swept is [{ Key: "gmuc.shards" }];
+    private static bool IsAboutShards(PlanCandidate one) => one.Key.Swept is [{ Key: Shards }];
 }

@@ -64,9 +64,10 @@ internal static class ReportPage
     {
         double?[] completed = [.. table.Of(Metrics.Completed).Select(row => row.Measurement.Value)];
         var state = facts.IsInterrupted ? "Interrupted: " : string.Empty;
+        var share = completed.Length > 1 && completed.Sum() == completed.Length ? "All" : $"{completed.Sum()} of";
         html.Add($"<header><h1>{facts.Title}</h1>");
         html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.")
-            .Add($"{state}{completed.Sum()} of {completed.Length} planned runs completed.</p></header>");
+            .Add($"{state}{share} {completed.Length} planned runs completed.</p></header>");
     }
 
     private static void AddVerdicts(Html html, ExperimentFacts facts)

@@ -68,9 +68,18 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         var diverged = problems.Count(problem => problem.Verdict.Kind == VerdictKind.Diverged);
         var fate = diverged == 0 ? "stopped making progress"
             : diverged == problems.Length ? "diverged" : $"failed ({diverged} diverged, the others stopped making progress)";
-        var foreseen = expected is { } kinds && Rows.All(entry => kinds.Contains(entry.Verdict.Kind)) ? ", as the scenario expects" : "";
-        return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {fate}{foreseen}: {First(problems)}{remarks}";
+        var isForeseen = expected is { } kinds && Rows.All(entry => kinds.Contains(entry.Verdict.Kind));
+        var details = !isForeseen ? $": {First(problems)}"
+            : $", as the scenario expects: {(problems.All(IsOutvoted) ? Outvoted(problems) : First(problems))}";
+        return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {fate}{details}{remarks}";
     }
+
+    private static bool IsOutvoted(LedgerRow problem) => problem.Verdict.Kind == VerdictKind.Outvoted;
+
+    /// <summary>The usual fate of some ledgers under attack; nobody needs to look up a single run for it.</summary>
+    private static string Outvoted(LedgerRow[] problems) => "malicious devices blocked the last decision in "
+        + string.Join(", ", problems.Select(problem => problem.Run.Scheme).Distinct().Order(StringComparer.Ordinal))
+        + " (see verdicts.csv)";
 
     private static string Swept(RunKey run) => string.Concat(run.Swept.Select(swept => $"{swept}, "));
 

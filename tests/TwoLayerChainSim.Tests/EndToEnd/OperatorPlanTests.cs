@@ -39,7 +39,9 @@ public class OperatorPlanTests(TinyStudy study)
         Assert.Matches(@"costs no updates.*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 .*\nBottleneck: ", answer);
         Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}\d+ runs", answer);
         Assert.InRange(Count(onMap, @"costs (\S+) % of the updates"), 5, 20); // Two of the four sites have no neighbour.
-        Assert.Contains("Sites down: 1;", File.ReadAllText(Path.Combine(steps[2].Folder, "report.html")), StringComparison.Ordinal);
+        var report = File.ReadAllText(Path.Combine(steps[2].Folder, "report.html"));
+        Assert.Contains("Sites down: 1;", report, StringComparison.Ordinal);
+        Assert.Contains("<h1>A plan for 8 devices on 4 sites</h1>", report, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(steps[2].Folder));
     }
 

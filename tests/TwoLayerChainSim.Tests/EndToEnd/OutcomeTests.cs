@@ -47,6 +47,22 @@ public class OutcomeTests(TinyStudy study)
     }
 
     [Fact]
+    public void Ledgers_that_attackers_block_as_expected_are_summed_up_by_scheme()
+    {
+        var (result, folder) = Run(
+            "run", "--replications", "2", "--set", "scheme=blockfl-bft", "--set", "learning.mode=timing-only", "--set", "episodes=1",
+            "--set", "attacks.malicious-fraction=0.5", "--set", "attacks.malfunctioning-mec-nodes=0");
+
+        Assert.Equal(0, result.ExitCode);
+        Assert.Contains(
+            "2 of 2 ledgers stopped making progress, as the scenario expects: malicious devices blocked the last decision in blockfl-bft "
+                + "(see verdicts.csv).",
+            result.Out, StringComparison.Ordinal);
+        Assert.Equal(["outvoted", "outvoted"], ResultFolderCheck.Rows(Path.Combine(folder, "verdicts.csv")).Select(row => row["verdict"]));
+        Assert.Contains("All 2 planned runs completed", File.ReadAllText(Path.Combine(folder, "report.html")), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_run_without_training_has_a_short_report_and_no_list_of_sound_ledgers()
     {
         var (result, folder) = Run("run", "--set", "learning.mode=timing-only", "--set", "attacks.malicious-fraction=0");

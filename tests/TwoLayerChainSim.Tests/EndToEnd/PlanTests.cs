@@ -38,7 +38,11 @@ public class PlanTests(TinyStudy study)
         Assert.Equal(
             ["busy-by-shards", "capture-by-shards", "load-delay-p80-by-shards", "throughput-by-shards"],
             Directory.EnumerateFiles(Path.Combine(folder, "figures"), "*.svg").Select(Path.GetFileNameWithoutExtension).Order());
-        Assert.Contains("<caption>Candidates, the cheapest first</caption>", File.ReadAllText(Path.Combine(folder, "report.html")),
+        var report = File.ReadAllText(Path.Combine(folder, "report.html"));
+        Assert.Contains("<caption>Candidates, the cheapest first</caption>", report, StringComparison.Ordinal);
+        Assert.Contains("Delay p80 by number of shards", report, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "gmuc_shards,two_layer_load_delay_p80_s,", File.ReadAllText(Path.Combine(folder, "figures", "load-delay-p80-by-shards.csv")),
             StringComparison.Ordinal);
     }
 

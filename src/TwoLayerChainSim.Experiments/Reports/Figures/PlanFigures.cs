@@ -50,7 +50,25 @@ internal static class PlanFigures
         ];
 
         ImmutableArray<Figure> Swept(IEnumerable<MetricRow> rows, IEnumerable<Metric> metrics) =>
-            [.. new SweepReport(new(table.SweptKeys, rows), keys, table.Rows.Select(row => row.Run)).Of(metrics).Figures];
+        [
+            .. new SweepReport(new(table.SweptKeys, rows), keys, table.Rows.Select(row => row.Run)).Of(metrics).Figures.Select(InWords),
+        ];
+    }
+
+    /// <summary>Labels a figure in the words of the question. File names and CSV columns keep the names of keys and metrics.</summary>
+    private static Figure InWords(Figure figure)
+    {
+        var x = PlanWords.Axis(figure.X.Column);
+        var (y, meaning) = LoadMetrics.DelayNamed(figure.Y.Column) is { } delay
+            ? (figure.Y.Title.Replace("Load delay", "Delay", StringComparison.Ordinal), $"{delay.Meaning} ")
+            : (figure.Y.Title, "");
+        return figure.Form == FigureForm.Cells ? figure : figure with
+        {
+            Title = $"{y} by {x.ToLowerInvariant()}",
+            Description = $"{meaning}Points are means over runs; bands and whiskers are their 95 % confidence intervals.",
+            X = figure.X with { Title = x },
+            Y = figure.Y with { Title = y },
+        };
     }
 
     /// <summary>Figures of one curve each as one figure; where they have more, the one that reaches highest.</summary>
@@ -70,7 +88,7 @@ internal static class PlanFigures
             {
                 Id = $"{id}-{highest.Id[highest.Id.IndexOf("by-", StringComparison.Ordinal)..]}",
                 Title = title,
-                Description = $"{title}, over {highest.X.Column}.",
+                Description = $"{title}, by {highest.X.Title.ToLowerInvariant()}.",
                 Y = y,
                 Curves =
                 [

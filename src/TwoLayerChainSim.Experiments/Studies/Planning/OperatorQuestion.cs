@@ -72,6 +72,10 @@ internal static class OperatorQuestion
         ScenarioOverride From(string source, string key, string value) => new(key, value, $"{scenario[source].Origin}");
     }
 
+    /// <summary>An expanded question as the title of its report.</summary>
+    public static string Title(ResolvedScenario scenario) =>
+        Invariant($"A plan for {scenario.Settings.Plan.Devices:N0} devices on {scenario.Settings.World.MecNodes:N0} sites");
+
     /// <summary>What the answer to an expanded question rests on, in a sentence.</summary>
     public static string Setup(ResolvedScenario scenario)
     {
