@@ -80,7 +80,8 @@ internal sealed class MeasuredFile
             var header = text.Split('\n', '\r').FirstOrDefault(
                 line => !line.StartsWith('#') && line.Contains("metric", StringComparison.OrdinalIgnoreCase), "");
             var separator = ",;\t|".MaxBy(sign => header.Count(character => character == sign));
-            using var csv = CsvReader.Create(new StringReader(text), new()
+            using var table = new SpreadsheetText(new StringReader(text));
+            using var csv = CsvReader.Create(table, new()
             {
                 HasHeader = false,
                 CommentPrefix = '#',

@@ -10,6 +10,7 @@ internal sealed class LatencyTable
 {
     private const double LongestMs = 1e6;
     private static readonly string[] Missing = ["", "NA", "N/A", "NaN", "null", "-"];
+    private static readonly string[] Targets = ["to", "dst", "dest", "destination", "target"];
     private readonly List<Row> _rows;
     private readonly CellNumbers _numbers;
 
@@ -18,7 +19,8 @@ internal sealed class LatencyTable
 
     private LatencyTable(string text)
     {
-        using var csv = CsvReader.Create(new StringReader(text), new()
+        using var table = new SpreadsheetText(new StringReader(text));
+        using var csv = CsvReader.Create(table, new()
         {
             HasHeader = false,
             CommentPrefix = '#',
@@ -131,7 +133,10 @@ internal sealed class LatencyTable
                 row.Line, [.. row.Cells.Where((_, column) => column != ms), row.Cells.ElementAtOrDefault(ms) ?? ""])),
         ];
         Array.ForEach(pairs, row => Demand(row.Cells is [not "", not "", _, ..], row.Line, "two places and their round trip"));
-        SetPlaces([.. pairs.SelectMany(row => row.Cells.Take(2)).Distinct()], pairs[0].Line);
+
+        // Places are numbered as they appear, sources first, so the order of the columns does not move the MEC nodes.
+        var isTargetFirst = Targets.Contains(_rows[0].Cells.ElementAtOrDefault(ms == 0 ? 1 : 0), StringComparer.OrdinalIgnoreCase);
+        SetPlaces([.. pairs.SelectMany(row => isTargetFirst ? [row.Cells[1], row.Cells[0]] : row.Cells[..2]).Distinct()], pairs[0].Line);
         var lines = new Dictionary<(int, int), int>();
         foreach (var row in pairs)
         {

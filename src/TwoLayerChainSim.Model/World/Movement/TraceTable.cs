@@ -19,7 +19,8 @@ internal static class TraceTable
     /// <exception cref="TraceException">The file is something else.</exception>
     public static List<IReadOnlyList<Waypoint>> Read(TextReader text, string fileName, string first)
     {
-        using var csv = CsvReader.Create(text, new CsvReaderOptions
+        using var table = new SpreadsheetText(text);
+        using var csv = CsvReader.Create(table, new CsvReaderOptions
         {
             CommentPrefix = '#',
             HasHeader = false,

@@ -66,11 +66,19 @@ public class LatencyMatrixTests
     [InlineData("ms,a,b\na,,\"1,234\"\nb,,", "2: expected a number without thousands separators, found '1,234'")]
     [InlineData("ms,a,b\na,,\nb,,", "3: expected a round trip from b to a")]
     [InlineData("from,to,ms\na,b,3\na,b,4", "3: expected each pair once, this one is in line 2 too")]
+    [InlineData("ms,a,b\n# a comment\n#REF!,,1\nb,1,", "3: expected the name of a place above the columns, found '#REF!'")]
     [InlineData("from,to,ms\na,b,3\na,c,4", "3: expected a round trip from c to b")]
     [InlineData(",a (s),b (ms)\na,,1\nb,,", "1: expected one unit for all round trips")]
     [InlineData("from,to,ms\na,b,3\na,c,4\nTotal,,7", "4: expected two places and their round trip")]
     public void What_is_no_matrix_is_refused_with_its_line(string text, string message) => Assert.StartsWith(
         message, Assert.Throws<FormatException>(() => LatencyMatrix.Parse(text)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("from,to,ms\na,b,3\na,c,4\nb,c,5")]
+    [InlineData("ms,to,from\n3,b,a\n4,c,a\n5,c,b")]
+    [InlineData("Destination,Source,ms\nb,a,3\nc,a,4\nc,b,5")]
+    public void The_order_of_the_columns_does_not_change_that_of_the_places(string text) =>
+        Assert.Equal("a b c", string.Join(' ', LatencyMatrix.Parse(text).Places));
 
     private static double Ms(BackboneGraph graph, int from, int to) =>
         graph.Links.Single(link => (link.From, link.To) == (from, to)).Delay.MeanSeconds * 1e3;

@@ -150,6 +150,8 @@ public sealed class MovementTraceTests : IDisposable
     [InlineData("0 7 1 2\n1 7 1 3", ":2: each line has one record, and their times differ")]
     [InlineData("time,x,y\n0,1,2", ":1: the columns are time, x, y; needed are time, id, x and y")]
     [InlineData("$node_(0) set X_ 1.0", ": the file begins with '$node_(0) set X_ 1.0'; allowed are the FCD output of SUMO")]
+    [InlineData("time,id,x,y\n# a comment\n#DIV/0!,a,0,0\n5,a,40,0", ":3: time is '#DIV/0!'")]
+    [InlineData("time;id;x;y\r\n0;a;0;0\r\n#NV;a;40;0", ":3: time is '#NV'")]
     [InlineData("time,id,x,y\n45322.5,a,0,0\n45322.500116,a,40,0", ":1: time looks like days")]
     [InlineData("time,id,x (mi),y\n0,a,0,0", ":1: x has the unknown unit 'mi'")]
     [InlineData("time,busid,tripid,x,y\n0,a,b,0,0", ":1: each of the columns busid, tripid could say who moves")]
