@@ -96,7 +96,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         return step;
     }
 
-    /// <summary>Goes on with another event than the one that was named last.</summary>
+    /// <summary>Continues with another event than the one that was named last.</summary>
     public void Return(CausalStep step) => Current = step;
 
     /// <summary>Says more about what ends now.</summary>

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
-/// Is down for a time and then goes on with the state it had, as if it wrote everything to disk. What arrives while it is
+/// Is down for a time and then continues with the state it had, as if it wrote everything to disk. What arrives while it is
 /// down is lost, and a timer that runs out starts anew when it is up again.
 /// </summary>
 /// <param name="window">When it is down; it is up again at the end.</param>

@@ -204,7 +204,7 @@ internal partial class Raft : IConsensusProtocol
     private ulong Vote(Proposal subject) =>
         _settings.Signer.Sign(VoteSigner.Statement(VotePhase.Commit, Height, Term, subject.Value));
 
-    /// <summary>Announces a decision. A leader goes on with the next height or tells its followers.</summary>
+    /// <summary>Announces a decision. A leader continues with the next height or tells its followers.</summary>
     private void Decide(Decision decision)
     {
         _decisions.Add(decision);

@@ -24,7 +24,7 @@ internal partial class Raft
     /// <summary>True when this replica has voted for nobody else in this term.</summary>
     protected virtual bool IsFreeToVoteFor(int candidate) => _votedFor is null || _votedFor == candidate;
 
-    /// <summary>Goes on in a later term, whose leader is not known yet.</summary>
+    /// <summary>Continues in a later term, whose leader is not known yet.</summary>
     private void Follow(int term)
     {
         (Term, _votedFor, _followsLog) = (term, null, false);

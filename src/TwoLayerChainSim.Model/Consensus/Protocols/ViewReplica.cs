@@ -83,7 +83,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
     }
 
     /// <summary>
-    /// True when a replica that is ahead of others repeats its view change before it goes on. Protocols need it in which replicas
+    /// True when a replica that is ahead of others repeats its view change before it continues. Protocols need it in which replicas
     /// may begin a height in different views, so that one may have a longer timer than the others in every view.
     /// </summary>
     protected virtual bool RepeatsViewChange => false;

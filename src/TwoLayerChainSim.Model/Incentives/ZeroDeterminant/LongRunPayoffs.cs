@@ -21,9 +21,9 @@ public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, doub
         // The leader's moves alone are a two-state chain: c to c with A, d to c with B.
         var cooperation = returns / (1 - stays + returns);
         var (q1, q2) = (mix.AfterCooperation, mix.AfterDefection);
-        var law = new PerOutcome(
+        var shares = new PerOutcome(
             cooperation * q1, cooperation * (1 - q1), (1 - cooperation) * q2, (1 - cooperation) * (1 - q2));
-        return new(law, law.Dot(game.Leader), law.Dot(game.Requestor));
+        return new(shares, shares.Dot(game.Leader), shares.Dot(game.Requestor));
     }
 
     /// <summary>The gradient of the requestor's payoff E_r in (q1, q2).</summary>

@@ -229,7 +229,7 @@ public static class UpdateCollections
     /// Lets the devices train and bring the <see cref="Episode.ComputeUpdates">computed</see> updates to the MEC nodes at which they begin.
     /// </summary>
     /// <param name="isQuiet">False where something else may be on the uplinks meanwhile.</param>
-    /// <param name="server">A MEC node to which each update goes on; null for none.</param>
+    /// <param name="server">A MEC node to which each update is forwarded; null for none.</param>
     public static UpdateCollection Collect(this Episode episode, bool isQuiet = true, int? server = null) =>
         new(episode.World, episode, isQuiet, server);
 }

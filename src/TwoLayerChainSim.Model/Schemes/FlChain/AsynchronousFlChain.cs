@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Schemes.FlChain;
 /// a block.
 /// </summary>
 /// <remarks>
-/// A device goes on from the latest model when a block has its update, so that no more updates wait than there are devices. Blocks
+/// A device resumes from the latest model when a block has its update, so that no more updates wait than there are devices. Blocks
 /// of all devices are those of the synchronous scheme.
 /// </remarks>
 internal sealed class AsynchronousFlChain : FlChainChannel

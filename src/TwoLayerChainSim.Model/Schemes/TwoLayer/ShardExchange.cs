@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
 /// Cooperating shards (Feng et al. 2022, task sharding): every few episodes each shard sends its global model to the others,
-/// waits for theirs, and goes on with the average.
+/// waits for theirs, and continues with the average.
 /// </summary>
 /// <param name="interval">Episodes between two exchanges, at least 1.</param>
 public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<FederatedTask> shards, int interval)
@@ -13,7 +13,7 @@ public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<Federated
     private readonly Dictionary<int, Completion> _complete = [];
 
     /// <summary>The exchange of one shard at the end of an episode; without effect in most episodes.</summary>
-    /// <returns>The model with which the shard goes on.</returns>
+    /// <returns>The model with which the shard continues.</returns>
     public async Task<GlobalModel> Synchronise(FederatedTask shard, GlobalModel model, Episode episode)
     {
         if (episode.Number % interval != 0 || shards.Length < 2)

@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// Random waypoint (Johnson and Maltz 1996): a device goes straight to a uniform point at a speed drawn for the leg, pauses there,
-/// and goes on.
+/// and continues.
 /// </summary>
 /// <remarks>
 /// The first leg is one that an observer finds at a random time: longer legs in proportion to the time that they take, and any point

@@ -196,7 +196,7 @@ public sealed class CellularNetwork
 
     /// <summary>Draws the access delay of the next message of a device; no time where there is none.</summary>
     internal SimDuration AccessDelay(int device) =>
-        _options.Access is { } law ? law.Sample(_access[device] ??= _newAccess(device)) : SimDuration.Zero;
+        _options.Access is { } delay ? delay.Sample(_access[device] ??= _newAccess(device)) : SimDuration.Zero;
 
     private IEventHandler AfterAccess(int device, IEventHandler done) =>
         _options.Access is null ? done : new Accessing(this, device, done);

@@ -55,7 +55,7 @@ internal struct Transmission
         EventAt = InOutage ? now + _options.CoherenceTime : now;
     }
 
-    /// <summary>It goes on with this share of the bandwidth, and with the gain of this instant.</summary>
+    /// <summary>It continues with this share of the bandwidth, and with the gain of this instant.</summary>
     public void Reschedule(double shareHz, SimTime now)
     {
         _secondsAlone += Follows is null ? 0 : SecondsAlone(now);
