@@ -164,14 +164,14 @@ internal static class Pgfplots
         var (x, y) = (FigureTicks.OfX(figure), FigureTicks.OfY(figure));
         return
         [
-            $"width={figure.WidthMillimetres - Overhang}mm", "height=60mm", ReadsTable,
+            $"width={{{Width(figure, Overhang)}}}", "height=60mm", ReadsTable,
             FormattableString.Invariant($"xmin={x.Low},xmax={x.High},ymin={y.Low},ymax={y.High}"),
             figure.X.IsLogarithmic ? "xmode=log" : $"xtick={{{Numbers(x.Major)}}}",
             .. figure.X.Names.IsEmpty
                 ? Array.Empty<string>()
                 : [
                     $"xticklabels={{{string.Join(',', x.Major.Select(tick => $"{{{Escape(figure.X.TextOf(tick))}}}"))}}}",
-                    $"x tick label style={{align=center,text width={(figure.WidthMillimetres - 20) / figure.X.Names.Length}mm}}",
+                    $"x tick label style={{align=center,text width={{{Width(figure, 20)}/{figure.X.Names.Length}}}}}",
                 ],
             $"xlabel={{{Escape(figure.X.TitleWithUnit)}}}", $"ylabel={{{Escape(figure.Y.TitleWithUnit)}}}",
             .. figure.Y.IsLogarithmic ? ["ymode=log"] : Array.Empty<string>(),
@@ -190,6 +190,10 @@ internal static class Pgfplots
             "legend cell align=left",
         ];
     }
+
+    /// <summary>The figure's width, or the column's where that is narrower, less a margin.</summary>
+    private static string Width(Figure figure, int marginMillimetres) =>
+        $"min({figure.WidthMillimetres - marginMillimetres}mm,\\linewidth-{marginMillimetres}mm)";
 
     /// <summary>Their width is in units of the axis.</summary>
     private static string Bars(Figure figure)
