@@ -102,6 +102,20 @@ public class SweepTests(TinyStudy study)
     }
 
     [Fact]
+    public void A_table_of_many_variants_leaves_none_out()
+    {
+        var variants = Enumerable.Range(1, 9).ToArray();
+        var (result, _) = Sweep(
+        [
+            "--set", "learning.mode=timing-only", "--set", "episodes=1", "--replications", "1",
+            .. variants.SelectMany(i => (string[])["--variant", $"Store {i}: scheme=flchain, consensus.store={i} t"]),
+        ]);
+
+        Assert.True(result.ExitCode == 0, result.Error);
+        Assert.All(variants, i => Assert.Matches($@"\n\s+Store {i}\s+\d+\.\d+\n", result.Out));
+    }
+
+    [Fact]
     public void One_point_is_a_sweep_too()
     {
         var (result, folder) = Sweep("--axis", "scheme=flchain", "--set", "learning.mode=timing-only", "--replications", "1");

@@ -102,14 +102,14 @@ public sealed record Figure
     /// <summary>All positions on the x axis, in order.</summary>
     internal double[] Positions => [.. Curves.SelectMany(curve => curve.Points).Select(point => point.X).Distinct().Order()];
 
-    /// <summary>The positions that a table of the figure shows: of a line with many only some that are evenly spread.</summary>
+    /// <summary>The positions that a table of the figure shows: every named one, but of many numbers only an even spread.</summary>
     internal double[] PositionsOfTable
     {
         get
         {
             const int few = 8, spread = 7;
             var all = Positions;
-            return all.Length <= few || Form > FigureForm.Stacks
+            return all.Length <= few || Form > FigureForm.Stacks || !X.Names.IsEmpty
                 ? all
                 : [.. Enumerable.Range(0, spread).Select(i => all[i * (all.Length - 1) / (spread - 1)])];
         }
