@@ -122,10 +122,10 @@ internal sealed class LatencyTable
 
     private void ReadPairs()
     {
-        // The round trips may stand in any column.
-        var ms = Enumerable.Range(0, 3).LastOrDefault(
-            column => _rows.Skip(1).All(row => row.Cells.ElementAtOrDefault(column) is not { } cell
-                || IsMissing(cell) || _numbers.Read(cell) is not null), 2);
+        // The round trips may stand in any column: the last of those with the most numbers, so that a wrong cell is the one reported.
+        var ms = Enumerable.Range(0, 3).Reverse().MaxBy(
+            column => _rows.Skip(1).Count(row => row.Cells.ElementAtOrDefault(column) is not { } cell
+                || IsMissing(cell) || _numbers.Read(cell) is not null));
         NoteUnit(_rows[0].Cells.ElementAtOrDefault(ms) ?? "", _rows[0].Line);
         Row[] pairs =
         [
