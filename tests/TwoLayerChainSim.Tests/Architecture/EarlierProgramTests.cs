@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Architecture;

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Architecture;

@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Tests.Architecture;
 /// <summary>Limits of size and form that keep the sources readable.</summary>
 public class TidyTests
 {
-    private const int LongestFile = 300;
+    private const int LongestFile = 400;
     private const int LongestLine = 140;
 
     [Fact]

@@ -29,7 +29,7 @@ public sealed class RemarkTests : IDisposable
 
     [Fact]
     public void The_four_MEC_nodes_that_a_warning_asks_for_are_accepted() => Assert.Equal("", Remarks(
-        "run", Scenario(Experiments.Scenario.ScenarioTemplate.Write("mine")), "--set", "network.mec-nodes=4"));
+        "run", Scenario(TwoLayerChainSim.Experiments.Scenario.ScenarioTemplate.Write("mine")), "--set", "network.mec-nodes=4"));
 
     [Theory]
     [InlineData("seed:\u00a01\nepisodes: 2\n", 1)]

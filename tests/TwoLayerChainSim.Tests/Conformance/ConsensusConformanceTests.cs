@@ -56,7 +56,7 @@ public class ConsensusConformanceTests
     {
         var protocol = ConsensusCatalog.FindCommittee(name);
         var checkers = new ConsensusCheckers(4, protocol.Quorum(4), replica => replica > 1);
-        var committee = new Consensus.TestCommittee(4)
+        var committee = new Model.Consensus.TestCommittee(4)
         {
             Observer = checkers,
             Protocol = protocol,

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Committees.Checking;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
-using TwoLayerChainSim.Tests.Consensus;
+using TwoLayerChainSim.Tests.Model.Consensus;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Conformance;

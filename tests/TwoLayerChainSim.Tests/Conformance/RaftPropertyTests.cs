@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Consensus.Protocols;
-using TwoLayerChainSim.Tests.Consensus;
+using TwoLayerChainSim.Tests.Model.Consensus;
 
 namespace TwoLayerChainSim.Tests.Conformance;
 

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Simulation;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

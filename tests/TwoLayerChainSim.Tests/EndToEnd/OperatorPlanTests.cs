@@ -105,7 +105,7 @@ public class OperatorPlanTests(TinyStudy study)
         var left = new List<double>();
         using var folder = ResultFolder.Create(
             new() { Output = "results" }, new("q", "", ["gmuc.shards", PlanVariation.Column], []) { IsOpen = true },
-            new Measurements.MemoryStore(), TimeProvider.System);
+            new Experiments.Measurements.MemoryStore(), TimeProvider.System);
 
         new PlanSession(plan, new TickingClock(), CancellationToken.None).Run(folder, 1, (_, seconds) => left.Add(seconds()));
 

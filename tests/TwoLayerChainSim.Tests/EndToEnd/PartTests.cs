@@ -46,7 +46,7 @@ public class PartTests(TinyStudy study)
     [InlineData(7)]
     public void Every_run_is_in_one_part_and_parts_are_alike(int count)
     {
-        var runs = Study.OfScheme(Schemes.SchemeRuns.Scenario("replications=21")).Runs();
+        var runs = Study.OfScheme(Model.Schemes.SchemeRuns.Scenario("replications=21")).Runs();
         var parts = Enumerable.Range(1, count).Select(number => new StudyPart(number, count).Of(runs)).ToArray();
 
         Assert.Equal(runs.Select(run => run.Key.RunId).Order(), parts.SelectMany(part => part).Select(run => run.Key.RunId).Order());

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>
 /// A run that was killed is continued by <c>--resume</c> and ends with the bytes of an undisturbed one. What the disk may do at
-/// each single step of the program is in <see cref="Measurements.CrashSafetyTests"/>; here real processes are killed.
+/// each single step of the program is in <see cref="Experiments.Measurements.CrashSafetyTests"/>; here real processes are killed.
 /// </summary>
 public sealed class ResumeTests : IDisposable
 {

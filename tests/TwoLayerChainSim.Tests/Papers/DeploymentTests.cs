@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Papers.Deployments;
 using TwoLayerChainSim.Tests.Architecture;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Papers;

@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 

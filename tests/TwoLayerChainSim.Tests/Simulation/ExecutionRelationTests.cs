@@ -3,7 +3,7 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Engine.SimSharp;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Engine;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 

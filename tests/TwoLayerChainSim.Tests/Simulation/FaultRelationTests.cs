@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
@@ -114,8 +114,9 @@ public class FaultRelationTests
             var fault = Strong(entry) with { Select = new FaultSelection { Nodes = [2] } };
             var schedule = new FaultSchedule(FaultPlan.Of(fault), 4, [.. Enumerable.Range(0, 16).Select(i => (long)i)], world.Streams);
             var members = Enumerable.Range(0, 4)
-                .Select(node => new Model.Consensus.Committees.CommitteeMember(node, new Consensus.HonestApplication())).ToArray();
-            var wiring = new Model.Consensus.Committees.CommitteeWiring(members, null!, new KeyRing(1));
+                .Select(node => new TwoLayerChainSim.Model.Consensus.Committees.CommitteeMember(node, new Model.Consensus.HonestApplication()))
+                .ToArray();
+            var wiring = new TwoLayerChainSim.Model.Consensus.Committees.CommitteeWiring(members, null!, new KeyRing(1));
             var hit = schedule.Apply(wiring, new("gmuc", ChainLayers.Global, 1, SimTime.Zero, SimTime.Zero, SimTime.Zero));
             Assert.All([0, 1, 3], replica => Assert.Same(members[replica], hit.Members[replica]));
         }

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 

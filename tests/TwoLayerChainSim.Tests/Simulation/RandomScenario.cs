@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Tests.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Simulation;

@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Swarm;
-using TwoLayerChainSim.Tests.Consensus;
+using TwoLayerChainSim.Tests.Model.Consensus;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
@@ -37,7 +37,7 @@ internal static class CommitteeZoo
         return First(checkers);
     }
 
-    private static Proposal Block(byte model) => Model.Ledger.Block.Propose(
+    private static Proposal Block(byte model) => TwoLayerChainSim.Model.Ledger.Block.Propose(
         "gmuc-shard-0", null, 0, SimTime.Zero, [new(TransactionKind.Aggregate, 0, 256, Digest.Of([model]))]).ToProposal(1000);
 
     private static string? Conservation(bool isPlanted)

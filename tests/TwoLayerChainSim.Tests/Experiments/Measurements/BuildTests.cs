@@ -1,0 +1,90 @@
+using System.Text;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+
+namespace TwoLayerChainSim.Tests.Experiments.Measurements;
+
+/// <summary>One table never has numbers of two models: what another build began is not continued.</summary>
+public sealed class BuildTests : ResultScratch
+{
+    private const string Commit = "63fe587aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa";
+
+    private string Output => Path.Combine(Scratch, "out");
+
+    [Theory]
+    [InlineData(Commit, "", "another build (commit 63fe587)")]
+    [InlineData("", "0123456789", "no commit, model 0123456")]
+    [InlineData(null, "0123456789", "model 0123456")]
+    public void Runs_of_another_build_are_not_continued_and_both_builds_are_named(string? commit, string model, string named)
+    {
+        Begin(runs: 5, head => head with
+        {
+            Build = new(commit ?? ToolVersion.Build.Commit, model.Length > 0 ? model : ToolVersion.Build.Model),
+        });
+
+        var refused = Assert.Throws<ResultFolderException>(() => Create(Exact(Output) with { Resume = true }));
+
+        Assert.True(refused.IsBadInput);
+        Assert.Contains(named, refused.Message, StringComparison.Ordinal);
+        var own = ToolVersion.Build.Beside(new(commit ?? ToolVersion.Build.Commit, model));
+        Assert.Contains("this is " + own, refused.Message, StringComparison.Ordinal);
+        Assert.Contains("--force moves it aside", refused.Message, StringComparison.Ordinal);
+        Publish(Exact(Output) with { Force = true });
+        Assert.True(Directory.Exists(Output + ".bak-1"));
+    }
+
+    [Fact]
+    public void Runs_of_which_none_is_missing_are_published_by_any_build()
+    {
+        Begin(SampleExperiment.Results().Count, head => head with { Build = new(Commit, "0123456789") });
+
+        using var folder = Create(Exact(Output) with { Resume = true });
+
+        Assert.All(SampleExperiment.Results(), result => Assert.True(folder.Holds(result.Run)));
+    }
+
+    [Fact]
+    public void The_model_has_a_name_without_a_commit() => Assert.Matches("^[0-9a-f]{64}$", ToolVersion.Build.Model);
+
+    /// <summary>Whatever fails after the runs, the folder is finished, and what is missing is named.</summary>
+    [Fact]
+    public void Figures_and_an_answer_that_cannot_be_made_are_left_out_and_named()
+    {
+        using var folder = Create(Exact(Output));
+        foreach (var result in SampleExperiment.Results())
+        {
+            folder.Append(result);
+        }
+
+        var content = Publication.Write(
+            folder, SampleExperiment.Facts, (_, _) => throw new InvalidOperationException("The algorithm has failed."),
+            (_, _) => throw new ArithmeticException("no reason"));
+
+        string[] missing =
+        [
+            "Left out: the figures and the answer (The algorithm has failed).",
+            "Left out: why the slowest scheme is slow (no reason).",
+        ];
+        var page = File.ReadAllText(Path.Combine(Output, "report.html"));
+        Assert.Equal(missing, content.LeftOut);
+        Assert.Empty(FolderCheck.Problems(Output, out _));
+        Assert.All(missing, sentence => Assert.Contains(sentence, page, StringComparison.Ordinal));
+    }
+
+    /// <summary>A folder in which a build was stopped after some runs.</summary>
+    private void Begin(int runs, Func<JournalHead, JournalHead> change)
+    {
+        using (var folder = Create(Exact(Output)))
+        {
+            foreach (var result in SampleExperiment.Results().Take(runs))
+            {
+                folder.Append(result);
+            }
+        }
+
+        var journal = Path.Combine(Output, ReplicationJournal.FileName);
+        var lines = File.ReadAllText(journal).Split('\n', 2);
+        var head = change(ReplicationJournal.HeadOf(new MemoryStream(File.ReadAllBytes(journal)))!);
+        File.WriteAllBytes(journal, [.. ReplicationJournal.Head(head.Basis, head.Build), .. Encoding.UTF8.GetBytes(lines[1])]);
+    }
+}

@@ -1,0 +1,84 @@
+using System.Buffers.Binary;
+using System.Globalization;
+using System.Xml.Linq;
+using SkiaSharp;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Tests.Experiments.Reports.Figures;
+
+/// <summary>The PNG shows what the SVG shows. Without any font on the machine there is none, which is then what is tested.</summary>
+public class PngCanvasTests
+{
+    private const double PixelsPerPoint = 300 / 72.0;
+
+    private static readonly Figure Figure = LineDrawingTests.SmallFigure();
+    private static readonly byte[]? Png = Figure.ToPng();
+
+    [Fact]
+    public void A_machine_with_fonts_has_pictures() =>
+        Assert.Equal(SKFontManager.Default.FontFamilies.Any(), Png is not null);
+
+    [Fact]
+    public void A_picture_is_as_wide_as_the_column_at_300_dots_per_inch()
+    {
+        if (Png is not null)
+        {
+            Assert.Equal(Math.Round(88 / 25.4 * 300), BinaryPrimitives.ReadInt32BigEndian(Png.AsSpan(16)));
+            Assert.Equal("pHYs"u8, Png.AsSpan(37, 4));
+            Assert.Equal(300, BinaryPrimitives.ReadInt32BigEndian(Png.AsSpan(41)) * 0.0254, 0.01);
+        }
+    }
+
+    [Fact]
+    public void Names_numbers_and_titles_stand_where_the_SVG_has_them()
+    {
+        if (Png is not null)
+        {
+            using var picture = SKBitmap.Decode(Png);
+            var texts = Elements("text");
+            Assert.Contains(texts, text => text.Value == "Two-layer");
+            Assert.All(texts, text => Assert.True(HasInk(picture, text), text.Value));
+        }
+    }
+
+    [Fact]
+    public void Markers_have_the_colours_of_the_SVG()
+    {
+        if (Png is not null)
+        {
+            using var picture = SKBitmap.Decode(Png);
+            Assert.All(Elements("circle"), circle => Assert.Equal(
+                SKColor.Parse((string)circle.Attribute("fill")!),
+                picture.GetPixel(Pixel(circle, "cx"), Pixel(circle, "cy"))));
+        }
+    }
+
+    [Fact]
+    public void There_is_no_picture_without_labels()
+    {
+        using var canvas = new PngCanvas(_ => null);
+
+        Figure.Draw(canvas);
+
+        Assert.Null(canvas.Finish());
+    }
+
+    private static XElement[] Elements(string name) =>
+        [.. XDocument.Parse(Figure.ToSvg()).Root!.Descendants().Where(
+            element => element.Name.LocalName == name && element.Attribute("fill") is not null)];
+
+    /// <summary>Whether something dark is where a letter of the text must be, seen from its anchor.</summary>
+    private static bool HasInk(SKBitmap picture, XElement text)
+    {
+        var reach = (int)(FigureText.Size / 2 * PixelsPerPoint);
+        var (x, y) = (Pixel(text, "x"), Pixel(text, "y"));
+        var start = x - ((string)text.Attribute("text-anchor")! switch { "start" => 0, "middle" => reach, _ => 2 * reach });
+        return (from column in Enumerable.Range(Math.Max(0, start), 2 * reach)
+                from row in Enumerable.Range(Math.Max(0, y - reach), reach)
+                where column < picture.Width && row < picture.Height
+                select picture.GetPixel(column, row)).Any(color => color is { Red: < 100, Green: < 100, Blue: < 100 });
+    }
+
+    private static int Pixel(XElement element, string attribute) =>
+        (int)(double.Parse(element.Attribute(attribute)!.Value, CultureInfo.InvariantCulture) * PixelsPerPoint);
+}

@@ -1,0 +1,31 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Tests.Experiments.Reports;
+
+/// <summary>What malfunctions cost is said of the schemes where it is shown.</summary>
+public class MalfunctionCostTests
+{
+    [Theory]
+    [InlineData(0.9, "These malfunctions also add delay per episode: Two-layer 0.90 s.")]
+    [InlineData(0.0, "")]
+    public void The_cost_is_that_of_pairs(double cost, string sentence)
+    {
+        var rows =
+            from scheme in new[] { "two-layer", "flchain" }
+            from replication in Enumerable.Range(0, 5)
+            from nodes in new[] { 0, 1 }
+            let swept = new SweptValue[]
+            {
+                new(Study.PurposeColumn, Comparison.Malfunctions), new(Comparison.MalfunctioningNodes, $"{nodes}"),
+            }
+            let own = scheme == "two-layer" ? nodes * cost : 0
+            select new MetricRow(
+                new("s", scheme, swept, replication, 1),
+                new(Metrics.Delay, replication + own + (0.01 * nodes * (replication - 2)), Task: "0"));
+
+        Assert.Equal(sentence, MalfunctionCost.Of(new([Study.PurposeColumn, Comparison.MalfunctioningNodes], rows)));
+    }
+}

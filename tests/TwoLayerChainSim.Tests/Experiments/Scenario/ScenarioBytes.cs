@@ -1,0 +1,16 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
+namespace TwoLayerChainSim.Tests.Experiments.Scenario;
+
+/// <summary>Reads a scenario file that is not on a disk.</summary>
+internal static class ScenarioBytes
+{
+    public static ScenarioReadResult Read(ReadOnlySpan<byte> bytes, string file)
+    {
+        var diagnostics = new DiagnosticList();
+        return ScenarioText.Decode(bytes, new(file), diagnostics) is { } text
+            ? ScenarioReader.ReadText(text, file)
+            : new(null, [.. diagnostics.Sorted()]);
+    }
+}

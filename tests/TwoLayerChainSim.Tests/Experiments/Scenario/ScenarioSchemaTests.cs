@@ -1,0 +1,70 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Json.Schema;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Tests.Architecture;
+using YamlDotNet.Serialization;
+
+namespace TwoLayerChainSim.Tests.Experiments.Scenario;
+
+/// <summary>What an editor says with the schema, judged by a validator of others; with UPDATE_GOLDEN=1 the file is written anew.</summary>
+public class ScenarioSchemaTests
+{
+    private static readonly string Folder = Path.Combine(SourceTree.Root, "topologies");
+    private static readonly JsonSchema Schema = JsonSchema.FromText(ScenarioSchema.ToJson());
+
+    public static TheoryData<string> Shipped =>
+        [.. Directory.EnumerateFiles(Folder, "*.yaml").Select(file => Path.GetFileName(file)!).Order()];
+
+    [Fact]
+    public void The_file_beside_the_scenarios_is_that_of_the_program()
+    {
+        var file = Path.Combine(Folder, ScenarioSchema.FileName);
+        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        {
+            File.WriteAllText(file, ScenarioSchema.ToJson());
+        }
+
+        Assert.Equal(ScenarioSchema.ToJson(), File.ReadAllText(file));
+    }
+
+    [Theory]
+    [MemberData(nameof(Shipped))]
+    public void A_shipped_scenario_names_the_schema_and_keeps_it(string file)
+    {
+        var text = File.ReadAllText(Path.Combine(Folder, file));
+
+        Assert.StartsWith(ScenarioSchema.Modeline + "\n", text, StringComparison.Ordinal);
+        Assert.Equal([], Errors(text));
+    }
+
+    [Theory]
+    [InlineData("sead: 1", "/sead")]
+    [InlineData("time-unit: 0.1 sec", "/time-unit")]
+    [InlineData("network: {placement: hotspot}", "/network/placement")]
+    [InlineData("network: {devices: 3}", "/network/devices")]
+    [InlineData("attacks: {malicious-fraction: 1.5}", "/attacks/malicious-fraction")]
+    [InlineData("compare: {delay-schemes: [two-layers]}", "/compare/delay-schemes/0")]
+    [InlineData("faults: [{kind: crash, count: -1}]", "/faults/0/count")]
+    public void An_editor_marks_what_is_wrong(string text, string place) => Assert.Contains(place, Errors(text));
+
+    [Fact]
+    public void A_new_scenario_is_valid_and_keeps_the_schema()
+    {
+        var text = ScenarioTemplate.Write("my-study");
+
+        Assert.Equal([], Errors(text));
+        Assert.NotNull(ScenarioReader.ReadText(text, "my-study.yaml").Scenario);
+    }
+
+    private static IEnumerable<string> Errors(string yaml)
+    {
+        var tree = new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build().Deserialize<object>(yaml);
+        var json = JsonNode.Parse(new SerializerBuilder().JsonCompatible().Build().Serialize(tree));
+        var result = Schema.Evaluate(
+            JsonSerializer.SerializeToElement(json), new EvaluationOptions { OutputFormat = OutputFormat.List });
+        return result.IsValid
+            ? []
+            : result.Details!.Where(detail => detail.Errors is not null).Select(detail => $"{detail.InstanceLocation}").Distinct();
+    }
+}

@@ -1,0 +1,44 @@
+using TwoLayerChainSim.Experiments.Studies.Planning;
+
+namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
+
+public class PlanCandidateTests
+{
+    /// <summary>Two episodes a second are done and three are asked: more than a station can do that is busy for 0.95 of the time.</summary>
+    [Theory]
+    [InlineData(0.95, 0.5, 10, "overloaded")]
+    [InlineData(0.95, 0, 10, "overloaded")]
+    [InlineData(0.6, 0, 10, "impossible")]
+    [InlineData(0.6, 0.5, 10, "too-slow")]
+    public void A_refused_candidate_says_what_would_not_help(double busy, double score, double limit, string reason) =>
+        Assert.Equal(reason, Refused(busy, score, limit).Reason);
+
+    /// <summary>
+    /// An episode takes 9 s, of which it waits 2 s for chains: with 6 s asked no further chain helps, however busy they are.
+    /// </summary>
+    [Theory]
+    [InlineData(6, "impossible")]
+    [InlineData(7.5, "overloaded")]
+    public void More_stations_are_no_advice_where_even_a_lone_episode_is_too_slow(double limit, string reason) =>
+        Assert.Equal(reason, Refused(busy: 1, score: 0, limit).Reason);
+
+    /// <summary>A station with room is not the cause, though the target asks for more episodes than were done.</summary>
+    [Fact]
+    public void A_station_with_room_is_not_overloaded() => Assert.Equal("too-slow", Refused(busy: 0.8, score: 0.5, limit: 10).Reason);
+
+    private static PlanCandidate Refused(double busy, double score, double limit)
+    {
+        var trial = new Trial([new(0.95, 0)], 0.05);
+        trial.Add([score]);
+        var candidate = new PlanCandidate(new("plan", "two-layer", [], 0, 1), Price: 1, Asked: 3)
+        {
+            Verdict = PlanVerdict.Open,
+            LimitSeconds = limit,
+            Samples = [new([9], 2, double.NaN) { Busy = [0, 0, 0, 0, busy], WaitSeconds = 2 }],
+            Trial = trial,
+        };
+        var refused = candidate.RefusedFor("too-slow");
+        Assert.Equal(PlanVerdict.Refused, refused.Verdict);
+        return refused;
+    }
+}

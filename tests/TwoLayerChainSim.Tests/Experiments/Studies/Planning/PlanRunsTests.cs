@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Tests.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
+
+public class PlanRunsTests
+{
+    private static readonly ImmutableArray<RunKey> Candidates =
+        [.. Enumerable.Range(1, 2).Select(shards => new RunKey("plan", "two-layer", [new("gmuc.shards", $"{shards}")], 0, 7))];
+
+    private readonly MemoryStore _store = new();
+
+    [Fact]
+    public void Runs_come_in_order_and_only_what_is_used_is_kept()
+    {
+        using var folder = Open();
+        var runs = new PlanRuns(Candidates, Make, folder, threads: 3);
+
+        Assert.Equal([2, 3, 4, 5], runs.From(0, 2).Take(4).Select(run => run.Delays[0]));
+        Assert.Equal(4, runs.Used(0).Count);
+        Assert.Equal([2, 3, 4, 5], folder.Results().Select(run => run.Run.Replication));
+    }
+
+    [Fact]
+    public void What_an_earlier_plan_kept_is_not_made_again()
+    {
+        using (var folder = Open())
+        {
+            _ = new PlanRuns(Candidates, Make, folder, threads: 1).From(1, 0).Take(3).Count();
+        }
+
+        var made = new List<int>();
+        using var again = Open();
+        var runs = new PlanRuns(
+            Candidates,
+            (candidate, key) =>
+            {
+                made.Add(key.Replication);
+                return Make(candidate, key);
+            },
+            again, threads: 1);
+
+        Assert.Equal([0, 1, 2, 3], runs.From(1, 0).Take(4).Select(run => run.Delays[0]));
+        Assert.Equal([3], made);
+    }
+
+    [Fact]
+    public void A_failing_run_is_named_and_ends_the_runs_of_its_candidate_only()
+    {
+        using var folder = Open();
+        var runs = new PlanRuns(
+            Candidates,
+            (candidate, key) => candidate == 0 && key.Replication == 2 ? throw new ArgumentException("no room") : Make(candidate, key),
+            folder, threads: 2);
+
+        Assert.Equal(2, runs.From(0, 0).Take(20).Count());
+        Assert.Empty(runs.From(0, 20).Take(20));
+        Assert.Equal(20, runs.From(1, 0).Take(20).Count());
+        Assert.Equal(
+            "plan, two-layer, gmuc.shards = 1, replication 2, seed 7: no room",
+            Assert.Single(folder.Results(), run => run.CensoredBecause is not null).CensoredBecause);
+    }
+
+    /// <summary>A run with one episode, whose length is the number of the run.</summary>
+    private static ReplicationResult Make(int candidate, RunKey key) => ReplicationResult.Finished(key, []) with
+    {
+        Delays = [key.Replication],
+    };
+
+    private ResultFolder Open() => ResultFolder.Create(
+        new() { Output = SampleExperiment.Folder, Resume = true },
+        new("plan", "name: plan\n", ["gmuc.shards"], []) { IsOpen = true },
+        _store,
+        new SampleExperiment.FixedClock());
+}

@@ -1,0 +1,115 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Tests.Model.Schemes;
+
+namespace TwoLayerChainSim.Tests.Experiments.Studies.Running;
+
+/// <summary>
+/// The estimate of the work is that of the planned runs, and within a factor of 3 of what they do. Runs alone, because
+/// the memory of other tests would be counted.
+/// </summary>
+[CollectionDefinition(nameof(WorkEstimateTests), DisableParallelization = true)]
+[Collection(nameof(WorkEstimateTests))]
+public class WorkEstimateTests
+{
+    private const double Factor = 3;
+    private const string TimingOnly = "\nlearning: { mode: timing-only }";
+
+    private static readonly string[] Sizes =
+    [
+        "network.mec-nodes=3, network.devices-per-mec=10",
+        "network.mec-nodes=3, network.devices-per-mec=30",
+        "network.mec-nodes=3, network.devices-per-mec=10, consensus.relay=each",
+        "network.mec-nodes=20, network.devices-per-mec=3",
+        "network.mec-nodes=6, network.devices-per-mec=6, gmuc.shards=2",
+        "network.mec-nodes=12, network.devices-per-mec=4, consensus.processing=0 t",
+        "network.mec-nodes=8, network.devices-per-mec=4, load.tasks=4, load.task-cells=2",
+    ];
+
+    [Theory]
+    [MemberData(nameof(SchemeRuns.Schemes), MemberType = typeof(SchemeRuns))]
+    public void Events_are_estimated(string scheme)
+    {
+        foreach (var size in Sizes)
+        {
+            string[] settings = [.. size.Split(", "), "episodes=5", "crowdsensing.sensing-cost=0", $"scheme={scheme}"];
+            var estimate = WorkEstimate.Of(SchemeRuns.Scenario(settings));
+
+            AssertClose(SchemeRuns.Run(scheme, settings).Run.World.Simulator.ExecutedEvents, estimate.Events, size);
+            Assert.Equal((0, 0), (estimate.TrainedSamples, estimate.MemoryBytes));
+        }
+    }
+
+    [Fact]
+    public void Trained_samples_are_estimated()
+    {
+        string[] settings = [SchemeRuns.Training, "learning.local-epochs=2", "learning.partition=quantity-skew"];
+        var estimate = WorkEstimate.Of(SchemeRuns.Scenario(settings));
+
+        var run = SchemeRuns.Run("two-layer", settings);
+
+        var task = run.Run.Tasks[0].Task;
+        var samples = run.Run.World.DevicesOf(task).Sum(task.Learning.SamplesOf);
+        AssertClose(run.Reports.Count * 2.0 * samples, estimate.TrainedSamples, "samples");
+    }
+
+    [Fact]
+    public void Memory_is_estimated()
+    {
+        string[] settings =
+        [
+            SchemeRuns.Training, "learning.model=mlp", "learning.hidden-units=500", "network.devices-per-mec=20",
+            "learning.samples-per-device=2", "learning.validation-samples=2",
+        ];
+        var estimate = WorkEstimate.Of(SchemeRuns.Scenario([.. settings, "scheme=vanilla-plain"]));
+        var before = GC.GetTotalMemory(forceFullCollection: true);
+
+        var run = SchemeRuns.Create("vanilla-plain", settings);
+        var most = 0L;
+        run.EpisodeCompleted += _ => most = Math.Max(most, GC.GetTotalMemory(forceFullCollection: true) - before);
+        run.Execute(CancellationToken.None);
+
+        AssertClose(most, estimate.MemoryBytes, "bytes");
+    }
+
+    [Theory]
+    [InlineData("run", "scheme: vanilla-ideal\nnetwork: { mec-nodes: 300 }", null)]
+    [InlineData("run", "scheme: vanilla-ideal\nnetwork: { mec-nodes: 200, devices-per-mec: 500 }" + TimingOnly, null)]
+    [InlineData("run", "scheme: flchain\nnetwork: { mec-nodes: 1000, devices-per-mec: 1000, placement: uniform }" + TimingOnly, null)]
+    [InlineData("run", "scheme: two-layer-capped\nnetwork: {mec-nodes: 999, devices-per-mec: 999, placement: uniform}" + TimingOnly, null)]
+    [InlineData("run", "network: { mec-nodes: 1000, devices-per-mec: 100 }" + TimingOnly, "events in one run")]
+    [InlineData("run", "network: { mec-nodes: 300 }\nlearning: { model: mlp, hidden-units: 1000 }", "bytes of memory")]
+    [InlineData("run", "compare: { delay-replications: 100000, delay-episodes: 10000 }", null)]
+    [InlineData("compare", "episodes: 10000\nreplications: 10000", "events")]
+    [InlineData("compare", "network: { mec-nodes: 300, devices-per-mec: 100 }" + TimingOnly, "events")]
+    [InlineData("compare", "learning: { local-epochs: 100 }\nreplications: 10000", "training steps")]
+    [InlineData("stress", "network: { mec-nodes: 100, devices-per-mec: 2 }\nstress: { trials: 1000000 }", "events")]
+    [InlineData("stress", "stress: { trials: 100000 }", null)]
+    public void Only_what_the_verb_would_do_is_limited(string verb, string yaml, string? tooMuch)
+    {
+        var scenario = ScenarioReader.ReadText(
+            yaml, "study.yaml", new ScenarioOverride("learning.train-samples", "1000000"),
+            new ScenarioOverride("learning.validation-samples", "1")).Scenario!;
+        var runs = verb switch
+        {
+            "run" => Study.OfScheme(scenario).Runs(),
+            "compare" => Comparison.Runs(scenario),
+            _ => new StressPlan(scenario).Runs,
+        };
+
+        var refusal = Record.Exception(() => WorkLimits.Check(scenario, runs));
+
+        if (tooMuch is null)
+        {
+            Assert.Null(refusal);
+            return;
+        }
+
+        Assert.StartsWith("study.yaml:", Assert.IsType<InputException>(refusal).Message, StringComparison.Ordinal);
+        Assert.Contains(tooMuch, refusal.Message, StringComparison.Ordinal);
+    }
+
+    private static void AssertClose(double measured, double estimated, string what) => Assert.True(
+        estimated <= Factor * measured && measured <= Factor * estimated,
+        $"{what}: estimated {estimated}, measured {measured}");
+}

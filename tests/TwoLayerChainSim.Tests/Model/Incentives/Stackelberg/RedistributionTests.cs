@@ -1,0 +1,28 @@
+using FsCheck;
+using FsCheck.Fluent;
+using TwoLayerChainSim.Model.Incentives.Shapley;
+using TwoLayerChainSim.Model.Incentives.Stackelberg;
+using static TwoLayerChainSim.Tests.Model.Incentives.Stackelberg.StackelbergCases;
+
+namespace TwoLayerChainSim.Tests.Model.Incentives.Stackelberg;
+
+public class RedistributionTests
+{
+    /// <summary>Whoever abstains, all that there is for training is promised to the others, and nobody is paid more.</summary>
+    [Fact]
+    public void Bounds_of_those_who_take_part_add_up_to_the_budget() => Prop.ForAll(Arb.From(Groups), clients =>
+    {
+        var options = new StackelbergOptions
+        {
+            Budget = 40 + clients.Length,
+            MiningBudget = clients.Length,
+            IsSelective = false,
+            WorkShareMin = 1,
+            Contribution = new() { Reading = ContributionReading.Sum },
+        };
+        var taking = new StackelbergGame(options, clients).Play(Draws).Clients.Where(client => client.TakesPart).ToArray();
+        return taking.Length == 0
+            || (Math.Abs(taking.Sum(client => client.Bounds.Training) - 40) < 1e-9
+                && taking.All(client => client.Reply.TrainingPaid <= client.Bounds.Training * (1 + 1e-9)));
+    }).QuickCheckThrowOnFailure();
+}

@@ -1,0 +1,49 @@
+namespace TwoLayerChainSim.Tests.Model.Schemes;
+
+/// <summary>Malicious devices where nothing is learned: the same world as where devices train.</summary>
+public class StandInVerdictTests
+{
+    private static readonly string[] Attacked =
+        ["attacks.malicious-fraction=0.25", "episodes=2", "attacks.detected=1", "attacks.detected-first=0"];
+
+    [Fact]
+    public void A_check_finds_attackers_once_the_model_has_learned()
+    {
+        var run = SchemeRuns.Run("two-layer", Attacked);
+        Assert.Equal([0, 3], run.Reports.Select(report => report.Counts.Rejected));
+        Assert.Equal([0, 3], run.Reports.Select(report => report.Counts.RejectedMalicious));
+    }
+
+    [Theory]
+    [InlineData("attacks.label-attack=none")]
+    [InlineData("two-layer.quality-check=none")]
+    [InlineData("attacks.detected=0")]
+    public void Nothing_is_found_where_nobody_tampers_or_checks(string setting) => Assert.All(
+        SchemeRuns.Run("two-layer", [.. Attacked, setting]).Reports, report => Assert.Equal(0, report.Counts.Rejected));
+
+    [Fact]
+    public void A_device_that_was_not_found_at_first_is_not_found_until_the_model_learns()
+    {
+        // Nothing is recorded: two of three MEC nodes malfunction, and so nothing is learned.
+        var run = SchemeRuns.Run(
+            "two-layer", [.. Attacked, "attacks.detected-first=0.5", "attacks.malfunctioning-mec-nodes=2", "episodes=4"]);
+        Assert.Single(run.Reports.Select(report => report.Counts.RejectedMalicious).Distinct());
+    }
+
+    [Fact]
+    public void Honest_updates_are_refused_as_often_as_said()
+    {
+        var run = SchemeRuns.Run("two-layer", "attacks.suspected=1");
+        Assert.Equal(12, run.First.Counts.Rejected);
+    }
+
+    [Theory]
+    [InlineData("drop", 9)]
+    [InlineData("stale", 12)]
+    public void An_update_that_an_attacker_loses_is_lost_here_too(string attack, int aggregated)
+    {
+        var run = SchemeRuns.Run(
+            "vanilla-plain", "attacks.malicious-fraction=0.25", $"attacks.update-attack={attack}", "episodes=1");
+        Assert.Equal(aggregated, run.First.Counts.Aggregated);
+    }
+}

@@ -1,0 +1,20 @@
+namespace TwoLayerChainSim.Tests.Model.Schemes;
+
+/// <summary>With <c>delays: stated</c> and constant delays an episode takes as many t as its hops and stores.</summary>
+public class StatedDelayTests
+{
+    [Theory]
+    [InlineData("vanilla-plain", 4)] // To the server and back.
+    [InlineData("flchain", 10)] // To the leader; PBFT in 2 hops, as 3 nodes tolerate no fault; stored; to all; stored.
+    [InlineData("blockfl-bft", 7)] // To all; PBFT in 2 hops, as votes of the leader's cell come with its proposal; stored.
+    public void Nothing_else_takes_time(string scheme, double units)
+    {
+        string[] settings =
+        [
+            "delays=stated", "episodes=1", "consensus.processing=3 t", "backbone.rate=1 Mbit/s", "radio.access-mean=5 t",
+            "flchain.transfer=separate", .. SchemeRuns.Constant,
+        ];
+
+        Assert.Equal(units, SchemeRuns.Run(scheme, settings).First.Delay.Total.TotalSeconds / 0.1, 0.1);
+    }
+}

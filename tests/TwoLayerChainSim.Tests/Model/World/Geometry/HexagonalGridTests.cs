@@ -1,0 +1,29 @@
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Tests.Model.World.Geometry;
+
+public class HexagonalGridTests
+{
+    [Fact]
+    public void Every_cell_touches_an_earlier_one_at_the_distance_of_hexagons_and_none_is_closer()
+    {
+        var centres = Enumerable.Range(0, 61).Select(cell => HexagonalGrid.Centre(cell, 500)).ToArray();
+
+        for (var cell = 1; cell < centres.Length; cell++)
+        {
+            var nearest = centres.Take(cell).Min(other => other.DistanceMetres(centres[cell]));
+            Assert.Equal(Math.Sqrt(3) * 500, nearest, 6);
+        }
+    }
+
+    [Theory]
+    [InlineData(1, 7)]
+    [InlineData(7, 19)]
+    [InlineData(19, 37)]
+    public void Rings_are_filled_from_the_inside_outwards(int start, int end)
+    {
+        var distances = Enumerable.Range(0, 37).Select(cell => HexagonalGrid.Centre(cell, 1).DistanceMetres(default)).ToArray();
+
+        Assert.True(distances[start..end].Min() > distances[..start].Max() - 1e-9);
+    }
+}
