@@ -63,16 +63,38 @@ public class DocumentationTests
     }
 
     [Fact]
-    public void Every_scheme_has_a_page_and_a_row_in_the_README()
+    public void Every_scheme_has_a_page_and_is_listed_among_the_designs()
     {
         var pages = string.Concat(Directory.EnumerateFiles(Path.Combine(SourceTree.Root, "docs", "schemes")).Select(
             page => File.ReadLines(page).First()));
-        var readme = Read("README.md");
+        var designs = Read("docs/designs.md");
         var missing = SchemeCatalog.Entries
             .Where(entry => !pages.Contains(entry.Name, StringComparison.Ordinal)
-                || !readme.Contains($"`{entry.Name}`", StringComparison.Ordinal))
+                || !designs.Contains($"`{entry.Name}`", StringComparison.Ordinal))
             .Select(entry => entry.Name);
         Assert.True(!missing.Any(), string.Join('\n', missing));
+    }
+
+    [Theory]
+    [MemberData(nameof(Documents))]
+    public void Links_to_sections_lead_to_headings(string document)
+    {
+        var folder = Path.GetDirectoryName(document)!;
+        var broken =
+            from Match link in Regex.Matches(Read(document), @"\]\(([^)#:]*)#([^)]+)\)")
+            let page = link.Groups[1].Length == 0 ? document : Path.Combine(folder, link.Groups[1].Value)
+            where !ListAnchors(page).Contains(link.Groups[2].Value)
+            select link.Value;
+        Assert.True(!broken.Any(), string.Join('\n', broken));
+    }
+
+    [Fact]
+    public void CI_runs_the_test_command_of_the_README()
+    {
+        var command = Regex.Match(Read("README.md"), "^dotnet test[^#\n]*", RegexOptions.Multiline).Value.Trim();
+
+        Assert.NotEmpty(command);
+        Assert.Contains(command, Read(".ci/run").Split('\n'));
     }
 
     [Fact]
@@ -88,6 +110,11 @@ public class DocumentationTests
             select $"{file.Path}:{line.Number}: {line.Text}";
         Assert.True(!wrong.Any(), string.Join('\n', wrong));
     }
+
+    /// <summary>Returns the anchors that GitHub derives from the headings of a page.</summary>
+    private static IEnumerable<string> ListAnchors(string page) =>
+        from Match heading in Regex.Matches(Read(page), "^#+ (.*)$", RegexOptions.Multiline)
+        select Regex.Replace(heading.Groups[1].Value.ToLowerInvariant(), @"[^\w -]", "").Replace(' ', '-');
 
     private static string Read(string document) => File.ReadAllText(Path.Combine(SourceTree.Root, document));
 }

@@ -54,14 +54,15 @@ public class WordsTests(TinyStudy study)
         Execute(help[help.LastIndexOf("twolayerchain ", StringComparison.Ordinal)..].Trim().Split(' ')[1..]);
     }
 
-    /// <summary>Those that install the program are tested by <see cref="ToolPackageTests"/>.</summary>
+    /// <summary>Skips the commands that install or test; <see cref="ToolPackageTests"/> covers the tool.</summary>
     [Theory]
     [InlineData("README.md", 5)]
     [InlineData("docs/compare.md", 3)]
     [InlineData("docs/tutorial.md", 5)]
     public void The_commands_of_a_page_work(string page, int least)
     {
-        var commands = Commands(page).Where(command => !ToolPackageTests.Commands.Any(command.StartsWith)).ToList();
+        string[] setUp = [.. ToolPackageTests.Commands, "dotnet test ", "pip install "];
+        var commands = Commands(page).Where(command => !setUp.Any(command.StartsWith)).ToList();
 
         Assert.InRange(commands.Count, least, 100);
         Assert.True(File.Exists(Path.Combine(SourceTree.Root, Project, "TwoLayerChainSim.Cli.csproj")));

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Zoo;
 
 /// <summary>
 /// Every planted bug is found, by the checker that should find it, in runs that are clean without it. What is found by what is
-/// listed in docs/zoo.md, which UPDATE_GOLDEN=1 writes anew.
+/// listed in Golden/zoo.md, which UPDATE_GOLDEN=1 writes anew.
 /// </summary>
 public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 {
@@ -63,7 +63,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
     [Fact]
     public void The_table_of_the_zoo_is_up_to_date()
     {
-        var path = Path.Combine(SourceTree.Root, "docs", "zoo.md");
+        var path = Path.Combine(SourceTree.Root, "tests", "TwoLayerChainSim.Tests", "Golden", "zoo.md");
         var table = Table();
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
         {
