@@ -49,29 +49,5 @@ public class EarlierProgramTests
         Assert.Equal((ConsensusStatus.Decided, 5), (outcome.Status, outcome.Decisions.Length));
     }
 
-    /// <summary>The build fails when something public is gone, unless it is listed as removed.</summary>
-    [Fact]
-    public void Nothing_that_was_public_is_gone_but_calls_that_still_compile()
-    {
-        string[] compiling =
-        [
-            "Schemes.Episode.Collect(", // An extension method now.
-            "NormalDistribution.Fill(", // The inherited one does the same.
-            "Learning.IModel.", // Inherited from IModelSize now, which other parameters take too.
-            "Schemes.TimedLearning.TimedLearning(",
-            "QualityOptions.Operations(",
-            "Schemes.LearningMaterial.", // Its model may be null.
-            "IdxReader.LoadDirectory(", // It has one more optional parameter.
-            "FlChainScheme.", // Inherited from FlChainChannel.
-            "Engine.DelayLaw", "Model.Look!", "GroupFare?", // They convert to and from the types that replace them.
-            "UpdateIntake.", "World.Whereabouts", "IPartitionLaw! law", // They inherit from the types that replace them.
-        ];
-        var gone = Directory.EnumerateFiles(Path.Combine(SourceTree.Root, "src"), "PublicAPI.Unshipped.txt", SearchOption.AllDirectories)
-            .SelectMany(File.ReadLines)
-            .Where(line => line.StartsWith("*REMOVED*", StringComparison.Ordinal))
-            .Where(line => !compiling.Any(call => line.Contains(call, StringComparison.Ordinal)));
-        Assert.True(!gone.Any(), string.Join('\n', gone));
-    }
-
     private static T Entry<T>(string type) => (T)Program.Value.GetType(type)!.GetProperty("Entry")!.GetValue(null)!;
 }

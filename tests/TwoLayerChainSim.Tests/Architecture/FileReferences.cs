@@ -52,9 +52,13 @@ internal static partial class FileReferences
         .. type.Interfaces.Select(used => used.InterfaceType),
         .. type.CustomAttributes.Select(attribute => attribute.AttributeType),
         .. type.Fields.Select(field => field.FieldType),
-        .. type.Methods.SelectMany(Used),
+        .. type.Methods.Where(method => !IsKeptForCompiledPrograms(method)).SelectMany(Used),
         .. type.NestedTypes.SelectMany(Used),
     ];
+
+    /// <summary>Returns true for a hidden method that only forwards the calls of an earlier release.</summary>
+    private static bool IsKeptForCompiledPrograms(MethodDefinition method) =>
+        method.CustomAttributes.Any(attribute => attribute.AttributeType.Name == "EditorBrowsableAttribute");
 
     private static IEnumerable<TypeReference> Used(MethodDefinition method) =>
     [

@@ -13,6 +13,14 @@ public interface IModelSize
 /// <summary>A classifier over a flat parameter vector. It holds no parameters itself and is safe to share between threads.</summary>
 public interface IModel : IModelSize
 {
+    /// <inheritdoc cref="IModelSize.ParameterCount"/>
+    /// <remarks>Declared again because programs compiled against the first release look for it here.</remarks>
+    new int ParameterCount => ((IModelSize)this).ParameterCount;
+
+    /// <inheritdoc cref="IModelSize.OperationCount"/>
+    /// <remarks>Declared again because programs compiled against the first release look for it here.</remarks>
+    new double OperationCount => ((IModelSize)this).OperationCount;
+
     /// <summary>Features a sample.</summary>
     int FeatureCount { get; }
 

@@ -1,3 +1,6 @@
+using System.ComponentModel;
+using System.Runtime.CompilerServices;
+
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>Who holds which samples of a training set. Every sample is used at most once over devices and validation sets.</summary>
@@ -38,4 +41,11 @@ public sealed record DataPartition(
         Require.That(devices.Length == options.Devices, $"{devices.Length} shares for {options.Devices} devices");
         return new DataPartition(devices, [.. validation]);
     }
+
+    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    [Obsolete("Use the overload that takes an IDataPartitioner.")]
+    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
+    public static DataPartition Create(
+        LabelledImages data, PartitionOptions options, IPartitionLaw law, RandomStream stream) =>
+        Create(data, options, (IDataPartitioner)law, stream);
 }

@@ -1,3 +1,6 @@
+using System.ComponentModel;
+using System.Runtime.CompilerServices;
+
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
 /// <summary>How an update is judged before it enters a block.</summary>
@@ -69,6 +72,11 @@ public sealed record QualityOptions
             _ => 0,
         };
     }
+
+    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
+    public static double Operations(QualityCheck check, int updates, IModel model, int samples, int localEpochs) =>
+        Operations(check, updates, (IModelSize)model, samples, localEpochs);
 
     /// <summary>Those of them that train what updates are compared with.</summary>
     internal static double ReferenceOperations(QualityCheck check, IModelSize model, int samples, int localEpochs) =>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Learning.Quality;
@@ -179,6 +180,12 @@ public sealed class Episode
     /// <summary>The former name of <see cref="SetHeldModel"/>.</summary>
     [Obsolete("Use SetHeldModel.")]
     public void Give(IEnumerable<int> devices, GlobalModel model) => SetHeldModel(devices, model);
+
+    /// <inheritdoc cref="UpdateCollections.Collect"/>
+    /// <remarks>Programs that were compiled against the first release call this as an instance method.</remarks>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public UpdateCollection Collect(bool isQuiet = true, int? server = null) =>
+        UpdateCollections.Collect(this, isQuiet, server);
 
     /// <summary>Settles with the devices, once the episode has ended.</summary>
     internal IncentiveReport Settle()

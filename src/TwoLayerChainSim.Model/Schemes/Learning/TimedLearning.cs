@@ -1,3 +1,5 @@
+using System.ComponentModel;
+using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
@@ -9,6 +11,13 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class TimedLearning(
     IModelSize model, int samplesPerDevice, int validationSamples, int localEpochs) : ILearningTask
 {
+    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
+    public TimedLearning(IModel model, int samplesPerDevice, int validationSamples, int localEpochs)
+        : this((IModelSize)model, samplesPerDevice, validationSamples, localEpochs)
+    {
+    }
+
     /// <summary>What checks say; null where every update passes. Default null.</summary>
     public StandInVerdicts? Verdicts { get; init; }
 

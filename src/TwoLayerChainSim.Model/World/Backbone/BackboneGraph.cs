@@ -1,3 +1,5 @@
+using System.ComponentModel;
+using System.Runtime.CompilerServices;
 using QuikGraph;
 using QuikGraph.Algorithms;
 
@@ -20,6 +22,25 @@ public sealed record BackboneNode(string Name, GeoLocation? Location = null)
 /// <param name="RateBitsPerSecond">Rate of each direction in bit/s, positive.</param>
 public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, DelayDistribution Delay)
 {
+    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    [Obsolete("Use the overload that takes a DelayDistribution.")]
+    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
+    public BackboneLink(int From, int To, double RateBitsPerSecond, DelayLaw Delay)
+        : this(From, To, RateBitsPerSecond, (DelayDistribution)Delay)
+    {
+    }
+
+    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    [Obsolete("Use the overload that takes a DelayDistribution.")]
+    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
+    public void Deconstruct(out int From, out int To, out double RateBitsPerSecond, out DelayLaw Delay)
+    {
+        From = this.From;
+        To = this.To;
+        RateBitsPerSecond = this.RateBitsPerSecond;
+        Delay = this.Delay;
+    }
+
     /// <summary>Length in metres; 0 when unknown. Only the delay enters the simulation.</summary>
     public double LengthMetres { get; init; }
 

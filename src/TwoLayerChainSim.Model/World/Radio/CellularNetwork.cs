@@ -1,3 +1,6 @@
+using System.ComponentModel;
+using System.Runtime.CompilerServices;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The uplinks and downlinks of all cells. Senders on an uplink are devices; a downlink has one sender.</summary>
@@ -38,6 +41,19 @@ public sealed class CellularNetwork
         _handovers = new int[topology.Devices.Length];
         _newAccess = device => streams.Stream("cellular-access", topology.Devices[device].StableId);
         _access = new RandomStream?[topology.Devices.Length];
+    }
+
+    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    [Obsolete("Use the overload that takes DevicePositions.")]
+    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
+    public CellularNetwork(
+        Simulator simulator,
+        Topology topology,
+        RadioOptions options,
+        RandomStreams streams,
+        Whereabouts? whereabouts = null)
+        : this(simulator, topology, options, streams, (DevicePositions?)whereabouts)
+    {
     }
 
     /// <summary>No cell.</summary>

@@ -1,3 +1,6 @@
+using System.ComponentModel;
+using System.Runtime.CompilerServices;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
@@ -23,6 +26,19 @@ public sealed class LinkBudget(
 
     private readonly PathLoss _cellular = PathLoss.Of(options.PathLoss);
     private readonly PathLoss _d2d = PathLoss.Of(d2dPathLoss);
+
+    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    [Obsolete("Use the overload that takes DevicePositions.")]
+    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
+    public LinkBudget(
+        Topology topology,
+        RadioOptions options,
+        RandomStreams streams,
+        D2dPathLoss d2dPathLoss = D2dPathLoss.DistancePower,
+        Whereabouts? whereabouts = null)
+        : this(topology, options, streams, d2dPathLoss, (DevicePositions?)whereabouts)
+    {
+    }
 
     /// <summary>From a device to a base station.</summary>
     /// <param name="cell">The cell, not necessarily its own.</param>
