@@ -1,14 +1,46 @@
 #!/usr/bin/env bash
-# Tries study.sh on a real Slurm of one node on this machine: submits an array, kills one job, submits it again, collects, and compares
-# with the study run at once. It needs root and Debian's packages slurm-wlm and munge, and stops what it started.
+# Tests study.sh on a private one-node Slurm: submits an array, kills one job, submits it again, collects the parts and
+# compares them with the same study run at once. Needs root and Debian's packages slurm-wlm, munge and iproute2.
+#
+# An installed Slurm is not affected. The configuration, key and state are in a temporary folder, the daemons run in a
+# network namespace that has only loopback, and they are stopped by process id.
+# Set TWOLAYERCHAIN to test an existing build.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
-work=$(mktemp -d)
-tool=$PWD/src/TwoLayerChainSim.Cli/bin/Release/net10.0/twolayerchain
-export STUDY=$work/study.yaml PARTS=$work/parts TWOLAYERCHAIN=$tool
+script=$(realpath "$0")
+cd "$(dirname "$script")/../.."
 
-{ command -v slurmctld && command -v munged; } >/dev/null || { echo "try.sh needs Debian's packages slurm-wlm and munge" >&2; exit 2; }
-dotnet build -c Release -v q --nologo src/TwoLayerChainSim.Cli
+fail() {
+  echo "try.sh: $1" >&2
+  exit "${2:-1}"
+}
+
+if [ "${1:-}" != --in-namespace ]; then
+  for command in slurmctld slurmd munged ip unshare; do
+    command -v "$command" >/dev/null || fail "$command is missing; install slurm-wlm, munge and iproute2" 2
+  done
+  [ "$(id -u)" = 0 ] || fail "run it as root, which a network namespace and slurmd need" 2
+  if [ -z "${TWOLAYERCHAIN:-}" ]; then
+    dotnet build -c Release -v q --nologo src/TwoLayerChainSim.Cli # The namespace cannot reach a package source.
+    export TWOLAYERCHAIN=$PWD/src/TwoLayerChainSim.Cli/bin/Release/net10.0/twolayerchain
+  fi
+  exec unshare --net --uts "$script" --in-namespace
+fi
+
+for namespace in net uts; do
+  [ "$(readlink "/proc/$$/ns/$namespace")" != "$(readlink "/proc/$PPID/ns/$namespace")" ] ||
+    fail "run it without arguments" 2
+done
+hostname localhost
+ip link set lo up
+ip addr add 127.0.0.2/8 dev lo # Without a second address, getaddrinfo with AI_ADDRCONFIG resolves nothing.
+
+# Settings of a real cluster, such as SBATCH_PARTITION or SLURM_CLUSTERS, do not apply here.
+unset "${!SLURM_@}" "${!SBATCH_@}" "${!SQUEUE_@}" "${!SCANCEL_@}" "${!SINFO_@}"
+work=$(mktemp -d)
+chmod 755 "$work" # munged requires that everyone can reach its socket.
+mkdir "$work/state" "$work/spool"
+export SLURM_CONF=$work/slurm.conf STUDY=$work/study.yaml PARTS=$work/parts
+
 cat >"$STUDY" <<'YAML'
 name: slurm-trial
 episodes: 40
@@ -18,41 +50,80 @@ sweep:
   axes: ["network.devices-per-mec=5,10", "scheme=two-layer,flchain"]
 YAML
 
-cat >/etc/slurm/slurm.conf <<CONF
+cat >"$SLURM_CONF" <<CONF
 ClusterName=trial
-SlurmctldHost=$(hostname)
+SlurmctldHost=localhost(127.0.0.1)
+CommunicationParameters=NoCtldInAddrAny,NoInAddrAny
+AuthInfo=socket=$work/munge.socket
+SlurmUser=root
 ProctrackType=proctrack/linuxproc
+TaskPlugin=task/none
 SelectType=select/cons_tres
+SelectTypeParameters=CR_CPU
+SchedulerParameters=batch_sched_delay=0,sched_min_interval=0
+MailProg=/bin/true
 ReturnToService=2
-SlurmctldPidFile=$work/slurmctld.pid
-SlurmdPidFile=$work/slurmd.pid
+MessageTimeout=60
 StateSaveLocation=$work/state
 SlurmdSpoolDir=$work/spool
-SlurmctldLogFile=$work/slurmctld.log
-SlurmdLogFile=$work/slurmd.log
-SlurmUser=root
-NodeName=$(hostname) CPUs=$(nproc) State=UNKNOWN
+SlurmctldPidFile=$work/slurmctld.pid
+SlurmdPidFile=$work/slurmd.pid
+NodeName=localhost NodeAddr=127.0.0.1 CPUs=$(nproc) State=UNKNOWN
 PartitionName=all Nodes=ALL Default=YES MaxTime=INFINITE State=UP
 CONF
-mkdir -p "$work/state" "$work/spool"
-stop() { pkill slurmctld || true; pkill slurmd || true; pkill munged || true; }
-trap stop EXIT
-mkdir -p /run/munge && chown munge /run/munge
-runuser -u munge -- munged --force
-slurmctld
-slurmd
 
-submit() { sbatch --parsable --cpus-per-task=1 --output="$work/%a.log" "$@" deploy/slurm/study.sh; }
-wait_for() { while [ -n "$(squeue -h -j "$1" 2>/dev/null)" ]; do sleep 1; done; }
+# Repeats a command until it succeeds. Returns 1 when the given number of seconds has passed.
+retry() {
+  local deadline=$((SECONDS + $1))
+  until "${@:2}"; do
+    [ "$SECONDS" -lt "$deadline" ] || return 1
+    sleep 0.2
+  done
+}
+node_is_idle() { [ "$(sinfo -h -o %T 2>/dev/null)" = idle ]; }
+queue_is_empty() { local jobs && jobs=$(squeue -h 2>/dev/null) && [ -z "$jobs" ]; }
+submit() { sbatch --parsable --cpus-per-task=1 --output="$work/job-%a.log" "$@" deploy/slurm/study.sh; }
+
+daemons=()
+job=
+stop() {
+  local code=$?
+  if [ -n "$job" ]; then
+    scancel --partition=all 2>/dev/null || true
+    retry 60 queue_is_empty || true
+  fi
+  for pid in "${daemons[@]}"; do
+    kill "$pid" 2>/dev/null || true
+    wait "$pid" || true
+  done
+  if [ "$code" = 0 ]; then rm -rf "$work"; else echo "try.sh: the logs are in $work" >&2; fi
+}
+trap stop EXIT
+trap 'exit 130' INT
+trap 'exit 143' TERM
+
+# Daemons are listed in reverse, so that munged stops last.
+start() {
+  "$@" >"$work/$1.log" 2>&1 &
+  daemons=("$!" "${daemons[@]}")
+}
+(umask 077 && head -c 128 /dev/urandom >"$work/munge.key")
+start munged --foreground --force --socket="$work/munge.socket" --key-file="$work/munge.key" \
+  --pid-file="$work/munged.pid" --seed-file="$work/munge.seed"
+retry 30 test -S "$work/munge.socket" || fail "munged did not start"
+start slurmctld -D
+start slurmd -D
+retry 120 node_is_idle || fail "the node did not become available"
 
 job=$(submit)
-until [ -s "$PARTS/part-1-of-20/journal.ndjson" ]; do sleep 0.2; done
+retry 300 test -s "$PARTS/part-1-of-20/journal.ndjson" || fail "job 1 did not start"
 scancel --signal=KILL --full "${job}_1" || true
-wait_for "$job"
+retry 1800 queue_is_empty || fail "the array did not finish"
 echo "killed job 1; $(find "$PARTS" -name part.json | wc -l) of 20 parts were begun"
-wait_for "$(submit --array=1)"
+job=$(submit --array=1)
+retry 600 queue_is_empty || fail "job 1 did not finish after it was submitted again"
 
-"$tool" collect "$PARTS" --output "$work/collected" --progress off >/dev/null
-"$tool" sweep "$STUDY" --output "$work/whole" --progress off >/dev/null
-diff -r -x timing.json -x .lock "$work/whole" "$work/collected" && echo "the same bytes as one machine: $(find "$work/whole" -type f | wc -l) files"
-rm -rf "$work"
+"$TWOLAYERCHAIN" collect "$PARTS" --output "$work/collected" --progress off >/dev/null
+"$TWOLAYERCHAIN" sweep "$STUDY" --output "$work/whole" --progress off >/dev/null
+diff -r -x timing.json -x .lock "$work/whole" "$work/collected" || fail "the collected parts differ from the whole study"
+echo "the same bytes as one machine: $(find "$work/whole" -type f | wc -l) files"
