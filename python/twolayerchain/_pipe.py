@@ -1,7 +1,10 @@
-"""The pipe to the simulator.
+"""The connection to the simulator, and the seeding of random numbers.
 
-A frame is a byte for its kind, the length of the body as an unsigned 32-bit number, and the body; all numbers are little-endian.
-The simulator asks over standard input, and the answer has the kind of the request. docs/write-your-own.md has the table.
+The simulator sends requests on standard input and reads answers from standard output. Both are frames: one byte for
+the kind, the body's length as an unsigned 32-bit number, and the body. All numbers are little-endian, and an answer
+has the kind of its request. docs/write-your-own.md lists the kinds.
+
+Importing this module in a program that the simulator started takes over both streams and seeds the generators.
 """
 
 from __future__ import annotations
@@ -9,105 +12,164 @@ from __future__ import annotations
 import os
 import queue
 import random
-import signal
 import struct
 import sys
 import threading
 from contextlib import suppress
 from importlib.machinery import PathFinder
-from typing import Any, BinaryIO, Optional, Tuple, Union
+from typing import Any, Union
 
 import numpy as np
 
-Buffer = Union[bytes, bytearray, memoryview, np.ndarray]
+from . import _lifetime
 
-_SEED = os.environ.get("TWOLAYERCHAIN_SEED")
-_output: Optional[BinaryIO] = None
+Buffer = Union[bytes, bytearray, memoryview, "np.ndarray[Any, Any]"]
+
+_HEADER = struct.Struct("<cI")
+_STDIN, _STDOUT, _STDERR = 0, 1, 2
+_PIPE_CAPACITY = 1 << 20
+
+# The simulator sets the seed. The second variable tells child processes that their parent holds the connection.
+_SEED_VARIABLE = "TWOLAYERCHAIN_SEED"
+_CONNECTED_VARIABLE = "TWOLAYERCHAIN_CONNECTED"
 
 
 def seed(value: int, on_cpu: bool = False) -> None:
-    """Seeds every source of random numbers that a training may use."""
+    """Seeds `random`, numpy and, if it is imported, PyTorch.
+
+    on_cpu: whether the model is on the CPU, so that PyTorch's accelerators need no seed.
+    """
     random.seed(value)
     np.random.seed(value % 2**32)
     torch = sys.modules.get("torch")
-    if torch is not None:
-        on_cpu = on_cpu and not torch.cuda.is_initialized()
-        # torch.manual_seed records a stack trace for each kind of accelerator, which takes as long as a small training.
-        (torch.default_generator if on_cpu else torch).manual_seed(value % 2**63)
+    if torch is None:
+        return
+    if on_cpu and not torch.cuda.is_initialized():
+        # torch.manual_seed records a stack trace for each kind of accelerator, which is as slow as a small training.
+        torch.default_generator.manual_seed(value % 2**63)
+    else:
+        torch.manual_seed(value % 2**63)
 
 
-class _SeedsTorch:
-    """Seeds PyTorch when it is imported after this package; on its own it draws another model in every process."""
+def is_worker() -> bool:
+    """Returns whether `multiprocessing` started this process. A spawned worker imports the user's script again."""
+    multiprocessing = sys.modules.get("multiprocessing")
+    return multiprocessing is not None and multiprocessing.current_process().name != "MainProcess"
 
-    @staticmethod
-    def find_spec(name: str, path: Any = None, target: Any = None) -> Any:
+
+class _TorchSeeder:
+    """An import hook that seeds PyTorch, which would otherwise draw another initial model in every process."""
+
+    def __init__(self, value: int) -> None:
+        self._value = value
+
+    def find_spec(self, name: str, path: Any = None, target: Any = None) -> Any:
         spec: Any = PathFinder.find_spec(name, path, target) if name == "torch" else None
         if spec is not None and spec.loader is not None:
             load = spec.loader.exec_module
 
             def load_and_seed(torch: Any) -> None:
                 load(torch)
-                torch.manual_seed(int(_SEED or 0) % 2**63)
+                torch.manual_seed(self._value % 2**63)
 
             spec.loader.exec_module = load_and_seed
         return spec
 
 
-def _widen(pipe: int) -> None:
-    """Lets a pipe of Linux hold 1 MB instead of 64 kB, so that a model crosses it in a few pieces."""
-    with suppress(ImportError, AttributeError, OSError):
+def _take_over_standard_streams() -> tuple[int, int]:
+    """Moves the simulator's pipes to private file descriptors and returns them: requests, answers.
+
+    Afterwards the program and its children print to standard error and read an empty standard input.
+    """
+    requests, answers = os.dup(_STDIN), os.dup(_STDOUT)
+    os.dup2(_STDERR, _STDOUT)
+    with open(os.devnull, "rb") as empty:
+        os.dup2(empty.fileno(), _STDIN)
+    if sys.platform == "linux":
         import fcntl
 
-        fcntl.fcntl(pipe, fcntl.F_SETPIPE_SZ, 1 << 20)
+        # A model crosses a larger pipe in fewer pieces. Python 3.9 lacks the constant.
+        for pipe in (requests, answers):
+            with suppress(AttributeError, OSError):
+                fcntl.fcntl(pipe, fcntl.F_SETPIPE_SZ, _PIPE_CAPACITY)
+    return requests, answers
 
 
-if _SEED is not None:  # Started by the simulator: standard output is the pipe, and what is printed goes to standard error.
-    _output = os.fdopen(os.dup(1), "wb")
-    os.dup2(2, 1)
-    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C reaches the simulator, which ends this program.
-    seed(int(_SEED))
-    sys.meta_path.insert(0, _SeedsTorch)
-    _widen(0)
-    _widen(_output.fileno())
+def _connect() -> tuple[int, int] | None:
+    """Prepares a process below the simulator. Returns the pipes, or None if this process has no connection."""
+    if _SEED_VARIABLE not in os.environ:
+        return None
+    value = int(os.environ[_SEED_VARIABLE])
+    seed(value)
+    sys.meta_path.insert(0, _TorchSeeder(value))
+    if is_worker() or _CONNECTED_VARIABLE in os.environ:
+        return None
+    os.environ[_CONNECTED_VARIABLE] = "1"
+    _lifetime.prepare()
+    return _take_over_standard_streams()
+
+
+_pipes = _connect()
 
 
 class Pipe:
-    """Requests in, answers out. When the simulator is gone, the program ends, whatever it is doing."""
+    """The program's end of the connection. The program exits when the simulator closes the other end."""
 
     def __init__(self) -> None:
-        if _output is None:
-            raise SystemExit(
-                "This program is started by the simulator: name it in a scenario as  learning: {program: [python, "
-                f"{os.path.basename(sys.argv[0]) or 'my_model.py'}]}}  and run  twolayerchain compare SCENARIO"
-            )
-        self._output: BinaryIO = _output
-        self._input = open(0, "rb", buffering=0, closefd=False)  # A buffer would be locked when the program ends.
-        self._requests: "queue.SimpleQueue[Tuple[str, bytearray]]" = queue.SimpleQueue()
+        if _pipes is None:
+            raise SystemExit(_explain_missing_connection())
+        requests, answers = _pipes
+        # Unbuffered, because the listening thread would hold a buffer's lock when the interpreter exits.
+        self._input = os.fdopen(requests, "rb", buffering=0, closefd=False)
+        self._output = os.fdopen(answers, "wb", closefd=False)
+        # None in the queue marks the end of the input.
+        self._requests: queue.SimpleQueue[tuple[str, bytearray] | None] = queue.SimpleQueue()
+        self._is_idle = threading.Event()
         threading.Thread(target=self._listen, daemon=True).start()
 
-    def request(self) -> Tuple[str, bytearray]:
-        """The next request: its kind and its body."""
-        return self._requests.get()
+    def request(self) -> tuple[str, bytearray]:
+        """Waits for the next request and returns its kind and body. Raises SystemExit after the last one."""
+        self._is_idle.set()
+        request = self._requests.get()
+        if request is None:
+            raise SystemExit(0)
+        self._is_idle.clear()
+        return request
 
     def answer(self, kind: str, *parts: Buffer) -> None:
-        """Answers a request."""
-        views = [memoryview(part).cast("B") for part in parts]
-        self._output.write(struct.pack("<cI", kind.encode(), sum(view.nbytes for view in views)))
+        """Sends an answer whose body is the concatenation of the parts."""
+        views = [memoryview(part.data if isinstance(part, np.ndarray) else part).cast("B") for part in parts]
+        self._output.write(_HEADER.pack(kind.encode(), sum(view.nbytes for view in views)))
         for view in views:
             self._output.write(view)
         self._output.flush()
 
     def _listen(self) -> None:
-        while True:
-            kind, length = struct.unpack("<cI", self._read(5))
-            self._requests.put((kind.decode("latin-1"), self._read(length)))
+        """Reads requests on a separate thread, so that the end of the input is noticed during a long training."""
+        with suppress(EOFError):
+            while True:
+                kind, length = _HEADER.unpack(self._read(_HEADER.size))
+                self._requests.put((kind.decode("latin-1"), self._read(length)))
+        self._requests.put(None)
+        # The main thread may need a moment to return from its last answer.
+        _lifetime.enforce_exit(is_busy=not self._is_idle.wait(timeout=1))
 
     def _read(self, count: int) -> bytearray:
         data = bytearray(count)
-        view = memoryview(data)
-        while view.nbytes > 0:
-            read = self._input.readinto(view)
-            if not read:
-                os._exit(0)
-            view = view[read:]
+        remaining = memoryview(data)
+        while remaining.nbytes > 0:
+            received = self._input.readinto(remaining)
+            if not received:
+                raise EOFError
+            remaining = remaining[received:]
         return data
+
+
+def _explain_missing_connection() -> str:
+    if _SEED_VARIABLE in os.environ:
+        return 'A child process of the learning program called serve: put that call under  if __name__ == "__main__":'
+    script = os.path.basename(sys.argv[0]) or "my_model.py"
+    return (
+        "This program is started by the simulator: name it in a scenario as  "
+        f"learning: {{program: [python, {script}]}}  and run  twolayerchain compare SCENARIO"
+    )

@@ -19,7 +19,7 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         ResolvedScenario scenario, ExperimentSettings settings, IProgress<ExperimentProgress> progress, CancellationToken cancellation)
     {
         var candidates = FitConstant.Candidates(scenario, file, keys);
-        using var programs = new LearningPrograms(cancellation);
+        using var programs = new LearningPrograms(cancellation, settings.Location);
         scenario = programs.Introduce(scenario);
         var runs = new CalibrationRuns(scenario, file, settings, programs, progress, cancellation);
         var (points, data) = runs.Check();

@@ -34,7 +34,7 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
         Experiment job, ExperimentSettings settings, IProgress<ExperimentProgress> progress, CancellationToken cancellation)
     {
         progress.Report(new(0, 0, "preparing the data"));
-        using var programs = new LearningPrograms(cancellation);
+        using var programs = new LearningPrograms(cancellation, settings.Location);
         job = job.Knowing(programs);
         var (data, factories) = Preparation.Of(job.Scenario, job.Runs, settings.Calendar, programs);
         job = job.In(InputFileRecord.In(data is [var source] ? source.RecordIn(job.Scenario) : job.Scenario, job.Runs));

@@ -43,7 +43,7 @@ internal sealed class Planner(TimeProvider clock)
         ResolvedScenario scenario, ExperimentSettings settings, IProgress<ExperimentProgress> progress,
         CancellationToken cancellation)
     {
-        using var programs = new LearningPrograms(cancellation);
+        using var programs = new LearningPrograms(cancellation, settings.Location);
         scenario = programs.Introduce(scenario);
         var study = new PlanStudy(scenario, settings.Calendar, programs);
         var recorded = InputFileRecord.In(study.Data is [var source] ? source.RecordIn(scenario) : scenario, study.Points);

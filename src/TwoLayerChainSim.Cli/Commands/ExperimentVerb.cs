@@ -41,7 +41,7 @@ internal abstract class ExperimentVerb(Interruption interruption, IExperimentRun
             return ExitCodes.Done;
         }
 
-        ProgramNotice.Write(asked.Runs.Select(run => run.Scenario));
+        ProgramNotice.Write([asked.Scenario, .. asked.Runs.Select(run => run.Scenario)]);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
         {

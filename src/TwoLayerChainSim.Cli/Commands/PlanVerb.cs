@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Cli.Verbs;
 
@@ -96,7 +97,7 @@ internal sealed class PlanVerb(Interruption interruption) : IVerb
             return interruption.ExitCode ?? ExitCodes.Done;
         }
 
-        ProgramNotice.Write(scenario);
+        ProgramNotice.Write([scenario, .. ProgramAlternatives.ListAxisValues(scenario, "plan.vary")]);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
         {

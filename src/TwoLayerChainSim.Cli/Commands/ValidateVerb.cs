@@ -1,47 +1,61 @@
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Cli.Verbs;
 
-/// <summary><c>validate FILE</c>: everything that is wrong with a scenario.</summary>
+/// <summary>
+/// The command <c>validate FILE</c>, which lists a scenario's errors and warnings, and the programs that it would start.
+/// </summary>
 internal sealed class ValidateVerb : IVerb
 {
     public Command Create()
     {
         var file = SharedOptions.File("Scenario file or built-in name", isRequired: true);
         var command = new VerbCommand(
-            "validate", "Checks a scenario and lists everything that is wrong with it", "validate topologies/feng2022.yaml",
-            file, [SharedOptions.Scheme, .. SharedOptions.OfScenario]);
+            "validate", "Checks a scenario and lists everything that is wrong with it",
+            "validate topologies/feng2022.yaml", file, [SharedOptions.Scheme, .. SharedOptions.OfScenario]);
         command.SetAction(parsed => Validate(parsed.GetRequiredValue(file)!, parsed));
         return command;
     }
 
     private static int Validate(string file, ParseResult parsed)
     {
-        var result = DryRun.Check(ScenarioSource.Read(file, parsed));
-        var table = ToTable(result);
-        TableWriter.Write(
-            parsed.GetValue(SharedOptions.Format)!,
-            new JsonObject
+        var read = ScenarioSource.Read(file, parsed);
+        var result = DryRun.Check(read);
+        var table = CreateDiagnosticsTable(result);
+        var document = new JsonObject
+        {
+            ["file"] = file,
+            ["valid"] = result.Scenario is not null,
+            ["config_hash"] = result.Scenario?.ConfigHash,
+            ["diagnostics"] = TableWriter.ToJson(table),
+        };
+        TableWriter.Write(parsed.GetValue(SharedOptions.Format)!, document, table, () => PrintSummary(file, result));
+
+        // The notes go to standard error in every format, as those of the commands that start the programs do.
+        if (read.Scenario is { } scenario)
+        {
+            foreach (var program in ProgramNotice.Describe([scenario, .. ProgramAlternatives.List(scenario)]))
             {
-                ["file"] = file,
-                ["valid"] = result.Scenario is not null,
-                ["config_hash"] = result.Scenario?.ConfigHash,
-                ["diagnostics"] = TableWriter.ToJson(table),
-            },
-            table,
-            () =>
-            {
-                ScenarioSource.Explain(result.Diagnostics);
-                if (result.Scenario is { } scenario)
-                {
-                    var written = scenario.Values.Count(value => value.Origin != ValueOrigin.Default);
-                    Console.Out.WriteLine($"{file}: valid, {written} keys written, {scenario.Values.Length - written} defaults");
-                }
-            });
+                Console.Error.WriteLine($"note: running this scenario starts {program}");
+            }
+        }
+
         return result.Scenario is null ? ExitCodes.BadInput : ExitCodes.Done;
     }
 
-    private static ResultTable ToTable(ScenarioReadResult result) => ResultTable.Of(
+    private static void PrintSummary(string file, ScenarioReadResult result)
+    {
+        ScenarioSource.Explain(result.Diagnostics);
+        if (result.Scenario is { } scenario)
+        {
+            var written = scenario.Values.Count(value => value.Origin != ValueOrigin.Default);
+            var defaults = scenario.Values.Length - written;
+            Console.Out.WriteLine($"{file}: valid, {written} keys written, {defaults} defaults");
+        }
+    }
+
+    private static ResultTable CreateDiagnosticsTable(ScenarioReadResult result) => ResultTable.Of(
         "diagnostics",
         "",
         [

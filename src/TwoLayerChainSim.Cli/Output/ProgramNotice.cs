@@ -1,19 +1,30 @@
+using TwoLayerChainSim.Experiments.Studies.Programs;
+
 namespace TwoLayerChainSim.Cli.Output;
 
-/// <summary>Names the programs that a scenario starts before it does: somebody else's scenario is somebody else's program.</summary>
+/// <summary>
+/// The notice that names a scenario's learning programs before they start: running a scenario runs its author's code.
+/// </summary>
 internal static class ProgramNotice
 {
-    /// <summary>Writes a line for each program to standard error.</summary>
+    /// <summary>Writes a line to standard error for each program that is about to start.</summary>
     public static void Write(params IEnumerable<ResolvedScenario> scenarios)
     {
-        var programs =
-            from scenario in scenarios
-            let program = scenario.Settings.World.Learning.Program
-            where !program.IsNone
-            select $"note: starts '{program}' in {program.Folder} ({scenario["learning.program"].Origin}: learning.program)";
-        foreach (var line in programs.Distinct())
+        foreach (var program in Describe(scenarios))
         {
-            Console.Error.WriteLine(line);
+            Console.Error.WriteLine($"note: starts {program}");
+        }
+    }
+
+    /// <summary>Returns the command, the folder and the place in the scenario of each distinct program.</summary>
+    public static IEnumerable<string> Describe(IEnumerable<ResolvedScenario> scenarios)
+    {
+        var withProgram = scenarios.Where(scenario => !scenario.Settings.World.Learning.Program.IsNone);
+        foreach (var scenario in withProgram.DistinctBy(scenario => scenario.Settings.World.Learning.Program))
+        {
+            var command = ProgramLocator.Locate(scenario);
+            var origin = scenario[ProgramRecord.ProgramKey].Origin;
+            yield return $"'{command}' in {command.Folder} ({origin}: {ProgramRecord.ProgramKey})";
         }
     }
 }

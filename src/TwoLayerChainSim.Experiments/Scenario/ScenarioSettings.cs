@@ -104,7 +104,7 @@ internal sealed record ScenarioSettings
             World = world with
             {
                 TimeUnit = unit,
-                Learning = world.Learning with { ProgramFacts = program },
+                Learning = world.Learning with { ProgramFacts = program?.Command == world.Learning.Program ? program : null },
                 Gmuc = settings.Schemes.TwoLayer.Gmuc,
                 Backbone = world.Backbone with { Delay = world.Backbone.DelayIn(unit) },
                 Radio = world.Radio with { Access = world.Radio.AccessIn(unit, world.Backbone.Truncation) },

@@ -1,21 +1,32 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>Records the files that runs read; images have keys of their own.</summary>
+/// <summary>
+/// The record of a study's input files in the key <c>input-files</c>, with which a rerun rejects changed content.
+/// </summary>
+/// <remarks>Data sets and the scenario's own learning program are recorded in separate keys.</remarks>
 internal static class InputFileRecord
 {
-    /// <summary>The scenario with name and hash of every file, so that a later run takes no other content for them.</summary>
+    /// <summary>Returns the scenario with the hash and name of each file and alternative program of its runs.</summary>
     public static ResolvedScenario In(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
     {
-        string[] files =
-        [
-            .. runs.Select(run => run.Scenario).Append(scenario).Distinct().SelectMany(point => point.Values)
-                .Where(value => value.Value.FileName.Length > 0)
-                .Select(value => (value.Value.FileName, Path: value.Value.Text)).Distinct()
-                .Select(file => InputFiles.Item(file.FileName, file.Path)).Distinct().Order(StringComparer.Ordinal),
-        ];
-        var list = files.Select(file => $"'{file.Replace("'", "''", StringComparison.Ordinal)}'");
-        return files.Length == 0 ? scenario : scenario.With(new ScenarioOverride(InputFiles.Key, $"[{string.Join(", ", list)}]")).Scenario!;
+        ResolvedScenario[] scenarios = [.. runs.Select(run => run.Scenario).Append(scenario).Distinct()];
+        var fileItems = scenarios.SelectMany(point => point.Values)
+            .Select(setting => (Name: setting.Value.FileName, Path: setting.Value.Text))
+            .Where(file => file.Name.Length > 0)
+            .Distinct()
+            .Select(file => InputFiles.Item(file.Name, file.Path));
+        var programItems = scenarios.Select(ProgramRecord.FindItem).OfType<string>();
+        string[] items = [.. fileItems.Union(programItems).Order(StringComparer.Ordinal)];
+        return items.Length == 0 ? scenario : scenario.With(CreateOverride(items)).Scenario!;
+    }
+
+    /// <summary>Returns the override that sets <c>input-files</c> to the given items.</summary>
+    public static ScenarioOverride CreateOverride(IEnumerable<string> items)
+    {
+        var quoted = items.Select(item => $"'{item.Replace("'", "''", StringComparison.Ordinal)}'");
+        return new ScenarioOverride(InputFiles.Key, $"[{string.Join(", ", quoted)}]");
     }
 }

@@ -166,7 +166,6 @@ internal sealed class LearningProgram(
             _all.Remove(process);
         }
 
-        process.End(isLate: false);
         process.Dispose();
     }
 

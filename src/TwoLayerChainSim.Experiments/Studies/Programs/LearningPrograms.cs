@@ -1,4 +1,4 @@
-using System.Security.Cryptography;
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
@@ -9,17 +9,20 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <summary>The programs of a study that train in place of the built-in model, from the first question until all runs are done.</summary>
 internal sealed class LearningPrograms : IDisposable
 {
-    private const string Key = "learning.program", Hash = "learning.program-sha256", Rule = "aggregation.rule";
+    private const string Key = "learning.program", Rule = "aggregation.rule";
 
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), (LearningProgram Program, ProgramFacts Facts)> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
+    private readonly ProgramRecord _record;
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stop;
     private long _runs;
 
     /// <param name="cancellation">Ends all of them at once.</param>
-    public LearningPrograms(CancellationToken cancellation)
+    /// <param name="location">The destination of the results; null if none are written.</param>
+    public LearningPrograms(CancellationToken cancellation, ResultLocation? location = null)
     {
+        _record = new ProgramRecord(location);
         _cancellation = cancellation;
         _stop = cancellation.Register(() =>
         {
@@ -49,13 +52,8 @@ internal sealed class LearningPrograms : IDisposable
             return known;
         }
 
-        var hash = HashOf(learning.Program);
-        if (learning.ProgramSha256 != "any" && learning.ProgramSha256 != hash)
-        {
-            throw Wrong(scenario, Hash, $"'{learning.Program}' is not the program that produced the results: its SHA-256 is {hash}", "any");
-        }
-
-        var facts = FactsOf(scenario);
+        var recorded = _record.VerifyAndRecord(scenario);
+        var facts = FactsOf(recorded);
         if (facts.Aggregates && scenario[Rule].Value.Text != scenario[Rule].Key.Default)
         {
             throw Wrong(
@@ -73,7 +71,7 @@ internal sealed class LearningPrograms : IDisposable
             throw Wrong(scenario, "learning.data", $"'{learning.Program}' has data of its own", "program");
         }
 
-        return _introduced[scenario] = scenario.With(new ScenarioOverride(Hash, hash)).Scenario!.Knowing(facts);
+        return _introduced[scenario] = recorded.Knowing(facts);
     }
 
     /// <summary>The same runs, of which those that follow from a program know its model.</summary>
@@ -140,17 +138,6 @@ internal sealed class LearningPrograms : IDisposable
 
     private (LearningProgram Program, ProgramFacts Facts) Find(ResolvedScenario scenario) =>
         _programs[(scenario.Settings.World.Learning.Program, scenario.Seed)];
-
-    private static string HashOf(ProgramCommand command)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var file in Executable.FilesOf(command))
-        {
-            hash.AppendData(File.ReadAllBytes(file));
-        }
-
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
-    }
 
     private static InputException Wrong(ResolvedScenario scenario, string key, string problem, string allowed)
     {

@@ -1,11 +1,11 @@
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// A program of the user's did not do what it was asked for. The message names it, what was asked, and what it wrote last.
+/// A failure of a user's learning program. The message names the program, the request and the program's last output.
 /// </summary>
 internal sealed class ProgramException(string message) : Exception(message)
 {
-    /// <summary>What made a run fail, without what the simulation adds to it.</summary>
+    /// <summary>Returns the program failure that a simulation wrapped; any other exception is returned as is.</summary>
     public static Exception Reason(Exception failure) =>
         failure is SimulationException { InnerException: ProgramException reason } ? reason : failure;
 }

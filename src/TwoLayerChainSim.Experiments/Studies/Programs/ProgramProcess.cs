@@ -1,52 +1,218 @@
 using System.Buffers.Binary;
+using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>
-/// A running program of the user's, which answers requests over its standard input and output. Frames are a byte for the kind, the
-/// length of the body as an unsigned 32-bit number, and the body; all numbers are little-endian. Belongs to one thread at a time.
-/// </summary>
+/// <summary>One running process of a user's learning program, which answers requests over its standard streams.</summary>
+/// <remarks>
+/// Requests and answers are frames: one byte for the kind, the body's length as an unsigned 32-bit number, and the
+/// body. All numbers are little-endian. One thread uses a process at a time, but any thread may call <see cref="End"/>.
+/// </remarks>
 internal sealed class ProgramProcess : IDisposable
 {
-    private const string Ended = "it ended";
-    private const int HeadBytes = 5;
-    private const int KeptLines = 4;
-    private const int LongestLine = 300;
+    private const int HeaderBytes = 5;
+    private const string Exited = "it ended";
 
-    /// <summary>How long a program may take to end after its input has ended, and its last words to arrive.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    /// <summary>Part of Python's error for a worker process that starts workers while it imports the script.</summary>
+    private const string MissingGuardSymptom = "finished its bootstrapping phase";
 
-    /// <summary>Time that a program has at least for its first answer, before which it loads its libraries.</summary>
-    private static readonly TimeSpan Start = TimeSpan.FromMinutes(1);
+    /// <summary>The time that a program has to exit after its input is closed.</summary>
+    private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Time within which a signal reaches this process too.</summary>
-    private static readonly TimeSpan Echo = TimeSpan.FromMilliseconds(300);
+    /// <summary>The time for the last output of a terminated program, and of the children of an exited one.</summary>
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(2);
+
+    /// <summary>The minimum timeout of the first answer, which includes loading the program's libraries.</summary>
+    private static readonly TimeSpan MinimumStartTimeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>The time within which a signal that ended the program also reaches the simulator.</summary>
+    private static readonly TimeSpan SignalDelay = TimeSpan.FromMilliseconds(300);
 
     private readonly ProgramCommand _command;
     private readonly TimeSpan _timeout;
     private readonly CancellationToken _cancellation;
-    private readonly Process _process;
-    private readonly Stream _to;
-    private readonly Stream _from;
-    private readonly Queue<string> _lastWords = new();
-    private readonly Task _listening;
-    private readonly Timer _watch;
-    private volatile bool _isLate;
+    private readonly ProcessFamily _family;
+    private readonly AbortablePipes _pipes;
+    private readonly ErrorOutputTail _errorOutput = new();
+    private readonly CancellationTokenSource _abort = new();
+    private readonly Timer _timeoutTimer;
+
+    /// <summary>Completes when the program and its descendants are gone.</summary>
+    private readonly Task _cleanup;
+
+    /// <summary>The reason why the simulator ended the program; null if it did not, or had no complaint.</summary>
+    private volatile string? _abortReason;
     private bool _hasAnswered;
 
     /// <summary>Starts a program.</summary>
-    /// <param name="environment">Variables that it gets beside those of this process.</param>
-    /// <param name="timeout">Time for each answer.</param>
-    /// <exception cref="ProgramException">There is no such program.</exception>
+    /// <param name="environment">Variables to add to the simulator's own.</param>
+    /// <param name="timeout">The time limit of each request and each answer.</param>
+    /// <exception cref="ProgramException">The program does not exist or does not start.</exception>
     public ProgramProcess(
-        ProgramCommand command, IReadOnlyDictionary<string, string> environment, TimeSpan timeout, CancellationToken cancellation)
+        ProgramCommand command, IReadOnlyDictionary<string, string> environment, TimeSpan timeout,
+        CancellationToken cancellation)
     {
-        (_command, _timeout, _cancellation) = (command, timeout, cancellation);
+        _command = command;
+        _timeout = timeout;
+        _cancellation = cancellation;
+        _family = Start(command, environment);
+        var process = _family.Leader;
+        _pipes = new AbortablePipes(process.StandardInput.BaseStream, process.StandardOutput.BaseStream, _abort.Token);
+        _timeoutTimer = new Timer(_ => End(isLate: true));
+        _cleanup = Task.Run(SuperviseAsync, CancellationToken.None);
+    }
+
+    /// <summary>The data set that was last sent to the process; null if none was.</summary>
+    public DigitData? Data { get; set; }
+
+    /// <summary>The parameter array that was last sent to the process, compared by reference; null if unknown.</summary>
+    public float[]? Holds { get; set; }
+
+    /// <summary>The number of the run for which the process aggregates; -1 for none.</summary>
+    public long Run { get; set; } = -1;
+
+    private TimeSpan CurrentTimeout => _hasAnswered || _timeout > MinimumStartTimeout ? _timeout : MinimumStartTimeout;
+
+    /// <summary>Sends a request without waiting for an answer.</summary>
+    /// <param name="doing">The activity for failure messages, such as <c>training of device 3</c>.</param>
+    /// <param name="bytes">The start of the body.</param>
+    /// <param name="vectors">The rest of the body.</param>
+    /// <exception cref="ProgramException">The program exited or did not read the request in time.</exception>
+    public void Tell(
+        char kind, string doing, ReadOnlySpan<byte> bytes, params ReadOnlySpan<ReadOnlyMemory<float>> vectors)
+    {
+        long length = bytes.Length;
+        foreach (var vector in vectors)
+        {
+            length += (long)vector.Length * sizeof(float);
+        }
+
+        if (length > uint.MaxValue)
+        {
+            throw new ProgramException($"'{_command}', {doing}: {length} bytes are more than one request holds (4 GB)");
+        }
+
+        Span<byte> header = stackalloc byte[HeaderBytes];
+        header[0] = (byte)kind;
+        BinaryPrimitives.WriteUInt32LittleEndian(header[1..], (uint)length);
+        _timeoutTimer.Change(CurrentTimeout, Timeout.InfiniteTimeSpan);
+        try
+        {
+            _pipes.Write(header);
+            _pipes.Write(bytes);
+            foreach (var vector in vectors)
+            {
+                _pipes.Write(MemoryMarshal.AsBytes(vector.Span));
+            }
+
+            _pipes.Flush();
+        }
+        catch (Exception exception) when (IsBrokenPipe(exception))
+        {
+            throw Failure(doing, Exited);
+        }
+        finally
+        {
+            _timeoutTimer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    /// <summary>Waits for an answer of any length and returns its body.</summary>
+    /// <exception cref="ProgramException">The program exited, timed out or sent another kind of frame.</exception>
+    public byte[] Hear(char kind, string doing)
+    {
+        byte[] body = [];
+        Receive(kind, doing, length =>
+        {
+            body = new byte[length];
+            _pipes.ReadExactly(body);
+        });
+        return body;
+    }
+
+    /// <summary>Waits for an answer whose body exactly fills the given buffers.</summary>
+    /// <param name="bytes">Receives the start of the body.</param>
+    /// <param name="vector">Receives the rest of the body.</param>
+    /// <exception cref="ProgramException">The program exited, timed out or sent another kind or length.</exception>
+    public void Hear(char kind, string doing, byte[] bytes, Memory<float> vector)
+    {
+        var expected = bytes.Length + ((long)vector.Length * sizeof(float));
+        Receive(kind, doing, length =>
+        {
+            if (length != expected)
+            {
+                throw Failure(doing, $"it answered {length} bytes; {expected} are right for {vector.Length} parameters");
+            }
+
+            _pipes.ReadExactly(bytes);
+            _pipes.ReadExactly(MemoryMarshal.AsBytes(vector.Span));
+        });
+    }
+
+    /// <summary>Ends the program and returns an exception that describes a problem, with its last output.</summary>
+    /// <param name="problem">A clause such as <c>it answered 3 bytes</c>.</param>
+    /// <exception cref="OperationCanceledException">The study was cancelled, so the program is not at fault.</exception>
+    public ProgramException Failure(string doing, string problem)
+    {
+        _timeoutTimer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        if (problem == Exited && _family.Leader.WaitForExit(ExitTimeout))
+        {
+            // A signal sent to both processes may end the program before it cancels the study.
+            _cancellation.WaitHandle.WaitOne(SignalDelay);
+            problem += $" with exit code {_family.Leader.ExitCode}";
+        }
+
+        End(isLate: false);
+        _cancellation.ThrowIfCancellationRequested();
+        _cleanup.Wait(ExitTimeout, CancellationToken.None);
+        var lines = _errorOutput.GetLines();
+        var output = lines.Length > 0 ? $"; it wrote: {string.Join(" | ", lines)}" : "";
+        return new ProgramException($"'{_command}', {doing}: {_abortReason ?? problem}{output}");
+    }
+
+    /// <summary>Aborts the current request and terminates the program with its descendants. Does not wait.</summary>
+    /// <param name="isLate">Whether the reason is a timeout.</param>
+    public void End(bool isLate)
+    {
+        if (isLate)
+        {
+            _abortReason ??= $"no answer within {CurrentTimeout.TotalSeconds:0} s (learning.program-timeout)";
+        }
+
+        lock (_abort)
+        {
+            if (!_abort.IsCancellationRequested)
+            {
+                _family.Terminate();
+                _abort.Cancel();
+            }
+        }
+    }
+
+    /// <summary>Lets the program exit normally by closing its input, then kills any process that remains.</summary>
+    public void Dispose()
+    {
+        _timeoutTimer.Dispose();
+        _family.TrackDescendants();
+        _pipes.CloseInput();
+        if (!_family.Leader.WaitForExit(ExitTimeout))
+        {
+            End(isLate: false);
+        }
+
+        _cleanup.Wait(CancellationToken.None);
+        _family.Dispose();
+        _abort.Dispose();
+    }
+
+    private static ProcessFamily Start(ProgramCommand command, IReadOnlyDictionary<string, string> environment)
+    {
         var program = Executable.Find(command) ?? throw new ProgramException(
-            $"there is no program '{command.Words[0]}'; name one on the PATH, or a path from the scenario's folder {command.Folder}");
+            $"there is no program '{command.Words[0]}'; "
+                + $"name one on the PATH, or a path from the scenario's folder {command.Folder}");
         var start = new ProcessStartInfo(program, command.Words[1..])
         {
             WorkingDirectory = command.Folder,
@@ -61,205 +227,85 @@ internal sealed class ProgramProcess : IDisposable
 
         try
         {
-            _process = Process.Start(start)!;
+            return new ProcessFamily(start);
         }
-        catch (System.ComponentModel.Win32Exception exception)
+        catch (Win32Exception exception)
         {
             throw new ProgramException($"{program} does not start: {exception.Message}");
         }
-
-        (_to, _from) = (_process.StandardInput.BaseStream, _process.StandardOutput.BaseStream);
-        _listening = Task.Run(Listen, CancellationToken.None);
-        _watch = new Timer(_ => End(isLate: true));
     }
 
-    /// <summary>The images that it has got; null for none.</summary>
-    public DigitData? Data { get; set; }
-
-    /// <summary>The parameters that it holds, by identity; null when that is not known.</summary>
-    public float[]? Holds { get; set; }
-
-    /// <summary>Number of the run for which it aggregates; -1 for none.</summary>
-    public long Run { get; set; } = -1;
-
-    private TimeSpan Limit => _hasAnswered || _timeout > Start ? _timeout : Start;
-
-    /// <summary>Sends a request that has no answer.</summary>
-    /// <param name="doing">What it is about, for messages, such as <c>training of device 3</c>.</param>
-    /// <param name="vectors">Follow the bytes in the body.</param>
-    public void Tell(char kind, string doing, ReadOnlySpan<byte> bytes, params ReadOnlySpan<ReadOnlyMemory<float>> vectors)
+    /// <summary>Reads the header of an answer and passes the body's length to a function that reads the body.</summary>
+    private void Receive(char kind, string doing, Action<uint> readBody)
     {
-        long length = bytes.Length;
-        foreach (var vector in vectors)
-        {
-            length += (long)vector.Length * sizeof(float);
-        }
-
-        if (length > uint.MaxValue)
-        {
-            throw new ProgramException($"'{_command}', {doing}: {length} bytes are more than one request holds (4 GB)");
-        }
-
-        Span<byte> head = stackalloc byte[HeadBytes];
-        head[0] = (byte)kind;
-        BinaryPrimitives.WriteUInt32LittleEndian(head[1..], (uint)length);
-        _watch.Change(Limit, Timeout.InfiniteTimeSpan);
+        _timeoutTimer.Change(CurrentTimeout, Timeout.InfiniteTimeSpan);
         try
         {
-            _to.Write(head);
-            _to.Write(bytes);
-            foreach (var vector in vectors)
-            {
-                _to.Write(MemoryMarshal.AsBytes(vector.Span));
-            }
-
-            _to.Flush();
-        }
-        catch (Exception exception) when (exception is IOException or ObjectDisposedException)
-        {
-            throw Failure(doing, Ended);
-        }
-        finally
-        {
-            _watch.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        }
-    }
-
-    /// <summary>Waits for the answer to a request.</summary>
-    /// <exception cref="ProgramException">It ended, was too late, or answered something else.</exception>
-    public byte[] Hear(char kind, string doing)
-    {
-        byte[]? answer = null;
-        Hear(kind, doing, length => _from.ReadExactly(answer = new byte[length]));
-        return answer!;
-    }
-
-    /// <summary>Waits for an answer whose length is known.</summary>
-    /// <param name="bytes">Receives its beginning.</param>
-    /// <param name="vector">Receives the rest.</param>
-    /// <exception cref="ProgramException">It ended, was too late, or answered something else.</exception>
-    public void Hear(char kind, string doing, byte[] bytes, Memory<float> vector)
-    {
-        var expected = bytes.Length + ((long)vector.Length * sizeof(float));
-        Hear(kind, doing, length =>
-        {
-            if (length != expected)
-            {
-                throw Failure(doing, $"it answered {length} bytes; {expected} are right for {vector.Length} parameters");
-            }
-
-            _from.ReadExactly(bytes);
-            _from.ReadExactly(MemoryMarshal.AsBytes(vector.Span));
-        });
-    }
-
-    private void Hear(char kind, string doing, Action<uint> read)
-    {
-        _watch.Change(Limit, Timeout.InfiniteTimeSpan);
-        try
-        {
-            Span<byte> head = stackalloc byte[HeadBytes];
-            _from.ReadExactly(head);
-            var length = BinaryPrimitives.ReadUInt32LittleEndian(head[1..]);
-            if (head[0] != kind || length > Array.MaxLength)
+            Span<byte> header = stackalloc byte[HeaderBytes];
+            _pipes.ReadExactly(header);
+            var length = BinaryPrimitives.ReadUInt32LittleEndian(header[1..]);
+            if (header[0] != kind || length > Array.MaxLength)
             {
                 throw Failure(
-                    doing, $"its standard output, which belongs to the simulator, begins with '{Printable(head)}'; "
+                    doing,
+                    $"its standard output, which belongs to the simulator, begins with '{ToPrintable(header)}'; "
                         + "import twolayerchain first, then what it prints goes to standard error");
             }
 
-            read(length);
-            _hasAnswered = true;
+            readBody(length);
         }
-        catch (Exception exception) when (exception is IOException or ObjectDisposedException)
+        catch (Exception exception) when (IsBrokenPipe(exception))
         {
-            throw Failure(doing, Ended);
+            throw Failure(doing, Exited);
         }
         finally
         {
-            _watch.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            _timeoutTimer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        }
+
+        if (!_hasAnswered)
+        {
+            _hasAnswered = true;
+            _family.TrackDescendants();
         }
     }
 
-    private static string Printable(ReadOnlySpan<byte> bytes) =>
-        string.Concat(bytes.ToArray().Select(one => one is >= (byte)' ' and <= (byte)'~' ? (char)one : '.'));
-
-    /// <summary>What went wrong, with the last lines of its standard error. The program is ended.</summary>
-    /// <param name="problem">Such as <c>answered 3 bytes</c>.</param>
-    public ProgramException Failure(string doing, string problem)
+    /// <summary>Waits until the program exits or is ended, then kills what remains and aborts the pipes.</summary>
+    private async Task SuperviseAsync()
     {
-        if (problem == Ended && _process.WaitForExit(Patience))
-        {
-            // A signal to both ends the program first: then nothing has failed.
-            _cancellation.WaitHandle.WaitOne(Echo);
-            problem += $" with exit code {_process.ExitCode}";
-        }
+        using var stopReading = new CancellationTokenSource();
+        var errorOutputClosed = ReadErrorOutputAsync(stopReading.Token);
+        var exited = _family.Leader.WaitForExitAsync(CancellationToken.None);
+        await exited.WaitAsync(_abort.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-        _cancellation.ThrowIfCancellationRequested();
+        // Standard error closes when the last process that inherited it has exited.
+        await Task.WhenAll(exited, errorOutputClosed).WaitAsync(GracePeriod, CancellationToken.None)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _family.Kill();
         End(isLate: false);
-        _listening.Wait(Patience);
-        string[] words;
-        lock (_lastWords)
-        {
-            words = [.. _lastWords];
-        }
 
-        var what = _isLate ? $"no answer within {Limit.TotalSeconds:0} s (learning.program-timeout)"
-            : problem;
-        return new($"'{_command}', {doing}: {what}{(words.Length > 0 ? $"; it wrote: {string.Join(" | ", words)}" : "")}");
+        stopReading.CancelAfter(GracePeriod);
+        await errorOutputClosed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>Lets it end by itself, which it does when its input ends, or ends it.</summary>
-    public void Dispose()
+    private async Task ReadErrorOutputAsync(CancellationToken stop)
     {
-        try
+        while (await _family.Leader.StandardError.ReadLineAsync(stop).ConfigureAwait(false) is { } line)
         {
-            _to.Dispose();
-        }
-        catch (IOException)
-        {
-            // It has ended.
-        }
-
-        if (!_process.WaitForExit(Patience))
-        {
-            End(isLate: false);
-        }
-
-        _watch.Dispose();
-        _process.Dispose();
-    }
-
-    /// <summary>Ends it and all that it has started.</summary>
-    public void End(bool isLate)
-    {
-        try
-        {
-            _isLate |= isLate;
-            _process.Kill(entireProcessTree: true);
-        }
-        catch (Exception exception) when (
-            exception is InvalidOperationException or System.ComponentModel.Win32Exception or AggregateException)
-        {
-            // It has ended, or what it had started has.
-        }
-    }
-
-    private void Listen()
-    {
-        while (_process.StandardError.ReadLine() is { } line)
-        {
-            if (!string.IsNullOrWhiteSpace(line))
+            _errorOutput.Add(line);
+            if (line.Contains(MissingGuardSymptom, StringComparison.Ordinal))
             {
-                lock (_lastWords)
-                {
-                    _lastWords.Enqueue(line.Trim() is var text && text.Length > LongestLine ? text[..LongestLine] : text);
-                    if (_lastWords.Count > KeptLines)
-                    {
-                        _lastWords.Dequeue();
-                    }
-                }
+                // A process pool would replace the failing workers forever.
+                _abortReason ??= "its worker processes import the script and start workers of their own; "
+                    + "put the code that starts them under if __name__ == \"__main__\":";
+                End(isLate: false);
             }
         }
     }
+
+    private bool IsBrokenPipe(Exception exception) => exception is IOException or ObjectDisposedException
+        || (exception is OperationCanceledException cancelled && cancelled.CancellationToken != _cancellation);
+
+    private static string ToPrintable(ReadOnlySpan<byte> bytes) =>
+        string.Concat(bytes.ToArray().Select(value => value is >= (byte)' ' and <= (byte)'~' ? (char)value : '.'));
 }

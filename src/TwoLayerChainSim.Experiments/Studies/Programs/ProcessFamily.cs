@@ -1,0 +1,153 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>A child process and all processes that it starts, which can be ended even after the child is gone.</summary>
+/// <remarks>
+/// On Unix the child leads its own process group, which its descendants inherit. The <c>setsid</c> program creates the
+/// group; where that is missing (macOS), the Python package does. On Linux, descendants that leave the group are
+/// tracked by id. On Windows, only the descendants of a running child can be ended.
+/// </remarks>
+internal sealed class ProcessFamily : IDisposable
+{
+    private const int KillSignal = 9;
+    private const int TerminateSignal = 15;
+
+    private readonly Lock _gate = new();
+
+    /// <summary>The start time of each known descendant by id, which tells it from a later process with that id.</summary>
+    private readonly Dictionary<int, string> _descendants = [];
+    private bool _isKilled;
+
+    /// <summary>Starts a process in a new process group.</summary>
+    /// <exception cref="Win32Exception">The process does not start.</exception>
+    public ProcessFamily(ProcessStartInfo start)
+    {
+        if (OperatingSystem.IsLinux() && IsExecutable(start.FileName) && Executable.FindOnPath("setsid") is { } setsid)
+        {
+            // setsid replaces itself with the program, so the process id and the exit code are the program's.
+            start.ArgumentList.Insert(0, start.FileName);
+            start.FileName = setsid;
+        }
+
+        Leader = Process.Start(start)!;
+    }
+
+    /// <summary>The child process.</summary>
+    public Process Leader { get; }
+
+    /// <summary>Remembers the child's current descendants; they cannot be found once it has exited.</summary>
+    public void TrackDescendants()
+    {
+        lock (_gate)
+        {
+            if (OperatingSystem.IsLinux() && !_isKilled)
+            {
+                TrackChildren(Leader.Id);
+            }
+        }
+    }
+
+    /// <summary>Asks the process group to exit. Windows has no such request, so the processes are killed.</summary>
+    public void Terminate()
+    {
+        TrackDescendants();
+        lock (_gate)
+        {
+            if (!_isKilled && (OperatingSystem.IsWindows() || SendSignal(-Leader.Id, TerminateSignal) != 0))
+            {
+                Kill();
+            }
+        }
+    }
+
+    /// <summary>Kills all processes of the family. Later calls do nothing, because ids are reused.</summary>
+    public void Kill()
+    {
+        lock (_gate)
+        {
+            if (_isKilled)
+            {
+                return;
+            }
+
+            _isKilled = true;
+            try
+            {
+                Leader.Kill(entireProcessTree: true);
+            }
+            catch (Exception exception) when (exception is InvalidOperationException or Win32Exception or AggregateException)
+            {
+                // The process or one of its descendants has already exited.
+            }
+
+            if (!OperatingSystem.IsWindows())
+            {
+                _ = SendSignal(-Leader.Id, KillSignal);
+                foreach (var (id, _) in _descendants.Where(known => ReadStartTime(known.Key) == known.Value))
+                {
+                    _ = SendSignal(id, KillSignal);
+                }
+            }
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        Kill();
+        Leader.Dispose();
+    }
+
+    private void TrackChildren(int parent)
+    {
+        try
+        {
+            var lists = Directory.GetDirectories($"/proc/{parent}/task").Select(thread => ReadProcFile($"{thread}/children"));
+            foreach (var word in lists.SelectMany(list => list.Split(' ', StringSplitOptions.RemoveEmptyEntries)))
+            {
+                var child = int.Parse(word, CultureInfo.InvariantCulture);
+                if (ReadStartTime(child) is { } startTime)
+                {
+                    _descendants[child] = startTime;
+                    TrackChildren(child);
+                }
+            }
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            // The parent has exited.
+        }
+    }
+
+    /// <summary>Returns the start time of a Linux process in clock ticks, or null if it does not exist.</summary>
+    private static string? ReadStartTime(int id)
+    {
+        // The start time is the 20th field after the command name, which is in parentheses and may contain spaces.
+        const int StartTimeIndex = 19;
+        var fields = ReadProcFile($"/proc/{id}/stat").Split(") ")[^1].Split(' ');
+        return fields.ElementAtOrDefault(StartTimeIndex);
+    }
+
+    /// <summary>Returns the text of a file under /proc, or an empty string if its process has exited.</summary>
+    private static string ReadProcFile(string path)
+    {
+        try
+        {
+            return File.ReadAllText(path);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            return "";
+        }
+    }
+
+    private static bool IsExecutable(string file) =>
+        OperatingSystem.IsWindows() || File.GetUnixFileMode(file).HasFlag(UnixFileMode.UserExecute);
+
+    /// <summary>Sends a signal to a process, or to a process group if the id is negative. Returns 0 on success.</summary>
+    [DllImport("libc", EntryPoint = "kill")]
+    private static extern int SendSignal(int id, int signal);
+}

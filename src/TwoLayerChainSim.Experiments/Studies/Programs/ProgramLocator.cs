@@ -1,0 +1,65 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>A search for the folder in which a scenario's learning program runs.</summary>
+/// <remarks>
+/// A program runs in the folder of its scenario. A result's config.yaml is an exception: it lies apart from the
+/// program and holds no path, only the program's hash. The program is then looked for above the result, and in and
+/// below the current folder.
+/// </remarks>
+internal static class ProgramLocator
+{
+    /// <summary>Every result folder holds one of these files.</summary>
+    private static readonly string[] ResultMarkers = [Manifest.FileName, ReplicationJournal.FileName];
+
+    /// <summary>Returns the scenario's command with the folder that holds its files.</summary>
+    /// <returns>The unchanged command if no other folder fits better than the scenario's own.</returns>
+    public static ProgramCommand Locate(ResolvedScenario scenario)
+    {
+        var command = scenario.Settings.World.Learning.Program;
+        var expectedHash = ProgramRecord.FindExpectedHash(scenario);
+        var isInResult = ResultMarkers.Any(name => File.Exists(Path.Combine(command.Folder, name)))
+            && Path.GetFileName(scenario[ProgramRecord.ProgramKey].Origin.Source) == ResultFolder.ConfigName;
+        if (expectedHash is null && !isInResult)
+        {
+            return command;
+        }
+
+        // A candidate must supply files that the scenario's folder lacks.
+        var ownCount = CountFiles(command);
+        var nearby = ListCandidates(SourceFolders.ListAncestors(command.Folder).Append(Environment.CurrentDirectory));
+        if (expectedHash is not null && !HasHash(command, expectedHash))
+        {
+            var below = ListCandidates(SourceFolders.ListTree(Environment.CurrentDirectory));
+            var match = nearby.Concat(below).FirstOrDefault(candidate => HasHash(candidate, expectedHash));
+
+            // Without a match, the nearest candidate lets the hash check name the folder whose files changed.
+            return match ?? nearby.FirstOrDefault() ?? command;
+        }
+
+        return expectedHash is null ? nearby.FirstOrDefault() ?? command : command;
+
+        IEnumerable<ProgramCommand> ListCandidates(IEnumerable<string> folders) =>
+            folders.Select(folder => command with { Folder = folder }).Where(candidate => CountFiles(candidate) > ownCount);
+    }
+
+    private static int CountFiles(ProgramCommand command) => Inspect(command, files => files.Count);
+
+    private static bool HasHash(ProgramCommand command, string hash) => Inspect(command, files => files.HasHash(hash));
+
+    /// <summary>Applies a function to a command's files; returns the default value if one is unreadable.</summary>
+    private static T? Inspect<T>(ProgramCommand command, Func<ProgramFiles, T> function)
+    {
+        try
+        {
+            return function(ProgramFiles.Find(command));
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            return default;
+        }
+    }
+}

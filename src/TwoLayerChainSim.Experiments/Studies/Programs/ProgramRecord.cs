@@ -1,0 +1,132 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>The hashes by which a result identifies its learning programs, so that a changed one is rejected.</summary>
+/// <remarks>
+/// <see cref="HashKey"/> holds the hash of the scenario's own program. An alternative program, which a variant, a
+/// what-if or an axis sets, has an item <c>HASH COMMAND (program)</c> in <c>input-files</c>.
+/// </remarks>
+/// <param name="location">The destination of the results; null if none are written.</param>
+internal sealed class ProgramRecord(ResultLocation? location)
+{
+    /// <summary>The scenario key of the program's command.</summary>
+    public const string ProgramKey = "learning.program";
+
+    private const string HashKey = "learning.program-sha256";
+    private const string AnyHash = "any";
+    private const string ItemSuffix = " (program)";
+    private const int MaximumCommandLength = 120;
+
+    /// <summary>The configuration of the results that are resumed; null if there are none.</summary>
+    private readonly Lazy<string?> _resumedConfiguration = new(() => ReadResumedConfiguration(location));
+
+    /// <summary>Each program is located and hashed once, however many runs use it.</summary>
+    private readonly Dictionary<(ProgramCommand, string? ExpectedHash), (ProgramCommand Command, string Hash)> _verified = [];
+
+    /// <summary>Returns the hash that a scenario requires of its program, or null if it accepts any.</summary>
+    public static string? FindExpectedHash(ResolvedScenario scenario)
+    {
+        var learning = scenario.Settings.World.Learning;
+        if (IsRecordedInItem(scenario))
+        {
+            return FindItem(scenario)?.Split(' ')[0];
+        }
+
+        return learning.ProgramSha256 == AnyHash ? null : learning.ProgramSha256;
+    }
+
+    /// <summary>Returns the item of <c>input-files</c> for a scenario's program, or null if there is none.</summary>
+    public static string? FindItem(ResolvedScenario scenario)
+    {
+        var name = GetItemName(scenario.Settings.World.Learning.Program);
+        return scenario.Settings.InputFiles.FirstOrDefault(item => item.Split(' ', 2)[^1] == name);
+    }
+
+    /// <summary>Locates and verifies a scenario's program; returns the scenario with its folder and hash.</summary>
+    /// <exception cref="InputException">The program is unreadable or is not the recorded one.</exception>
+    public ResolvedScenario VerifyAndRecord(ResolvedScenario scenario)
+    {
+        var key = (scenario.Settings.World.Learning.Program, FindExpectedHash(scenario));
+        if (!_verified.TryGetValue(key, out var program))
+        {
+            program = _verified[key] = Verify(scenario);
+        }
+
+        var overrides = new List<ScenarioOverride> { new(HashKey, program.Hash) };
+
+        // Results of earlier releases have no items for programs, and must be resumed with the same configuration.
+        var recordsItems = _resumedConfiguration.Value?.Contains(ItemSuffix, StringComparison.Ordinal) ?? true;
+        if (recordsItems && ProgramAlternatives.SetsKey(scenario, ProgramKey))
+        {
+            var item = $"{program.Hash} {GetItemName(program.Command)}";
+            overrides.Add(InputFileRecord.CreateOverride(scenario.Settings.InputFiles.Union([item])));
+        }
+
+        var written = scenario[ProgramKey];
+        var located = written with { Value = written.Value with { Folder = program.Command.Folder } };
+        var recorded = scenario.WithChanges([located], overrides);
+        return recorded.Scenario ?? throw new InputException(recorded.Diagnostics);
+    }
+
+    private (ProgramCommand Command, string Hash) Verify(ResolvedScenario scenario)
+    {
+        var command = ProgramLocator.Locate(scenario);
+        try
+        {
+            var files = ProgramFiles.Find(command);
+            if (FindExpectedHash(scenario) is { } expected && !files.HasHash(expected))
+            {
+                throw CreateMismatchError(scenario, command, files);
+            }
+
+            var legacyHash = files.ComputeLegacyHash();
+            var resumesLegacyResults = _resumedConfiguration.Value?.Contains(legacyHash, StringComparison.Ordinal) ?? false;
+            return (command, resumesLegacyResults ? legacyHash : files.ComputeHash());
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            var problem = $"a file of '{command}' cannot be read: {exception.Message}";
+            throw new InputException([new ScenarioDiagnostic(Severity.Error, scenario[ProgramKey].Origin, ProgramKey, problem)]);
+        }
+    }
+
+    private static InputException CreateMismatchError(ResolvedScenario scenario, ProgramCommand command, ProgramFiles files)
+    {
+        var (key, acceptAny) = IsRecordedInItem(scenario) ? (InputFiles.Key, "[]") : (HashKey, AnyHash);
+        var hasOwnFiles = files.Named.Concat(files.Imported).Any(file => !command.Words.Contains(file));
+        var isMissing = !hasOwnFiles && !command.Words.Skip(1).Any(Path.IsPathRooted);
+        var problem = isMissing
+            ? $"the files of '{command}' are missing or changed: the recorded ones were not found in {command.Folder}, "
+                + "above it or below the current folder; run this command from the program's folder"
+            : $"'{command}' in {command.Folder} is not the program that produced the results: it or a module that it "
+                + $"imports has changed, and its SHA-256 is now {files.ComputeHash()}; "
+                + $"restore it, or accept it with --set {key}={acceptAny}";
+        return new InputException([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem)]);
+    }
+
+    /// <summary>Returns whether the program is an alternative that does not come with a hash of its own.</summary>
+    private static bool IsRecordedInItem(ResolvedScenario scenario) =>
+        ProgramAlternatives.SetsKey(scenario, ProgramKey) && !ProgramAlternatives.SetsKey(scenario, HashKey);
+
+    private static string GetItemName(ProgramCommand command)
+    {
+        var text = command.ToString();
+        return text[Math.Max(0, text.Length - MaximumCommandLength)..] + ItemSuffix;
+    }
+
+    private static string? ReadResumedConfiguration(ResultLocation? location)
+    {
+        try
+        {
+            return location is { Resume: true, Output: { } folder } ? EarlierRun.In(folder, new DiskStore())?.Basis : null;
+        }
+        catch (Exception exception) when (FolderClaim.IsOfTheDisk(exception))
+        {
+            // Opening the result folder reports the failure.
+            return null;
+        }
+    }
+}
