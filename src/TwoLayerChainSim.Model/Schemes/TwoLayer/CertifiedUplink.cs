@@ -1,38 +1,44 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>What a cell sends up when its full devices decide without their MEC node.</summary>
+/// <summary>
+/// The upload to the MEC node under <c>two-layer.uplink: certified</c>. In that mode the full devices (the voters of
+/// the local chain) decide without their MEC node, so it has to be sent the result.
+/// </summary>
 internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions options)
 {
     /// <summary>
-    /// The leader sends the block with what it carries. When nothing came within a first timer, the next full device does.
+    /// Lets the leader upload the certified block. If it withholds the block, the next full device takes over after one
+    /// view timeout, and so on.
     /// </summary>
-    /// <param name="leader">Its position among the full devices.</param>
-    /// <param name="isCaptured">Whether a coalition got the block that it wants; else its members keep an honest one to themselves.</param>
-    public async Task SendBlock(
-        Episode episode, LocalRadio radio, ImmutableArray<int> fullDevices, int leader, long bits, bool isCaptured)
+    /// <param name="sizeBits">Size of the block with its certificate and payload.</param>
+    /// <param name="isCaptured">True if malicious devices won the vote. They withhold only honest blocks.</param>
+    public async Task SendBlock(LocalRound round, long sizeBits, bool isCaptured)
     {
-        var timer = world.Units(options.ForLocalChains(world.Options.Chain, world.DevicePositions.AreFixed).ViewTimeoutUnits);
-        for (var turn = 0; turn < fullDevices.Length; turn++)
+        var chainOptions = options.ForLocalChains(world.Options.Chain, world.DevicePositions.AreFixed);
+        var timeout = world.Units(chainOptions.ViewTimeoutUnits);
+        for (var turn = 0; turn < round.FullDevices.Length; turn++)
         {
-            var device = fullDevices[(leader + turn) % fullDevices.Length];
-            if (isCaptured || !episode.Attacks.Strikes(device) || !world.Options.Attacks.MaliciousVotes)
+            var device = round.FullDevices[(round.LeaderIndex + turn) % round.FullDevices.Length];
+            var withholdsBlock =
+                !isCaptured && round.Episode.Attacks.Strikes(device) && world.Options.Attacks.MaliciousVotes;
+            if (!withholdsBlock)
             {
-                await Send(radio, device, bits);
+                await Upload(round.Radio, device, sizeBits);
                 return;
             }
 
-            await world.Simulator.Delay(timer, EpisodeCauses.BlockWithheld(device));
+            await world.Simulator.Delay(timeout, EpisodeCauses.BlockWithheld(device));
         }
     }
 
-    /// <summary>Without a block the MEC node gets every update and judges them itself.</summary>
-    public Task SendUpdates(Episode episode, LocalRadio radio, IEnumerable<int> devices) =>
-        world.ForEach(devices, device => Send(radio, device, episode.UpdateBits));
+    /// <summary>Lets each device upload its update, so that the MEC node can validate them after a stall.</summary>
+    public Task SendUpdates(LocalRound round, IEnumerable<int> devices) =>
+        world.ForEach(devices, device => Upload(round.Radio, device, round.Episode.UpdateBits));
 
-    private async Task Send(LocalRadio radio, int device, long bits)
+    private async Task Upload(LocalRadio radio, int device, long sizeBits)
     {
-        var arrived = new Completion(world.Simulator);
-        radio.Send(device, [LocalRadio.Mec], bits, _ => arrived.Complete());
-        await arrived;
+        var delivered = new Completion(world.Simulator);
+        radio.SendToAll(device, [LocalRadio.Mec], sizeBits, delivered);
+        await delivered;
     }
 }

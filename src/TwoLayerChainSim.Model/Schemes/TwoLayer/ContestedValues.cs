@@ -5,47 +5,62 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>How a trial of a committee ended, the worst last.</summary>
+/// <summary>The outcome of a stress trial, one consensus decision with Byzantine members; from best to worst.</summary>
 public enum TrialEnd
 {
-    /// <summary>The correct members decided what a correct member proposes.</summary>
+    /// <summary>The correct members decided on a valid value.</summary>
     Decided,
 
-    /// <summary>They came to no decision within the views of an episode.</summary>
+    /// <summary>The committee reached no decision within the maximum number of views.</summary>
     NoProgress,
 
-    /// <summary>What the Byzantine members want was decided: the committee is captured.</summary>
+    /// <summary>The committee decided on the Byzantine members' poisoned value.</summary>
     Captured,
 
     /// <summary>Two correct members decided different values.</summary>
     Diverged,
 }
 
-/// <summary>The values of a trial: what is right, another block that is as valid, and the poisoned one.</summary>
-/// <param name="sizeBits">Size of each in bit.</param>
+/// <summary>
+/// The three values that compete in a stress trial: the correct proposal, an equally valid alternative with which a
+/// Byzantine leader can equivocate, and an invalid, poisoned one.
+/// </summary>
+/// <param name="sizeBits">Size of each value in bits.</param>
 internal sealed class ContestedValues(long sizeBits)
 {
-    private readonly Proposal _right = new(Digest.Of([1]), sizeBits);
-    private readonly Proposal _alsoRight = new(Digest.Of([2]), sizeBits);
+    private readonly Proposal _correct = new(Digest.Of([1]), sizeBits);
+    private readonly Proposal _alternative = new(Digest.Of([2]), sizeBits);
     private readonly Proposal _poisoned = new(Digest.Of([3]), sizeBits);
 
-    /// <summary>What a correct member proposes and accepts.</summary>
-    public IReplicaApplication Correct => new Chooses(_right, [_right.Value, _alsoRight.Value]);
+    /// <summary>
+    /// The application of a correct member: it proposes the correct value and accepts both valid ones.
+    /// </summary>
+    public IReplicaApplication Correct => new FixedApplication(_correct, [_correct.Value, _alternative.Value]);
 
-    /// <summary>What there is to lie about.</summary>
+    /// <summary>The values available to Byzantine members. A trial has no chain name, episode or time window.</summary>
     public CommitteeScene Scene => new("", ChainLayers.All, 0, default, default, default)
     {
-        Variant = _ => _alsoRight,
-        Poisoned = _ => new Chooses(_poisoned, [_poisoned.Value]),
+        Variant = _ => _alternative,
+        Poisoned = _ => new FixedApplication(_poisoned, [_poisoned.Value]),
     };
 
-    /// <summary>How a trial ended.</summary>
-    public TrialEnd Judge(ConsensusOutcome outcome) => outcome.Status == ConsensusStatus.Diverged ? TrialEnd.Diverged
-        : !outcome.Decisions.IsEmpty && outcome.Decisions[0].Proposal.Value == _poisoned.Value ? TrialEnd.Captured
-        : outcome.Status == ConsensusStatus.Decided ? TrialEnd.Decided
-        : TrialEnd.NoProgress;
+    /// <summary>Maps the outcome of the consensus to the outcome of the trial.</summary>
+    public TrialEnd Classify(ConsensusOutcome outcome)
+    {
+        if (outcome.Status == ConsensusStatus.Diverged)
+        {
+            return TrialEnd.Diverged;
+        }
 
-    private sealed class Chooses(Proposal own, ImmutableArray<Digest> valid) : IReplicaApplication
+        if (!outcome.Decisions.IsEmpty && outcome.Decisions[0].Proposal.Value == _poisoned.Value)
+        {
+            return TrialEnd.Captured;
+        }
+
+        return outcome.Status == ConsensusStatus.Decided ? TrialEnd.Decided : TrialEnd.NoProgress;
+    }
+
+    private sealed class FixedApplication(Proposal own, ImmutableArray<Digest> valid) : IReplicaApplication
     {
         public Proposal Propose(int height) => own;
 

@@ -1,30 +1,49 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>What a task has in one chain of the global layer.</summary>
-/// <param name="Cells">The cells of the task whose blocks the chain gets.</param>
+/// <summary>A shard of the global chain together with those cells of one task that report to it.</summary>
 internal sealed record ShardPart(ModelChain Chain, ImmutableArray<int> Cells);
 
-/// <summary>The chains of the global layer. A task has its own, unless those of an area share one.</summary>
-internal sealed class GlobalShards(SimulatedWorld world, ShardOptions options)
+/// <summary>The assignment of tasks to the shards of the global chain. Each shard is a chain of its own.</summary>
+/// <remarks>
+/// By default every task gets its own shard. If tasks share MEC nodes and <c>gmuc.chains</c> is <c>area</c>, the nodes
+/// are split into areas of consecutive numbers instead, and all tasks in an area use its shard.
+/// </remarks>
+internal sealed class GlobalShards
 {
-    private readonly ImmutableArray<ModelChain> _areas = world.Shared is null || options.Chains != ChainMembers.Area
-        ? []
-        : [.. Enumerable.Range(0, world.Options.MecNodes).GroupBy(node => AreaOf(node, world, options)).Select(nodes =>
-            new ModelChain(world, [.. nodes], options.Consensus, $"gmuc-shard-{nodes.Key}"))];
+    private readonly SimulatedWorld _world;
+    private readonly ShardOptions _options;
 
-    /// <summary>The parts of a task, in the order of their first cells.</summary>
-    public IEnumerable<ShardPart> PartsOf(FederatedTask task)
+    /// <summary>The chain of each area; empty if every task has its own shard.</summary>
+    private readonly ImmutableArray<ModelChain> _areaChains = [];
+
+    public GlobalShards(SimulatedWorld world, ShardOptions options)
     {
-        if (!_areas.IsEmpty)
+        _world = world;
+        _options = options;
+        if (world.Shared is not null && options.Chains == ChainMembers.Area)
         {
-            return task.Cells.GroupBy(cell => AreaOf(cell, world, options))
-                .Select(cells => new ShardPart(_areas[cells.Key], [.. cells]));
+            var areas = Enumerable.Range(0, world.Options.MecNodes).GroupBy(GetArea);
+            _areaChains = [.. areas.Select(area => CreateChain(area.Key, [.. area]))];
         }
-
-        var members = world.Shared is null ? task.Cells : task.WithNeighbours(options.Members, world.Options.MecNodes);
-        return [new(new(world, members, options.Consensus, $"gmuc-shard-{task.Index}"), task.Cells)];
     }
 
-    private static int AreaOf(int node, SimulatedWorld world, ShardOptions options) =>
-        (int)((long)node * options.Shards / world.Options.MecNodes);
+    /// <summary>Returns the shards of a task, in the order of their first cells. Call it once per task.</summary>
+    public IEnumerable<ShardPart> Assign(FederatedTask task)
+    {
+        if (!_areaChains.IsEmpty)
+        {
+            return task.Cells.GroupBy(GetArea).Select(cells => new ShardPart(_areaChains[cells.Key], [.. cells]));
+        }
+
+        // On shared MEC nodes a task may have few cells, so neighbouring nodes fill up its committee.
+        var members = _world.Shared is null
+            ? task.Cells
+            : task.WithNeighbours(_options.Members, _world.Options.MecNodes);
+        return [new ShardPart(CreateChain(task.Index, members), task.Cells)];
+    }
+
+    private ModelChain CreateChain(int shard, ImmutableArray<int> members) =>
+        new(_world, members, _options.Consensus, $"gmuc-shard-{shard}");
+
+    private int GetArea(int mecNode) => (int)((long)mecNode * _options.Shards / _world.Options.MecNodes);
 }

@@ -2,19 +2,26 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>What happens in one cell of a task before the global chain; delay models of that chain alone put something else here.</summary>
+/// <summary>The part of a two-layer episode that takes place in one cell, before the global chain.</summary>
+/// <remarks>
+/// <see cref="LocalChain"/> is the real implementation. Tests of the global chain's delay substitute a simpler one.
+/// </remarks>
 internal interface ILocalChain
 {
-    /// <summary>The chain with its committees.</summary>
+    /// <summary>The chain's blocks and the committees that certified them.</summary>
     CertifiedChain Certified { get; }
 
-    /// <summary>Cycles that a device's part in the consensus is expected to take.</summary>
+    /// <summary>
+    /// Estimates the processor cycles that a device spends on validation and consensus in one episode; 0 for a device
+    /// outside the committee.
+    /// </summary>
     double ExpectedCycles(int device, CellSelection selection, ILearningTask learning);
 
-    /// <summary>Runs the local part of an episode.</summary>
+    /// <summary>Runs the cell's steps of an episode: train and share, validate, agree.</summary>
     /// <param name="model">The global model from which the updates start.</param>
-    /// <param name="selection">Who takes part and will not be late.</param>
-    /// <param name="updates">The updates of all who take part.</param>
-    /// <returns>What came of it; null when there was nobody to decide.</returns>
-    Task<LocalRecord?> Record(Episode episode, GlobalModel model, CellSelection selection, ImmutableArray<LocalUpdate> updates);
+    /// <param name="selection">The devices that take part and will meet the deadline.</param>
+    /// <param name="updates">The updates of all participating devices, including late ones.</param>
+    /// <returns>The block and the MEC node's opinions of its devices; null if the cell has no committee.</returns>
+    Task<LocalRecord?> Record(
+        Episode episode, GlobalModel model, CellSelection selection, ImmutableArray<LocalUpdate> updates);
 }

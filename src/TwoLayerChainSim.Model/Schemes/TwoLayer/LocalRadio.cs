@@ -2,10 +2,12 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>
-/// How the members of a local chain reach each other in one episode: members in D2D range by one broadcast on the scheduled
-/// channel, the MEC node by the uplink, members out of range over one relaying device or through the base station.
-/// </summary>
+/// <summary>The radio links among the members of a cell's local chain during one episode.</summary>
+/// <remarks>
+/// One device-to-device (D2D) broadcast reaches all devices in range. A device out of range is reached over one
+/// relaying device, if relays are enabled, or else through the base station. The MEC node is reached by the cellular
+/// uplink.
+/// </remarks>
 internal sealed class LocalRadio
 {
     private readonly SimulatedWorld _world;
@@ -13,32 +15,36 @@ internal sealed class LocalRadio
     private readonly TrafficMeter _traffic;
     private readonly ImmutableArray<int> _devices;
     private readonly D2dNetwork? _d2d;
-    private readonly Dictionary<int, int> _passedOn = [];
+    private readonly Dictionary<int, int> _relayedMessagesByDevice = [];
 
-    /// <summary>Schedules the D2D channels of the selected devices, and of those that only relay.</summary>
+    /// <summary>Schedules the D2D channels of the selected devices and of the idle devices that may relay.</summary>
     public LocalRadio(SimulatedWorld world, int cell, CellSelection selection, Episode episode)
     {
-        (_world, _cell, _traffic) = (world, cell, episode.Traffic);
-        _devices = world.Options.D2d.Relays == D2dRelays.All ? [.. selection.Selected, .. selection.Idle] : selection.Selected;
+        _world = world;
+        _cell = cell;
+        _traffic = episode.Traffic;
+        _devices = world.Options.D2d.Relays == D2dRelays.All
+            ? [.. selection.Selected, .. selection.Idle]
+            : selection.Selected;
         if (world.Options.D2d.Enabled)
         {
             _d2d = world.ScheduleD2d(cell, _devices, episode.Number);
         }
     }
 
-    /// <summary>The MEC node as a receiver or sender.</summary>
+    /// <summary>The number that stands for the MEC node as a sender or receiver.</summary>
     public static int Mec => -1;
 
-    /// <summary>Messages to receivers that went over D2D so far.</summary>
+    /// <summary>Number of messages sent over D2D so far, counted once per receiver.</summary>
     public long MessagesOverD2d { get; private set; }
 
-    /// <summary>Those of them that a device passed on.</summary>
+    /// <summary>The part of <see cref="MessagesOverD2d"/> that went over a relaying device.</summary>
     public long MessagesRelayed { get; private set; }
 
-    /// <summary>Messages to receivers that went through the base station so far, the MEC node among them.</summary>
+    /// <summary>Number of messages sent through the base station so far, counted once per receiver.</summary>
     public long MessagesOverCellular { get; private set; }
 
-    /// <summary>Time on the air of D2D transmissions so far.</summary>
+    /// <summary>Total airtime of the D2D transmissions so far.</summary>
     public SimDuration D2dAirtime
     {
         get
@@ -53,31 +59,43 @@ internal sealed class LocalRadio
         }
     }
 
-    /// <summary>Sends one message to several members; each is told once.</summary>
+    /// <summary>Sends one message to at least one member and signals when the last of them has it.</summary>
+    public void SendToAll(int from, IReadOnlyList<int> to, long sizeBits, Completion allDelivered)
+    {
+        var missing = to.Count;
+        Send(from, to, sizeBits, _ =>
+        {
+            if (--missing == 0)
+            {
+                allDelivered.Complete();
+            }
+        });
+    }
+
+    /// <summary>Sends one message to several members.</summary>
     /// <param name="from">A selected device, or <see cref="Mec"/>.</param>
-    /// <param name="sizeBits">Size in bit.</param>
-    /// <param name="receiver">Told when a member has it.</param>
-    public void Send(int from, IReadOnlyList<int> to, long sizeBits, Action<int> receiver)
+    /// <param name="onDelivered">Called once with each member when the message arrives there.</param>
+    public void Send(int from, IReadOnlyList<int> to, long sizeBits, Action<int> onDelivered)
     {
         if (from == Mec)
         {
             MessagesOverCellular += to.Count;
-            SendDown(to, sizeBits, receiver);
+            SendDown(to, sizeBits, onDelivered);
             return;
         }
 
         var isForMec = to.Contains(Mec);
         int[] devices = [.. to.Where(member => member != Mec)];
-        var reached = SendD2d(from, devices, sizeBits, receiver);
+        var reached = SendD2d(from, devices, sizeBits, onDelivered);
         int[] far = reached.Count == devices.Length ? [] : [.. devices.Where(member => !reached.Contains(member))];
         if (far.Length > 0 || isForMec)
         {
-            SendUp(from, far, isForMec, sizeBits, receiver);
+            SendUp(from, far, isForMec, sizeBits, onDelivered);
         }
     }
 
-    /// <summary>One upload for the MEC node and for all whom only the base station reaches.</summary>
-    private void SendUp(int from, int[] far, bool isForMec, long sizeBits, Action<int> receiver)
+    /// <summary>Uploads the message once; the base station passes it to the MEC node and to far devices.</summary>
+    private void SendUp(int from, int[] far, bool isForMec, long sizeBits, Action<int> onDelivered)
     {
         if (!IsAttached(from))
         {
@@ -86,37 +104,44 @@ internal sealed class LocalRadio
 
         MessagesOverCellular += far.Length + (isForMec ? 1 : 0);
         _traffic.UplinkBits += sizeBits;
-        var here = _world.CellOf(from);
-        _world.Cellular.Upload(from, sizeBits, new CallbackHandler(() => Relay(here, _cell, sizeBits, () =>
+        var senderCell = _world.CellOf(from);
+        var onUploaded = new CallbackHandler(() => SendOverBackbone(senderCell, _cell, sizeBits, OnArrivedAtMecNode));
+        _world.Cellular.Upload(from, sizeBits, onUploaded, token: 0);
+
+        void OnArrivedAtMecNode()
         {
             if (isForMec)
             {
-                receiver(Mec);
+                onDelivered(Mec);
             }
 
-            SendDown(far, sizeBits, receiver);
-        })), 0);
+            SendDown(far, sizeBits, onDelivered);
+        }
     }
 
-    /// <summary>One broadcast to those in range, and one more of each relay.</summary>
-    /// <returns>The members that get the message so.</returns>
-    private HashSet<int> SendD2d(int from, int[] to, long sizeBits, Action<int> receiver)
+    /// <summary>Broadcasts to the devices in range, and uses relays for the others where possible.</summary>
+    /// <returns>The devices that will receive the message over D2D.</returns>
+    private HashSet<int> SendD2d(int from, int[] to, long sizeBits, Action<int> onDelivered)
     {
         var direct = to.Where(member => Reaches(from, member)).ToHashSet();
         MessagesOverD2d += direct.Count;
         if (direct.Count == to.Length)
         {
-            Broadcast(from, direct, sizeBits, receiver);
+            Broadcast(from, direct, sizeBits, onDelivered);
             return direct;
         }
 
-        return SendRelayed(from, direct, [.. to.Where(member => !direct.Contains(member))], sizeBits, receiver);
+        return SendRelayed(from, direct, [.. to.Where(member => !direct.Contains(member))], sizeBits, onDelivered);
     }
 
-    /// <inheritdoc cref="SendD2d"/>
-    private HashSet<int> SendRelayed(int from, HashSet<int> direct, HashSet<int> far, long sizeBits, Action<int> receiver)
+    /// <summary>
+    /// Broadcasts to the devices in range and to the relays, each of which then broadcasts once more.
+    /// </summary>
+    /// <returns>The devices that will receive the message over D2D.</returns>
+    private HashSet<int> SendRelayed(
+        int from, HashSet<int> direct, HashSet<int> far, long sizeBits, Action<int> onDelivered)
     {
-        var relays = RelaysTo(from, far);
+        var relays = ChooseRelays(from, far);
         HashSet<int> relayed = [.. relays.Values.SelectMany(members => members)];
         MessagesOverD2d += relayed.Count;
         MessagesRelayed += relayed.Count;
@@ -124,37 +149,44 @@ internal sealed class LocalRadio
         {
             if (direct.Contains(member))
             {
-                receiver(member);
+                onDelivered(member);
             }
 
             if (relays.TryGetValue(member, out var members))
             {
-                Broadcast(member, members, sizeBits, receiver);
+                Broadcast(member, members, sizeBits, onDelivered);
             }
         });
         return [.. direct, .. relayed];
     }
 
-    private void Broadcast(int from, HashSet<int> to, long sizeBits, Action<int> receiver)
+    private void Broadcast(int from, HashSet<int> to, long sizeBits, Action<int> onDelivered)
     {
         if (to.Count > 0)
         {
             _traffic.AddD2d(from, sizeBits);
-            _d2d!.Broadcast(from, sizeBits, new ReceiverFilter(to, receiver), 0);
+            _d2d!.Broadcast(from, sizeBits, new ReceiverFilter(to, onDelivered), token: 0);
         }
     }
 
     /// <summary>
-    /// Who passes a message on, and to whom: of the devices in range that which reaches most of the others for what it has passed on so
-    /// far, the first one where several do; then the next, until nobody reaches one more.
+    /// Chooses relays greedily among the sender's neighbours. The next relay is the one that reaches the most remaining
+    /// devices relative to the messages that it has relayed so far; the first one wins a tie.
     /// </summary>
-    private Dictionary<int, HashSet<int>> RelaysTo(int from, HashSet<int> far)
+    /// <param name="far">The devices out of the sender's range. Those that get a relay are removed.</param>
+    /// <returns>The devices that each chosen relay serves.</returns>
+    private Dictionary<int, HashSet<int>> ChooseRelays(int from, HashSet<int> far)
     {
         var relays = new Dictionary<int, HashSet<int>>();
-        int[] near = _world.Options.D2d.Relays == D2dRelays.None ? [] : [.. _devices.Where(device => Reaches(from, device))];
-        while (far.Count > 0 && near.Length > 0)
+        int[] neighbours = _world.Options.D2d.Relays == D2dRelays.None
+            ? []
+            : [.. _devices.Where(device => Reaches(from, device))];
+        double Score(int relay) =>
+            far.Count(member => Reaches(relay, member)) / (1.0 + _relayedMessagesByDevice.GetValueOrDefault(relay));
+
+        while (far.Count > 0 && neighbours.Length > 0)
         {
-            var best = near.MaxBy(relay => far.Count(member => Reaches(relay, member)) / (1.0 + _passedOn.GetValueOrDefault(relay)));
+            var best = neighbours.MaxBy(Score);
             HashSet<int> reached = [.. far.Where(member => Reaches(best, member))];
             if (reached.Count == 0)
             {
@@ -162,19 +194,22 @@ internal sealed class LocalRadio
             }
 
             relays.Add(best, reached);
-            _passedOn[best] = _passedOn.GetValueOrDefault(best) + 1;
+            _relayedMessagesByDevice[best] = _relayedMessagesByDevice.GetValueOrDefault(best) + 1;
             far.ExceptWith(reached);
         }
 
         return relays;
     }
 
-    /// <summary>True for a D2D link of the episode; it breaks when its ends go too far apart.</summary>
+    /// <summary>Checks for a D2D link in this episode. A link breaks when its ends move out of range.</summary>
     private bool Reaches(int from, int to) => _d2d is not null && _d2d.InRange(from).Contains(to)
-        && (_world.DevicePositions.AreFixed || _world.DevicePositions.Between(from, to) <= _world.Options.D2d.RangeMetres);
+        && (_world.DevicePositions.AreFixed
+            || _world.DevicePositions.Between(from, to) <= _world.Options.D2d.RangeMetres);
 
-    /// <summary>Members that have left the cell are reached through their new base station and the backbone.</summary>
-    private void Relay(int from, int to, long sizeBits, Action arrived)
+    /// <summary>
+    /// Sends between two cells' MEC nodes. This is needed for members that have moved to another cell.
+    /// </summary>
+    private void SendOverBackbone(int from, int to, long sizeBits, Action arrived)
     {
         if (from == to)
         {
@@ -183,21 +218,27 @@ internal sealed class LocalRadio
         }
 
         _traffic.BackboneBits += sizeBits;
-        _world.Backbone.Send(_world.BackboneNode(from), _world.BackboneNode(to), sizeBits, new CallbackHandler(arrived), 0);
+        _world.Backbone.Send(
+            _world.BackboneNode(from), _world.BackboneNode(to), sizeBits, new CallbackHandler(arrived), token: 0);
     }
 
-    /// <summary>Late votes can outlive their episode, and by then their sender or receiver may have left.</summary>
+    /// <summary>
+    /// Checks that a device still has a base station. Late votes can outlive their episode, and by then their sender or
+    /// receiver may have left.
+    /// </summary>
     private bool IsAttached(int device) => _world.CellOf(device) != CellularNetwork.Nowhere;
 
-    private void SendDown(IReadOnlyList<int> devices, long sizeBits, Action<int> receiver)
+    /// <summary>Sends from the MEC node to devices, each through its current base station.</summary>
+    private void SendDown(IReadOnlyList<int> devices, long sizeBits, Action<int> onDelivered)
     {
         var multicasts = _world.Options.Radio.Downlink == DownlinkMode.Multicast;
-        foreach (var here in devices.Where(IsAttached).GroupBy(_world.CellOf))
+        foreach (var group in devices.Where(IsAttached).GroupBy(_world.CellOf))
         {
-            int[] members = [.. here];
+            var currentCell = group.Key;
+            int[] members = [.. group];
             _traffic.DownlinkBits += multicasts ? sizeBits : sizeBits * members.Length;
-            Relay(_cell, here.Key, sizeBits, () => _world.Cellular.Distribute(
-                here.Key, members, sizeBits, new ReceiverFilter([.. members], receiver), 0));
+            SendOverBackbone(_cell, currentCell, sizeBits, () => _world.Cellular.Distribute(
+                currentCell, members, sizeBits, new ReceiverFilter([.. members], onDelivered), token: 0));
         }
     }
 }

@@ -1,14 +1,20 @@
-#pragma warning disable CS1591 // Attributes say what choices are.
+#pragma warning disable CS1591 // The Choice attributes document the members.
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>Who trains the reference of the quality check on the samples of a MEC node.</summary>
+/// <summary>
+/// The party that trains the reference update: an update on the MEC node's clean samples, with which the quality check
+/// compares the devices' updates. A full device is one that votes on the local chain.
+/// </summary>
+/// <remarks>A choice has a description and a source; "[P]" marks an assumption of this project.</remarks>
 public enum ReferenceTrainer
 {
     [Choice("Every full device, after it has trained its own update", "[P] nobody has to be trusted")]
     Devices,
 
-    [Choice("The MEC node, while the devices train. Each full device tests that reference on a tenth of the samples and trains "
-        + "its own if it fails", "[P] the samples are those of the MEC node")]
+    [Choice(
+        "The MEC node, while the devices train. Each full device tests that reference on a tenth of the samples "
+            + "and trains "
+            + "its own if it fails", "[P] the samples are those of the MEC node")]
     MecNode,
 }

@@ -1,21 +1,25 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// Who is Byzantine in a trial and who forms the shard, all drawn at random. The sets are nested: one node more leaves the
-/// others as they are, so that points of a sweep differ by what is swept only.
+/// The random draws of one stress trial: the Byzantine MEC nodes, the malicious devices and the members of the shard.
 /// </summary>
+/// <remarks>
+/// Each node gets a random rank, and the lowest ranks are faulty. Raising the count therefore adds nodes and keeps the
+/// others, so the points of a sweep differ only in the swept value.
+/// </remarks>
 public sealed class TrialDraw
 {
     private readonly int[] _rankOfMec;
     private readonly int[] _rankOfDevice;
 
-    /// <summary>The draws of a trial.</summary>
-    /// <param name="options">Numbers of MEC nodes, of their devices, and of the MEC nodes of a shard.</param>
+    /// <summary>Draws the ranks and the shard.</summary>
+    /// <param name="options">The numbers of MEC nodes, devices per MEC node, and MEC nodes per shard.</param>
     public TrialDraw(WorldOptions options, RandomStreams streams)
     {
-        _rankOfMec = Shuffled(options.MecNodes, streams.Stream("stress-byzantine-mec-nodes"));
-        _rankOfDevice = Shuffled(options.MecNodes * options.DevicesPerMec, streams.Stream("stress-malicious-devices"));
-        Shard = [.. Shuffled(options.MecNodes, streams.Stream("stress-shard")).Take(options.ShardSize).Order()];
+        _rankOfMec = DrawPermutation(options.MecNodes, streams.Stream("stress-byzantine-mec-nodes"));
+        _rankOfDevice =
+            DrawPermutation(options.MecNodes * options.DevicesPerMec, streams.Stream("stress-malicious-devices"));
+        Shard = [.. DrawPermutation(options.MecNodes, streams.Stream("stress-shard")).Take(options.ShardSize).Order()];
     }
 
     /// <summary>The MEC nodes of a shard.</summary>
@@ -25,10 +29,10 @@ public sealed class TrialDraw
     public bool IsByzantineMec(int mec, int count) => _rankOfMec[mec] < count;
 
     /// <summary>True when a device is among the <paramref name="count"/> malicious ones.</summary>
-    /// <param name="device">The device, from 0 over all cells.</param>
+    /// <param name="device">The device's number, counted from 0 over all cells.</param>
     public bool IsMaliciousDevice(int device, int count) => _rankOfDevice[device] < count;
 
-    private static int[] Shuffled(int count, RandomStream stream)
+    private static int[] DrawPermutation(int count, RandomStream stream)
     {
         var order = Enumerable.Range(0, count).ToArray();
         stream.Shuffle<int>(order);

@@ -2,22 +2,24 @@ using TwoLayerChainSim.Model.Incentives;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>Who takes part in a cell's next episode: LMUC creation by reputation (Feng et al. 2022, step 2).</summary>
-/// <param name="Selected">Devices that train, in order of their number.</param>
-/// <param name="FullDevices">Those of them that also take part in the consensus, in order of their number.</param>
+/// <summary>The devices of one cell that take part in an episode (Feng et al. 2022, step 2).</summary>
+/// <param name="Selected">The devices that train, in ascending order.</param>
+/// <param name="FullDevices">The selected devices that also validate and vote on the local chain, ascending.</param>
 public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<int> FullDevices)
 {
     /// <summary>Recorded reputations of the full devices, in the same order.</summary>
     public required ImmutableArray<double> Reputations { get; init; }
 
-    /// <summary>Those of the selected whose reputation is below the threshold: they are judged, but not aggregated.</summary>
+    /// <summary>
+    /// The selected devices below the reputation threshold. Their updates are validated but not aggregated.
+    /// </summary>
     public ImmutableArray<int> OnProbation { get; init; } = [];
 
-    /// <summary>Trusted devices that are not selected and can relay what others send.</summary>
+    /// <summary>The devices that reach the threshold but are not selected. They can relay messages.</summary>
     public ImmutableArray<int> Idle { get; init; } = [];
 
-    /// <summary>The same without some devices.</summary>
-    /// <param name="isOut">True for a device that is left out.</param>
+    /// <summary>Returns a copy in which some devices neither train nor vote.</summary>
+    /// <param name="isOut">Returns true for a device to leave out.</param>
     public CellSelection Without(Func<int, bool> isOut)
     {
         if (!Selected.Any(isOut))
@@ -25,20 +27,23 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
             return this;
         }
 
-        var kept = FullDevices.Zip(Reputations).Where(device => !isOut(device.First)).ToArray();
-        return new([.. Selected.Where(device => !isOut(device))], [.. kept.Select(device => device.First)])
+        int[] keptIndices = [.. Enumerable.Range(0, FullDevices.Length).Where(i => !isOut(FullDevices[i]))];
+        return new CellSelection(
+            Selected: [.. Selected.Where(device => !isOut(device))],
+            FullDevices: [.. keptIndices.Select(i => FullDevices[i])])
         {
-            Reputations = [.. kept.Select(device => device.Second)],
+            Reputations = [.. keptIndices.Select(i => Reputations[i])],
             OnProbation = OnProbation,
             Idle = Idle,
         };
     }
 
-    /// <summary>Selects by the reputations recorded on the global chain.</summary>
-    /// <param name="probation">The way back for devices below the threshold.</param>
-    /// <param name="episode">The episode for which is selected.</param>
+    /// <summary>Selects a cell's devices by the reputations recorded on the global chain, highest first.</summary>
+    /// <param name="probation">The schedule on which devices below the threshold get another chance.</param>
+    /// <param name="episode">The number of the episode to select for.</param>
     internal static CellSelection ByReputation(
-        int mec, IReadOnlyList<int> devices, ReputationBook book, TwoLayerOptions options, Probation probation, int episode)
+        int mec, IReadOnlyList<int> devices, ReputationBook book, TwoLayerOptions options, Probation probation,
+        int episode)
     {
         var reputations = devices.ToDictionary(device => device, device => book.Reputation(mec, device));
         bool IsTrusted(int device) => reputations[device] >= options.SelectionThreshold;
@@ -49,10 +54,11 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
                 .Take(options.SelectedDevices ?? int.MaxValue),
         ];
         int[] trusted = [.. ranked.Where(IsTrusted)];
-        // A cell that trusts nobody would stay without a chain for ever: those on probation judge each other.
+
+        // Without a trusted device the cell would never get a block again, so the devices on probation vote instead.
         var members = trusted.Length > 0 ? trusted : ranked;
         ImmutableArray<int> fullDevices = [.. members.Take(options.LocalCommittee ?? int.MaxValue).Order()];
-        return new([.. ranked.Order()], fullDevices)
+        return new CellSelection(Selected: [.. ranked.Order()], fullDevices)
         {
             OnProbation = [.. ranked.Except(trusted)],
             Idle = [.. devices.Except(ranked).Where(IsTrusted).Order()],

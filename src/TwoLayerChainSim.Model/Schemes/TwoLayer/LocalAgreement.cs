@@ -1,0 +1,141 @@
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.ProofOfWork;
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+/// <summary>
+/// The consensus step of a cell's local chain: the full devices (the selected devices that vote) and, by default, the
+/// MEC node decide on a block with a committee protocol such as PBFT, or with proof of work.
+/// </summary>
+internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOptions options)
+{
+    /// <summary>Maximum number of mining races, or of mined blocks, before a proposal is given up.</summary>
+    private const int MaxMiningAttempts = 1_000;
+
+    private bool UsesProofOfWork => ConsensusCatalog.Find(options.LocalConsensus).Committee is null;
+
+    /// <summary>Estimates the processor cycles that one full device spends on one decision.</summary>
+    public double EstimateCycles(CellSelection selection) => UsesProofOfWork
+        ? ExpectedWork.OfRace(world, options.LocalMiningRateHz, CountMembers(selection))
+        : ExpectedWork.OfMessages(world, options.LocalConsensus, CountMembers(selection));
+
+    /// <summary>Wraps a block for the consensus. Members already hold the updates, so it carries digests.</summary>
+    public Proposal ToProposal(Block block) => block.ToProposal(
+        world.Options.Chain.BlockHeaderBits + ((long)block.Transactions.Length * Transaction.RecordBits));
+
+    /// <summary>Runs the consensus and appends the decided block to the chain.</summary>
+    /// <param name="proposal">The block that correct members propose.</param>
+    /// <param name="proposePoisoned">Builds the block that a coalition of malicious devices proposes instead.</param>
+    /// <param name="submitted">The updates submitted for this block; the ledger audit checks it against them.</param>
+    /// <returns>
+    /// The decided block, or null if there is none; and the full devices that the MEC node blames for a stalled vote.
+    /// </returns>
+    public async Task<(Block? Block, ImmutableArray<int> Blockers)> Decide(
+        Chain chain, LocalRound round, Block proposal, Func<Block> proposePoisoned,
+        ImmutableArray<RelayedEntry> submitted)
+    {
+        if (UsesProofOfWork)
+        {
+            var isMined = await Mine(round, proposal);
+            return (await chain.Record(round.Episode, isMined ? proposal : null, submitted), []);
+        }
+
+        var honest = ToProposal(proposal);
+        var mecIndex = round.FullDevices.Length;
+        var votes = options.VoteRecord && options.HasMecVotes ? new VoteRecord(mecIndex, honest.Value) : null;
+        var block = await chain.Decide(round.Episode, new Ballot
+        {
+            Layer = ChainLayers.Local,
+            Options = CreateCommitteeOptions(round, honest.SizeBits),
+            Members = CreateMembers(round, honest),
+            Transport = new LocalTransport(round.Radio, [.. round.FullDevices, LocalRadio.Mec]),
+            Poisoned = _ => ToProposal(proposePoisoned()),
+            Votes = votes,
+            Relayed = submitted,
+            StoredAt = [cell],
+        });
+        var blamedIndices = votes?.Blamed ?? [];
+        return (block, [.. blamedIndices.Select(index => round.FullDevices[index])]);
+    }
+
+    private int CountMembers(CellSelection selection) => selection.FullDevices.Length + (options.HasMecVotes ? 1 : 0);
+
+    /// <summary>Chooses the first leader, the seed, and timeouts that are long enough for the slowest device.</summary>
+    private CommitteeOptions CreateCommitteeOptions(LocalRound round, long proposalBits)
+    {
+        var protocol = ConsensusCatalog.FindCommittee(options.LocalConsensus);
+        var messages = protocol.MaxMessagesReceived(CountMembers(round.Selection));
+        var slowdown = Math.Max(1, round.FullDevices.Max(round.Episode.Participation.ProcessingFactor));
+        var load = new DecisionLoad(messages * slowdown, proposalBits, world.Options.D2d.ChannelBandwidthHz);
+        var chainOptions = options.ForLocalChains(world.Options.Chain, world.DevicePositions.AreFixed);
+        return chainOptions.Committee(options.LocalConsensus, world.Options.TimeUnit, load) with
+        {
+            FirstLeader = round.LeaderIndex,
+            Seed = world.Streams.Key("lmuc-consensus", cell, round.Episode.Number),
+        };
+    }
+
+    /// <summary>Lists the committee: the full devices in order, then the MEC node if it votes.</summary>
+    private CommitteeMember[] CreateMembers(LocalRound round, Proposal honest)
+    {
+        var application = new AgreedProposal(honest);
+        var devices = round.FullDevices.Select((device, i) =>
+            new CommitteeMember(world.NodeOfDevice(device), application)
+            {
+                Reputation = round.Selection.Reputations[i],
+                ProcessingFactor = round.Episode.Participation.ProcessingFactor(device),
+            });
+        if (!options.HasMecVotes)
+        {
+            return [.. devices];
+        }
+
+        // A single full device cannot reach a quorum alone, so there a malfunctioning MEC node votes correctly.
+        // It still corrupts the block when relaying it, which the shard detects.
+        var votesWrongly = round.Episode.Forwarding[cell].Malfunctions && round.FullDevices.Length > 1;
+        var node = SimulatedWorld.NodeOfMec(cell);
+        var mec = votesWrongly
+            ? new CommitteeMember(node, new AgreedProposal(WrongProposal.Spoil(honest)), new MalfunctioningReplica())
+            : new CommitteeMember(node, application);
+        return [.. devices, mec with { Reputation = 1, Processor = world.Shared?.Processors[cell] }];
+    }
+
+    /// <summary>Runs proof of work among the full devices and the MEC node.</summary>
+    /// <remarks>
+    /// A block reaches another miner after a device-to-device (D2D) propagation delay plus its airtime on a D2D channel
+    /// at 1 bit/s/Hz. A fork repeats the mining race, not the training.
+    /// </remarks>
+    /// <returns>False if the miners gave up.</returns>
+    private async Task<bool> Mine(LocalRound round, Block block)
+    {
+        var episode = round.Episode;
+
+        // These numbers name the miners' random streams. That of the MEC node is negative, unlike any device's.
+        long[] minerIds = [.. round.FullDevices.Select(device => world.Topology.Devices[device].StableId), -1 - cell];
+        ImmutableArray<RandomStream> CreateStreams(string name) =>
+            [.. minerIds.Select(id => world.Streams.Stream(name, id, episode.Number))];
+
+        var airtime = SimDuration.FromSeconds(ToProposal(block).SizeBits / world.Options.D2d.ChannelBandwidthHz);
+        var propagationStreams = CreateStreams("lmuc-propagation");
+        var deviceRatesHz = round.FullDevices.Select(
+            device => options.LocalMiningRateHz / episode.Participation.MiningFactor(device));
+        var miners = new PowMiners(
+            [.. deviceRatesHz, options.LocalMiningRateHz],
+            (_, receiver) => airtime + world.Options.D2d.Propagation.Sample(propagationStreams[receiver]),
+            CreateStreams("lmuc-mining"));
+
+        // All miners start each race at once, because they already hold the updates.
+        Task<IReadOnlyList<SimTime>> GetStartTimes() =>
+            Task.FromResult<IReadOnlyList<SimTime>>([.. minerIds.Select(_ => world.Simulator.Now)]);
+
+        var start = world.Simulator.Now;
+        var outcome = await new Mining(world, miners).Run(_ => GetStartTimes(), MaxMiningAttempts);
+        var miningSeconds = (world.Simulator.Now - start).TotalSeconds;
+        episode.Energy.Process(miningSeconds * round.FullDevices.Length, miningSeconds);
+        episode.Counts = episode.Counts with { Forks = episode.Counts.Forks + outcome.Forks };
+        return outcome.Winner is not null;
+    }
+}

@@ -1,0 +1,14 @@
+namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+/// <summary>The context that the steps of one local chain share during one episode.</summary>
+/// <param name="Episode">The running episode.</param>
+/// <param name="Selection">The devices of the cell that take part.</param>
+/// <param name="Radio">The links among those devices and their MEC node.</param>
+internal sealed record LocalRound(Episode Episode, CellSelection Selection, LocalRadio Radio)
+{
+    /// <summary>The selected devices that validate updates and vote; at least one.</summary>
+    public ImmutableArray<int> FullDevices => Selection.FullDevices;
+
+    /// <summary>Index of the first leader in <see cref="FullDevices"/>. The role rotates with each episode.</summary>
+    public int LeaderIndex => Episode.Number % FullDevices.Length;
+}
