@@ -4,81 +4,97 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Calibration;
-using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Experiments;
 
-/// <summary>Fits constants of a scenario to measurements, tests them on held-out rows, and writes a result folder.</summary>
-/// <param name="keys">The keys to fit; none to let the rows choose.</param>
+/// <summary>
+/// The command <c>calibrate</c>: fits constants of a scenario to some measured rows and tests them on the other rows.
+/// </summary>
+/// <param name="file">The measurements.</param>
+/// <param name="keys">The scenario keys to fit. If empty, the fit chooses the keys that affect the rows.</param>
 /// <param name="tolerance">The largest relative error that passes.</param>
-/// <param name="clock">The wall clock, for folder names and timing.json only.</param>
+/// <param name="clock">The wall clock, used only for folder names and timing.json.</param>
 internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, double tolerance, TimeProvider clock)
 {
-    /// <exception cref="InputException">A row or a key cannot be used; nothing was written.</exception>
+    /// <summary>Calibrates a scenario and writes the result folder.</summary>
+    /// <exception cref="InputException">A row or a key is invalid; nothing was written.</exception>
     public ExperimentOutcome Run(
-        ResolvedScenario scenario, ExperimentSettings settings, IProgress<ExperimentProgress> progress, CancellationToken cancellation)
+        ResolvedScenario scenario,
+        ExperimentSettings settings,
+        IProgress<ExperimentProgress> progress,
+        CancellationToken cancellation)
     {
         var candidates = FitConstant.Candidates(scenario, file, keys);
-        using var programs = new LearningPrograms(cancellation, settings.Location);
-        scenario = programs.Introduce(scenario);
-        var runs = new CalibrationRuns(scenario, file, settings, programs, progress, cancellation);
-        var (points, data) = runs.Check();
-        var plan = Plan(InputFileRecord.In(data is [var source] ? source.RecordIn(scenario) : scenario, points));
-        using var folder = ResultFolder.Create(settings.Location, plan, new DiskStore(), clock);
-        if (folder.Finished is { } manifest)
+        return new StudyPipeline(settings, clock, progress, cancellation).Execute(programs =>
         {
-            return ExperimentRunner.Finished(folder.Path, manifest);
-        }
-
-        try
-        {
-            MeasuredRow[] fitted = [.. file.Rows.Where(row => row.IsFitted)];
-            var fit = new ConstantFit(tried => [.. Predict(fitted, tried).Select(one => one.Error)]);
-            var constants = fit.Run(candidates, areNamed: keys.Count > 0);
-            var answer = new CalibrationAnswer(file, constants, [.. Predict(file.Rows, constants)], tolerance);
-            CalibratedScenario.Write(folder, scenario, constants, answer.Headline);
-            var facts = ExperimentRunner.FactsOf(scenario, points, data) with
+            var withPrograms = programs.Introduce(scenario);
+            var simulator = new CalibrationRuns(withPrograms, file, settings, programs, progress, cancellation);
+            var (runs, data) = simulator.Check();
+            var plan = CreatePlan(StudyFacts.RecordInputs(withPrograms, runs, data));
+            return new PreparedCalibration(plan, withPrograms, simulator, file, tolerance)
             {
-                Verdicts = [answer.Verdict],
-                Ledgers = new LedgerVerdicts(folder.Results(), null).Rows,
+                Facts = StudyFacts.Collect(withPrograms, runs, data),
+                Candidates = candidates,
+                AreKeysGiven = keys.Count > 0,
             };
-            var published = Publication.Write(folder, facts, (_, _) => answer.Content(scenario, fit.Remarks, runs.TrialOf(constants)));
-            return new()
-            {
-                Folder = folder.Path,
-                Findings = [.. published.Answer, .. published.LeftOut],
-                Tables = published.Tables.Exact,
-                Digest = published.Tables.Digest,
-                IsAsExpected = ExperimentRunner.IsAsExpected(facts.Verdicts),
-            };
-        }
-        catch (Exception failure) when (ReplicationResult.IsOfTheRun(failure))
-        {
-            throw ExperimentRunner.AfterTheRuns(folder, failure);
-        }
-        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
-        {
-            return new()
-            {
-                Folder = folder.Path,
-                Findings = [$"Interrupted. Finished runs are saved; repeat the command with --resume --output {folder.Path} to continue."],
-            };
-        }
-
-        IEnumerable<PredictedRow> Predict(IReadOnlyList<MeasuredRow> rows, ImmutableArray<FitConstant> constants) =>
-            rows.Zip(runs.Simulate(folder, rows, constants), (row, value) => new PredictedRow(row, value));
+        });
     }
 
-    /// <summary>The plan names the whole question, so that <c>--resume</c> refuses the runs of another one.</summary>
-    private ResultPlan Plan(ResolvedScenario scenario)
+    /// <summary>Creates a plan that includes the measurements, so <c>--resume</c> rejects runs for others.</summary>
+    private ResultPlan CreatePlan(ResolvedScenario scenario)
     {
+        var fileHash = FileHash.Of(File.ReadAllBytes(file.Path));
         var question = FormattableString.Invariant(
-            $"# measurements: {FileHash.Of(File.ReadAllBytes(file.Path))}, keys [{string.Join(", ", keys)}], within {tolerance}\n");
-        var config = OwnParts.Remark + question + scenario.ToYaml();
-        return new(scenario.Name, config, CalibrationRuns.Columns, [])
+            $"# measurements: {fileHash}, keys [{string.Join(", ", keys)}], within {tolerance}\n");
+        var configYaml = OwnParts.Remark + question + scenario.ToYaml();
+
+        // The plan is open: the fit decides which runs are needed.
+        return new ResultPlan(scenario.Name, configYaml, CalibrationRuns.Columns, [])
         {
             IsOpen = true,
-            Configuration = FileHash.Of(Encoding.UTF8.GetBytes(config))[..scenario.Configuration.Length],
+            Configuration = FileHash.Of(Encoding.UTF8.GetBytes(configYaml))[..scenario.Configuration.Length],
         };
+    }
+
+    /// <summary>The pipeline steps of a calibration.</summary>
+    private sealed class PreparedCalibration(
+        ResultPlan plan, ResolvedScenario scenario, CalibrationRuns simulator, MeasuredFile file, double tolerance)
+        : IPreparedStudy
+    {
+        private ImmutableArray<FitConstant> _constants = [];
+        private ImmutableArray<PredictedRow> _predictions = [];
+        private string[] _fitRemarks = [];
+
+        public ResultPlan Plan => plan;
+
+        public required ExperimentFacts Facts { get; init; }
+
+        /// <summary>The constants that the fit may change.</summary>
+        public required ImmutableArray<FitConstant> Candidates { get; init; }
+
+        /// <summary>True if the user named the candidates; otherwise the fit selects among them.</summary>
+        public required bool AreKeysGiven { get; init; }
+
+        public void Run(ResultFolder folder)
+        {
+            MeasuredRow[] fittedRows = [.. file.Rows.Where(row => row.IsFitted)];
+            var fit = new ConstantFit(trial => [.. Predict(folder, fittedRows, trial).Select(row => row.Error)]);
+            _constants = fit.Run(Candidates, areNamed: AreKeysGiven);
+            _fitRemarks = [.. fit.Remarks];
+            _predictions = [.. Predict(folder, file.Rows, _constants)];
+        }
+
+        public StudyAnalysis Analyse(ResultFolder folder)
+        {
+            var answer = new CalibrationAnswer(file, _constants, _predictions, tolerance);
+            CalibratedScenario.Write(folder, scenario, _constants, answer.Headline);
+            var ledgers = new LedgerVerdicts(folder.Results(), expected: null);
+            var facts = Facts with { Verdicts = [answer.Verdict], Ledgers = ledgers.Rows };
+            return new StudyAnalysis(facts, (_, _) => answer.Content(scenario, _fitRemarks, simulator.TrialOf(_constants)));
+        }
+
+        private IEnumerable<PredictedRow> Predict(
+            ResultFolder folder, IReadOnlyList<MeasuredRow> rows, ImmutableArray<FitConstant> constants) =>
+            rows.Zip(simulator.Simulate(folder, rows, constants), (row, value) => new PredictedRow(row, value));
     }
 }

@@ -8,18 +8,27 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
-/// <summary>What a verb asks for: runs, and what is shown of them.</summary>
+/// <summary>
+/// A study whose runs are all known in advance, together with the way its results are reported. Each command creates
+/// one with its own factory method; <see cref="ExperimentRunner"/> runs it.
+/// </summary>
+/// <remarks>A point is one scheme with one combination of swept values. An axis is a swept key with its values.</remarks>
 internal sealed record Experiment
 {
-    private Experiment(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs) => (Scenario, Runs) = (scenario, runs);
+    private Experiment(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs)
+    {
+        Scenario = scenario;
+        Runs = runs;
+    }
 
     public ResolvedScenario Scenario { get; private init; }
 
     internal IReadOnlyList<PlannedRun> Runs { get; private init; }
 
-    internal IReadOnlyList<string> SweptKeys => [.. Runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()];
+    internal IReadOnlyList<string> SweptKeys =>
+        [.. Runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()];
 
-    /// <summary>What would run: a row for each point, with the estimated time on one core.</summary>
+    /// <summary>The table of a dry run: one row for each point, with its estimated time on one core.</summary>
     internal ResultTable Plan => ResultTable.Of(
         "runs",
         FormattableString.Invariant($"{Runs.Count} runs, about {Runs.Sum(run => run.Work):0} s on one core"),
@@ -31,143 +40,172 @@ internal sealed record Experiment
         ],
         Runs.GroupBy(run => (run.Key.Scheme, string.Join(", ", run.Key.Swept))));
 
-    internal Func<MetricTable, IReadOnlyList<SummaryRow>, ReportContent> ContentOf { get; private init; } = ReportContent.OfComparison;
+    /// <summary>The function that builds the figures and the answer.</summary>
+    internal ContentBuilder BuildContent { get; private init; } = ComparisonReport.BuildPlain;
 
-    /// <summary>Means that the tables need beside the report; null for none.</summary>
+    /// <summary>A collector of the means that <see cref="BuildTables"/> needs; null if it needs none.</summary>
     internal RunMeans? Means { get; private init; }
 
-    internal Func<ReportContent, LedgerVerdicts, OutcomeTables> TablesOf { get; private init; } =
-        (published, _) => published.Tables.With(OutcomeTables.Of(published.Figures));
+    /// <summary>The function that builds the terminal's tables. By default it adds the figures' tables.</summary>
+    internal Func<ReportContent, LedgerVerdicts, OutcomeTables> BuildTables { get; private init; } =
+        (content, _) => content.Tables.With(OutcomeTables.Of(content.Figures));
 
-    /// <summary>Comments of the configuration: what the results follow from beside it.</summary>
-    internal string Remark { get; private init; } = string.Empty;
+    /// <summary>Comment lines for config.yaml that record command-line input on which the results depend.</summary>
+    internal string ConfigComments { get; private init; } = string.Empty;
 
-    /// <summary>Whether the scenario says which verdicts are as expected; false where verdicts are what is asked for.</summary>
+    /// <summary>True if a ledger verdict that the scenario does not expect is an error; false if it is a result.</summary>
     internal bool ExpectsVerdicts { get; private init; } = true;
 
-    /// <summary>Whether the report plays an episode.</summary>
-    internal bool Plays { get; private init; }
+    /// <summary>True if the report has an animated episode.</summary>
+    internal bool HasPlayer { get; private init; }
 
-    /// <summary>The figures of which the answer says why the slowest scheme is slow; null for none.</summary>
-    internal Func<IReadOnlyList<SummaryRow>, IReadOnlyList<Figure>>? ExplainedDelays { get; private init; }
+    /// <summary>The function that draws the delay figures whose largest gap the answer explains; null for none.</summary>
+    internal Func<IReadOnlyList<SummaryRow>, IReadOnlyList<Figure>>? DrawDelays { get; private init; }
 
-    /// <summary>The names of what is compared.</summary>
+    /// <summary>The display names of the compared schemes or variants.</summary>
     internal Legend Legend { get; private init; } = Legend.OfSchemes;
 
-    /// <summary>Accuracy against episode and delay against devices per MEC node, or several incentives against each other.</summary>
+    /// <summary>Creates the study of <c>compare</c>: accuracy and delay of several schemes or incentives.</summary>
     public static Experiment OfComparison(ResolvedScenario scenario)
     {
         var compare = scenario.Settings.Compare;
-        var report = new ComparisonReport(compare, compare.HasEdge ? Comparison.AtEdge(scenario)["environment"].Value.Text : null);
-        return new(scenario, Comparison.Runs(scenario))
+        var secondEnvironment = compare.HasEdge ? Comparison.AtEdge(scenario)["environment"].Value.Text : null;
+        var report = new ComparisonReport(compare, secondEnvironment);
+        return new Experiment(scenario, Comparison.Runs(scenario))
         {
-            ContentOf = report.Of,
-            ExplainedDelays = report.Delays,
-            Plays = true,
-            Legend = LegendOf(scenario),
+            BuildContent = report.Build,
+            DrawDelays = report.DrawDelays,
+            HasPlayer = true,
+            Legend = CreateLegend(scenario),
         };
     }
 
-    /// <summary>The replications of the scenario's scheme, episode by episode.</summary>
+    /// <summary>Creates the study of <c>run</c>: the replications of one scheme, episode by episode.</summary>
     public static Experiment OfScheme(ResolvedScenario scenario)
     {
-        var own = SchemeCatalog.Find(scenario.Settings.Scheme).Metrics?.Shown ?? [];
-        var means = new RunMeans([.. Metrics.Shown, .. Metrics.ShownOfIncentives, .. own, .. Metrics.SetUp, .. LoadMetrics.All]);
-        return new(scenario, Study.OfScheme(scenario).Runs())
+        var schemeMetrics = SchemeCatalog.Find(scenario.Settings.Scheme).Metrics?.Shown ?? [];
+        var means = new RunMeans(
+            [.. Metrics.Shown, .. Metrics.ShownOfIncentives, .. schemeMetrics, .. Metrics.SetUp, .. LoadMetrics.All]);
+        return new Experiment(scenario, Study.OfScheme(scenario).Runs())
         {
             Means = means,
-            Plays = true,
-            TablesOf = (_, ledgers) =>
-            {
-                // Of many ledgers only what is wrong is of interest.
-                var episodes = OutcomeTables.OfEpisodes(scenario.Settings.Scheme, means, scenario.Settings.Incentive != "none");
-                var setUp = OutcomeTables.OfRuns("setup", "Once, before the first episode", Metrics.SetUp, means);
-                var load = OutcomeTables.OfRuns("load", "MEC nodes that tasks share, after a warm-up", LoadMetrics.All, means);
-                return (scenario.Settings.Replications == 1 ? episodes.And(ledgers.Table, ledgers.Failed) : episodes)
-                    .And(setUp, setUp).And(load, OutcomeTables.WithBottleneck(load, means));
-            },
+            HasPlayer = true,
+            BuildTables = (_, ledgers) => BuildSchemeTables(scenario.Settings, means, ledgers),
         };
     }
 
-    /// <summary>Failure of consensus and accuracy against the number of those who misbehave.</summary>
+    /// <summary>Creates the study of <c>stress</c>: consensus failures and accuracy as more nodes misbehave.</summary>
     public static Experiment OfStress(ResolvedScenario scenario) => new(scenario, new StressPlan(scenario).Runs)
     {
-        ContentOf = (_, summary) => ReportContent.OfStress(summary, LegendOf(scenario)),
-        Legend = LegendOf(scenario),
+        BuildContent = (_, summary) => StressReport.Build(summary, CreateLegend(scenario)),
+        Legend = CreateLegend(scenario),
         ExpectsVerdicts = false,
     };
 
-    /// <summary>The scenario's scheme at every combination of the values of some keys; verdicts are data here.</summary>
-    /// <param name="axes">The keys with their values, that of the horizontal axis first; without any those of the scenario.</param>
-    /// <param name="metric">Name of what is drawn; null for what the scenario says.</param>
-    /// <exception cref="InputException">An axis cannot be used.</exception>
+    /// <summary>Creates the study of <c>sweep</c>: the scenario at every combination of the axes' values.</summary>
+    /// <param name="axes">The axes, the horizontal one first. If empty, the scenario's axes are used.</param>
+    /// <param name="metric">The name of the metric to draw; null for the scenario's metrics.</param>
+    /// <exception cref="InputException">An axis or a metric is invalid.</exception>
     public static Experiment OfSweep(ResolvedScenario scenario, ImmutableArray<Axis> axes, string? metric)
     {
-        var asked = scenario.Settings.Sweep;
-        axes = axes.IsEmpty ? Axis.OfSweep(scenario) : [.. axes.Select(axis => axis.RequireVariable())];
-        if (Axis.OfVariants(scenario) is { } variants)
-        {
-            axes = axes.FirstOrDefault(axis => axis.Keys.Contains(Swept.Scheme)) is { } schemes
-                ? throw new InputException($"{schemes.Source}: scheme: the variants are the curves; remove this axis, "
-                    + $"or the variants by --set \"{Variant.Key}={{}}\"")
-                : axes.Add(variants);
-        }
-
-        if (axes.IsEmpty)
-        {
-            throw new InputException($"sweep.axes: nothing varies; write --axis key=a,b,c");
-        }
-
-        var known = MetricCatalog.OfEpisodes.Select(metric => metric.Name).ToArray();
-        if (asked.Metrics.FirstOrDefault(name => !known.Contains(MetricCatalog.NameOf(name))) is { } unknown)
-        {
-            throw new InputException($"{scenario["sweep.metrics"].Origin}: sweep.metrics: found '{unknown}'; allowed: "
-                + string.Join(", ", known));
-        }
-
-        ImmutableArray<Metric> drawn = (metric is null ? asked.Metrics : [metric]) is { IsEmpty: false } names
-            ? [.. names.Select(MetricCatalog.Find)]
-            : [Metrics.Delay, Metrics.Accuracy];
-        var values = axes.Select(axis => axis.Values.Select(value => Path.IsPathRooted(value) ? Path.GetFileName(value) : value));
-        var comments = axes.Zip(values, (axis, ofAxis) => $"# Swept {axis.Key}: {string.Join(", ", ofAxis).ReplaceLineEndings(" ")}\n");
+        axes = ResolveSweepAxes(scenario, axes);
+        var metrics = ResolveSweepMetrics(scenario, metric);
         var runs = new Study(scenario, axes, scenario.Settings.Replications).Runs();
-        return new(scenario, runs)
+        var legend = CreateLegend(scenario);
+        var metricComment = metric is null ? string.Empty : $"# Drawn: {metric}\n";
+        return new Experiment(scenario, runs)
         {
-            Remark = string.Concat(comments) + (metric is null ? string.Empty : $"# Drawn: {metric}\n"),
-            ContentOf = (table, _) =>
-                new SweepReport(table, [.. axes.Select(axis => axis.Key)], runs.Select(run => run.Key), LegendOf(scenario)).Of(drawn),
-            Legend = LegendOf(scenario),
+            ConfigComments = string.Concat(axes.Select(FormatAxisComment)) + metricComment,
+            BuildContent = (table, _) =>
+                new SweepReport(table, [.. axes.Select(axis => axis.Key)], runs.Select(run => run.Key), legend).Of(metrics),
+            Legend = legend,
             ExpectsVerdicts = false,
         };
     }
 
-    /// <summary>Which of several is best where, over the values of two keys; verdicts are data here.</summary>
-    /// <exception cref="InputException">An axis is missing or cannot be used.</exception>
+    /// <summary>Creates the study of <c>map</c>: the best scheme at each combination of two keys' values.</summary>
+    /// <exception cref="InputException">An axis is missing or invalid.</exception>
     public static Experiment OfMap(ResolvedScenario scenario)
     {
         var study = new MapStudy(scenario);
-        return new(scenario, study.Runs)
+        return new Experiment(scenario, study.Runs)
         {
-            ContentOf = (table, _) => new MapReport(table, study, scenario.Settings.Map.By).Content,
-            Legend = LegendOf(scenario),
+            BuildContent = (table, _) => new MapReport(table, study, scenario.Settings.Map.By).Content,
+            Legend = CreateLegend(scenario),
             ExpectsVerdicts = false,
         };
     }
 
-    /// <summary>The same runs after the programs that train in them were asked about their models.</summary>
-    /// <exception cref="InputException">One of them does not answer.</exception>
-    internal Experiment Knowing(LearningPrograms programs) => this with
+    /// <summary>Returns a copy whose scenarios know the models of the user's training programs.</summary>
+    /// <exception cref="InputException">A program does not answer.</exception>
+    internal Experiment WithProgramInfo(LearningPrograms programs) => this with
     {
         Scenario = programs.Introduce(Scenario),
         Runs = programs.Introduce(Runs),
     };
 
-    /// <summary>The same runs under the ids of a configuration.</summary>
-    internal Experiment In(ResolvedScenario scenario) => this with
+    /// <summary>Returns a copy with another base scenario, whose configuration hash goes into the run ids.</summary>
+    internal Experiment WithScenario(ResolvedScenario scenario) => this with
     {
         Scenario = scenario,
         Runs = [.. Runs.Select(run => run with { Key = run.Key with { Configuration = scenario.Configuration } })],
     };
 
-    private static Legend LegendOf(ResolvedScenario scenario) => new(scenario.Settings.Compare.Variants);
+    private static Legend CreateLegend(ResolvedScenario scenario) => new(scenario.Settings.Compare.Variants);
+
+    private static OutcomeTables BuildSchemeTables(ScenarioSettings settings, RunMeans means, LedgerVerdicts ledgers)
+    {
+        var tables = OutcomeTables.OfEpisodes(settings.Scheme, means, hasIncentive: settings.Incentive != "none");
+        if (settings.Replications == 1)
+        {
+            // Programs get all ledgers; people get only those with problems.
+            tables = tables.And(exact: ledgers.Table, digest: ledgers.Failed);
+        }
+
+        var setUp = OutcomeTables.OfRuns("setup", "Once, before the first episode", Metrics.SetUp, means);
+        var load = OutcomeTables.OfRuns("load", "MEC nodes that tasks share, after a warm-up", LoadMetrics.All, means);
+        return tables
+            .And(exact: setUp, digest: setUp)
+            .And(exact: load, digest: OutcomeTables.WithBottleneck(load, means));
+    }
+
+    /// <summary>Returns the given axes or else the scenario's, followed by an axis for its variants, if any.</summary>
+    private static ImmutableArray<Axis> ResolveSweepAxes(ResolvedScenario scenario, ImmutableArray<Axis> given)
+    {
+        var axes = given.IsEmpty ? Axis.OfSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
+        if (Axis.OfVariants(scenario) is { } variants)
+        {
+            if (axes.FirstOrDefault(axis => axis.Keys.Contains(Swept.Scheme)) is { } schemes)
+            {
+                throw new InputException($"{schemes.Source}: scheme: the variants are the curves; remove this axis, "
+                    + $"or the variants by --set \"{Variant.Key}={{}}\"");
+            }
+
+            axes = axes.Add(variants);
+        }
+
+        return axes.IsEmpty ? throw new InputException("sweep.axes: nothing varies; write --axis key=a,b,c") : axes;
+    }
+
+    /// <summary>Returns the given metric, or else the scenario's metrics, or else delay and accuracy.</summary>
+    private static ImmutableArray<Metric> ResolveSweepMetrics(ResolvedScenario scenario, string? given)
+    {
+        var names = scenario.Settings.Sweep.Metrics;
+        string[] known = [.. MetricCatalog.OfEpisodes.Select(metric => metric.Name)];
+        if (names.FirstOrDefault(name => !known.Contains(MetricCatalog.NameOf(name))) is { } unknown)
+        {
+            var origin = scenario["sweep.metrics"].Origin;
+            throw new InputException($"{origin}: sweep.metrics: found '{unknown}'; allowed: {string.Join(", ", known)}");
+        }
+
+        names = given is null ? names : [given];
+        return names.IsEmpty ? [Metrics.Delay, Metrics.Accuracy] : [.. names.Select(MetricCatalog.Find)];
+    }
+
+    /// <summary>Formats an axis as a YAML comment. Absolute paths are shortened, so it is equal on all machines.</summary>
+    private static string FormatAxisComment(Axis axis)
+    {
+        var values = axis.Values.Select(value => Path.IsPathRooted(value) ? Path.GetFileName(value) : value);
+        return $"# Swept {axis.Key}: {string.Join(", ", values).ReplaceLineEndings(" ")}\n";
+    }
 }

@@ -44,7 +44,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
                 ],
                 Tables = [verdicts, points],
                 Digest = isBrief ? [] : [.. runs.Select(VerdictTables.Digest)],
-                Failure = ExperimentRunner.Failure([.. leftOut], reproductions.Count),
+                Failure = FailedRuns.Summarise(leftOut, reproductions.Count),
                 IsAsExpected = changes.Length == 0,
             },
             runs);

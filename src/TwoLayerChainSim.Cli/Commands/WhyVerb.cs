@@ -74,7 +74,7 @@ internal sealed class WhyVerb(Interruption interruption) : IVerb
         {
             var recordings = explained.Select((one, i) => explainers[i].Record(
                 subjects[i].Label, one.Episode.Episode, one.Episode.Task, EpisodePlayer.MostEvents, interruption.Token));
-            var html = new EpisodePlayer([.. recordings]).ToPage(scenario.Name);
+            var html = ReportPage.WritePlayer(new EpisodePlayer([.. recordings]), scenario.Name);
             Save(Play, page, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
         }
 

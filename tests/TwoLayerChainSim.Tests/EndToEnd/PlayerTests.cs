@@ -41,7 +41,9 @@ public class PlayerTests(TinyStudy study)
         Assert.Equal(12, recording.Events.Count(one => one.Activity == Activity.Training));
         Assert.Equal(3 + 1, recording.Blocks.Count());
         Assert.Contains(
-            $"of {Record("x", 100_000).Events.Count()} events", new EpisodePlayer([recording]).ToPage("x"), StringComparison.Ordinal);
+            $"of {Record("x", 100_000).Events.Count()} events",
+            ReportPage.WritePlayer(new EpisodePlayer([recording]), "x"),
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -49,7 +51,8 @@ public class PlayerTests(TinyStudy study)
     {
         const string Name = "</script><b a=\"1\"> & {0} ]]>";
 
-        var episode = Assert.Single(Episodes(new EpisodePlayer([Record(Name, 200, "movement.model=random-waypoint")]).ToPage(Name)));
+        var player = new EpisodePlayer([Record(Name, 200, "movement.model=random-waypoint")]);
+        var episode = Assert.Single(Episodes(ReportPage.WritePlayer(player, Name)));
 
         Assert.Equal(Name, (string?)episode["label"]);
         Assert.False(JsonNode.DeepEquals(episode["places"]![0], episode["places"]!.AsArray()[^1]));

@@ -46,7 +46,13 @@ internal sealed class CalibrationAnswer(
     /// <param name="trial">The trial that has the fitted values.</param>
     public ReportContent Content(ResolvedScenario scenario, IEnumerable<string> remarks, int trial) => new(
         [.. rows.Where(one => !double.IsNaN(one.Error)).GroupBy(one => one.Row.Metric.Unit).Select(FigureOf)],
-        [Headline, .. Caveats(scenario), .. remarks, $"The result folder has the scenario as {CalibratedScenario.FileName}."])
+        [
+            new StudyFinding("fit", Importance.Verdict, Headline),
+            .. StudyFinding.From("fit-quality", Importance.Caveat, Caveats(scenario)),
+            .. StudyFinding.From("fit-remark", Importance.Caveat, remarks),
+            new StudyFinding(
+                "calibrated-file", Importance.Detail, $"The result folder has the scenario as {CalibratedScenario.FileName}."),
+        ])
     {
         Tables = new([Exact(trial)], [Digest]),
     };

@@ -5,50 +5,86 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>What the verb compare shows and says, from the tables alone.</summary>
-/// <param name="settings">What was asked for.</param>
-/// <param name="edge">The environment that stands beside the paper's conditions; null where both figures have the same.</param>
+/// <summary>The report of the commands <c>compare</c> and <c>run</c>, built from the result tables alone.</summary>
+/// <remarks>A what-if run repeats the comparison with one assumption changed, to test the ranking.</remarks>
+/// <param name="settings">The <c>compare</c> section of the scenario.</param>
+/// <param name="edge">The name of a second environment in which delays are compared; null if there is none.</param>
 internal sealed class ComparisonReport(CompareSettings settings, string? edge)
 {
     private readonly Legend _legend = new(settings.Variants);
 
-    /// <summary>Figures and answer. Where incentives are compared there are no curves: each would be one of many.</summary>
-    public ReportContent Of(MetricTable all, IReadOnlyList<SummaryRow> summary)
+    /// <summary>Builds the report for schemes without variants, what-if runs or a second environment.</summary>
+    public static ReportContent BuildPlain(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
+        new ComparisonReport(new CompareSettings(), edge: null).Build(table, summary);
+
+    /// <summary>Builds the figures, the answer and the tables.</summary>
+    /// <param name="allRuns">The rows of all runs, what-if runs included.</param>
+    public ReportContent Build(MetricTable allRuns, IReadOnlyList<SummaryRow> summary)
     {
-        var table = settings.WhatIf.IsEmpty ? all : new(all.SweptKeys, all.Rows.Where(row => IsMain(row.Run.ValueOf(Study.PurposeColumn))));
+        var mainRows = allRuns.Rows.Where(row => IsMain(row.Run.ValueOf(Study.PurposeColumn)));
+        var table = settings.WhatIf.IsEmpty ? allRuns : new MetricTable(allRuns.SweptKeys, mainRows);
         summary = [.. summary.Where(row => IsMain(row.ValueOf(Study.PurposeColumn)))];
-        var pieces = new Salvage();
-        var hasIncentives = summary.Any(row => row.ValueOf(ParetoFigures.Incentive).Length > 0);
-        var pareto = pieces.Make("the comparison of incentives", () => ParetoFigures.From(summary, _legend), []);
-        var curves = pieces.Make<IReadOnlyList<Figure>>(
-            "the curves of the schemes",
-            () => hasIncentives ? [] : [.. ComparisonFigures.Accuracy(summary).Select(_legend.Apply), .. Delays(summary)], []);
-        var stages = pieces.Make<IReadOnlyList<Figure>>(
-            "the stages of the delay",
-            () => [.. StageFigures.Beside([.. curves.Where(figure => figure.Rows!.XKey is not null)], summary)], []);
-        var headline = pieces.Make("the ranking of the schemes", () => Headline.Of(table, curves), []);
-        var details = pieces.Make("the comparison of the schemes in pairs", () => ReportAnswer.Of(table, curves, _legend), []);
-        var changes = pieces.Make("the answer about incentives", () => ParetoAnswer.Of(table, pareto, _legend), []);
-        var scores = pieces.Make("the time to an accuracy", () => curves.Count == 0 ? [] : SchemeScores.Of(table, _legend), []);
-        var trials = pieces.Make(
-            "what the ranking depends on", () => new WhatIfAnswer(all, settings.WhatIf, _legend).Of(curves), new([], []));
-        var drawn = curves.OrderBy(figure => edge is not null && figure.Rows!.XKey is null); // The two worlds go on top, side by side.
-        string[] ranking = [.. headline.Count > 0 ? headline : details, .. SchemeScores.Sentences(scores)];
-        var tables = SchemeScores.Tables(scores);
-        return new(
-            [.. drawn, .. SchemeScores.Figures(scores, _legend), .. stages, .. pareto],
-            [.. curves is [{ Curves.Count: 1 }] ? [string.Join(' ', ranking)] : ranking, .. trials.Answer, .. changes])
+        var optional = new Salvage();
+
+        // Draw the figures.
+        var pareto = optional.Make("the comparison of incentives", () => ParetoFigures.From(summary, _legend), []);
+        var curves = optional.Make("the curves of the schemes", () => DrawCurves(summary), []);
+        Figure[] stages = optional.Make<Figure[]>(
+            "the stages of the delay", () => [.. StageFigures.Beside([.. curves.Where(IsDelayFigure)], summary)], []);
+
+        // Write the answer.
+        var headline = optional.Make("the ranking of the schemes", () => Headline.Of(table, curves), []);
+        var pairs = optional.Make(
+            "the comparison of the schemes in pairs", () => ReportAnswer.Of(table, curves, _legend), []);
+        var incentives = optional.Make("the answer about incentives", () => ParetoAnswer.Of(table, pareto, _legend), []);
+        var scores = optional.Make(
+            "the time to an accuracy", () => curves.Count == 0 ? [] : SchemeScores.Of(table, _legend), []);
+        var whatIf = optional.Make(
+            "what the ranking depends on",
+            () => new WhatIfAnswer(allRuns, settings.WhatIf, _legend).Of(curves),
+            ReportContent.Empty);
+        var cost = optional.Make("the cost of malfunctions", () => MalfunctionCost.Of(table, _legend), string.Empty);
+        StudyFinding[] ranking =
+        [
+            .. StudyFinding.From("ranking", Importance.Verdict, headline.Count > 0 ? headline : pairs),
+            .. StudyFinding.From("time-to-accuracy", Importance.Detail, SchemeScores.Sentences(scores)),
+        ];
+        if (curves is [{ Curves.Count: 1 }])
         {
-            Tables = new([.. tables.Exact, .. trials.Tables.Exact], [.. tables.Digest, .. trials.Tables.Digest]),
-            Remark = pieces.Make("the cost of malfunctions", () => MalfunctionCost.Of(table, _legend), string.Empty),
-            Details = headline.Count > 0 ? details : [],
-            LeftOut = pieces.LeftOut,
+            // A single scheme is described in one paragraph.
+            var paragraph = string.Join(' ', ranking.Select(finding => finding.Text));
+            ranking = [new StudyFinding("result", Importance.Verdict, paragraph)];
+        }
+
+        // The delay figures of two environments go on top, side by side.
+        var orderedCurves = curves.OrderBy(figure => edge is not null && !IsDelayFigure(figure));
+        var scoreTables = SchemeScores.Tables(scores);
+        return new ReportContent(
+            [.. orderedCurves, .. SchemeScores.Figures(scores, _legend), .. stages, .. pareto],
+            [.. ranking, .. whatIf.Findings, .. StudyFinding.From("incentives", Importance.Verdict, incentives)])
+        {
+            Tables = new OutcomeTables(
+                [.. scoreTables.Exact, .. whatIf.Tables.Exact], [.. scoreTables.Digest, .. whatIf.Tables.Digest]),
+            Remarks = [.. StudyFinding.From("malfunction-cost", Importance.Detail, cost)],
+            Details = headline.Count > 0 ? pairs : [],
+            LeftOut = optional.LeftOut,
         };
     }
 
-    /// <summary>The figures of delay against devices.</summary>
-    public IReadOnlyList<Figure> Delays(IReadOnlyList<SummaryRow> summary) =>
+    /// <summary>Draws the figures of episode delay against devices per MEC node.</summary>
+    public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) =>
         [.. ComparisonFigures.Delay(summary, edge).Select(_legend.Apply)];
 
+    /// <summary>Draws accuracy and delay; nothing if incentives are compared, which would need too many curves.</summary>
+    private IReadOnlyList<Figure> DrawCurves(IReadOnlyList<SummaryRow> summary)
+    {
+        var hasIncentives = summary.Any(row => row.ValueOf(ParetoFigures.Incentive).Length > 0);
+        return hasIncentives ? [] : [.. ComparisonFigures.Accuracy(summary).Select(_legend.Apply), .. DrawDelays(summary)];
+    }
+
+    /// <summary>Tells a delay figure, whose x axis is a swept key, from an accuracy figure over episodes.</summary>
+    private static bool IsDelayFigure(Figure figure) => figure.Rows!.XKey is not null;
+
+    /// <summary>Returns false for the purpose of a what-if run.</summary>
     private static bool IsMain(string purpose) => !purpose.StartsWith(Comparison.If, StringComparison.Ordinal);
 }

@@ -45,8 +45,8 @@ internal sealed class MapReport
         [Figure],
         [
             .. _victories.GroupBy(victory => victory.Best.Name).OrderByDescending(won => won.Count())
-                .Select(won => Sentence([.. won])),
-            Certainty,
+                .Select(won => new StudyFinding("winner", Importance.Verdict, Sentence([.. won]))),
+            new StudyFinding("certainty", _victories.Length == Cells ? Importance.Detail : Importance.Caveat, Certainty),
         ]);
 
     private int Cells => _x.Places.Length * _y.Places.Length;

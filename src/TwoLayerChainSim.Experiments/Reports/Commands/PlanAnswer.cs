@@ -36,15 +36,29 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         .. study.Remarks,
     ];
 
-    private ImmutableArray<string> Sentences =>
+    private ImmutableArray<StudyFinding> Findings =>
     [
-        Decision, .. state.Best is { } best ? Qualities(best) : [],
-        .. _open.Length > 0 ? [$"Inconclusive: {Names(_open)} may meet the targets."] : Array.Empty<string>(),
-        .. Refused, .. AtLeast, .. _open.Where(one => one.HasFailed || !state.IsInterrupted).Take(MostNamed).Select(Opening),
-        .. Known, .. state.Assumptions.Take(MostNamed).Select(Effect),
-        Invariant($"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}")
-            + (state.IsOutOfRuns ? " so far, the limit of plan.runs." : state.IsInterrupted ? " so far." : "."),
+        new StudyFinding("decision", Importance.Verdict, Decision),
+        .. StudyFinding.From("best-candidate", Importance.Detail, state.Best is { } best ? Qualities(best) : []),
+        .. StudyFinding.From(
+            "inconclusive", Importance.Caveat, _open.Length > 0 ? $"Inconclusive: {Names(_open)} may meet the targets." : ""),
+        .. StudyFinding.From("refused-candidate", Importance.Detail, Refused),
+        .. StudyFinding.From("lower-bound", Importance.Detail, AtLeast),
+        .. StudyFinding.From(
+            "open-candidate",
+            Importance.Caveat,
+            _open.Where(one => one.HasFailed || !state.IsInterrupted).Take(MostNamed).Select(Opening)),
+        .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
+        .. StudyFinding.From("assumption", Importance.Caveat, state.Assumptions.Take(MostNamed).Select(Effect)),
+        new StudyFinding("run-count", Importance.Setup, RunCount),
     ];
+
+    private string RunCount => Invariant($"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}") + state switch
+    {
+        { IsOutOfRuns: true } => " so far, the limit of plan.runs.",
+        { IsInterrupted: true } => " so far.",
+        _ => ".",
+    };
 
     private string Decision =>
         _answer is not null
@@ -118,7 +132,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             [.. table.SweptKeys.Where(key => key != PlanVariation.Column)],
             table.Rows.Where(row => row.Run.ValueOf(PlanVariation.Column).Length == 0));
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
-        return new(pieces.Make("the figures", () => PlanFigures.Of(asked, study.Axes, study.Targets, state.Candidates), []), Sentences)
+        return new(pieces.Make("the figures", () => PlanFigures.Of(asked, study.Axes, study.Targets, state.Candidates), []), Findings)
         {
             Tables = Tables.All,
             Map = pieces.Make("the map", () => WorldMap.Of(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!), null),

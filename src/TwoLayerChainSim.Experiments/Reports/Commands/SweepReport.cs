@@ -21,13 +21,16 @@ internal sealed class SweepReport(MetricTable table, IReadOnlyList<string> axes,
     public ReportContent Of(IEnumerable<Metric> metrics)
     {
         var measured = metrics.Select(metric => (Metric: metric, Curves: CurvesOf(metric))).Where(one => one.Curves.Length > 0);
+        var differences = measured
+            .SelectMany(one => one.Curves.Select(runs => Difference(one.Metric, runs, one.Curves.Length)))
+            .OfType<string>();
         return new(
             [
                 .. measured.SelectMany(one => IsTable && one.Metric.IsShare
                     ? Maps(one.Metric, one.Curves)
                     : [Figure(one.Metric, [.. one.Curves.Select((runs, i) => Drawn(one.Metric, runs, i))])]),
             ],
-            [.. measured.SelectMany(one => one.Curves.Select(runs => Difference(one.Metric, runs, one.Curves.Length)).OfType<string>())]);
+            [.. StudyFinding.From("trend", Importance.Verdict, differences)]);
     }
 
     /// <summary>Whether both first axes have words: what is measured is then a table.</summary>

@@ -14,19 +14,16 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     public ReportContent Of(IReadOnlyList<Figure> figures)
     {
         Trial[] trials = [.. changes.Select(TrialOf).Where(trial => trial.Ranked.Length > 1)];
-        return new(
-            [],
-            [
-                .. OfDelay([.. trials.Where(trial => trial.Metric == Metrics.Delay)], figures),
-                .. trials.Where(trial => trial.Metric == Metrics.Accuracy)
-                    .Select(trial => $"Accuracy with {trial.Name}: {Values(trial.Ranked, "")}."),
-            ])
+        var delays = OfDelay([.. trials.Where(trial => trial.Metric == Metrics.Delay)], figures);
+        var accuracies = trials.Where(trial => trial.Metric == Metrics.Accuracy)
+            .Select(trial => $"Accuracy with {trial.Name}: {Values(trial.Ranked, "")}.");
+        return new([], [.. delays, .. StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies)])
         {
             Tables = new OutcomeTables([], []).And(Exact(trials), Digest(trials)),
         };
     }
 
-    private IEnumerable<string> OfDelay(Trial[] trials, IReadOnlyList<Figure> figures)
+    private IEnumerable<StudyFinding> OfDelay(Trial[] trials, IReadOnlyList<Figure> figures)
     {
         var panels = figures.Where(figure => trials.Length > 0 && figure.Rows!.XKey is not null)
             .Select(figure => (Figure: figure, Ranked: Ranked(figure, trials[0].Ranked.Select(rival => rival.Id))))
@@ -38,22 +35,25 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
 
         foreach (var (figure, rivals) in panels.Where(panel => !IsClear(panel.Ranked) && panel.Ranked[0].Mean != panel.Ranked[1].Mean))
         {
-            yield return $"The winner {figure.LastPlace} depends on the seed: {legend.Label(rivals[0].Id)} is ahead in "
+            var text = $"The winner {figure.LastPlace} depends on the seed: {legend.Label(rivals[0].Id)} is ahead in "
                 + $"{Wins(rivals)} of {rivals[0].Values.Count} replications, by too little to be sure.";
+            yield return new StudyFinding("winner-depends-on-seed", Importance.Caveat, text);
         }
 
         var kept = trials.Where(trial => trial.Ranked[0].Id == ranked[0].Id && IsClear(trial.Ranked)).ToArray();
         if (IsClear(ranked))
         {
-            yield return $"{legend.Label(ranked[0].Id)} beats {string.Join(" and ", ranked[1..].Select(rival => legend.Label(rival.Id)))} "
+            var text = $"{legend.Label(ranked[0].Id)} beats {string.Join(" and ", ranked[1..].Select(rival => legend.Label(rival.Id)))} "
                 + $"{main.LastPlace} in all {Wins(ranked)} replications"
                 + (kept.Length > 0 ? $", and also with {string.Join("; ", kept.Select(trial => trial.Name))}." : ".");
+            yield return new StudyFinding("winner-holds", Importance.Detail, text);
         }
 
         foreach (var trial in IsClear(ranked) ? trials.Except(kept) : trials.Where(trial => IsClear(trial.Ranked)))
         {
             var finding = !IsClear(trial.Ranked) ? "there is no clear winner" : IsClear(ranked) ? "the order changes" : "there is a winner";
-            yield return $"With {trial.Name} {finding}: {Values(trial.Ranked[..2], " s")}.";
+            var text = $"With {trial.Name} {finding}: {Values(trial.Ranked[..2], " s")}.";
+            yield return new StudyFinding("winner-changes", Importance.Caveat, text);
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.World;
@@ -13,9 +12,6 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     /// <summary>Per episode, on a page of its own.</summary>
     public const int MostEvents = 200_000, MostDevices = 10_000;
 
-    /// <summary>A report stays small and quick to write.</summary>
-    private const int EventsInReport = 5_000, DevicesInReport = 200, EpisodesInReport = 6;
-
     /// <summary>Times are whole numbers: this many make an episode.</summary>
     private const int Ticks = 1_000_000;
 
@@ -27,37 +23,6 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
 
     public static long DevicesOf(ResolvedScenario scenario) =>
         (long)scenario.Settings.World.Tasks * scenario.Settings.World.CellsPerTask * scenario.Settings.World.DevicesPerMec;
-
-    /// <summary>The first episode of each curve at the point of a study that is most like its scenario; null if none is small.</summary>
-    public static EpisodePlayer? OfStudy(ResolvedScenario scenario, Legend legend, IEnumerable<PlannedRun> runs)
-    {
-        var point = runs.Where(run => DevicesOf(run.Scenario) <= DevicesInReport)
-            .GroupBy(run => string.Join(", ", run.Key.Swept))
-            .MinBy(same => (
-                -same.Count(run => run.Trains), -same.Count(), Math.Abs(DevicesOf(same.First().Scenario) - DevicesOf(scenario)),
-                same.First().Key.ValueOf("delays") == "stated"));
-        Recording[] recorded =
-        [
-            .. from run in point?.OrderBy(run => legend.Rank(run.Key.Scheme)).Take(EpisodesInReport) ?? []
-               let timed = run.Scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario
-               where timed is not null
-               select new Explainer(timed, run.Key.Replication).Record(
-                   legend.Label(run.Key.Scheme), 1, null, EventsInReport, CancellationToken.None),
-        ];
-        return recorded.Length == 0 ? null : new(recorded, SettingOf(point!));
-    }
-
-    private static string SettingOf(IEnumerable<PlannedRun> point) => string.Join(", ", [
-        $"environment {string.Join(" or ", point.Select(run => run.Scenario["environment"].Value.Text).Distinct())}",
-        .. point.First().Key.Swept.Where(swept => swept.Key != "study").Select(swept => swept.ToString())]);
-
-    /// <summary>A page with nothing else, which starts by itself.</summary>
-    public string ToPage(string title)
-    {
-        var html = ReportPage.Begin(title, Script).Add($"<header><h1>{title}</h1></header><main class=\"autoplay\">");
-        AddSection(html);
-        return html.Add($"</main></body></html>").ToString();
-    }
 
     public void AddSection(Html html)
     {

@@ -3,120 +3,124 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>What a report shows and says, made of the tables alone; each verb has its own.</summary>
-/// <param name="Figures">The figures, the most important first.</param>
-/// <param name="Answer">The answer in sentences, the most important first.</param>
-internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyList<string> Answer)
-{
-    /// <summary>What the answer leaves out, in a sentence. Default: nothing.</summary>
-    public string Remark { get; init; } = string.Empty;
+/// <summary>Builds the content of a report from the rows of metrics.csv and summary.csv.</summary>
+internal delegate ReportContent ContentBuilder(MetricTable table, IReadOnlyList<SummaryRow> summary);
 
-    /// <summary>What the answer rests on, for who asks. Default: nothing more.</summary>
-    public IReadOnlyList<string> Details { get; init; } = [];
+/// <summary>Finds the causes behind the measured numbers. It may take as long as a few episodes.</summary>
+internal delegate IEnumerable<StudyFinding> ReasonFinder(MetricTable table, IReadOnlyList<SummaryRow> summary);
 
-    /// <summary>Tables beside those of the figures; the exact ones are files too. Default: none.</summary>
-    public OutcomeTables Tables { get; init; } = new([], []);
-
-    /// <summary>Where everybody stands. Default: the page has no map.</summary>
-    public IReportMap? Map { get; init; }
-
-    /// <summary>Episodes that the page can play. Default: none.</summary>
-    public EpisodePlayer? Player { get; init; }
-
-    /// <summary>What could not be computed, a sentence each. Default: nothing.</summary>
-    public IReadOnlyList<string> LeftOut { get; init; } = [];
-
-    /// <summary>What stands below the answer: for what it holds, what it leaves out, and what its abbreviations mean.</summary>
-    public IEnumerable<string> RemarksOn(ExperimentFacts facts) =>
-        new[] { facts.Setting, Remark, Glossary.Of(Answer) }.Where(remark => remark.Length > 0);
-
-    /// <summary>The same with the table that names the variants.</summary>
-    public ReportContent Naming(Legend legend) => this with { Tables = Tables with { Exact = [.. Tables.Exact, .. legend.Tables] } };
-
-    /// <summary>The content of run, and of any table of plain schemes.</summary>
-    public static ReportContent OfComparison(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
-        new ComparisonReport(new(), null).Of(table, summary);
-
-    public static ReportContent OfStress(IReadOnlyList<SummaryRow> summary, Legend legend)
-    {
-        var pieces = new Salvage();
-        var results = StressResults.From(summary) with { Legend = legend };
-        var figures = pieces.Make("the figures", () => StressFigures.From(results), []);
-        return new(figures, pieces.Make("the answer in words", () => StressAnswer.Of(results), [])) { LeftOut = pieces.LeftOut };
-    }
-}
-
-/// <summary>Writes what an experiment leaves, finished or interrupted, in an order that is safe to stop anywhere.</summary>
+/// <summary>The writer of a result folder's tables, figures and report, for finished and interrupted studies.</summary>
+/// <remarks>
+/// The process may stop at any point without loss: the journal keeps all runs until the manifest is written, which
+/// happens last. Equal results give equal bytes, except in timing.json.
+/// </remarks>
 internal static class Publication
 {
-    /// <summary>
-    /// Writes metrics.csv, summary.csv and verdicts.csv; from these files alone the figures and the report; datapackage.json, timing.json,
-    /// and manifest.json last. Whatever fails on the way, the journal holds all results. The same results give the same bytes,
-    /// except in timing.json.
-    /// </summary>
-    /// <param name="contentOf">What the report shows and says; that of compare by default.</param>
-    /// <param name="means">Takes the numbers of all runs, which are gone from memory afterwards.</param>
-    /// <param name="findReasons">Finds what else belongs to the answer, while files are written; nothing by default.</param>
-    /// <exception cref="ResultFolderException">The disk refuses a file; the journal keeps the replications.</exception>
+    /// <summary>Writes all files. A figure or sentence that cannot be computed is left out and named.</summary>
+    /// <param name="findReasons">Extends the answer; runs while the files are written. Null for no reasons.</param>
+    /// <param name="means">Receives the numbers of each run as they are written; null if no table needs them.</param>
+    /// <returns>The content as it was published.</returns>
+    /// <exception cref="ResultFolderException">A file cannot be written.</exception>
     public static ReportContent Write(
-        ResultFolder folder, ExperimentFacts facts, Func<MetricTable, IReadOnlyList<SummaryRow>, ReportContent>? contentOf = null,
-        Func<MetricTable, IReadOnlyList<SummaryRow>, IReadOnlyList<string>>? findReasons = null, RunMeans? means = null)
+        ResultFolder folder,
+        ExperimentFacts facts,
+        ContentBuilder buildContent,
+        ReasonFinder? findReasons = null,
+        RunMeans? means = null)
     {
-        var plan = folder.Plan;
-        var pieces = new Salvage();
-        var reasons = Task.Run(() => pieces.Make(
-            "why the slowest scheme is slow",
-            () => folder.LastRows() is var measured && findReasons is not null ? findReasons(measured, Summary.Of(measured)) : [],
-            []));
+        var optional = new Salvage();
+        var reasons = Task.Run(
+            () => optional.Make("why the slowest scheme is slow", () => FindReasons(folder, findReasons), []));
         var tables = WriteTables(folder, facts, means);
-        var table = folder.Read("metrics.csv", MetricCsv.ReadLast);
+
+        // The content comes from the written files, so a reader can recompute it from them.
+        var metrics = folder.Read("metrics.csv", MetricCsv.ReadLast);
         var summary = folder.Read("summary.csv", text => SummaryCsv.ReadForReport(text, ReportLimitations.OfCounts));
-        contentOf ??= ReportContent.OfComparison;
-        var content = pieces.Make("the figures and the answer", () => contentOf(table, summary), new([], []));
-        tables.AddRange(content.Tables.Exact.Select(own => own.WriteTo(folder, $"{own.Name}.csv")));
-        var drawn = content.Figures
-            .Select(figure => (Figure: figure, Table: pieces.Make($"the figure {figure.Id}", () => figure.WriteTo(folder), null)))
-            .Where(figure => figure.Table is not null).ToArray();
-        tables.AddRange(drawn.Select(figure => figure.Table!));
-        folder.Write(DataPackage.FileName, DataPackage.Write(plan.Scenario, tables, summary.Select(row => row.Metric)));
-        content = content with
+        var content = optional.Make(
+            "the figures and the answer", () => buildContent(metrics, summary), ReportContent.Empty);
+        tables.AddRange(content.Tables.Exact.Select(table => table.WriteTo(folder, $"{table.Name}.csv")));
+
+        var figures = new List<Figure>();
+        foreach (var figure in content.Figures)
         {
-            Answer = [.. content.Answer, .. reasons.GetAwaiter().GetResult()],
-            Figures = [.. drawn.Select(figure => figure.Figure)],
-        };
-        content = content with { LeftOut = [.. content.LeftOut, .. pieces.LeftOut] };
-        var page = pieces.Make("drawings and tables in report.html", () => ReportPage.Write(plan, facts, table, summary, content), "");
-        if (page.Length == 0)
-        {
-            content = content with { Figures = [], Map = null, Player = null, LeftOut = [.. content.LeftOut, .. pieces.LeftOut] };
-            page = ReportPage.Write(plan, facts, table, [], content);
+            if (optional.Make($"the figure {figure.Id}", () => figure.WriteTo(folder), null) is { } figureTable)
+            {
+                figures.Add(figure);
+                tables.Add(figureTable);
+            }
         }
 
-        folder.Write(ReportPage.FileName, page);
+        var dataPackage = DataPackage.Write(folder.Plan.Scenario, tables, summary.Select(row => row.Metric));
+        folder.Write(DataPackage.FileName, dataPackage);
+
+        content = content with { Figures = figures, Findings = [.. content.Findings, .. reasons.GetAwaiter().GetResult()] };
+        content = content with { LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
+        content = WritePage(folder, facts, metrics, summary, content);
         folder.Finish(facts);
         return content;
     }
 
-    /// <summary>Writes both tables in one pass over the runs, of which those of one point of the study are in memory.</summary>
+    private static StudyFinding[] FindReasons(ResultFolder folder, ReasonFinder? findReasons)
+    {
+        if (findReasons is null)
+        {
+            return [];
+        }
+
+        var metrics = folder.LastRows();
+        return [.. findReasons(metrics, Summary.Of(metrics))];
+    }
+
+    /// <summary>Writes report.html, or a text-only version of it if its drawings or tables fail.</summary>
+    /// <returns>The content that the page shows.</returns>
+    private static ReportContent WritePage(
+        ResultFolder folder,
+        ExperimentFacts facts,
+        MetricTable metrics,
+        IReadOnlyList<SummaryRow> summary,
+        ReportContent content)
+    {
+        var optional = new Salvage();
+        var page = optional.Make(
+            "drawings and tables in report.html",
+            () => ReportPage.Write(folder.Plan, facts, metrics, summary, content),
+            null);
+        if (page is null)
+        {
+            string[] leftOut = [.. content.LeftOut, .. optional.LeftOut];
+            content = content with { Figures = [], Map = null, Player = null, LeftOut = leftOut };
+            page = ReportPage.Write(folder.Plan, facts, metrics, summary: [], content);
+        }
+
+        folder.Write(ReportPage.FileName, page);
+        return content;
+    }
+
+    /// <summary>Writes metrics.csv, summary.csv and verdicts.csv.</summary>
+    /// <remarks>The first two take one pass over the runs, with only one point of the study in memory.</remarks>
     private static List<TableDescription> WriteTables(ResultFolder folder, ExperimentFacts facts, RunMeans? means)
     {
         var sweptKeys = folder.Plan.SweptKeys;
         var columns = MetricCsv.Columns(sweptKeys);
         TableDescription? summary = null;
-        var metrics = folder.Write("metrics.csv", text =>
+        var metricsFile = folder.Write("metrics.csv", stream =>
         {
-            var count = 0;
+            var rowCount = 0;
             var rows = folder.Rows((run, numbers) => means?.Add(run, numbers));
+
+            // Each row goes to metrics.csv as the summary reads it.
+            var writtenRows = Csv.Tee(stream, columns, rows, count => rowCount = count);
             summary = TableDescription.Write(
-                folder, "summary.csv", "mean and interval over the replications", SummaryCsv.Columns(sweptKeys),
-                Summary.Of(Csv.Tee(text, columns, rows, written => count = written)),
+                folder,
+                "summary.csv",
+                "mean and interval over the replications",
+                SummaryCsv.Columns(sweptKeys),
+                Summary.Of(writtenRows),
                 ["scheme", .. sweptKeys, "task", "metric", "episode"]);
-            return count;
+            return rowCount;
         });
-        return
-        [
-            new(metrics, "one measured number a row", columns, ["run_id", "task", "episode", "metric"]), summary!,
-            LedgerCsv.WriteTo(folder, facts.Ledgers),
-        ];
+        var metrics = new TableDescription(
+            metricsFile, "one measured number a row", columns, ["run_id", "task", "episode", "metric"]);
+        return [metrics, summary!, LedgerCsv.WriteTo(folder, facts.Ledgers)];
     }
 }

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using TwoLayerChainSim.Experiments.Measurements;
@@ -28,6 +27,14 @@ internal static class ReportPage
             .Add($"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\" />")
             .Add($"<title>{title}</title>").Add($"<style>").Add($"{ReportStyle.Css}{css}").Add($"</style>")
             .Add($"</head>").Add($"<body>");
+    }
+
+    /// <summary>Returns a page that has only an episode player, which starts by itself.</summary>
+    public static string WritePlayer(EpisodePlayer player, string title)
+    {
+        var html = Begin(title, EpisodePlayer.Script).Add($"<header><h1>{title}</h1></header><main class=\"autoplay\">");
+        player.AddSection(html);
+        return html.Add($"</main></body></html>").ToString();
     }
 
     public static string Write(
@@ -108,9 +115,9 @@ internal static class ReportPage
             html.Add($"<p class=\"answer\">{sentence}</p>");
         }
 
-        foreach (var remark in content.RemarksOn(facts))
+        foreach (var footnote in content.ListFootnotes(facts))
         {
-            html.Add($"<p class=\"soft\">{remark}</p>");
+            html.Add($"<p class=\"soft\">{footnote.Text}</p>");
         }
 
         if (content.Details.Count > 0)
@@ -197,27 +204,3 @@ internal static class ReportPage
     private static string Data(string type, string content) =>
         $"data:{type};base64,{Convert.ToBase64String(Encoding.UTF8.GetBytes(content))}";
 }
-
-/// <summary>
-/// Builds HTML in which every inserted value is escaped, because it is inserted as a hole of an interpolated string; only
-/// <see cref="Markup"/> goes in as it is.
-/// </summary>
-internal sealed class Html
-{
-    private readonly StringBuilder _text = new();
-
-    /// <summary>Adds a piece of HTML and a line end.</summary>
-    public Html Add(FormattableString piece)
-    {
-        var holes = piece.GetArguments().Select(hole => hole is Markup markup
-            ? markup.Text
-            : WebUtility.HtmlEncode(Convert.ToString(hole, CultureInfo.InvariantCulture)));
-        _text.Append(string.Format(CultureInfo.InvariantCulture, piece.Format, [.. holes])).Append('\n');
-        return this;
-    }
-
-    public override string ToString() => _text.ToString();
-}
-
-/// <summary>Text that is HTML already.</summary>
-internal readonly record struct Markup(string Text);

@@ -7,8 +7,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The tables of the report.</summary>
 internal static class ReportTables
 {
-    private const string Missing = "–";
-
     /// <summary>
     /// The tables of the verb and of the figures, then every other number, which is seen at once where there is no figure.
     /// </summary>
@@ -38,24 +36,17 @@ internal static class ReportTables
         html.Add($"</details></section>");
     }
 
-    /// <summary>A curve a row; a mark says where replications gave no value.</summary>
-    public static ResultTable Of(Figure figure, string title, bool hasCounts) => ResultTable.Of<Curve>(
-        figure.Id,
-        title,
-        [
-            new((figure.CurveAxis ?? figure.X).TitleWithUnit, curve => curve.Style.Label),
-            .. figure.PositionsOfTable.Select(x => new Column<Curve>(figure.X.TextOf(x), curve => TextAt(curve, x))),
-            .. hasCounts ? [new("n", Counts)] : Array.Empty<Column<Curve>>(),
-        ],
-        figure.Curves);
-
     private static ResultTable Of(Figure figure) => figure.Form switch
     {
         FigureForm.Winners => FigureTable.OfWinners(figure),
-        FigureForm.Cells => Of(
-            figure, $"{figure.Y.TitleWithUnit}: {figure.CurveAxis!.TitleWithUnit} against {figure.X.TitleWithUnit}", hasCounts: false),
-        FigureForm.Panels => Of(figure, "Mean ± half width of the 95 % confidence interval, n replications", hasCounts: true),
-        _ => Of(figure, $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}, n replications", hasCounts: true),
+        FigureForm.Cells => CurveTable.Build(
+            figure,
+            $"{figure.Y.TitleWithUnit}: {figure.CurveAxis!.TitleWithUnit} against {figure.X.TitleWithUnit}",
+            hasCounts: false),
+        FigureForm.Panels => CurveTable.Build(
+            figure, "Mean ± half width of the 95 % confidence interval, n replications", hasCounts: true),
+        _ => CurveTable.Build(
+            figure, $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}, n replications", hasCounts: true),
     };
 
     private static void Add(Html html, Figure figure)
@@ -102,20 +93,10 @@ internal static class ReportTables
             new("Metric", row => row.Metric.Name),
             new("Unit", row => row.Metric.Unit),
             new("Mean ± half width", row => EstimateText.InTable(row.Estimate)),
-            new("Median", row => row.Median is { } median ? EstimateText.Significant(median, 4) : Missing),
-            new("sd", row => row.Estimate.StandardDeviation is { } sd ? EstimateText.Significant(sd, 2) : Missing),
+            new("Median", row => row.Median is { } median ? EstimateText.Significant(median, 4) : CurveTable.Missing),
+            new("sd", row => row.Estimate.StandardDeviation is { } sd ? EstimateText.Significant(sd, 2) : CurveTable.Missing),
             new("n", row => row.Estimate.Count),
             new("planned", row => row.Planned),
         ],
         rows);
-
-    private static string TextAt(Curve curve, double x) => curve.At(x) is { } point
-        ? EstimateText.InTable(point.Estimate) + (point.Censored > 0 ? "†" : string.Empty)
-        : Missing;
-
-    private static ResultCell Counts(Curve curve)
-    {
-        var (least, most) = (curve.Points.Min(point => point.Estimate.Count), curve.Points.Max(point => point.Estimate.Count));
-        return least == most ? least : string.Create(CultureInfo.InvariantCulture, $"{least}–{most}");
-    }
 }

@@ -90,7 +90,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
 
     private static ResultTable ForPeople(Figure figure) => figure.Form switch
     {
-        FigureForm.Panels => ReportTables.Of(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
+        FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
         FigureForm.Winners => FigureTable.OfWinners(figure),
         FigureForm.Cells => ResultTable.Of(
             figure.Id,

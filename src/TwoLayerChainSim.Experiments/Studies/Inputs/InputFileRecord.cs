@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -9,16 +8,19 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <remarks>Data sets and the scenario's own learning program are recorded in separate keys.</remarks>
 internal static class InputFileRecord
 {
-    /// <summary>Returns the scenario with the hash and name of each file and alternative program of its runs.</summary>
-    public static ResolvedScenario In(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
+    /// <summary>Returns the scenario with the hash and name of each file and alternative program of a study.</summary>
+    /// <param name="points">The scenarios of the study's runs.</param>
+    /// <param name="findProgramItem">Returns the item for a scenario's learning program, or null if it has none.</param>
+    public static ResolvedScenario In(
+        ResolvedScenario scenario, IEnumerable<ResolvedScenario> points, Func<ResolvedScenario, string?> findProgramItem)
     {
-        ResolvedScenario[] scenarios = [.. runs.Select(run => run.Scenario).Append(scenario).Distinct()];
+        ResolvedScenario[] scenarios = [.. points.Append(scenario).Distinct()];
         var fileItems = scenarios.SelectMany(point => point.Values)
             .Select(setting => (Name: setting.Value.FileName, Path: setting.Value.Text))
             .Where(file => file.Name.Length > 0)
             .Distinct()
             .Select(file => InputFiles.Item(file.Name, file.Path));
-        var programItems = scenarios.Select(ProgramRecord.FindItem).OfType<string>();
+        var programItems = scenarios.Select(findProgramItem).OfType<string>();
         string[] items = [.. fileItems.Union(programItems).Order(StringComparer.Ordinal)];
         return items.Length == 0 ? scenario : scenario.With(CreateOverride(items)).Scenario!;
     }

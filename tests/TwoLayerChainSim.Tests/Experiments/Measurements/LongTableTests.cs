@@ -16,7 +16,7 @@ public sealed class LongTableTests : ResultScratch
         {
             folder.MostNumbersInMemory = 0;
             SampleExperiment.Results().ToList().ForEach(folder.Append);
-            Publication.Write(folder, SampleExperiment.Facts);
+            Publication.Write(folder, SampleExperiment.Facts, ComparisonReport.BuildPlain);
         }
 
         Assert.All(

@@ -111,7 +111,7 @@ public sealed class ResultContentTests : ResultScratch
             Assert.Equal(
                 SampleExperiment.Results()[0].Rows(),
                 ReplicationJournal.RunsOf(new MemoryStream(journal)).SelectMany(run => run.Result.Rows()));
-            Publication.Write(folder, SampleExperiment.Facts);
+            Publication.Write(folder, SampleExperiment.Facts, ComparisonReport.BuildPlain);
         }
 
         Assert.False(File.Exists(Path.Combine(Scratch, ReplicationJournal.FileName)));
@@ -164,7 +164,7 @@ public sealed class ResultContentTests : ResultScratch
         using (var folder = Create(Exact(Scratch)))
         {
             Parallel.ForEach(SampleExperiment.Results(), folder.Append);
-            Publication.Write(folder, SampleExperiment.Facts);
+            Publication.Write(folder, SampleExperiment.Facts, ComparisonReport.BuildPlain);
         }
 
         GoldenFile.AssertEqual("results/metrics.csv", File.ReadAllText(Path.Combine(Scratch, "metrics.csv")));

@@ -31,7 +31,7 @@ public abstract class ResultScratch : IDisposable
             folder.Append(result);
         }
 
-        Publication.Write(folder, facts ?? SampleExperiment.Facts);
+        Publication.Write(folder, facts ?? SampleExperiment.Facts, ComparisonReport.BuildPlain);
         return folder.Path;
     }
 }

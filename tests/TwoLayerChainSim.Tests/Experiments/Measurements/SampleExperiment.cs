@@ -73,7 +73,8 @@ internal static class SampleExperiment
             appended?.Invoke(result);
         }
 
-        Publication.Write(folder, Facts with { IsInterrupted = Plan.Runs.Any(run => !folder.Holds(run)) });
+        var facts = Facts with { IsInterrupted = Plan.Runs.Any(run => !folder.Holds(run)) };
+        Publication.Write(folder, facts, ComparisonReport.BuildPlain);
     }
 
     /// <summary>A clock that stands at 13:15 on 20 November 2026.</summary>

@@ -102,7 +102,7 @@ public class ReportPageTests
     [Fact]
     public void The_answer_is_given_in_words_as_reviewed()
     {
-        var content = ReportContent.OfComparison(SampleExperiment.Table, Summary.Of(SampleExperiment.Table));
+        var content = ComparisonReport.BuildPlain(SampleExperiment.Table, Summary.Of(SampleExperiment.Table));
 
         GoldenFile.AssertEqual("report/answer.txt", string.Join('\n', [.. content.Answer, "", .. content.Details]) + "\n");
     }
@@ -157,7 +157,7 @@ public class ReportPageTests
     {
         table ??= SampleExperiment.Table;
         var summary = Summary.Of(table);
-        return ReportPage.Write(plan ?? SampleExperiment.Plan, facts, table, summary, ReportContent.OfComparison(table, summary));
+        return ReportPage.Write(plan ?? SampleExperiment.Plan, facts, table, summary, ComparisonReport.BuildPlain(table, summary));
     }
 
     /// <summary>The page is XML but for its first line, so tags that do not match are found.</summary>

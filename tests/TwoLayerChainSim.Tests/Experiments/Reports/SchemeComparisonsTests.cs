@@ -52,7 +52,7 @@ public class SchemeComparisonsTests
         var table = new MetricTable([], rows.SelectMany(ofRun => ofRun));
         var alone = Estimate.OfMean([difference - 0.03, difference, difference + 0.03]);
 
-        var answers = ReportContent.OfComparison(table, Summary.Of(table)).Details
+        var answers = ComparisonReport.BuildPlain(table, Summary.Of(table)).Details
             .Where(answer => answer.Contains("difference", StringComparison.Ordinal)).ToArray();
 
         Assert.True(alone.Low > 0 || alone.High < 0);

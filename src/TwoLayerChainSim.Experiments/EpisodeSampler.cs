@@ -1,0 +1,56 @@
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The recorder of the sample episodes that report.html plays as an animation.</summary>
+/// <remarks>A point of a study is one combination of swept values. It has one run for each compared scheme.</remarks>
+internal static class EpisodeSampler
+{
+    // These limits keep a report small and quick to write.
+    private const int MaxEvents = 5_000;
+    private const int MaxDevices = 200;
+    private const int MaxSchemes = 6;
+
+    /// <summary>Simulates the first episode of each scheme again, without training, at one point of a study.</summary>
+    /// <param name="runs">The candidates: finished runs of one replication.</param>
+    /// <returns>A player of the episodes; null if every candidate has too many devices.</returns>
+    public static EpisodePlayer? Record(ResolvedScenario scenario, Legend legend, IEnumerable<PlannedRun> runs)
+    {
+        var point = ChoosePoint(scenario, runs);
+        var recordings = new List<Recording>();
+        foreach (var run in point.OrderBy(run => legend.Rank(run.Key.Scheme)).Take(MaxSchemes))
+        {
+            if (run.Scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario is { } timingOnly)
+            {
+                var explainer = new Explainer(timingOnly, run.Key.Replication);
+                recordings.Add(explainer.Record(legend.Label(run.Key.Scheme), 1, null, MaxEvents, CancellationToken.None));
+            }
+        }
+
+        return recordings.Count == 0 ? null : new EpisodePlayer(recordings, DescribePoint(point));
+    }
+
+    /// <summary>Returns the runs of the point that best represents the scenario; none if all are too large.</summary>
+    private static PlannedRun[] ChoosePoint(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
+    {
+        var scenarioDevices = EpisodePlayer.DevicesOf(scenario);
+        return runs
+            .Where(run => EpisodePlayer.DevicesOf(run.Scenario) <= MaxDevices)
+            .GroupBy(run => string.Join(", ", run.Key.Swept), (_, point) => point.ToArray())
+            .OrderByDescending(point => point.Count(run => run.Trains))
+            .ThenByDescending(point => point.Length)
+            .ThenBy(point => Math.Abs(EpisodePlayer.DevicesOf(point[0].Scenario) - scenarioDevices))
+            .ThenBy(point => point[0].Key.ValueOf("delays") == "stated") // Prefer points that count all delays.
+            .FirstOrDefault([]);
+    }
+
+    private static string DescribePoint(PlannedRun[] point)
+    {
+        var environments = point.Select(run => run.Scenario["environment"].Value.Text).Distinct();
+        var sweptValues = point[0].Key.Swept.Where(swept => swept.Key != Study.PurposeColumn);
+        return $"environment {string.Join(" or ", environments)}" + string.Concat(sweptValues.Select(value => $", {value}"));
+    }
+}

@@ -1,0 +1,37 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The result of a command: its folder, its answer and its tables.</summary>
+public sealed record ExperimentOutcome
+{
+    /// <summary>The path of the result folder.</summary>
+    public required string Folder { get; init; }
+
+    /// <summary>The answer in sentences, in reading order.</summary>
+    public ImmutableArray<string> Findings
+    {
+        get => [.. TypedFindings.Select(finding => finding.Text)];
+        init => TypedFindings = [.. value.Select(text => new StudyFinding("answer", Importance.Verdict, text))];
+    }
+
+    /// <summary>Exact tables for programs. The first is the main table, the only one that CSV output has.</summary>
+    public ImmutableArray<ResultTable> Tables { get; init; } = [];
+
+    /// <summary>Rounded tables for people. Defaults to <see cref="Tables"/>.</summary>
+    public ImmutableArray<ResultTable> Digest
+    {
+        get => field.IsDefault ? Tables : field;
+        init;
+    }
+
+    /// <summary>The number of failed runs and the first error; null if no run failed.</summary>
+    public string? Failure { get; init; }
+
+    /// <summary>False if a verdict differs from the one that the scenario expects. Defaults to true.</summary>
+    public bool IsAsExpected { get; init; } = true;
+
+    /// <summary>The <see cref="Findings"/> with their ids and importance.</summary>
+    internal ImmutableArray<StudyFinding> TypedFindings { get; init; } = [];
+}

@@ -1,0 +1,50 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>A study whose input is validated and loaded: the steps that <see cref="StudyPipeline"/> calls.</summary>
+internal interface IPreparedStudy
+{
+    /// <summary>The configuration and the planned runs, which identify the result folder.</summary>
+    ResultPlan Plan { get; }
+
+    /// <summary>Checks whether <c>--resume</c> may continue runs whose journal does not name its build.</summary>
+    /// <returns>The reason against continuing, as part of a sentence; null if there is none.</returns>
+    string? FindResumeObjection(IReadOnlyList<ReplicationResult> keptRuns) => "their model is not known";
+
+    /// <summary>Simulates the runs that the folder does not hold yet, and appends each to it.</summary>
+    /// <exception cref="OperationCanceledException">The user stopped a study that has no partial answer.</exception>
+    void Run(ResultFolder folder);
+
+    /// <summary>Describes the progress of a study that runs as one of several parts; null for a whole study.</summary>
+    /// <remarks>A part is neither analysed nor published, because it has only some of the runs.</remarks>
+    StudyFinding? DescribePart(ResultFolder folder) => null;
+
+    /// <summary>Derives the verdicts and the report from the runs in the folder. Called after the runs.</summary>
+    StudyAnalysis Analyse(ResultFolder folder);
+}
+
+/// <summary>The conclusions from the runs of a study, ready to be published.</summary>
+/// <param name="Facts">The facts for the manifest and the page, such as the title and the verdicts.</param>
+/// <param name="BuildContent">Builds the figures and the answer from the written tables.</param>
+internal sealed record StudyAnalysis(ExperimentFacts Facts, ContentBuilder BuildContent)
+{
+    /// <summary>An optional analysis that extends the answer. It runs while the files are written.</summary>
+    public ReasonFinder? FindReasons { get; init; }
+
+    /// <summary>A collector of means over the runs, filled while the files are written; null if none is needed.</summary>
+    public RunMeans? Means { get; init; }
+
+    /// <summary>The function that chooses the terminal's tables. By default they are those of the report.</summary>
+    public Func<ReportContent, OutcomeTables> BuildTables { get; init; } = content => content.Tables;
+
+    /// <summary>Findings that the terminal prints before the answer.</summary>
+    public IReadOnlyList<StudyFinding> Opening { get; init; } = [];
+
+    /// <summary>Findings that the terminal prints after the answer and its footnotes.</summary>
+    public IReadOnlyList<StudyFinding> Closing { get; init; } = [];
+
+    /// <summary>The number of failed runs and the first error; null if no failure counts against the study.</summary>
+    public string? Failure { get; init; }
+}

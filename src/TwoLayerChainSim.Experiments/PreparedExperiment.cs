@@ -1,0 +1,157 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Programs;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The pipeline steps of an <see cref="Experiment"/>, a study whose runs are all known in advance.</summary>
+internal sealed class PreparedExperiment : IPreparedStudy
+{
+    private readonly Experiment _experiment;
+    private readonly ExperimentSettings _settings;
+    private readonly IProgress<ExperimentProgress> _progress;
+    private readonly CancellationToken _cancellation;
+    private readonly ExperimentFacts _facts;
+
+    /// <summary>The runs of this process: all runs, or those of one part of a study split over machines.</summary>
+    private readonly ImmutableArray<PlannedRun> _ownRuns;
+
+    /// <summary>Warnings that background transactions nearly fill a link.</summary>
+    private readonly string[] _loadWarnings;
+
+    /// <summary>The builders of the runs, by scenario. They hold the training data.</summary>
+    private IReadOnlyDictionary<ResolvedScenario, RunFactory> _factories;
+
+    /// <summary>Queries the user's programs, loads the data and checks that every run can be built.</summary>
+    /// <exception cref="InputException">The input is invalid.</exception>
+    public PreparedExperiment(
+        Experiment experiment,
+        ExperimentSettings settings,
+        LearningPrograms programs,
+        IProgress<ExperimentProgress> progress,
+        CancellationToken cancellation)
+    {
+        _settings = settings;
+        _progress = progress;
+        _cancellation = cancellation;
+
+        experiment = experiment.WithProgramInfo(programs);
+        var (data, factories) = Preparation.Of(experiment.Scenario, experiment.Runs, settings.Calendar, programs);
+        _factories = factories;
+        _experiment = experiment.WithScenario(StudyFacts.RecordInputs(experiment.Scenario, experiment.Runs, data));
+
+        var scenario = _experiment.Scenario;
+        var runs = _experiment.Runs;
+        _ownRuns = [.. settings.Share?.Part.Of(runs) ?? [.. runs]];
+        _facts = StudyFacts.Collect(scenario, runs, data);
+        _loadWarnings = [.. runs.Select(run => factories[run.Scenario].HeavyLoad).OfType<string>().Distinct()];
+        var configYaml = OwnParts.Remark + _experiment.ConfigComments + scenario.ToYaml();
+        Plan = new ResultPlan(scenario.Name, configYaml, _experiment.SweptKeys, [.. runs.Select(run => run.Key)]);
+    }
+
+    public ResultPlan Plan { get; }
+
+    public string? FindResumeObjection(IReadOnlyList<ReplicationResult> keptRuns) =>
+        SameModel.Objection(keptRuns, _experiment.Runs, _factories, _settings.Threads, _cancellation);
+
+    public void Run(ResultFolder folder)
+    {
+        if (_settings.Share is var (part, command))
+        {
+            var note = new PartNote(command, part.Number, part.Count, _ownRuns.Length);
+            folder.Write(PartNote.FileName, ResultJson.Write(note));
+        }
+
+        var batch = new RunBatch(_factories, _ownRuns, _progress);
+        batch.Execute(folder.Holds, folder.Append, _settings.Threads, _cancellation);
+
+        // Release the training data: tables and figures need the memory.
+        _factories = ImmutableDictionary<ResolvedScenario, RunFactory>.Empty;
+    }
+
+    public StudyFinding? DescribePart(ResultFolder folder)
+    {
+        if (_settings.Share?.Part is not { } part)
+        {
+            return null;
+        }
+
+        var done = Plan.Runs.Count(folder.Holds);
+        var text = $"Part {part.Number} of {part.Count} has {done} of its {_ownRuns.Length} runs; "
+            + $"when all parts are there: twolayerchain collect {Path.GetDirectoryName(folder.Path)} --output DIR";
+        return new StudyFinding("part", Importance.Verdict, text);
+    }
+
+    public StudyAnalysis Analyse(ResultFolder folder)
+    {
+        // A run has ended if it finished, failed, or was skipped because its load exceeds the links' capacity.
+        var results = folder.Results();
+        ReplicationResult[] ended = [.. results.Where(result => folder.Holds(result.Run))];
+        var isInterrupted = ended.Length < results.Count;
+        string[] overloads = [.. Overload.Findings(ended)];
+        string[] errors =
+            [.. ended.Select(run => run.CensoredBecause).OfType<string>().Where(reason => !Overload.IsReason(reason))];
+
+        var expectedVerdicts = _experiment.Scenario.Settings.Verdicts;
+        var ledgers = new LedgerVerdicts(results, _experiment.ExpectsVerdicts ? expectedVerdicts : null);
+        var facts = _facts with
+        {
+            Verdicts = ledgers.Verdicts,
+            Ledgers = ledgers.Rows,
+            IsInterrupted = isInterrupted,
+            Notes = [.. overloads, .. _loadWarnings, .. _facts.Notes],
+        };
+
+        var optional = new Salvage();
+        var map = optional.Make("the map of the scenario", () => WorldMap.Of(_experiment.Scenario), null);
+        var player = isInterrupted ? null : optional.Make("the episode player", () => RecordEpisodes(folder), null);
+        ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
+            _experiment.BuildContent(table, summary).WithLegend(_experiment.Legend) with { Map = map, Player = player };
+
+        // A remark describes a single run, so it would mislead in a study with several points.
+        var remarks = results.Select(result => result.Remark).Where(remark => remark.Length > 0);
+        return new StudyAnalysis(facts, BuildContent)
+        {
+            FindReasons = isInterrupted ? null : (table, summary) => ExplainDelays(folder, table, summary),
+            Means = _experiment.Means,
+            BuildTables = content => _experiment.BuildTables(content, ledgers),
+            Opening = isInterrupted ? [DescribeInterruption(folder, ended.Length - errors.Length)] : [],
+            Closing =
+            [
+                .. StudyFinding.From("overload", Importance.Caveat, overloads),
+                .. StudyFinding.From("left-out", Importance.Caveat, optional.LeftOut),
+                .. StudyFinding.From("unequal-checks", Importance.Caveat, ReportLimitations.OfChecks(_experiment.Runs)),
+                .. ledgers.Verdicts.Select(DescribeLedgers),
+                .. StudyFinding.From("run-remark", Importance.Detail, Plan.SweptKeys.Count == 0 ? remarks.Take(1) : []),
+                .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
+            ],
+            Failure = FailedRuns.Summarise(errors, results.Count),
+        };
+    }
+
+    private EpisodePlayer? RecordEpisodes(ResultFolder folder)
+    {
+        var candidates = _experiment.Runs
+            .Where(run => run.Key.Replication == 0 && folder.Find(run.Key) is { CensoredBecause: null });
+        return _experiment.HasPlayer ? EpisodeSampler.Record(_experiment.Scenario, _experiment.Legend, candidates) : null;
+    }
+
+    private IEnumerable<StudyFinding> ExplainDelays(
+        ResultFolder folder, MetricTable table, IReadOnlyList<SummaryRow> summary)
+    {
+        var analysis = new DelayAnalysis(_experiment.Runs, folder, _experiment.Legend, _settings.Threads);
+        return _experiment.DrawDelays is { } drawDelays ? analysis.Explain(table, drawDelays(summary)) : [];
+    }
+
+    private static StudyFinding DescribeInterruption(ResultFolder folder, int finishedRuns) => new(
+        "interrupted",
+        Importance.Caveat,
+        $"Interrupted: {finishedRuns} of {folder.Plan.Runs.Count} runs finished and were kept; "
+            + $"the same command with --resume --output {folder.Path} does the others.");
+
+    private static StudyFinding DescribeLedgers(Verdict verdict) => verdict.IsAsExpected == false
+        ? new StudyFinding("ledgers", Importance.Caveat, $"Not as expected: {verdict.Evidence}.")
+        : new StudyFinding("ledgers", Importance.Detail, $"{verdict.Evidence}.");
+}

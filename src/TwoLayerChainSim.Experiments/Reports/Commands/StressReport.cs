@@ -1,0 +1,21 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The report of the command <c>stress</c>: consensus failures and accuracy under attack.</summary>
+internal static class StressReport
+{
+    /// <summary>Builds the figures and the answer from the rows of summary.csv.</summary>
+    public static ReportContent Build(IReadOnlyList<SummaryRow> summary, Legend legend)
+    {
+        var optional = new Salvage();
+        var results = StressResults.From(summary) with { Legend = legend };
+        var figures = optional.Make("the figures", () => StressFigures.From(results), []);
+        var answer = optional.Make("the answer in words", () => StressAnswer.Of(results), []);
+        return new ReportContent(figures, [.. StudyFinding.From("stress", Importance.Verdict, answer)])
+        {
+            LeftOut = optional.LeftOut,
+        };
+    }
+}

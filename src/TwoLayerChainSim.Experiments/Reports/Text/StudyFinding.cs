@@ -1,0 +1,31 @@
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The role of a finding in an answer. Sorting by it puts the most important findings first.</summary>
+internal enum Importance
+{
+    /// <summary>A direct answer to the user's question.</summary>
+    Verdict,
+
+    /// <summary>A sign that the study did not run as configured, such as failed runs.</summary>
+    Warning,
+
+    /// <summary>A condition that could make the verdict wrong, such as unequal terms or missing runs.</summary>
+    Caveat,
+
+    /// <summary>A description of the simulated system.</summary>
+    Setup,
+
+    /// <summary>Supporting evidence, which a short answer can omit.</summary>
+    Detail,
+}
+
+/// <summary>One statement about the results of a study, typed so that an answer can rank and filter it.</summary>
+/// <param name="Id">The kind of statement, such as <c>ranking</c>. Several findings may share an id.</param>
+/// <param name="Importance">The role of the statement in the answer.</param>
+/// <param name="Text">One or more complete sentences, as plain text.</param>
+internal sealed record StudyFinding(string Id, Importance Importance, string Text)
+{
+    /// <summary>Returns one finding for each text that is not empty.</summary>
+    public static IEnumerable<StudyFinding> From(string id, Importance importance, params IEnumerable<string> texts) =>
+        texts.Where(text => text.Length > 0).Select(text => new StudyFinding(id, importance, text));
+}

@@ -1,0 +1,63 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The facts about a study that are known before it runs: its configuration, data and limitations.</summary>
+internal static class StudyFacts
+{
+    /// <summary>A BFT committee needs 3f + 1 members to tolerate f Byzantine members.</summary>
+    private const int SmallestTolerantCommittee = 4;
+
+    /// <summary>The limitations of the model. Every report lists them, and docs/model.md explains them.</summary>
+    private static readonly string[] Limitations =
+    [
+        "Cells do not interfere with each other.",
+        "Signatures and hashes cost no computing time beyond the processing time of consensus messages.",
+        "A malfunctioning MEC node spoils the updates and models that pass through it and withholds its votes; "
+            + "messages pass.",
+        "Faults of links hit consensus messages only; all other transfers between nodes are reliable.",
+        "The latency model of FLchain is not in its paper; it follows the comparison of Feng et al. 2022.",
+        "Runs behind the figure of delay do not train: how often a check finds bad updates is drawn there "
+            + "(attacks.detected).",
+    ];
+
+    /// <summary>Returns the scenario with the names and hashes of its input files and its data set.</summary>
+    /// <remarks>With these in config.yaml, a later run rejects files whose content has changed.</remarks>
+    /// <param name="data">The data sets of the runs. If there are several, none is recorded.</param>
+    public static ResolvedScenario RecordInputs(
+        ResolvedScenario scenario, IEnumerable<PlannedRun> runs, IReadOnlyList<DataSource> data)
+    {
+        var withData = data is [var dataSet] ? dataSet.RecordIn(scenario) : scenario;
+        return InputFileRecord.In(withData, runs.Select(run => run.Scenario), ProgramRecord.FindItem);
+    }
+
+    /// <summary>Collects the title, the data sets, and the notes and limitations that the scenario implies.</summary>
+    public static ExperimentFacts Collect(
+        ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs, IReadOnlyList<DataSource> data) => new()
+        {
+            Title = scenario.Settings.Description is { Length: > 0 } description ? description : scenario.Name,
+            Setting = Circumstances.Of([.. runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)]),
+            DataSet = string.Join(", ", data.Select(source => source.Name).Distinct()),
+            DataSetSha256 = string.Join(", ", data.Select(source => source.Sha256)),
+            Notes = [.. ListNotes(scenario.Settings), .. ReportLimitations.OfChecks(runs)],
+            Limitations = Limitations,
+        };
+
+    private static IEnumerable<string> ListNotes(ScenarioSettings settings)
+    {
+        if (settings.World.Radio.Fading == FadingMode.Ergodic)
+        {
+            yield return "Radio transfers use the ergodic rate of the fading channel instead of its gains.";
+        }
+
+        if (settings.World.MecNodes < SmallestTolerantCommittee)
+        {
+            yield return "With fewer than 4 MEC nodes a BFT committee of MEC nodes tolerates no Byzantine member (f = 0).";
+        }
+    }
+}

@@ -1,0 +1,126 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Programs;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The four steps of every study: prepare, run, analyse and publish.</summary>
+/// <remarks>
+/// <see cref="ExperimentRunner"/>, <see cref="Planner"/> and <see cref="Calibrator"/> each supply an
+/// <see cref="IPreparedStudy"/>. The pipeline owns the result folder and the user's training programs.
+/// </remarks>
+/// <param name="clock">The wall clock, used only for folder names and timing.json.</param>
+internal sealed class StudyPipeline(
+    ExperimentSettings settings,
+    TimeProvider clock,
+    IProgress<ExperimentProgress> progress,
+    CancellationToken cancellation)
+{
+    /// <summary>Takes a study through all steps.</summary>
+    /// <param name="prepare">Validates and loads the input, given the host of the user's training programs.</param>
+    /// <exception cref="InputException">The input is invalid; nothing was written.</exception>
+    /// <exception cref="ResultFolderException">The folder cannot be used or finished; its runs are kept.</exception>
+    public ExperimentOutcome Execute(Func<LearningPrograms, IPreparedStudy> prepare)
+    {
+        // Prepare.
+        using var programs = new LearningPrograms(cancellation, settings.Location);
+        var study = prepare(programs);
+        using var folder = ResultFolder.Create(
+            settings.Location, study.Plan, new DiskStore(), clock, study.FindResumeObjection);
+        if (folder.Finished is { } manifest)
+        {
+            return DescribeFinishedFolder(folder.Path, manifest);
+        }
+
+        // Run.
+        try
+        {
+            study.Run(folder);
+        }
+        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+        {
+            return DescribeInterruption(folder.Path);
+        }
+        catch (Exception failure) when (ReplicationResult.IsOfTheRun(failure))
+        {
+            throw WrapFailure(folder, failure);
+        }
+
+        if (study.DescribePart(folder) is { } part)
+        {
+            return new ExperimentOutcome { Folder = folder.Path, TypedFindings = [part] };
+        }
+
+        // Analyse and publish.
+        progress.Report(new ExperimentProgress(0, 0, "writing tables and figures"));
+        try
+        {
+            return Publish(folder, study.Analyse(folder));
+        }
+        catch (Exception failure) when (failure is not ResultFolderException)
+        {
+            throw WrapFailure(folder, failure);
+        }
+    }
+
+    private static ExperimentOutcome Publish(ResultFolder folder, StudyAnalysis analysis)
+    {
+        var facts = analysis.Facts;
+        var content = Publication.Write(folder, facts, analysis.BuildContent, analysis.FindReasons, analysis.Means);
+        var optional = new Salvage();
+        var tables = optional.Make(
+            "the tables on the screen", () => analysis.BuildTables(content), new OutcomeTables([], []));
+        return new ExperimentOutcome
+        {
+            Folder = folder.Path,
+            TypedFindings =
+            [
+                .. analysis.Opening,
+                .. content.Findings,
+                .. content.ListFootnotes(facts),
+                .. StudyFinding.From("left-out", Importance.Caveat, [.. content.LeftOut, .. optional.LeftOut]),
+                .. analysis.Closing,
+            ],
+            Tables = tables.Exact,
+            Digest = tables.Digest,
+            Failure = analysis.Failure,
+            IsAsExpected = AreAsExpected(facts.Verdicts),
+        };
+    }
+
+    /// <summary>Returns the outcome of <c>--resume</c> on a folder that an earlier command completed.</summary>
+    private static ExperimentOutcome DescribeFinishedFolder(string path, Manifest manifest)
+    {
+        var version = manifest.Version == ToolVersion.Text ? string.Empty : $", of version {manifest.Version}";
+        var text = $"The results were complete already{version}; nothing was run.";
+        var errors = manifest.CensoredRuns.Select(run => run.Reason).Where(reason => !Overload.IsReason(reason));
+        return new ExperimentOutcome
+        {
+            Folder = path,
+            TypedFindings = [new StudyFinding("already-complete", Importance.Verdict, text)],
+            Failure = FailedRuns.Summarise([.. errors], manifest.PlannedRuns),
+            IsAsExpected = AreAsExpected(manifest.Verdicts),
+        };
+    }
+
+    /// <summary>Returns the outcome of a stopped study that has no partial answer.</summary>
+    private static ExperimentOutcome DescribeInterruption(string path)
+    {
+        var text = $"Interrupted. Finished runs are saved; repeat the command with --resume --output {path} to continue.";
+        return new ExperimentOutcome
+        {
+            Folder = path,
+            TypedFindings = [new StudyFinding("interrupted", Importance.Caveat, text)],
+        };
+    }
+
+    private static bool AreAsExpected(IReadOnlyList<Verdict> verdicts) =>
+        verdicts.All(verdict => verdict.IsAsExpected != false);
+
+    /// <summary>Wraps an unexpected failure in an error that tells the user where the finished runs are.</summary>
+    private static ResultFolderException WrapFailure(ResultFolder folder, Exception failure) => new(
+        $"the runs are done and kept in {folder.Path}, but what follows failed: {failure.Message.TrimEnd('.')}",
+        isBadInput: false,
+        failure);
+}
