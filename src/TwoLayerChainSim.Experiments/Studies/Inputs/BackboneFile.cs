@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -78,26 +79,36 @@ internal static class BackboneFile
 
     private static BackboneGraph AtPlaces(ResolvedScenario scenario)
     {
-        const string Regions = "backbone.regions", File = "backbone.round-trips";
+        const int MaximumPlacesShown = 25;
         var world = scenario.Settings.World;
         var path = world.Backbone.RoundTripsFile;
+        var regions = world.Backbone.Regions;
         LatencyMatrix matrix;
         try
         {
-            matrix = path is null ? LatencyMatrix.Aws : LatencyMatrix.ReadFile(path);
+            matrix = path is null ? LatencyMatrix.Aws : LatencyMatrix.Parse(InputFile.ReadText(path), regions);
         }
-        catch (Exception exception) when (exception is FormatException or IOException or UnauthorizedAccessException)
+        catch (FormatException exception)
         {
-            throw At(scenario, File, $"{path}:{(exception is FormatException ? "" : " ")}{exception.Message}");
+            throw At(scenario, "backbone.round-trips", $"{path}:{exception.Message}"); // The message begins with the line.
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw At(scenario, "backbone.round-trips", $"{path}: {exception.Message}");
         }
 
-        var places = world.Backbone.Regions.IsEmpty ? matrix.Places : world.Backbone.Regions;
-        var unknown = places.Except(matrix.Places).ToArray();
-        return unknown.Length == 0
-            ? matrix.Between(places, world.MecNodes, world.Backbone.RateBitsPerSecond)
-            : throw At(
-                scenario, Regions,
-                $"found '{string.Join("', '", unknown)}', expected places of {path ?? "AWS"}: {string.Join(", ", matrix.Places)}");
+        var unknown = regions.Except(matrix.Places).ToArray();
+        if (unknown.Length > 0)
+        {
+            var known = string.Join(", ", matrix.Places.Take(MaximumPlacesShown).Select(LatencyError.Echo));
+            var more = matrix.Places.Length > MaximumPlacesShown ? ", ..." : "";
+            throw At(
+                scenario,
+                "backbone.regions",
+                $"found '{string.Join("', '", unknown)}', expected places of {path ?? "AWS"}: {known}{more}");
+        }
+
+        return matrix.Between(regions.IsEmpty ? matrix.Places : regions, world.MecNodes, world.Backbone.RateBitsPerSecond);
     }
 
     private static InputException At(ResolvedScenario scenario, string key, string problem) =>

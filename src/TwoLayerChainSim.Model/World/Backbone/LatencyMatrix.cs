@@ -4,56 +4,71 @@ namespace TwoLayerChainSim.Model.World;
 public sealed class LatencyMatrix
 {
     private static readonly SimDuration Millisecond = SimDuration.FromMilliseconds(1);
-    private readonly double?[][] _roundTripsMs;
+    private readonly LatencyTable _table;
 
-    private LatencyMatrix(ImmutableArray<string> places, double?[][] roundTripsMs) => (Places, _roundTripsMs) = (places, roundTripsMs);
+    private LatencyMatrix(LatencyTable table) => _table = table;
 
-    /// <summary>21 regions of AWS: a sample of cloudping in libp2p/jvm-libp2p (tools/simulator, AwsLatencies.kt, 267a4d46).</summary>
+    /// <summary>
+    /// 21 regions of AWS: a sample of cloudping in libp2p/jvm-libp2p (tools/simulator, AwsLatencies.kt, 267a4d46).
+    /// </summary>
     public static LatencyMatrix Aws { get; } = ReadAws();
 
     /// <summary>The names of the places, in the order of the file.</summary>
-    public ImmutableArray<string> Places { get; }
+    public ImmutableArray<string> Places => _table.Places;
 
-    /// <summary>Reads a file; see <see cref="Parse"/>.</summary>
-    /// <exception cref="FormatException">It is something else; the message begins with the line.</exception>
+    /// <summary>Reads a plain or gzipped file in a format of <see cref="Parse(string)"/>.</summary>
+    /// <exception cref="FormatException">The file is no latency table; the message begins with the line.</exception>
     public static LatencyMatrix ReadFile(string path) => Parse(InputFile.ReadText(path));
 
     /// <summary>
-    /// Reads a table with a comma, semicolon or tab between its cells: the first row has the names of the places behind a cell that
-    /// does not matter, each other row the name of a place and the round trips from there in ms; or a pair a row: from, to, ms. An
-    /// empty cell is as that of the way back; on the diagonal it is 0.
+    /// Reads a table with commas, semicolons, tabs or spaces between its cells: either a square with a row and a column
+    /// for each place, or one pair per row (from, to, round trip). Values are round trips in ms unless a heading names
+    /// another unit or one-way delays. An empty or zero cell takes the value of the way back; on the diagonal it is 0.
     /// </summary>
-    /// <exception cref="FormatException">It is something else; the message begins with the line.</exception>
-    public static LatencyMatrix Parse(string text)
+    /// <exception cref="FormatException">The text is no latency table; the message begins with the line.</exception>
+    public static LatencyMatrix Parse(string text) => Parse(text, usedPlaces: []);
+
+    /// <summary>Reads a table that may have gaps between places that are not used.</summary>
+    /// <param name="usedPlaces">The places that need round trips to each other; empty for all.</param>
+    internal static LatencyMatrix Parse(string text, ImmutableArray<string> usedPlaces)
     {
         var table = LatencyTable.Read(text);
-        return new(table.Places, table.RoundTripsMs);
+        table.RequireRoundTrips(usedPlaces.IsEmpty ? table.Places : usedPlaces);
+        return new LatencyMatrix(table);
     }
 
-    /// <summary>A network with a direct link between every two nodes, which are at given places in turns.</summary>
-    /// <param name="places">Places of the matrix, at least one. There is a node at each, also when fewer nodes are asked for.</param>
+    /// <summary>Builds a network with a direct link between every two nodes. Nodes take the places in turns.</summary>
+    /// <param name="places">Places of the matrix, at least one. Each gets a node, even if fewer are asked for.</param>
     /// <param name="nodes">Number of nodes. The second one at a place is named <c>place#2</c>.</param>
     /// <param name="rateBitsPerSecond">Rate of each link.</param>
     public BackboneGraph Between(ImmutableArray<string> places, int nodes, double rateBitsPerSecond)
     {
-        int[] at = [.. Enumerable.Range(0, Math.Max(nodes, places.Length)).Select(node => Places.IndexOf(places[node % places.Length]))];
-        return new(
-            [.. at.Select((place, node) => new BackboneNode(
-                node < places.Length ? Places[place] : FormattableString.Invariant($"{Places[place]}#{(node / places.Length) + 1}")))],
-            [.. from a in Enumerable.Range(0, at.Length)
-                from b in Enumerable.Range(a + 1, at.Length - a - 1)
-                select new BackboneLink(a, b, rateBitsPerSecond, new(new NormalDistribution(OneWayMs(at[a], at[b]), 0), Millisecond))])
+        var count = Math.Max(nodes, places.Length);
+        int[] placeOfNode = [.. Enumerable.Range(0, count).Select(node => Places.IndexOf(places[node % places.Length]))];
+        var links =
+            from a in Enumerable.Range(0, count)
+            from b in Enumerable.Range(a + 1, count - a - 1)
+            let delayMs = new NormalDistribution(GetOneWayMs(placeOfNode[a], placeOfNode[b]), 0)
+            select new BackboneLink(a, b, rateBitsPerSecond, new DelayDistribution(delayMs, Millisecond));
+        return new BackboneGraph([.. Enumerable.Range(0, count).Select(CreateNode)], [.. links])
         {
             Routing = RouteMetric.Hops,
         };
+
+        BackboneNode CreateNode(int node)
+        {
+            var place = Places[placeOfNode[node]];
+            var turn = (node / places.Length) + 1;
+            return new BackboneNode(turn == 1 ? place : FormattableString.Invariant($"{place}#{turn}"));
+        }
     }
 
-    /// <summary>Half of the round trip; of two that differ, of their mean.</summary>
-    private double OneWayMs(int a, int b)
+    /// <summary>Returns half of the mean round trip of both directions.</summary>
+    private double GetOneWayMs(int a, int b)
     {
-        return (RoundTrip(a, b) + RoundTrip(b, a)) / 4;
-
-        double RoundTrip(int from, int to) => _roundTripsMs[from][to] ?? _roundTripsMs[to][from] ?? 0;
+        var there = _table.GetRoundTripMs(a, b);
+        var back = _table.GetRoundTripMs(b, a);
+        return ((there ?? back ?? 0) + (back ?? there ?? 0)) / 4;
     }
 
     private static LatencyMatrix ReadAws()

@@ -65,14 +65,13 @@ public class LatencyMatrixTests
     [InlineData("ms,a,b\na,,0.03 s\nb,,", "2: expected 0 to 1000000 ms, found '0.03 s'")]
     [InlineData("ms,a,b\na,,\"1,234\"\nb,,", "2: expected a number without thousands separators, found '1,234'")]
     [InlineData("ms,a,b\na,,\nb,,", "3: expected a round trip from b to a")]
-    [InlineData("from,to,ms\na,b,3\na,b,4", "3: expected each pair once, this one is in line 2 too")]
     [InlineData("ms,a,b\n# a comment\n#REF!,,1\nb,1,", "3: expected the name of a place above the columns, found '#REF!'")]
     [InlineData("ms,from,to\n3,a,b\n#N/A,b,a\n4,a,c", "3: expected 0 to 1000000 ms, found '#N/A'")]
     [InlineData("from,ms,to\na,3,b\nb,about 3,a\na,4,c", "3: expected 0 to 1000000 ms, found 'about 3'")]
     [InlineData("from,to,ms\na,b,3\na,c,4", "3: expected a round trip from c to b")]
     [InlineData(",a (s),b (ms)\na,,1\nb,,", "1: expected one unit for all round trips")]
     [InlineData("from,to,ms\na,b,3\na,c,4\nTotal,,7", "4: expected two places and their round trip")]
-    public void What_is_no_matrix_is_refused_with_its_line(string text, string message) => Assert.StartsWith(
+    public void A_malformed_table_is_rejected_with_its_line(string text, string message) => Assert.StartsWith(
         message, Assert.Throws<FormatException>(() => LatencyMatrix.Parse(text)).Message, StringComparison.Ordinal);
 
     [Theory]

@@ -1,0 +1,152 @@
+using CsvHelper;
+
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>A row of a latency file, without the empty cells at its end.</summary>
+/// <param name="Line">Line in the file, from 1.</param>
+internal sealed record LatencyRow(int Line, string[] Cells)
+{
+    public int Length { get; } = Array.FindLastIndex(Cells, cell => cell.Length > 0) + 1;
+
+    /// <summary>The cell in a column; empty beyond the end of the row.</summary>
+    public string this[int column] => column < Cells.Length ? Cells[column] : "";
+
+    public bool HasSameCells(LatencyRow other) => Cells.AsSpan(0, Length).SequenceEqual(other.Cells.AsSpan(0, other.Length));
+}
+
+/// <summary>
+/// The cells of a latency file before its layout is known. Titles and rows of units are set aside; empty rows and
+/// empty columns are dropped.
+/// </summary>
+internal sealed class LatencyCells
+{
+    private const int MaximumCells = 10_000_000;
+
+    /// <summary>Room beside the places of a square for row names and remarks.</summary>
+    private const int MaximumColumns = LatencyTable.MaximumPlaces + 20;
+
+    private static readonly HashSet<string> MissingValues =
+        new(["", "NA", "N/A", "NaN", "null", "None", "-"], StringComparer.OrdinalIgnoreCase);
+
+    /// <exception cref="FormatException">The text has no cells, or too many.</exception>
+    public LatencyCells(string text)
+    {
+        var (rows, separator) = ReadRows(text);
+        Numbers = new CellNumbers([.. rows.SelectMany(row => row.Cells)], separator);
+        if (rows.Count == 0)
+        {
+            throw LatencyError.Expected(1, "names of places in the first row");
+        }
+
+        // A title is a single cell above the table, which keeps at least two rows.
+        Titles = [.. rows.TakeWhile((row, index) => IsTitle(row) && index + 2 < rows.Count)];
+        rows.RemoveRange(0, Titles.Length);
+        if (separator == ' ')
+        {
+            rows = RemoveAlignment(rows);
+        }
+
+        // Spreadsheets also save the empty columns to the left of a table.
+        var width = rows.Max(row => row.Length);
+        int[] columns = [.. Enumerable.Range(0, width).Where(column => rows.Exists(row => row[column].Length > 0))];
+        if (columns.Length < width)
+        {
+            rows = rows.ConvertAll(row => new LatencyRow(row.Line, Array.ConvertAll(columns, column => row[column])));
+        }
+
+        var isNote = rows.Skip(1).ToLookup(row => row[0].Length == 0 && !row.Cells.Any(IsNumber));
+        Notes = [.. isNote[true]];
+        Rows = [rows[0], .. isNote[false]];
+        Width = Rows.Max(row => row.Length);
+    }
+
+    /// <summary>The rows of the table, at least one; the first may hold the headings.</summary>
+    public ImmutableArray<LatencyRow> Rows { get; }
+
+    /// <summary>The rows above the table.</summary>
+    public ImmutableArray<LatencyRow> Titles { get; }
+
+    /// <summary>The rows inside the table that have neither a first cell nor a number, such as a row of units.</summary>
+    public ImmutableArray<LatencyRow> Notes { get; }
+
+    /// <summary>Number of cells in the longest row.</summary>
+    public int Width { get; }
+
+    public CellNumbers Numbers { get; }
+
+    /// <summary>Returns true for an empty cell and for the words that tools write instead of a value.</summary>
+    public static bool IsMissing(string cell) => MissingValues.Contains(cell);
+
+    public bool IsNumber(string cell) => !IsMissing(cell) && Numbers.Read(cell) is not null;
+
+    public bool IsText(string cell) => !IsMissing(cell) && Numbers.Read(cell) is null;
+
+    /// <summary>Returns true for 0, 1, 2, ... and 1, 2, 3, ..., as pandas and R label unnamed rows and columns.</summary>
+    public static bool AreConsecutiveLabels(string[] cells) =>
+        cells is ["0" or "1", ..]
+        && cells.SequenceEqual(Enumerable.Range(cells[0] == "0" ? 0 : 1, cells.Length).Select(ToLabel));
+
+    public static string ToLabel(int number) => number.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>A lone 0 is no title: it is the first row of a lower triangle without names.</summary>
+    private bool IsTitle(LatencyRow row) =>
+        row.Cells.Count(cell => cell.Length > 0) == 1 && Numbers.Read(row[0]) != 0;
+
+    private static (List<LatencyRow> Rows, char Separator) ReadRows(string text)
+    {
+        using var table = new SpreadsheetText(new StringReader(text));
+        using var csv = CsvReader.Create(table, new()
+        {
+            HasHeader = false,
+            CommentPrefix = '#',
+            Separator = HasSeparator(text) ? null : ' ', // R and numpy separate cells by spaces.
+            TrackLineNumbers = true,
+            TrimWhitespace = true,
+            TrimInsideQuotes = true,
+        });
+        var rows = new List<LatencyRow>();
+        var cellCount = 0;
+        while (csv.Read())
+        {
+            var line = (int)csv.LineNumber;
+            var cells = csv.Current.ToArray();
+            if (cells.Count(cell => cell.Length > 0) > MaximumColumns)
+            {
+                throw LatencyError.TooManyPlaces(line);
+            }
+
+            cellCount += cells.Length;
+            if (cellCount > MaximumCells)
+            {
+                throw LatencyError.Expected(
+                    line, $"at most {MaximumCells} cells; keep only the places and columns that you need");
+            }
+
+            rows.Add(new LatencyRow(line, Array.ConvertAll(cells, ColumnHeading.WithPlainSpaces)));
+        }
+
+        rows.RemoveAll(row => row.Length == 0);
+        return (rows, csv.Separator);
+    }
+
+    private static bool HasSeparator(string text)
+    {
+        foreach (var line in text.AsSpan().EnumerateLines())
+        {
+            if (!line.StartsWith("# ") && line.ContainsAny(",;\t|"))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Drops the empty cells between aligned columns, unless they stand for missing values.</summary>
+    private static List<LatencyRow> RemoveAlignment(List<LatencyRow> rows)
+    {
+        var compact = rows.ConvertAll(row => new LatencyRow(row.Line, Array.FindAll(row.Cells, cell => cell.Length > 0)));
+        var isRectangle = compact.Skip(1).All(row => row.Length == compact[^1].Length && row.Length >= compact[0].Length);
+        return isRectangle ? compact : rows;
+    }
+}

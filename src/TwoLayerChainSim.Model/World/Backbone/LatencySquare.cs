@@ -1,0 +1,191 @@
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>Reads a latency file that has one row and one column for each place.</summary>
+internal static class LatencySquare
+{
+    /// <summary>Reads a square with the names of the places in its first row and first column, in any order.</summary>
+    /// <exception cref="FormatException">The rows are no such square.</exception>
+    public static LatencyTable Read(ImmutableArray<LatencyRow> rows, LatencyCells cells, LatencyScale scale)
+    {
+        var header = rows[0];
+        var body = rows[1..];
+        if (header[0].Length > 0 && body.Any(row => row[0] == header[0]))
+        {
+            // R writes no corner cell above the row names.
+            header = new LatencyRow(header.Line, ["", .. header.Cells]);
+        }
+        else if (cells.IsNumber(header[0]))
+        {
+            throw LatencyError.Expected(
+                header.Line,
+                $"a square with zeros on its diagonal, or three columns (from, to, round trip), found {rows.Length} rows "
+                + $"of up to {cells.Width} cells without names; add a row of headings");
+        }
+
+        scale.AddHeading(header[0], header.Line);
+        foreach (var note in cells.Notes)
+        {
+            Array.ForEach(note.Cells, cell => scale.AddTitle(cell, note.Line));
+        }
+
+        var rowNames = body.Select(row => row[0]).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        int[] columns = [.. Enumerable.Range(1, Math.Max(header.Length, cells.Width) - 1).Where(column => !IsRemarks(column))];
+        int[] placeColumns = [.. columns.Where(column => column < header.Length)];
+        var places = placeColumns.Select(column => ReadPlace(header[column], header.Line, rowNames, scale)).ToImmutableArray();
+        ValidatePlaces(places, header.Line);
+
+        var table = new LatencyTable(places, rows[^1].Line);
+        var rowOfPlace = new Dictionary<int, LatencyRow>();
+        foreach (var row in body.Where(row => !row.HasSameCells(rows[0])))
+        {
+            var from = FindPlace(row, places);
+            if (!rowOfPlace.TryAdd(from, row) && !row.HasSameCells(rowOfPlace[from]))
+            {
+                throw LatencyError.Expected(
+                    row.Line,
+                    $"each name once; {LatencyError.Echo(row[0])} is in line {rowOfPlace[from].Line} too, with other values");
+            }
+
+            if (columns.Skip(places.Length).Any(column => row[column].Length > 0))
+            {
+                throw LatencyError.Expected(row.Line, $"{places.Length} round trips");
+            }
+
+            foreach (var (to, column) in placeColumns.Index())
+            {
+                table.Add(from, to, scale.ToRoundTripMs(row[column], row.Line), row.Line);
+            }
+        }
+
+        return table;
+
+        // The first two columns after the names are always places, so that a wrong cell in them is reported.
+        bool IsRemarks(int column) =>
+            column > 2 && !rowNames.Contains(header[column]) && body.Any(row => cells.IsText(row[column]));
+    }
+
+    /// <summary>
+    /// Completes a square that has names only above its columns, only beside its rows, or nowhere. Places without a
+    /// name are numbered from 1.
+    /// </summary>
+    /// <returns>Null if the cells are no such square.</returns>
+    /// <exception cref="FormatException">The first row and column could be names as well as round trips.</exception>
+    public static ImmutableArray<LatencyRow>? AddMissingNames(LatencyCells cells)
+    {
+        var rows = cells.Rows;
+        var first = rows[0];
+        if (rows.Length == cells.Width && IsSquareOfDelays(rows, cells) && !HasNumbersAsNames(rows))
+        {
+            return AddNames([.. Enumerable.Range(1, rows.Length).Select(LatencyCells.ToLabel)], rows, first.Line);
+        }
+
+        var headings = first.Cells[..first.Length];
+        if (rows.Length == cells.Width + 1 && headings.Length == cells.Width
+            && (headings.All(cells.IsText) || LatencyCells.AreConsecutiveLabels(headings))
+            && IsSquareOfDelays(rows[1..], cells))
+        {
+            return AddNames(headings, rows[1..], first.Line);
+        }
+
+        if (rows.Length + 1 == cells.Width && rows.All(row => cells.IsText(row[0])))
+        {
+            var values = rows.Select(row => new LatencyRow(row.Line, row.Cells[1..])).ToImmutableArray();
+            return IsSquareOfDelays(values, cells) ? AddNames([.. rows.Select(row => row[0])], values, first.Line) : null;
+        }
+
+        return null;
+    }
+
+    private static ImmutableArray<LatencyRow> AddNames(string[] names, ImmutableArray<LatencyRow> rows, int line) =>
+    [
+        new LatencyRow(line, ["", .. names]),
+        .. rows.Select((row, index) => new LatencyRow(row.Line, [names[index], .. row.Cells])),
+    ];
+
+    /// <summary>
+    /// Returns true if each diagonal cell is empty, 0, or the smallest value of a complete row. This tells a square from
+    /// a list of numbered pairs, and from a triangle that lacks its diagonal.
+    /// </summary>
+    private static bool IsSquareOfDelays(ImmutableArray<LatencyRow> rows, LatencyCells cells)
+    {
+        if (rows.Length < 2 || rows[0].Cells.Any(cells.IsText) || rows.Any(row => cells.IsText(row[0])))
+        {
+            return false;
+        }
+
+        return rows.Index().All(row => IsDiagonal(row.Item, row.Index));
+
+        bool IsDiagonal(LatencyRow row, int column) =>
+            LatencyCells.IsMissing(row[column])
+            || (cells.Numbers.Read(row[column]) is { } own
+                && (own == 0 || (row.Length == rows.Length && row.Cells[..row.Length].All(cell => cells.Numbers.Read(cell) >= own))));
+    }
+
+    /// <summary>Returns true if the first row and column of a square of numbers are the ids of places.</summary>
+    /// <exception cref="FormatException">They could be round trips as well.</exception>
+    private static bool HasNumbersAsNames(ImmutableArray<LatencyRow> rows)
+    {
+        var corner = rows[0][0];
+        var ids = rows[0].Cells[1..rows[0].Length];
+        var couldBeIds = ids.Length > 1
+            && ids.All(id => id.Length > 0 && id.All(char.IsAsciiDigit))
+            && ids.Distinct().Count() == ids.Length
+            && ids.ToHashSet().SetEquals(rows.Skip(1).Select(row => row[0]));
+        var areConsecutive = LatencyCells.AreConsecutiveLabels(ids);
+        if (!couldBeIds || (corner.Length > 0 && !areConsecutive))
+        {
+            return false;
+        }
+
+        // An empty corner would be the only empty cell of the diagonal, unless the ids are round trips.
+        if (corner.Length == 0 && (areConsecutive || rows[1][1].Length > 0))
+        {
+            return true;
+        }
+
+        throw LatencyError.Expected(
+            rows[0].Line,
+            "names of places, but the numbers in the first row and column could also be the round trips of a square "
+            + "without names; if they are names, write ms in the corner, otherwise add a row of names");
+    }
+
+    /// <summary>Returns the place above a column, and passes a unit in the same cell on to the scale.</summary>
+    private static string ReadPlace(string cell, int line, HashSet<string> rowNames, LatencyScale scale)
+    {
+        var heading = ColumnHeading.Of(cell);
+        var endsWithUnit = heading.Seconds <= 1 && (rowNames.Contains(heading.Name) || heading.Unit == "ms");
+        if (rowNames.Contains(cell) || !endsWithUnit)
+        {
+            return cell;
+        }
+
+        scale.AddTitle($"({heading.Unit})", line);
+        return heading.Name;
+    }
+
+    private static void ValidatePlaces(ImmutableArray<string> places, int line)
+    {
+        if (places.IsEmpty || places.Contains(""))
+        {
+            throw LatencyError.Expected(line, "names of places in the first row");
+        }
+
+        if (places.Length > LatencyTable.MaximumPlaces)
+        {
+            throw LatencyError.TooManyPlaces(line);
+        }
+
+        if (places.GroupBy(place => place).FirstOrDefault(same => same.Count() > 1) is { } repeated)
+        {
+            throw LatencyError.Expected(line, $"each name once, found '{LatencyError.Echo(repeated.Key)}' twice");
+        }
+    }
+
+    private static int FindPlace(LatencyRow row, ImmutableArray<string> places)
+    {
+        var index = places.Contains(row[0]) ? places.IndexOf(row[0]) : places.IndexOf(row[0], StringComparer.OrdinalIgnoreCase);
+        return index >= 0
+            ? index
+            : throw LatencyError.Expected(row.Line, $"the name of a place above the columns, found '{LatencyError.Echo(row[0])}'");
+    }
+}
