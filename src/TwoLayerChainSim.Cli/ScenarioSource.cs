@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Cli;
@@ -9,11 +10,21 @@ internal static class ScenarioSource
     private static readonly (string Key, int Most)[] QuickLimits =
         [("replications", 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
 
+    private static readonly ConditionalWeakTable<ParseResult, ResolvedScenario> Substitutes = [];
+
+    /// <summary>Makes a parsed command run this scenario, in place of the one that its file and options give.</summary>
+    public static void Substitute(ParseResult parsed, ResolvedScenario scenario) => Substitutes.Add(parsed, scenario);
+
     /// <summary>The scenario with the options applied, or what is wrong.</summary>
     /// <param name="file">Scenario file; null for the built-in scenario.</param>
     /// <param name="own">What the verb itself sets, whatever the options say.</param>
     public static ScenarioReadResult Read(string? file, ParseResult parsed, params IEnumerable<ScenarioOverride> own)
     {
+        if (Substitutes.TryGetValue(parsed, out var substitute))
+        {
+            return new ScenarioReadResult(substitute, []);
+        }
+
         var overrides = SharedOptions.Overrides(parsed)
             .Where(set => own.All(mine => mine.Key != ScenarioKeys.NameOf(set.Key))).Concat(own).ToList();
         var result = file is null

@@ -1,30 +1,81 @@
 namespace TwoLayerChainSim.Cli.Verbs;
 
-/// <summary><c>collect DIR...</c>: one result folder of the parts of a study, as a single machine would have written it.</summary>
+/// <summary>The command <c>collect DIR...</c>, which merges the parts of a study into one result folder.</summary>
+/// <remarks>
+/// It merges the parts' journals and then repeats their command with <c>--resume</c> and their settings. That command
+/// finds every run finished, and only writes the tables and the report.
+/// </remarks>
 internal sealed class CollectVerb : IVerb
 {
+    private readonly Argument<string[]> _folders = new("folders")
+    {
+        Description = "The parts' folders, or their parent folder",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<string> _output = new("--output")
+    {
+        Description = "New folder for the results",
+        HelpName = "dir",
+        Required = true,
+    };
+
+    private readonly Option<string?> _data =
+        SharedOptions.Text("--data", "Folder of the data set that the parts used, if it has moved", "dir");
+
     public Command Create()
     {
-        var folders = new Argument<string[]>("folders")
-        {
-            Description = "The parts' folders, or their parent folder",
-            Arity = ArgumentArity.OneOrMore,
-        };
-        var output = new Option<string>("--output") { Description = "New folder for the results", HelpName = "dir", Required = true };
         var command = new VerbCommand(
-            "collect", "Merges the parts of a study (--part) into one result folder", "collect parts --output results", folders,
-            [output, SharedOptions.Format, SharedOptions.Progress]);
-        command.SetAction((parsed, cancellation) =>
-        {
-            var into = parsed.GetRequiredValue(output);
-            string[] again =
-            [
-                .. PartFolder.Collect(parsed.GetRequiredValue(folders), into), "--resume", "--output", into,
-                "--format", parsed.GetValue(SharedOptions.Format)!, "--progress", parsed.GetValue(SharedOptions.Progress)!,
-            ];
-            var verb = parsed.RootCommandResult.Command.Parse(again, parsed.Configuration);
-            return verb.InvokeAsync(parsed.InvocationConfiguration, cancellation);
-        });
+            "collect",
+            "Merges the parts of a study (--part) into one result folder",
+            "collect parts --output results",
+            _folders,
+            [_output, _data, SharedOptions.Format, SharedOptions.Progress]);
+        command.SetAction(CollectAsync);
         return command;
+    }
+
+    private async Task<int> CollectAsync(ParseResult parsed, CancellationToken cancellation)
+    {
+        var parts = PartFolder.ReadStudy(parsed.GetRequiredValue(_folders));
+        var output = parsed.GetRequiredValue(_output);
+        var resume = ParseResumeCommand(parts[0], output, parsed);
+        PartFolder.MergeJournals(parts, output);
+        try
+        {
+            ScenarioSource.Substitute(resume, RecoverScenario(parts[0], resume, parsed.GetValue(_data)));
+            return await resume.InvokeAsync(parsed.InvocationConfiguration, cancellation);
+        }
+        catch (Exception failure) when (failure is InputException or ResultFolderException { IsBadInput: true })
+        {
+            // The parts still have every run. Leave the folder empty, so that the same command can be repeated.
+            File.Delete(Path.Combine(output, ReplicationJournal.FileName));
+            throw new InputException($"{failure.Message}\n{PartScenario.InputAdvice}", failure);
+        }
+    }
+
+    private static ParseResult ParseResumeCommand(PartFolder part, string output, ParseResult parsed)
+    {
+        string[] arguments =
+        [
+            .. part.Note.Arguments,
+            "--resume",
+            "--output", output,
+            "--format", parsed.GetValue(SharedOptions.Format)!,
+            "--progress", parsed.GetValue(SharedOptions.Progress)!,
+        ];
+        var resume = parsed.RootCommandResult.Command.Parse(arguments, parsed.Configuration);
+        return resume.Errors is [var error, ..]
+            ? throw new InputException($"{Path.Combine(part.Folder, PartNote.FileName)}: {error.Message}")
+            : resume;
+    }
+
+    private static ResolvedScenario RecoverScenario(PartFolder part, ParseResult resume, string? dataFolder)
+    {
+        ScenarioOverride[] movedData = dataFolder is null ? [] : [new("learning.data-directory", dataFolder, "--data")];
+        var fileArgument = resume.CommandResult.Command.Arguments.OfType<Argument<string?>>().FirstOrDefault();
+        var file = fileArgument is null ? null : resume.GetValue(fileArgument);
+        var original = ScenarioSource.Read(file, resume, movedData).Scenario;
+        return PartScenario.Recover(part, original, file, [.. movedData, .. SharedOptions.Overrides(resume)]);
     }
 }

@@ -46,6 +46,12 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     public string? Before { get; init; }
 
     /// <summary>
+    /// For a setting with <see cref="Before"/>, the first model revision that had it. A config.yaml that an earlier
+    /// revision stored gets that value. Revisions count the releases from 0. Default 1.
+    /// </summary>
+    public int SinceRevision { get; init; } = 1;
+
+    /// <summary>
     /// When the setting changes anything, in terms of other keys, such as <c>learning.partition=dirichlet and learning.mode=real</c>:
     /// clauses joined by <c>and</c>, each of which is <c>key=word</c>, <c>key=word|word</c>, <c>key!=word</c> or several of these joined
     /// by <c>or</c>. Empty when it always does. Users who set it in vain are told, and tests try it where it acts.

@@ -81,7 +81,7 @@ internal sealed class ResolvedScenario
     /// </summary>
     public string ToYaml()
     {
-        var yaml = new StringBuilder(FirstLine + "\n");
+        var yaml = new StringBuilder($"{FirstLine}\n{ModelRevision.Comment}\n");
         var section = "";
         var varies = Settings.Compare is not { Variants.IsEmpty: true, WhatIf.IsEmpty: true, HasEdge: false };
         foreach (var (key, value, origin) in Portable)

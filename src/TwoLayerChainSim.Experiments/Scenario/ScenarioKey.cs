@@ -41,6 +41,9 @@ internal sealed record ScenarioKey
     /// </summary>
     public string? Before { get; init; }
 
+    /// <summary>The first <see cref="ModelRevision"/> that had a key with <see cref="Before"/>.</summary>
+    public int SinceRevision { get; init; }
+
     public required string Description { get; init; }
 
     /// <summary>Paper and place, or <c>[P]</c> and the reason of this project.</summary>

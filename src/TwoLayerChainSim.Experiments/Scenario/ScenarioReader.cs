@@ -12,7 +12,8 @@ internal readonly record struct ScenarioOverride(string Key, string Value, strin
 internal sealed record ScenarioReadResult(ResolvedScenario? Scenario, ImmutableArray<ScenarioDiagnostic> Diagnostics);
 
 /// <summary>
-/// Reads scenarios: YAML to a node tree, nodes to typed values by the table of keys, all errors at once.
+/// The reader of scenarios. It parses YAML, converts the values according to the table of keys, and reports all errors
+/// at once.
 /// </summary>
 internal static class ScenarioReader
 {
@@ -21,32 +22,57 @@ internal static class ScenarioReader
     {
         var diagnostics = new DiagnosticList();
         return ScenarioText.LoadOrShipped(file, isGame: false, diagnostics) is { } text
-            ? Read(text, file, overrides, diagnostics)
-            : new(null, [.. diagnostics.Sorted()]);
+            ? Read(text, file, GetFolder(file), overrides, diagnostics)
+            : new ScenarioReadResult(null, [.. diagnostics.Sorted()]);
     }
 
     /// <param name="file">Name for messages; its folder is the base of relative paths.</param>
     public static ScenarioReadResult ReadText(string text, string file, params IEnumerable<ScenarioOverride> overrides) =>
-        Read(text, file, overrides, new DiagnosticList());
+        ReadText(text, file, GetFolder(file), overrides);
+
+    /// <param name="file">Name for messages.</param>
+    /// <param name="folder">The base of relative paths.</param>
+    public static ScenarioReadResult ReadText(
+        string text, string file, string folder, IEnumerable<ScenarioOverride> overrides) =>
+        Read(text, file, Path.GetFullPath(folder), overrides, new DiagnosticList());
+
+    private static string GetFolder(string file) => Path.GetDirectoryName(Path.GetFullPath(file)) ?? ".";
 
     private static ScenarioReadResult Read(
-        string text, string file, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics)
+        string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics)
     {
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
         var root = YamlTree.Parse(text, file, isFile: true, diagnostics);
         if (root is SectionNode section)
         {
-            binder.BindDocument(section, Path.GetDirectoryName(Path.GetFullPath(file)) ?? ".");
+            binder.BindDocument(section, folder);
         }
         else if (!diagnostics.HasErrors)
         {
             diagnostics.Error(
-                root?.Origin ?? new(file), "", root is null ? "is empty" : $"found {root.Quoted} at the top level",
-                "keys such as 'name: my-study' (an empty scenario is written {})");
+                root?.Origin ?? new ValueOrigin(file),
+                key: "",
+                problem: root is null ? "is empty" : $"found {root.Quoted} at the top level",
+                allowed: "keys such as 'name: my-study' (an empty scenario is written {})");
+        }
+
+        // Revision 0 had no environments, so ScenarioDefaults supplies its former values in place of an environment's.
+        var storedRevision = ModelRevision.Find(text);
+        if (storedRevision > 0)
+        {
+            binder.BindFormerValues(storedRevision.Value, file);
         }
 
         binder.BindOverrides(overrides);
         binder.BindName(file);
-        return ScenarioResolver.Resolve(binder.Written, diagnostics);
+        var result = ScenarioResolver.Resolve(binder.Written, diagnostics);
+        if (storedRevision is { } revision && result.Scenario is { } scenario
+            && ModelRevision.DescribeCorrections(revision, scenario, text) is { } corrections)
+        {
+            var warning = new ScenarioDiagnostic(Severity.Warning, new ValueOrigin(file), Key: "", corrections);
+            return result with { Diagnostics = result.Diagnostics.Add(warning) };
+        }
+
+        return result;
     }
 }

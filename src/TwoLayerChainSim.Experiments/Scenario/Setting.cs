@@ -93,6 +93,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
                 : type == typeof(double) || type == typeof(float) ? KeyKind.Number : KeyKind.Whole,
             Default = Text(initial, dimension, setting),
             Before = setting.Before,
+            SinceRevision = setting.SinceRevision,
             Description = setting.Meaning,
             Source = setting.Source,
             Dimension = dimension,

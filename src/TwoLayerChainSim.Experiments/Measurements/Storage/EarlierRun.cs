@@ -35,7 +35,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         try
         {
             var manifest = ResultJson.Read<Manifest>(Encoding.UTF8.GetString(listed));
-            var basis = ResultBasis.Of(manifest.Version, manifest.SweptKeys, Encoding.UTF8.GetString(config));
+            var basis = ResultBasis.Create(manifest.Version, manifest.SweptKeys, Encoding.UTF8.GetString(config));
             return new(basis, manifest);
         }
         catch (JsonException)
@@ -106,7 +106,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     public void RequireSame(string basis, string otherwise)
     {
         const int most = 5;
-        var different = ResultBasis.Differences(Basis, basis);
+        var different = ResultBasis.DescribeDifferences(Basis, basis);
         if (different.Count > 0)
         {
             var others = different.Count > most ? $"; and {different.Count - most} more" : string.Empty;

@@ -2,48 +2,90 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>What results follow from, a line each, and how that of two runs differs.</summary>
+/// <summary>
+/// The basis of a result: a text with everything that determines its numbers. It has one line with the tool's version,
+/// one with the swept keys, and then config.yaml.
+/// </summary>
 internal static class ResultBasis
 {
     private const string VersionKey = "version";
     private const string SweptKeysKey = "keys that the verb sweeps";
+    private const string Absent = "absent";
 
-    /// <summary>What keys have that nobody wrote, and that were not there when an earlier version wrote its results.</summary>
-    private static readonly Lazy<Dictionary<string, string>> Defaults = new(() =>
-        ScenarioReader.ReadText("{}", "defaults.yaml").Scenario!.Values.ToDictionary(value => value.Key.Path, value => value.Value.Yaml));
+    /// <summary>Keys that a study fills in when it starts, from the files and programs that it reads.</summary>
+    private static readonly string[] RecordedKeys =
+        [InputFiles.Key, "learning.data-name", "learning.data-sha256", "learning.program-sha256"];
 
-    /// <param name="sweptKeys">Names of the swept columns; they tell verbs apart.</param>
+    /// <param name="sweptKeys">Names of the swept columns; they differ between commands.</param>
     /// <param name="configYaml">The resolved configuration.</param>
-    public static string Of(string version, IEnumerable<string> sweptKeys, string configYaml) =>
+    public static string Create(string version, IEnumerable<string> sweptKeys, string configYaml) =>
         $"{VersionKey}: {version}\n{SweptKeysKey}: [{string.Join(", ", sweptKeys)}]\n{configYaml}";
 
-    /// <summary>
-    /// The keys with another value, a phrase each. The version is none of them: what differs between builds is compared elsewhere, and an
-    /// earlier one may have had fewer keys, or other names for them.
-    /// </summary>
-    public static IReadOnlyList<string> Differences(string before, string now)
+    public static string GetConfigYaml(string basis) => basis.Split('\n', 3)[^1];
+
+    /// <summary>Describes each key that has another value now, such as "seed was 9, is 1".</summary>
+    /// <remarks>
+    /// The version is not compared; <see cref="ToolBuild"/> is. A key that the earlier version did not have may keep
+    /// its former behaviour or have today's default; <see cref="HasChangedDefaults"/> tells the two apart.
+    /// </remarks>
+    public static IReadOnlyList<string> DescribeDifferences(string earlierBasis, string basis)
     {
-        var (was, isNow) = (Entries(before), Entries(now));
-        return
-        [
-            .. from key in was.Keys.Union(isNow.Keys)
-               where key != VersionKey && !(key == InputFiles.Key && !was.ContainsKey(key))
-               let change = (Was: Value(was, key), Is: Value(isNow, key))
-               where change.Was != change.Is && !AreOneFile(key, change.Was, change.Is)
-               select $"{key} was {change.Was}, is {change.Is}",
-        ];
+        var earlier = ReadEntries(earlierBasis);
+        var current = ReadEntries(basis);
+        var differences = new List<string>();
+        foreach (var key in earlier.Keys.Union(current.Keys).Where(key => key != VersionKey))
+        {
+            var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key);
+            var value = current.GetValueOrDefault(key) ?? GetFormerValue(key);
+            var isNewKeyAtDefault = !earlier.ContainsKey(key) && (key == InputFiles.Key || value == GetDefault(key));
+            if (!isNewKeyAtDefault && !AreSameValue(key, earlierValue, value))
+            {
+                differences.Add($"{key} was {earlierValue}, is {value}");
+            }
+        }
+
+        return differences;
     }
 
-    private static string Value(Dictionary<string, string> entries, string key) =>
-        entries.GetValueOrDefault(key) ?? Defaults.Value.GetValueOrDefault(key, "absent");
+    /// <summary>Returns true if a key that the earlier version did not have now changes the runs.</summary>
+    public static bool HasChangedDefaults(string earlierBasis, string basis)
+    {
+        var earlier = ReadEntries(earlierBasis);
+        return ReadEntries(basis).Any(entry => !earlier.ContainsKey(entry.Key)
+            && ScenarioKeys.IsKey(entry.Key) && !RecordedKeys.Contains(entry.Key)
+            && entry.Value != GetFormerValue(entry.Key));
+    }
 
-    /// <summary>The first results had the whole path of a file.</summary>
-    private static bool AreOneFile(string key, string was, string now) =>
-        ScenarioKeys.IndexOf(key) is >= 0 and var index && ScenarioKeys.All[index].Kind == KeyKind.File
-        && Path.IsPathRooted(was.Trim('"')) && Path.GetFileName(was.Trim('"')) == Path.GetFileName(now.Trim('"'));
+    /// <summary>Returns true if a scenario that has not run yet has exactly the settings of a stored config.yaml.</summary>
+    public static bool HasSameSettings(string storedYaml, ResolvedScenario scenario)
+    {
+        var stored = ReadEntries(storedYaml);
+        return ReadEntries(scenario.ToYaml()).All(entry => RecordedKeys.Contains(entry.Key)
+            || AreSameValue(entry.Key, stored.GetValueOrDefault(entry.Key) ?? GetFormerValue(entry.Key), entry.Value));
+    }
 
-    /// <summary>Dotted keys with their values, by the names that they have now; the items of a list are the value of its key.</summary>
-    private static Dictionary<string, string> Entries(string basis)
+    /// <summary>Returns the value with which a version without this key ran.</summary>
+    private static string GetFormerValue(string key) =>
+        ScenarioKeys.IsKey(key) && ScenarioKeys.Of(key).Before is { } before ? before : GetDefault(key);
+
+    private static string GetDefault(string key) =>
+        ScenarioKeys.IsKey(key) ? ResolvedScenario.Default[key].Value.Yaml : Absent;
+
+    private static bool AreSameValue(string key, string earlierValue, string value)
+    {
+        if (earlierValue == value)
+        {
+            return true;
+        }
+
+        // The first release stored the whole path of a file; later ones store its name.
+        var earlierPath = earlierValue.Trim('"');
+        return ScenarioKeys.IsKey(key) && ScenarioKeys.Of(key).Kind == KeyKind.File
+            && Path.IsPathRooted(earlierPath) && Path.GetFileName(earlierPath) == Path.GetFileName(value.Trim('"'));
+    }
+
+    /// <summary>Reads the dotted keys and their values, with renamed keys and words under their current names.</summary>
+    private static Dictionary<string, string> ReadEntries(string basis)
     {
         var entries = new Dictionary<string, string>();
         var section = string.Empty;
@@ -55,17 +97,20 @@ internal static class ResultBasis
             }
             else if (line.StartsWith('-'))
             {
+                // The items of a list together are the value of its key.
                 entries[section] = entries.GetValueOrDefault(section) + line;
             }
-            else if (line.IndexOf(": ", StringComparison.Ordinal) is > 0 and var end)
+            else if (line.Split(": ", 2) is [{ Length: > 0 } name, var value])
             {
-                var key = ScenarioKeys.NameOf(line[0] == ' ' ? $"{section}.{line[..end].Trim()}" : line[..end]);
-                entries[key] = key == SweptKeysKey
-                    ? $"[{string.Join(", ", line[(end + 3)..^1].Split(", ").Select(ScenarioKeys.NameOf))}]"
-                    : ScenarioKeys.WordOf(key, line[(end + 2)..]);
+                var isInSection = name[0] == ' ';
+                var key = ScenarioKeys.NameOf(isInSection ? $"{section}.{name.Trim()}" : name);
+                entries[key] = key == SweptKeysKey ? RenameKeys(value) : ScenarioKeys.WordOf(key, value);
             }
         }
 
         return entries;
     }
+
+    private static string RenameKeys(string list) =>
+        $"[{string.Join(", ", list.Trim('[', ']').Split(", ").Select(ScenarioKeys.NameOf))}]";
 }

@@ -38,7 +38,14 @@ internal sealed class ResultFolder : IDisposable
 
     public string Path { get; }
 
-    public ResultPlan Plan { get; }
+    /// <summary>The plan of the study. If another build made all its runs, the configuration is that build's.</summary>
+    public ResultPlan Plan { get; private set; }
+
+    /// <summary>
+    /// True if all runs were made by a build whose model may differ. Simulating one of them again, for the episode
+    /// player or to explain a delay, could then show a run that never happened.
+    /// </summary>
+    public bool HasRunsOfAnotherModel { get; private set; }
 
     /// <summary>Numbers that are kept in memory, by default some 40 MB; those of later runs are read from the journal.</summary>
     public int MostNumbersInMemory { get; set; } = 1_000_000;
@@ -208,6 +215,7 @@ internal sealed class ResultFolder : IDisposable
     private ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
         Read(ReplicationJournal.FileName, journal => ReplicationJournal.MeasurementsAt(journal, start, length)));
 
+    /// <summary>Starts the journal, with the finished runs of an earlier command if the folder has any.</summary>
     private void Begin(Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
         var earlier = EarlierRun.In(Path, _store);
@@ -220,27 +228,46 @@ internal sealed class ResultFolder : IDisposable
 
         // An earlier version may have had fewer keys, and so another hash of the same configuration.
         KeptRun[] kept = [.. (earlier?.Kept ?? []).Select(run => run with { Result = run.Result.In(Plan.Configuration) })];
-        if (kept.Length > 0 && (Plan.IsOpen || Plan.Runs.Except(kept.Select(run => run.Result.Run)).Any()))
+        var build = ToolVersion.Build;
+        if (earlier is not null && kept.Length > 0)
         {
-            earlier!.RequireSameBuild(
-                ToolVersion.Build, $"--resume cannot continue {Path} (--force moves it aside)",
-                () => objection([.. kept.Select(run => run.Result)]));
+            ReplicationResult[] results = [.. kept.Select(run => run.Result)];
+            var needsMoreRuns = Plan.IsOpen || Plan.Runs.Except(results.Select(result => result.Run)).Any();
+            if (needsMoreRuns || ResultBasis.HasChangedDefaults(earlier.Basis, Plan.Basis))
+            {
+                earlier.RequireSameBuild(
+                    ToolVersion.Build, $"--resume cannot continue {Path} (--force moves it aside)", () => objection(results));
+            }
+
+            // This build adds no run, so the folder goes on naming the settings and the build that made the numbers.
+            if (!needsMoreRuns && earlier.Build != ToolVersion.Build)
+            {
+                Plan = Plan with { ConfigYaml = ResultBasis.GetConfigYaml(earlier.Basis) };
+                HasRunsOfAnotherModel = earlier.Build?.Model != ToolVersion.Build.Model;
+                build = earlier.Build;
+            }
         }
 
-        // Anew, because the old journal may be torn; and before the manifest goes, so that the folder stays known.
-        var moved = new List<KeptRun>();
-        (_journalLength, _) = WriteWhole(Full(ReplicationJournal.FileName), journal =>
-        {
-            journal.Write(ReplicationJournal.Head(Plan.Basis, ToolVersion.Build));
-            moved.AddRange(ReplicationJournal.Copy(kept, Full(ReplicationJournal.FileName), _store, journal));
-        });
+        RewriteJournal(kept, build);
         Delete(Manifest.FileName);
-        foreach (var run in moved)
+        Write(ConfigName, Plan.ConfigYaml);
+    }
+
+    /// <summary>Replaces the journal, whose last line may be incomplete, by one with the given runs.</summary>
+    /// <remarks>Call it before deleting the manifest: without both, the folder is not recognised as a result.</remarks>
+    private void RewriteJournal(KeptRun[] kept, ToolBuild? build)
+    {
+        var path = Full(ReplicationJournal.FileName);
+        var copied = new List<KeptRun>();
+        (_journalLength, _) = WriteWhole(path, journal =>
+        {
+            journal.Write(ReplicationJournal.Head(Plan.Basis, build));
+            copied.AddRange(ReplicationJournal.Copy(kept, path, _store, journal));
+        });
+        foreach (var run in copied)
         {
             _results[run.Result.Run] = OnDisk(run.Result, run.Start, run.Length);
         }
-
-        Write(ConfigName, Plan.ConfigYaml);
     }
 
     private void AppendToJournal(byte[] line)

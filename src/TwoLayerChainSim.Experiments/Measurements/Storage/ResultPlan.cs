@@ -25,19 +25,18 @@ internal sealed record ResultPlan
         }
 
         (Scenario, ConfigYaml, SweptKeys, Runs) = (scenario, configYaml, [.. sweptKeys], [.. runs]);
-        ConfigSha256 = FileHash.Of(Encoding.UTF8.GetBytes(configYaml));
     }
 
     public string Scenario { get; }
 
-    public string ConfigYaml { get; }
+    public string ConfigYaml { get; init; }
 
-    public string ConfigSha256 { get; }
+    public string ConfigSha256 => FileHash.Of(Encoding.UTF8.GetBytes(ConfigYaml));
 
     public IReadOnlyList<string> SweptKeys { get; }
 
     /// <summary>What the results follow from, a line each: two plans with the same basis lead to the same bytes.</summary>
-    public string Basis => ResultBasis.Of(ToolVersion.Text, SweptKeys, ConfigYaml);
+    public string Basis => ResultBasis.Create(ToolVersion.Text, SweptKeys, ConfigYaml);
 
     /// <summary>Known beforehand; none where <see cref="IsOpen"/>.</summary>
     public IReadOnlyList<RunKey> Runs { get; }

@@ -46,17 +46,12 @@ public sealed record ResultTable(
     public string ToCsv()
     {
         using var text = new MemoryStream();
-        WriteTo(text);
+        WriteCsv(text);
         return Encoding.UTF8.GetString(text.GetBuffer(), 0, (int)text.Length);
     }
 
-    /// <summary>Writes the exact table to a file.</summary>
-    /// <param name="path">Path of the file in it.</param>
-    /// <returns>Its entry in the data dictionary.</returns>
-    internal TableDescription WriteTo(ResultFolder folder, string path) => new(
-        folder.Write(path, WriteTo), Title, Columns, [.. Columns.Take(KeyColumns).Select(column => column.Name)]);
-
-    private int WriteTo(Stream text) => Csv.Write(text, Columns, Rows.Select(row => row.AsEnumerable()));
+    /// <summary>Writes the table as CSV, without rounding, and returns the number of rows.</summary>
+    internal int WriteCsv(Stream text) => Csv.Write(text, Columns, Rows.Select(row => row.AsEnumerable()));
 }
 
 /// <summary>A text, a number, or nothing.</summary>

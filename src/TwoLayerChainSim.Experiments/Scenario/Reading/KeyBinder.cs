@@ -39,6 +39,19 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
     }
 
+    /// <summary>Gives the keys that came after a stored config.yaml the values with which its revision ran.</summary>
+    public void BindFormerValues(int revision, string file)
+    {
+        foreach (var (index, key) in table.Keys.Index())
+        {
+            if (key.Before is { } before && key.SinceRevision > revision && _written[index] is null)
+            {
+                var node = YamlTree.ParseValue(before, file, diagnostics, key.Path)!;
+                _written[index] = new WrittenValue(node, new ValueOrigin(file), Folder: null);
+            }
+        }
+    }
+
     public void BindDocument(SectionNode root, string folder)
     {
         var seen = new Dictionary<string, ValueOrigin>();

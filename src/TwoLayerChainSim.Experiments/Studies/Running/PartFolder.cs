@@ -4,97 +4,136 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>What the folder of a part says beside its journal.</summary>
-/// <param name="Arguments">The command without what is of this machine; all parts and the collection have the same.</param>
-/// <param name="Runs">Runs that it is to have.</param>
+/// <summary>The file part.json, which says which part of which study a folder holds.</summary>
+/// <param name="Arguments">The command line without the options that concern one machine, such as --threads.</param>
+/// <param name="Part">Number of this part, from 1.</param>
+/// <param name="Of">Number of parts.</param>
+/// <param name="Runs">Number of runs that this part has when it is finished.</param>
 internal sealed record PartNote(ImmutableArray<string> Arguments, int Part, int Of, int Runs)
 {
     public const string FileName = "part.json";
 }
 
-/// <summary>The folders of the parts of a study, and one made of all.</summary>
-internal static class PartFolder
+/// <summary>The folder that one machine wrote for its part (<c>--part k/n</c>) of a study.</summary>
+/// <param name="Journal">The settings, the build and the finished runs of the part.</param>
+internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journal)
 {
-    /// <summary>
-    /// Puts the runs of all parts into a new folder, in which the same command with <c>--resume</c> has nothing left to run.
-    /// </summary>
-    /// <param name="folders">Folders of parts, or folders in which these are.</param>
-    /// <returns>The command.</returns>
-    /// <exception cref="InputException">The parts are of different studies, or some runs are missing.</exception>
-    public static ImmutableArray<string> Collect(IEnumerable<string> folders, string output)
+    private static readonly DiskStore Store = new();
+
+    /// <summary>Reads all parts of one study, in the order of their numbers.</summary>
+    /// <param name="folders">Folders of parts, or folders that contain them.</param>
+    /// <exception cref="InputException">The parts belong to different studies or builds, or runs are missing.</exception>
+    public static ImmutableArray<PartFolder> ReadStudy(IReadOnlyList<string> folders)
     {
-        var store = new DiskStore();
-        var parts = folders.SelectMany(Parts).Select(folder => (Folder: folder, Note: Read(folder), Run: EarlierRun.In(folder, store)
-            ?? throw new InputException($"{folder} has no runs"))).OrderBy(part => part.Note.Part).ToArray();
-        if (parts.Length == 0)
+        ImmutableArray<PartFolder> parts = [.. folders.SelectMany(FindParts).Select(Read).OrderBy(part => part.Note.Part)];
+        if (parts.IsEmpty)
         {
             throw new InputException($"there is no part of a study in {string.Join(", ", folders)}");
         }
 
-        var first = parts[0];
-        foreach (var (folder, note, run) in parts)
+        foreach (var part in parts)
         {
-            if (note.Of != first.Note.Of)
-            {
-                throw new InputException($"{first.Folder} is one of {first.Note.Of} parts, {folder} one of {note.Of}");
-            }
-
-            run.RequireSame(first.Run.Basis, $"{folder} does not belong to {first.Folder}");
-            if (run.Build != first.Run.Build)
-            {
-                throw new InputException(run.Build is null || first.Run.Build is null
-                    ? $"{folder} and {first.Folder} were made by different versions, whose numbers may differ"
-                    : $"{folder} was made by another build ({run.Build.Beside(first.Run.Build)}) than {first.Folder} "
-                        + $"({first.Run.Build.Beside(run.Build)}), and their numbers may differ");
-            }
+            part.RequireSameStudy(parts[0]);
         }
 
-        if (parts.GroupBy(part => part.Note.Part).FirstOrDefault(same => same.Count() > 1) is { } twice)
-        {
-            throw new InputException($"part {twice.Key} is there twice: {string.Join(", ", twice.Select(part => part.Folder))}");
-        }
+        RequireComplete(parts);
+        return parts;
+    }
 
-        var kept = parts.ToDictionary(part => part.Note.Part, part => (part.Folder, part.Run.Kept, part.Note.Runs));
-        var missing = Enumerable.Range(1, first.Note.Of)
-            .Where(number => !kept.TryGetValue(number, out var part) || part.Kept.Count < part.Runs).ToArray();
-        if (missing.Length > 0)
-        {
-            throw new InputException(
-                $"of {first.Note.Of} parts these are missing or not finished: {string.Join(",", missing)}; "
-                + "submit them again with --resume");
-        }
-
+    /// <summary>Writes the runs of all parts into one journal, from which <c>--resume</c> has nothing left to run.</summary>
+    /// <param name="output">A new or empty folder.</param>
+    /// <exception cref="InputException">The folder is not empty.</exception>
+    public static void MergeJournals(ImmutableArray<PartFolder> parts, string output)
+    {
         if (Directory.Exists(output) && Directory.EnumerateFileSystemEntries(output).Any())
         {
             throw new InputException($"{output} is not empty; name another folder");
         }
 
         Directory.CreateDirectory(output);
-        using var journal = new StoreStream(store, Path.Combine(output, ReplicationJournal.FileName));
-        journal.Write(ReplicationJournal.Head(first.Run.Basis, first.Run.Build));
-        foreach (var part in kept.Values)
+        using var merged = new StoreStream(Store, Path.Combine(output, ReplicationJournal.FileName));
+        merged.Write(ReplicationJournal.Head(parts[0].Journal.Basis, parts[0].Journal.Build));
+        foreach (var part in parts)
         {
-            ReplicationJournal.Copy(part.Kept, Path.Combine(part.Folder, ReplicationJournal.FileName), store, journal);
+            ReplicationJournal.Copy(part.Journal.Kept, Path.Combine(part.Folder, ReplicationJournal.FileName), Store, merged);
         }
 
-        journal.Complete();
-        return first.Note.Arguments;
+        merged.Complete();
     }
 
-    private static IEnumerable<string> Parts(string folder) => File.Exists(Path.Combine(folder, PartNote.FileName)) ? [folder]
-        : !Directory.Exists(folder) ? throw new InputException($"there is no folder {folder}")
-        : Directory.EnumerateDirectories(folder).Where(inner => File.Exists(Path.Combine(inner, PartNote.FileName)));
+    private static IEnumerable<string> FindParts(string folder)
+    {
+        if (!Directory.Exists(folder))
+        {
+            throw new InputException($"there is no folder {folder}");
+        }
 
-    private static PartNote Read(string folder)
+        return IsPart(folder) ? [folder] : Directory.EnumerateDirectories(folder).Where(IsPart);
+
+        static bool IsPart(string folder) => File.Exists(Path.Combine(folder, PartNote.FileName));
+    }
+
+    private static PartFolder Read(string folder)
     {
         var file = Path.Combine(folder, PartNote.FileName);
+        PartNote note;
         try
         {
-            return ResultJson.Read<PartNote>(File.ReadAllText(file, Encoding.UTF8));
+            note = ResultJson.Read<PartNote>(File.ReadAllText(file, Encoding.UTF8));
         }
-        catch (JsonException e)
+        catch (JsonException exception)
         {
-            throw new InputException($"{file} cannot be read: {e.Message}");
+            throw new InputException($"{file} cannot be read: {exception.Message}");
+        }
+
+        if (note.Arguments.IsDefaultOrEmpty || note.Part < 1 || note.Part > note.Of)
+        {
+            throw new InputException($"{file} lacks the command or the number of the part; copy the part again");
+        }
+
+        var journal = EarlierRun.In(folder, Store) ?? throw new InputException($"{folder} has no runs");
+        return new PartFolder(folder, note, journal);
+    }
+
+    private void RequireSameStudy(PartFolder first)
+    {
+        if (Note.Of != first.Note.Of)
+        {
+            throw new InputException($"{first.Folder} is one of {first.Note.Of} parts, {Folder} one of {Note.Of}");
+        }
+
+        Journal.RequireSame(first.Journal.Basis, $"{Folder} does not belong to {first.Folder}");
+        if (Journal.Build == first.Journal.Build)
+        {
+            return;
+        }
+
+        if (Journal.Build is not { } build || first.Journal.Build is not { } firstBuild)
+        {
+            throw new InputException($"{Folder} and {first.Folder} were made by different versions, whose numbers may differ");
+        }
+
+        throw new InputException(
+            $"{Folder} was made by another build ({build.Beside(firstBuild)}) than {first.Folder} "
+            + $"({firstBuild.Beside(build)}), and their numbers may differ");
+    }
+
+    private static void RequireComplete(ImmutableArray<PartFolder> parts)
+    {
+        if (parts.GroupBy(part => part.Note.Part).FirstOrDefault(same => same.Count() > 1) is { } repeated)
+        {
+            var folders = string.Join(", ", repeated.Select(part => part.Folder));
+            throw new InputException($"part {repeated.Key} is there twice: {folders}");
+        }
+
+        var count = parts[0].Note.Of;
+        var finished = parts.Where(part => part.Journal.Kept.Count >= part.Note.Runs).Select(part => part.Note.Part);
+        int[] missing = [.. Enumerable.Range(1, count).Except(finished)];
+        if (missing.Length > 0)
+        {
+            throw new InputException(
+                $"of {count} parts these are missing or not finished: {string.Join(",", missing)}; "
+                + "submit them again with --resume");
         }
     }
 }

@@ -5,42 +5,53 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// Whether kept runs are those of this build, where nobody knows which build made them: some are made again and must have the same numbers.
+/// The check before <c>--resume</c> continues a journal that does not name its build: a few of its runs are repeated
+/// and must give the same numbers.
 /// </summary>
 internal static class SameModel
 {
-    private const int MostRuns = 8;
+    private const int MaximumRepeatedRuns = 8;
 
-    /// <summary>What speaks against going on, as a part of a sentence; null when nothing does.</summary>
-    /// <param name="kept">The runs that are there.</param>
+    /// <summary>Returns the reason against continuing, as a clause of a sentence; null if there is none.</summary>
+    /// <param name="kept">The runs in the journal.</param>
     /// <param name="planned">All runs of the study.</param>
     public static string? Objection(
-        IReadOnlyList<ReplicationResult> kept, IReadOnlyList<PlannedRun> planned,
-        IReadOnlyDictionary<ResolvedScenario, RunFactory> factories, int threads, CancellationToken cancellation)
+        IReadOnlyList<ReplicationResult> kept,
+        IReadOnlyList<PlannedRun> planned,
+        IReadOnlyDictionary<ResolvedScenario, RunFactory> factories,
+        int threads,
+        CancellationToken cancellation)
     {
-        var numbers = kept.Where(run => run.CensoredBecause is null).ToDictionary(run => run.Run);
-        var again = Some([.. planned.Where(run => numbers.ContainsKey(run.Key))]);
-        var made = new ConcurrentBag<ReplicationResult>();
-        new RunBatch(factories, again, new Progress<ExperimentProgress>()).Execute(_ => false, made.Add, threads, cancellation);
+        var finished = kept.Where(result => result.CensoredBecause is null).ToDictionary(result => result.Run);
+        var sample = ChooseSample(planned.Where(run => finished.ContainsKey(run.Key)));
+
+        var repeated = new ConcurrentBag<ReplicationResult>();
+        var batch = new RunBatch(factories, sample, new Progress<ExperimentProgress>());
+        batch.Execute(_ => false, repeated.Add, threads, cancellation);
         cancellation.ThrowIfCancellationRequested();
-        return made.Count(run => !AreEqual(numbers[run.Run], run)) is > 0 and var others
-            ? $"{others} of {made.Count} runs give different numbers when repeated"
-            : null;
+
+        var different = repeated.Count(result => !HasSameNumbers(finished[result.Run], result));
+        return different > 0 ? $"{different} of {repeated.Count} runs give different numbers when repeated" : null;
     }
 
-    /// <summary>One run of each point as far as there are few, those of other schemes first, and of these the shortest.</summary>
-    private static PlannedRun[] Some(PlannedRun[] runs) =>
-    [
-        .. runs.GroupBy(run => run.Scenario).Select(point => point.MinBy(run => run.Key.Replication)!)
-            .GroupBy(run => run.Key.Scheme).SelectMany(scheme => scheme.OrderBy(run => run.Work).Index())
-            .OrderBy(run => run.Index).Take(MostRuns).Select(run => run.Item),
-    ];
-
-    /// <summary>Whether every number that was kept is still the same; later versions may measure more.</summary>
-    private static bool AreEqual(ReplicationResult kept, ReplicationResult made)
+    /// <summary>Chooses at most one run per point of the study. Schemes take turns, each with its shortest run first.</summary>
+    private static PlannedRun[] ChooseSample(IEnumerable<PlannedRun> runs)
     {
-        var now = made.Measurements.ToDictionary(number => (number.Metric.Name, number.Task, number.Episode), number => number.Value);
-        return kept.Measurements.All(number =>
-            now.TryGetValue((number.Metric.Name, number.Task, number.Episode), out var value) && value == number.Value);
+        var onePerPoint = runs.GroupBy(run => run.Scenario).Select(point => point.MinBy(run => run.Key.Replication)!);
+        var rankedWithinScheme = onePerPoint
+            .GroupBy(run => run.Key.Scheme)
+            .SelectMany(scheme => scheme.OrderBy(run => run.Work).Index());
+        return [.. rankedWithinScheme.OrderBy(ranked => ranked.Index).Take(MaximumRepeatedRuns).Select(ranked => ranked.Item)];
+    }
+
+    /// <summary>Returns true if every kept number is repeated exactly. Later versions may measure more metrics.</summary>
+    private static bool HasSameNumbers(ReplicationResult kept, ReplicationResult repeated)
+    {
+        var values = repeated.Measurements.ToDictionary(GetIdentity, measurement => measurement.Value);
+        return kept.Measurements.All(
+            measurement => values.TryGetValue(GetIdentity(measurement), out var value) && value == measurement.Value);
+
+        static (string Metric, string Task, int? Episode) GetIdentity(Measurement measurement) =>
+            (measurement.Metric.Name, measurement.Task, measurement.Episode);
     }
 }

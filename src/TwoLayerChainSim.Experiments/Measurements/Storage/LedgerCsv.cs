@@ -1,0 +1,33 @@
+namespace TwoLayerChainSim.Experiments.Measurements;
+
+/// <summary>The file verdicts.csv, with one row for each ledger of each finished run.</summary>
+internal static class LedgerCsv
+{
+    /// <summary>Writes the file and returns its entry in the data dictionary.</summary>
+    public static TableDescription WriteTo(ResultFolder folder, IEnumerable<LedgerRow> ledgers)
+    {
+        var sweptKeys = folder.Plan.SweptKeys;
+        var runOrder = Comparer<RunKey>.Create((a, b) => RowOrder.OfRuns(a, b, sweptKeys));
+        var rows = ledgers.OrderBy(row => row.Run, runOrder).ThenBy(row => row.Verdict.Chain, StringComparer.Ordinal);
+        return TableDescription.Write(
+            folder, "verdicts.csv", "how each ledger of each run ended", ListColumns(sweptKeys), rows, "run_id", "ledger");
+    }
+
+    private static Column<LedgerRow>[] ListColumns(IReadOnlyList<string> sweptKeys) =>
+    [
+        RunColumns.RunId<LedgerRow>(row => row.Run),
+        .. RunColumns.Point<LedgerRow>(sweptKeys, row => row.Run.Scheme, (row, key) => row.Run.ValueOf(key)),
+        RunColumns.Replication<LedgerRow>(row => row.Run),
+        new("ledger", "string", "name of the ledger", row => row.Verdict.Chain),
+        new("verdict", "string", "safe-and-live, no-progress or diverged",
+            row => KeyChoice.Word(row.Verdict.Kind.ToString())),
+        new("no_progress_since_s", "number", "instant of the last progress in s; empty unless there was none since",
+            row => row.Verdict.NoProgressSince?.TotalSeconds),
+        new("diverged_at", "integer", "height at which safety failed; empty when it did not",
+            row => row.Verdict.DivergedAt),
+        new("blocks", "integer", "number of blocks", row => row.Verdict.Blocks),
+        new("stalls", "integer", "rows of decisions that were due and not reached", row => row.Verdict.Stalls),
+        new("entries_lost", "integer", "entries relayed for decisions that were not reached",
+            row => row.Verdict.EntriesLost),
+    ];
+}

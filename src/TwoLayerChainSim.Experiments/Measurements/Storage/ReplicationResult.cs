@@ -1,0 +1,100 @@
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Measurements;
+
+/// <summary>The result of one planned run: its measurements, or the reason why it has none.</summary>
+/// <remarks>A run without measurements is called censored. It failed, reached a limit, or was not finished.</remarks>
+internal sealed record ReplicationResult
+{
+    private Func<IReadOnlyList<Measurement>> _readMeasurements;
+
+    private ReplicationResult(RunKey run, IReadOnlyList<Measurement> measurements, string? censoredBecause)
+    {
+        Run = run;
+        _readMeasurements = () => measurements;
+        CensoredBecause = censoredBecause;
+    }
+
+    public RunKey Run { get; init; }
+
+    /// <summary>The measurements; none for a censored run, so that no metric mixes finished and broken runs.</summary>
+    /// <remarks>Each access may read them from the journal again.</remarks>
+    public IReadOnlyList<Measurement> Measurements => _readMeasurements();
+
+    /// <summary>The measurements that <see cref="LastRows{TRow}"/> selects. They always stay in memory.</summary>
+    public IReadOnlyList<Measurement> LastMeasurements
+    {
+        get => field ??= SelectLast(Measurements);
+        private init;
+    }
+
+    /// <summary>The reason why the run has no measurements; null for a finished run.</summary>
+    public string? CensoredBecause { get; }
+
+    /// <summary>The final state of each ledger.</summary>
+    public IReadOnlyList<ChainVerdict> Ledgers { get; init; } = [];
+
+    /// <summary>Number of blocks whose content a malicious coalition chose, without breaking safety or liveness.</summary>
+    public int Captured { get; init; }
+
+    /// <summary>The duration of each episode in seconds. Only the command <c>plan</c> keeps them.</summary>
+    public ImmutableArray<double> Delays { get; init; } = [];
+
+    /// <summary>The first case in which an incentive did not win all devices at once; empty if there is none.</summary>
+    public string Remark { get; init; } = string.Empty;
+
+    /// <summary>Creates the result of a run that reached its end.</summary>
+    /// <param name="measurements">Its measurements, one for each metric, episode and task.</param>
+    public static ReplicationResult Finished(RunKey run, IReadOnlyList<Measurement> measurements) =>
+        new(run, [.. measurements], censoredBecause: null);
+
+    /// <summary>Creates the result of a run without measurements.</summary>
+    public static ReplicationResult Censored(RunKey run, string reason)
+    {
+        Require.That(reason.Length > 0, "a censored run needs a reason");
+        return new ReplicationResult(run, [], reason);
+    }
+
+    /// <summary>Creates the result of a run that threw an exception. The reason names the run and the error.</summary>
+    public static ReplicationResult Failed(RunKey run, Exception exception)
+    {
+        var swept = string.Concat(run.Swept.Select(value => $"{value}, "));
+        var name = $"{run.Scenario}, {run.Scheme}, {swept}replication {run.Replication}, seed {run.Seed}";
+        return Censored(run, $"{name}: {exception.Message}");
+    }
+
+    /// <summary>Returns true if an exception ends only its own run, and false if it must end the whole study.</summary>
+    public static bool IsOfTheRun(Exception exception) =>
+        exception is not (OperationCanceledException or ResultFolderException or OutOfMemoryException);
+
+    /// <summary>Returns this result with a run id that begins with another configuration hash.</summary>
+    public ReplicationResult In(string configuration) =>
+        Run.Configuration == configuration ? this : this with { Run = Run with { Configuration = configuration } };
+
+    /// <summary>Returns a copy that keeps only <see cref="LastMeasurements"/> in memory.</summary>
+    /// <param name="read">Reads all measurements from the journal.</param>
+    public ReplicationResult OnDisk(Func<IReadOnlyList<Measurement>> read) =>
+        this with { LastMeasurements = LastMeasurements, _readMeasurements = read };
+
+    /// <summary>Returns the run's rows of metrics.csv, including <see cref="Metrics.Completed"/>.</summary>
+    public IEnumerable<MetricRow> Rows() => CreateRows(Measurements);
+
+    /// <summary>Returns the rows of <see cref="LastMeasurements"/>, including <see cref="Metrics.Completed"/>.</summary>
+    public IEnumerable<MetricRow> LastRows() => CreateRows(LastMeasurements);
+
+    private IEnumerable<MetricRow> CreateRows(IEnumerable<Measurement> measurements) =>
+        measurements
+            .Append(new Measurement(Metrics.Completed, CensoredBecause is null ? 1 : 0))
+            .Select(measurement => new MetricRow(Run, measurement));
+
+    private static Measurement[] SelectLast(IEnumerable<Measurement> measurements)
+    {
+        var last = new LastRows<Measurement>(measurement => measurement);
+        foreach (var measurement in measurements)
+        {
+            last.Add(measurement);
+        }
+
+        return last.Take();
+    }
+}

@@ -1,0 +1,79 @@
+using System.Text.RegularExpressions;
+
+namespace TwoLayerChainSim.Experiments.Scenario;
+
+/// <summary>A change of the model after which a stored config.yaml no longer gives its former results.</summary>
+/// <param name="Revision">The first model revision that has the correction.</param>
+/// <param name="Subject">A few words that name the corrected part; the changelog has the details.</param>
+/// <param name="When">The affected scenarios, as in <see cref="SettingAttribute.When"/>; empty for all.</param>
+internal sealed record ModelCorrection(int Revision, string Subject, string When = "");
+
+/// <summary>
+/// The revisions of the model, one per release and counted from 0, and the corrections between them. The config.yaml of
+/// a result names its revision in a comment.
+/// </summary>
+internal static partial class ModelRevision
+{
+    /// <summary>The revision of this build. The first change of results or keys after a release raises it.</summary>
+    public const int Current = 2;
+
+    /// <summary>
+    /// The corrections that no key turns off. A correction that has a key is not listed, because a stored config.yaml
+    /// gets that key's <see cref="SettingAttribute.Before"/> value.
+    /// </summary>
+    public static ImmutableArray<ModelCorrection> Corrections { get; } =
+    [
+        new(1, "the computing time of update checks", "aggregation.check!=none or two-layer.quality-check!=none"),
+        new(1, "the bounds of confidence intervals"),
+        new(1, "the privacy noise over many releases", "privacy.noise!=none"),
+        new(1, "multicasts under ergodic fading", "radio.fading=ergodic"),
+        new(1, "very slow runs in plan", "plan.targets!=none"),
+        new(2, "zeros, headings and missing names in latency tables", "backbone.round-trips!=none"),
+    ];
+
+    /// <summary>The comment with which config.yaml names the revision of this build.</summary>
+    public static string Comment { get; } = FormattableString.Invariant($"# Model revision {Current}.");
+
+    /// <summary>Returns the revision that wrote a config.yaml; null for a scenario that a person wrote.</summary>
+    public static int? Find(string yaml)
+    {
+        if (!yaml.Contains(ResolvedScenario.FirstLine, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        if (RevisionComment().Match(yaml) is { Success: true } comment)
+        {
+            return int.Parse(comment.Groups[1].Value, CultureInfo.InvariantCulture);
+        }
+
+        // The first two releases wrote no comment. The key environment came with the second.
+        return EnvironmentKey().IsMatch(yaml) ? 1 : 0;
+    }
+
+    /// <summary>Returns one line about the later corrections that affect a stored scenario; null if none does.</summary>
+    /// <param name="yaml">The text of the scenario. Its variants and axes name further keys.</param>
+    public static string? DescribeCorrections(int revision, ResolvedScenario scenario, string yaml)
+    {
+        string[] subjects =
+        [
+            .. Corrections
+                .Where(correction => correction.Revision > revision && IsAffected(correction))
+                .Select(correction => correction.Subject),
+        ];
+        return subjects.Length == 0
+            ? null
+            : "an earlier version wrote this file, and the results may differ from its results; "
+                + $"corrected since (see CHANGELOG.md): {string.Join("; ", subjects)}";
+
+        // A key in dotted form is changed by a variant or an axis, so any of its values may occur.
+        bool IsAffected(ModelCorrection correction) => new KeyCondition(correction.When).Clauses.All(clause =>
+            clause.HoldsIn(scenario) || clause.Terms.Any(term => yaml.Contains(term.Key, StringComparison.Ordinal)));
+    }
+
+    [GeneratedRegex(@"^# Model revision ([0-9]{1,6})\.", RegexOptions.Multiline)]
+    private static partial Regex RevisionComment();
+
+    [GeneratedRegex("^environment:", RegexOptions.Multiline)]
+    private static partial Regex EnvironmentKey();
+}

@@ -1,0 +1,107 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>
+/// Recovers the scenario with which the parts of a study ran. The settings stored in the parts decide, because the
+/// original scenario file may be gone, may have been edited, or may get other defaults in this version.
+/// </summary>
+internal static class PartScenario
+{
+    /// <summary>The way out when a file, data set or program of the study is not found.</summary>
+    public const string InputAdvice =
+        "collect needs no scenario file, but it needs the input files, data and programs that the runs read: copy files "
+        + "and programs beside the parts or run collect where the parts were started, and name a data folder with --data";
+
+    /// <summary>Returns the scenario of a part.</summary>
+    /// <param name="original">The scenario that the part's command line gives today; null if it gives none.</param>
+    /// <param name="originalFile">The scenario file on that command line; null if there is none.</param>
+    /// <param name="options">The keys that this command line sets.</param>
+    /// <exception cref="InputException">An input file is missing or was changed.</exception>
+    public static ResolvedScenario Recover(
+        PartFolder part, ResolvedScenario? original, string? originalFile, IEnumerable<ScenarioOverride> options)
+    {
+        // An unchanged original is the best source: it knows where its inputs are, and which keys were left at defaults.
+        var yaml = ResultBasis.GetConfigYaml(part.Journal.Basis);
+        if (original is not null && ResultBasis.HasSameSettings(yaml, original))
+        {
+            return original;
+        }
+
+        // Relative paths may start at the original scenario, at the part, or in the working folder.
+        var file = Path.Combine(part.Folder, ResultFolder.ConfigName);
+        var originalFolder = originalFile is null ? null : Path.GetDirectoryName(Path.GetFullPath(originalFile));
+        string[] folders = Directory.Exists(originalFolder) ? [originalFolder, part.Folder, "."] : [part.Folder, "."];
+        ScenarioOverride[] locations = [.. ListLocations(original, options)];
+        ImmutableArray<ScenarioDiagnostic> errors = [];
+        foreach (var folder in folders)
+        {
+            var read = ScenarioReader.ReadText(yaml, file, folder, locations);
+            if (read.Scenario is { } stored)
+            {
+                return UnsetDependentDefaults(stored);
+            }
+
+            errors = errors.IsEmpty ? read.Diagnostics : errors;
+        }
+
+        throw new InputException(string.Join('\n', errors.Select(error => $"{error.Origin}: {error.Key}: {error.Problem}")));
+    }
+
+    /// <summary>Lists the locations that config.yaml omits: data folders, and paths given on the command line.</summary>
+    private static IEnumerable<ScenarioOverride> ListLocations(ResolvedScenario? original, IEnumerable<ScenarioOverride> options)
+    {
+        var dataFolders = (original?.Values ?? [])
+            .Where(value => value.Key.Kind == KeyKind.Folder)
+            .Select(value => new ScenarioOverride(value.Key.Path, value.Value.Text));
+        return options.Concat(dataFolders).Where(IsUsableLocation).DistinctBy(option => ScenarioKeys.NameOf(option.Key));
+    }
+
+    private static bool IsUsableLocation(ScenarioOverride option)
+    {
+        var key = ScenarioKeys.NameOf(option.Key);
+        return ScenarioKeys.IsKey(key) && ScenarioKeys.Of(key).Kind switch
+        {
+            KeyKind.File => File.Exists(option.Value),
+            KeyKind.Folder => Directory.Exists(option.Value),
+            KeyKind.Command => true,
+            _ => false,
+        };
+    }
+
+    /// <summary>
+    /// Marks a key as unwritten where it has the value that it would get anyway. config.yaml writes out the defaults
+    /// that depend on other keys, such as the number of samples, but they must follow the axes of the study.
+    /// </summary>
+    private static ResolvedScenario UnsetDependentDefaults(ResolvedScenario scenario)
+    {
+        var yaml = scenario.ToYaml();
+        bool hasChanged;
+        do
+        {
+            // An environment's value may apply only after another key is unset, so repeat until nothing changes.
+            hasChanged = false;
+            foreach (var index in DependentDefaults.Keys.Select(ScenarioKeys.IndexOf).Order())
+            {
+                if (scenario.Values[index].Origin != ValueOrigin.Default && Unset(scenario, index) is { } unset
+                    && unset.ToYaml() == yaml)
+                {
+                    scenario = unset;
+                    hasChanged = true;
+                }
+            }
+        }
+        while (hasChanged);
+
+        return scenario;
+    }
+
+    /// <summary>Resolves the scenario again without one key; null if it is invalid then.</summary>
+    private static ResolvedScenario? Unset(ResolvedScenario scenario, int keyIndex)
+    {
+        var values = scenario.Values.SetItem(keyIndex, scenario.Values[keyIndex] with { Origin = ValueOrigin.Default });
+        return new ResolvedScenario(values).With().Scenario;
+    }
+}

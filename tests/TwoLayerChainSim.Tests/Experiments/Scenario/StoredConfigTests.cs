@@ -1,0 +1,93 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
+namespace TwoLayerChainSim.Tests.Experiments.Scenario;
+
+/// <summary>The config.yaml of a released version keeps its meaning, and says when the model was corrected since.</summary>
+public class StoredConfigTests
+{
+    /// <summary>Later keys without a Before value, because these defaults do what releases without them did.</summary>
+    private static readonly Dictionary<string, string> NeutralDefaults = new()
+    {
+        ["input-files"] = "[]",
+        ["movement.trace-offset"] = "0 s",
+        ["learning.split"] = "\"none\"",
+        ["learning.program"] = "[]",
+        ["learning.program-sha256"] = "\"any\"",
+        ["learning.program-timeout"] = "600 s",
+    };
+
+    public static TheoryData<int> ReleasedRevisions => [.. Enumerable.Range(0, ModelRevision.Current)];
+
+    [Theory]
+    [MemberData(nameof(ReleasedRevisions))]
+    public void Every_later_key_gets_the_value_with_which_the_release_ran(int revision)
+    {
+        var yaml = ReadReleasedConfig(revision);
+        var later = ScenarioReader.ReadText(yaml, "config.yaml").Scenario!.Values
+            .Where(value => value.Origin.Line == 0 && value.Key.Kind != KeyKind.Folder);
+
+        var forgotten = later
+            .Where(value => value.Value.Yaml != (value.Key.Before ?? NeutralDefaults.GetValueOrDefault(value.Key.Path)))
+            .Select(value => $"{value.Key.Path} is {value.Value.Yaml}")
+            .ToArray();
+
+        Assert.Equal(revision, ModelRevision.Find(yaml));
+        Assert.True(
+            forgotten.Length == 0,
+            $"Give the setting Before = \"its former value, as config.yaml writes it\" and SinceRevision = {ModelRevision.Current}: "
+                + string.Join("; ", forgotten));
+    }
+
+    [Theory]
+    [InlineData(1, "1")]
+    [InlineData(2, null)] // A user deleted the line, and wants the default.
+    public void Only_a_key_that_came_after_the_stored_revision_gets_its_former_value(int revision, string? expected)
+    {
+        var key = ScenarioKeys.Of("gmuc.window") with { SinceRevision = 2 };
+        var binder = new KeyBinder(new KeyTable([key]), new DiagnosticList());
+
+        binder.BindFormerValues(revision, "config.yaml");
+
+        Assert.Equal(expected, (binder.Written[0]?.Node as TextNode)?.Value);
+    }
+
+    [Fact]
+    public void One_warning_names_the_corrections_that_affect_a_stored_scenario()
+    {
+        var yaml = ReadReleasedConfig(0);
+
+        var plain = Assert.Single(ListCorrectionWarnings(yaml));
+        var swept = Assert.Single(ListCorrectionWarnings("# Swept radio.fading: block, ergodic\n" + yaml));
+
+        Assert.Contains("update checks", plain, StringComparison.Ordinal);
+        Assert.DoesNotContain("ergodic", plain, StringComparison.Ordinal);
+        Assert.Contains("ergodic", swept, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Scenarios_of_this_build_or_of_a_person_get_no_warning()
+    {
+        var current = ScenarioReader.ReadText("radio: {fading: ergodic}", "mine.yaml").Scenario!.ToYaml();
+
+        Assert.Equal(ModelRevision.Current, ModelRevision.Find(current));
+        Assert.Empty(ListCorrectionWarnings(current));
+        Assert.Empty(ListCorrectionWarnings("radio: {fading: ergodic}"));
+    }
+
+    [Fact]
+    public void Every_correction_has_a_known_revision_and_known_keys() => Assert.All(ModelRevision.Corrections, correction =>
+    {
+        Assert.InRange(correction.Revision, 1, ModelRevision.Current);
+        var terms = new KeyCondition(correction.When).Clauses.SelectMany(clause => clause.Terms);
+        Assert.All(terms, term => Assert.True(ScenarioKeys.IsKey(term.Key), term.Key));
+    });
+
+    private static string ReadReleasedConfig(int revision) =>
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "released", $"revision-{revision}", "config.yaml"));
+
+    private static IEnumerable<string> ListCorrectionWarnings(string yaml) =>
+        ScenarioReader.ReadText(yaml, "config.yaml").Diagnostics
+            .Select(diagnostic => diagnostic.Message)
+            .Where(message => message.Contains("corrected since", StringComparison.Ordinal));
+}
