@@ -9,6 +9,10 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The pipeline steps of an <see cref="Experiment"/>, a study whose runs are all known in advance.</summary>
 internal sealed class PreparedExperiment : IPreparedStudy
 {
+    private const string OtherBuildNote =
+        "The runs were made by another build, whose model may differ; config.yaml has their settings. "
+        + "No episode was simulated again to play or explain it.";
+
     private readonly Experiment _experiment;
     private readonly ExperimentSettings _settings;
     private readonly IProgress<ExperimentProgress> _progress;
@@ -94,6 +98,10 @@ internal sealed class PreparedExperiment : IPreparedStudy
         string[] errors =
             [.. ended.Select(run => run.CensoredBecause).OfType<string>().Where(reason => !Overload.IsReason(reason))];
 
+        // The player and the explanation of delays simulate runs again, which only their own model can do.
+        var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel;
+        string[] buildNotes = folder.HasRunsOfAnotherModel ? [OtherBuildNote] : [];
+
         var expectedVerdicts = _experiment.Scenario.Settings.Verdicts;
         var ledgers = new LedgerVerdicts(results, _experiment.ExpectsVerdicts ? expectedVerdicts : null);
         var facts = _facts with
@@ -101,12 +109,12 @@ internal sealed class PreparedExperiment : IPreparedStudy
             Verdicts = ledgers.Verdicts,
             Ledgers = ledgers.Rows,
             IsInterrupted = isInterrupted,
-            Notes = [.. overloads, .. _loadWarnings, .. _facts.Notes],
+            Notes = [.. buildNotes, .. overloads, .. _loadWarnings, .. _facts.Notes],
         };
 
         var optional = new Salvage();
         var map = optional.Make("the map of the scenario", () => WorldMap.Of(_experiment.Scenario), null);
-        var player = isInterrupted ? null : optional.Make("the episode player", () => RecordEpisodes(folder), null);
+        var player = canReplay ? optional.Make("the episode player", () => RecordEpisodes(folder), null) : null;
         ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
             _experiment.BuildContent(table, summary).WithLegend(_experiment.Legend) with { Map = map, Player = player };
 
@@ -114,12 +122,13 @@ internal sealed class PreparedExperiment : IPreparedStudy
         var remarks = results.Select(result => result.Remark).Where(remark => remark.Length > 0);
         return new StudyAnalysis(facts, BuildContent)
         {
-            FindReasons = isInterrupted ? null : (table, summary) => ExplainDelays(folder, table, summary),
+            FindReasons = canReplay ? (table, summary) => ExplainDelays(folder, table, summary) : null,
             Means = _experiment.Means,
             BuildTables = content => _experiment.BuildTables(content, ledgers),
             Opening = isInterrupted ? [DescribeInterruption(folder, ended.Length - errors.Length)] : [],
             Closing =
             [
+                .. StudyFinding.From("other-build", Importance.Caveat, buildNotes),
                 .. StudyFinding.From("overload", Importance.Caveat, overloads),
                 .. StudyFinding.From("left-out", Importance.Caveat, optional.LeftOut),
                 .. StudyFinding.From("unequal-checks", Importance.Caveat, ReportLimitations.OfChecks(_experiment.Runs)),

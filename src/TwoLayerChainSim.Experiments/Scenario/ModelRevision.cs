@@ -51,7 +51,9 @@ internal static partial class ModelRevision
         return EnvironmentKey().IsMatch(yaml) ? 1 : 0;
     }
 
-    /// <summary>Returns one line about the later corrections that affect a stored scenario; null if none does.</summary>
+    /// <summary>
+    /// Returns one line about the later corrections that affect a stored scenario; null if none does.
+    /// </summary>
     /// <param name="yaml">The text of the scenario. Its variants and axes name further keys.</param>
     public static string? DescribeCorrections(int revision, ResolvedScenario scenario, string yaml)
     {

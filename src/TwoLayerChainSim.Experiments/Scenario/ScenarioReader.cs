@@ -27,8 +27,9 @@ internal static class ScenarioReader
     }
 
     /// <param name="file">Name for messages; its folder is the base of relative paths.</param>
-    public static ScenarioReadResult ReadText(string text, string file, params IEnumerable<ScenarioOverride> overrides) =>
-        ReadText(text, file, GetFolder(file), overrides);
+    public static ScenarioReadResult ReadText(
+        string text, string file, params IEnumerable<ScenarioOverride> overrides) =>
+            ReadText(text, file, GetFolder(file), overrides);
 
     /// <param name="file">Name for messages.</param>
     /// <param name="folder">The base of relative paths.</param>

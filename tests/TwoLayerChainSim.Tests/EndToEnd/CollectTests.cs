@@ -2,7 +2,9 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary><c>collect</c> takes the settings from the parts, whatever has become of the scenario or the defaults.</summary>
+/// <summary>
+/// <c>collect</c> takes the settings from the parts, whatever has become of the scenario or the defaults.
+/// </summary>
 [Collection(InProcessCli.Collection)]
 public class CollectTests(TinyStudy study)
 {
@@ -23,7 +25,8 @@ public class CollectTests(TinyStudy study)
     [InlineData(null, "sweep", "--axis", "environment=metro-5g,rural-lte", "--variant", "A: scheme=flchain")]
     [InlineData(null, "run", "--scheme", "flchain", "--seed", "7", "--set", "environment=campus")]
     [InlineData("episodes: 3", "run", "--quick")]
-    public void A_deleted_or_edited_scenario_gives_the_bytes_of_one_machine(string? edited, string command, params string[] options)
+    public void A_deleted_or_edited_scenario_gives_the_bytes_of_one_machine(
+        string? edited, string command, params string[] options)
     {
         var file = Write("study/s.yaml", Scenario);
         Succeed([command, file, .. options, "--output", PathOf("whole")]);

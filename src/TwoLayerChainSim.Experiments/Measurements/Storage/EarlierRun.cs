@@ -12,7 +12,9 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
 {
     private Func<IReadOnlyList<KeptRun>> _kept = () => [];
 
-    /// <summary>The runs that need not be done again; their numbers stay in the journal. They are read each time.</summary>
+    /// <summary>
+    /// The runs that need not be done again; their numbers stay in the journal. They are read each time.
+    /// </summary>
     public IReadOnlyList<KeptRun> Kept => _kept();
 
     /// <returns>Null when this is no result folder of this program.</returns>
@@ -50,7 +52,11 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     private static List<KeptRun> KeptIn(string journal, IResultStore store)
     {
         using var file = store.Open(journal);
-        return [.. ReplicationJournal.RunsOf(file).Select(run => run with { Result = OnDisk(run.Result, run.Start, run.Length) })];
+        return
+        [
+            .. ReplicationJournal.RunsOf(file)
+                .Select(run => run with { Result = OnDisk(run.Result, run.Start, run.Length) }),
+        ];
 
         // Without the run itself, which has all its numbers in memory.
         ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
@@ -94,8 +100,10 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
 
         throw new ResultFolderException(
             Build is null
-                ? $"{otherwise}: its runs are of a version that did not record its commit, this is {build.Beside(build)}, and {objection()}"
-                : $"{otherwise}: its runs are of another build ({Build.Beside(build)}), and this is {build.Beside(Build)}, "
+                ? $"{otherwise}: its runs are of a version that did not record its commit, this is "
+                    + $"{build.Beside(build)}, and {objection()}"
+                : $"{otherwise}: its runs are of another build ({Build.Beside(build)}), and this is "
+                    + $"{build.Beside(Build)}, "
                     + "whose numbers may differ",
             isBadInput: true);
     }

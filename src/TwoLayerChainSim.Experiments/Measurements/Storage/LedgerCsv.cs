@@ -10,7 +10,8 @@ internal static class LedgerCsv
         var runOrder = Comparer<RunKey>.Create((a, b) => RowOrder.OfRuns(a, b, sweptKeys));
         var rows = ledgers.OrderBy(row => row.Run, runOrder).ThenBy(row => row.Verdict.Chain, StringComparer.Ordinal);
         return TableDescription.Write(
-            folder, "verdicts.csv", "how each ledger of each run ended", ListColumns(sweptKeys), rows, "run_id", "ledger");
+            folder, "verdicts.csv", "how each ledger of each run ended", ListColumns(sweptKeys), rows, "run_id",
+            "ledger");
     }
 
     private static Column<LedgerRow>[] ListColumns(IReadOnlyList<string> sweptKeys) =>

@@ -11,8 +11,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal sealed record KeptRun(ReplicationResult Result, long Start, int Length);
 
 /// <summary>
-/// The format of journal.ndjson, in which finished replications wait until the manifest is written: one JSON object a line,
-/// the first of which says what the others follow from. What a killed process or a power loss left half written is ignored.
+/// The format of journal.ndjson, in which finished replications wait until the manifest is written: one JSON object a
+/// line, the first of which says what the others follow from. What a killed process or a power loss left half written
+/// is ignored.
 /// </summary>
 internal static class ReplicationJournal
 {
@@ -85,10 +86,12 @@ internal static class ReplicationJournal
         return ResultOf(Decode<JournalLine>(line)).Measurements;
     }
 
-    private static byte[] Encode<T>(T line) => [.. JsonSerializer.SerializeToUtf8Bytes(line, typeof(T), JournalJson.Default), (byte)'\n'];
+    private static byte[] Encode<T>(T line) =>
+        [.. JsonSerializer.SerializeToUtf8Bytes(line, typeof(T), JournalJson.Default), (byte)'\n'];
 
     private static T Decode<T>(ReadOnlySpan<byte> line) =>
-        (T?)JsonSerializer.Deserialize(line, typeof(T), JournalJson.Default) ?? throw new JsonException("the line is null");
+        (T?)JsonSerializer.Deserialize(line, typeof(T), JournalJson.Default)
+            ?? throw new JsonException("the line is null");
 
     private static T? TryDecode<T>(ReadOnlySpan<byte> line)
         where T : class
@@ -106,15 +109,25 @@ internal static class ReplicationJournal
     private static ReplicationResult ResultOf(JournalLine line)
     {
         SweptValue[] swept = [.. line.Swept.Select(SweptValue.ByNewNames)];
-        var run = new RunKey(line.Scenario, ScenarioKeys.WordOf("scheme", line.Scheme), swept, line.Replication, line.Seed)
-        {
-            Configuration = line.Configuration,
-        };
+        var run =
+            new RunKey(line.Scenario, ScenarioKeys.WordOf("scheme", line.Scheme), swept, line.Replication, line.Seed)
+            {
+                Configuration = line.Configuration,
+            };
         var result = line.CensoredBecause is { } reason
             ? ReplicationResult.Censored(run, reason)
             : ReplicationResult.Finished(run,
-                [.. line.Values.Select(v => new Measurement(MetricCatalog.Find(v.Metric), v.Value, v.Episode, v.Task))]);
-        return result with { Ledgers = line.Ledgers, Captured = line.Captured, Remark = line.Remark, Delays = line.Delays };
+                [
+                    .. line.Values.Select(
+                        v => new Measurement(MetricCatalog.Find(v.Metric), v.Value, v.Episode, v.Task)),
+                ]);
+        return result with
+        {
+            Ledgers = line.Ledgers,
+            Captured = line.Captured,
+            Remark = line.Remark,
+            Delays = line.Delays,
+        };
     }
 }
 

@@ -34,7 +34,9 @@ internal sealed record ReplicationResult
     /// <summary>The final state of each ledger.</summary>
     public IReadOnlyList<ChainVerdict> Ledgers { get; init; } = [];
 
-    /// <summary>Number of blocks whose content a malicious coalition chose, without breaking safety or liveness.</summary>
+    /// <summary>
+    /// Number of blocks whose content a malicious coalition chose, without breaking safety or liveness.
+    /// </summary>
     public int Captured { get; init; }
 
     /// <summary>The duration of each episode in seconds. Only the command <c>plan</c> keeps them.</summary>
@@ -79,7 +81,9 @@ internal sealed record ReplicationResult
     /// <summary>Returns the run's rows of metrics.csv, including <see cref="Metrics.Completed"/>.</summary>
     public IEnumerable<MetricRow> Rows() => CreateRows(Measurements);
 
-    /// <summary>Returns the rows of <see cref="LastMeasurements"/>, including <see cref="Metrics.Completed"/>.</summary>
+    /// <summary>
+    /// Returns the rows of <see cref="LastMeasurements"/>, including <see cref="Metrics.Completed"/>.
+    /// </summary>
     public IEnumerable<MetricRow> LastRows() => CreateRows(LastMeasurements);
 
     private IEnumerable<MetricRow> CreateRows(IEnumerable<Measurement> measurements) =>

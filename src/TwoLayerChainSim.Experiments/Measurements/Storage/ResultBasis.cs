@@ -56,7 +56,9 @@ internal static class ResultBasis
             && entry.Value != GetFormerValue(entry.Key));
     }
 
-    /// <summary>Returns true if a scenario that has not run yet has exactly the settings of a stored config.yaml.</summary>
+    /// <summary>
+    /// Returns true if a scenario that has not run yet has exactly the settings of a stored config.yaml.
+    /// </summary>
     public static bool HasSameSettings(string storedYaml, ResolvedScenario scenario)
     {
         var stored = ReadEntries(storedYaml);
@@ -84,7 +86,9 @@ internal static class ResultBasis
             && Path.IsPathRooted(earlierPath) && Path.GetFileName(earlierPath) == Path.GetFileName(value.Trim('"'));
     }
 
-    /// <summary>Reads the dotted keys and their values, with renamed keys and words under their current names.</summary>
+    /// <summary>
+    /// Reads the dotted keys and their values, with renamed keys and words under their current names.
+    /// </summary>
     private static Dictionary<string, string> ReadEntries(string basis)
     {
         var entries = new Dictionary<string, string>();

@@ -3,8 +3,8 @@ using System.Text;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
-/// The folder of one experiment while it runs. Each finished replication is durable when <see cref="Append"/> returns; each
-/// file is there as a whole or not at all. Safe to use from several threads.
+/// The folder of one experiment while it runs. Each finished replication is durable when <see cref="Append"/> returns;
+/// each file is there as a whole or not at all. Safe to use from several threads.
 /// </summary>
 internal sealed class ResultFolder : IDisposable
 {
@@ -47,15 +47,21 @@ internal sealed class ResultFolder : IDisposable
     /// </summary>
     public bool HasRunsOfAnotherModel { get; private set; }
 
-    /// <summary>Numbers that are kept in memory, by default some 40 MB; those of later runs are read from the journal.</summary>
+    /// <summary>
+    /// Numbers that are kept in memory, by default some 40 MB; those of later runs are read from the journal.
+    /// </summary>
     public int MostNumbersInMemory { get; set; } = 1_000_000;
 
     /// <summary>The manifest when an earlier run left nothing to do; else null.</summary>
     public Manifest? Finished { get; private set; }
 
-    /// <summary>Makes the folder with its parents and takes its lock, or takes up what an earlier run left in it.</summary>
+    /// <summary>
+    /// Makes the folder with its parents and takes its lock, or takes up what an earlier run left in it.
+    /// </summary>
     /// <param name="clock">The wall clock, for the name of the folder and timing.json only.</param>
-    /// <param name="objection">What is against continuing runs that do not say which build made them; null for nothing.</param>
+    /// <param name="objection">
+    /// What is against continuing runs that do not say which build made them; null for nothing.
+    /// </param>
     /// <exception cref="ResultFolderException">The folder is in use, not empty, or cannot be created.</exception>
     public static ResultFolder Create(
         ResultLocation location, ResultPlan plan, IResultStore store, TimeProvider clock,
@@ -99,7 +105,8 @@ internal sealed class ResultFolder : IDisposable
         lock (_gate)
         {
             Require.That(
-                _results.TryGetValue(result.Run, out var before) || Plan.IsOpen, $"run {result.Run.RunId} was not planned");
+                _results.TryGetValue(result.Run, out var before) || Plan.IsOpen,
+                $"run {result.Run.RunId} was not planned");
             Require.That(before is null, $"run {result.Run.RunId} was appended twice");
             AppendToJournal(line);
             _numbersInMemory += result.Measurements.Count;
@@ -110,7 +117,9 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
-    /// <summary>One result for each planned or made run, in the order of the table; runs not appended are censored.</summary>
+    /// <summary>
+    /// One result for each planned or made run, in the order of the table; runs not appended are censored.
+    /// </summary>
     public IReadOnlyList<ReplicationResult> Results()
     {
         lock (_gate)
@@ -122,24 +131,32 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
-    /// <summary>The rows of metrics.csv in their order, one run after the other, so that there may be more than fit into memory.</summary>
+    /// <summary>
+    /// The rows of metrics.csv in their order, one run after the other, so that there may be more than fit into memory.
+    /// </summary>
     /// <param name="seen">Told of each run with its numbers.</param>
-    public IEnumerable<MetricRow> Rows(Action<ReplicationResult, IEnumerable<Measurement>> seen) => Results().SelectMany(result =>
-    {
-        var rows = new MetricTable(Plan.SweptKeys, result.Rows()).Rows;
-        seen(result, rows.Select(row => row.Measurement));
-        return rows;
-    });
+    public IEnumerable<MetricRow> Rows(Action<ReplicationResult, IEnumerable<Measurement>> seen) =>
+        Results().SelectMany(result =>
+        {
+            var rows = new MetricTable(Plan.SweptKeys, result.Rows()).Rows;
+            seen(result, rows.Select(row => row.Measurement));
+            return rows;
+        });
 
     /// <summary>Those rows that answers are made of.</summary>
     public MetricTable LastRows() => new(Plan.SweptKeys, Results().SelectMany(result => result.LastRows()));
 
-    /// <summary>Writes a text file in UTF-8 without byte order mark: temporary file, flush to the disk, rename.</summary>
+    /// <summary>
+    /// Writes a text file in UTF-8 without byte order mark: temporary file, flush to the disk, rename.
+    /// </summary>
     /// <param name="name">Path relative to the folder, with <c>/</c>.</param>
     /// <param name="text">Content, with <c>\n</c> as line end.</param>
-    /// <exception cref="ResultFolderException">The disk refuses it; the file is not there, or as it was before.</exception>
+    /// <exception cref="ResultFolderException">
+    /// The disk refuses it; the file is not there, or as it was before.
+    /// </exception>
     /// <returns>The file as the manifest lists it.</returns>
-    public WrittenFile Write(string name, string text, int? rows = null) => Write(name, Encoding.UTF8.GetBytes(text), rows);
+    public WrittenFile Write(string name, string text, int? rows = null) =>
+        Write(name, Encoding.UTF8.GetBytes(text), rows);
 
     /// <summary>The same for text that is in UTF-8 already.</summary>
     public WrittenFile Write(string name, byte[] content, int? rows = null)
@@ -182,7 +199,8 @@ internal sealed class ResultFolder : IDisposable
     {
         if (facts.IsInterrupted)
         {
-            List(new(ReplicationJournal.FileName, _journalLength, Read(ReplicationJournal.FileName, FileHash.Of), null));
+            List(
+                new(ReplicationJournal.FileName, _journalLength, Read(ReplicationJournal.FileName, FileHash.Of), null));
         }
 
         var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow() };
@@ -227,7 +245,8 @@ internal sealed class ResultFolder : IDisposable
         }
 
         // An earlier version may have had fewer keys, and so another hash of the same configuration.
-        KeptRun[] kept = [.. (earlier?.Kept ?? []).Select(run => run with { Result = run.Result.In(Plan.Configuration) })];
+        KeptRun[] kept =
+            [.. (earlier?.Kept ?? []).Select(run => run with { Result = run.Result.In(Plan.Configuration) })];
         var build = ToolVersion.Build;
         if (earlier is not null && kept.Length > 0)
         {
@@ -236,7 +255,8 @@ internal sealed class ResultFolder : IDisposable
             if (needsMoreRuns || ResultBasis.HasChangedDefaults(earlier.Basis, Plan.Basis))
             {
                 earlier.RequireSameBuild(
-                    ToolVersion.Build, $"--resume cannot continue {Path} (--force moves it aside)", () => objection(results));
+                    ToolVersion.Build, $"--resume cannot continue {Path} (--force moves it aside)",
+                    () => objection(results));
             }
 
             // This build adds no run, so the folder goes on naming the settings and the build that made the numbers.

@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal sealed record ResultPlan
 {
     /// <param name="configYaml">The resolved configuration; running it again gives the same bytes.</param>
-    /// <param name="sweptKeys">Names of the swept columns in the order of the scenario; none is the name of another column.</param>
+    /// <param name="sweptKeys">
+    /// Names of the swept columns in the order of the scenario; none is the name of another column.
+    /// </param>
     public ResultPlan(string scenario, string configYaml, IReadOnlyList<string> sweptKeys, IReadOnlyList<RunKey> runs)
     {
         NameRule.RequireName(scenario, "scenario");
@@ -15,7 +17,9 @@ internal sealed record ResultPlan
         foreach (var key in sweptKeys)
         {
             NameRule.RequireName(key, "swept key");
-            Require.That(columns.Count(column => column.Name == key) == 1, $"swept key '{key}' is already a column of the tables");
+            Require.That(
+                columns.Count(column => column.Name == key) == 1,
+                $"swept key '{key}' is already a column of the tables");
         }
 
         var known = new HashSet<RunKey>();
@@ -35,7 +39,9 @@ internal sealed record ResultPlan
 
     public IReadOnlyList<string> SweptKeys { get; }
 
-    /// <summary>What the results follow from, a line each: two plans with the same basis lead to the same bytes.</summary>
+    /// <summary>
+    /// What the results follow from, a line each: two plans with the same basis lead to the same bytes.
+    /// </summary>
     public string Basis => ResultBasis.Create(ToolVersion.Text, SweptKeys, ConfigYaml);
 
     /// <summary>Known beforehand; none where <see cref="IsOpen"/>.</summary>

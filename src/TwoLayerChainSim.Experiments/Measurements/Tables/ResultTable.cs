@@ -4,7 +4,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>A column of a table.</summary>
 /// <param name="Name">Its name, with the unit last, such as <c>delay_s</c>.</param>
-/// <param name="Type">Its type in Table Schema: <c>string</c>, <c>integer</c> or <c>number</c>; empty on the screen.</param>
+/// <param name="Type">
+/// Its type in Table Schema: <c>string</c>, <c>integer</c> or <c>number</c>; empty on the screen.
+/// </param>
 /// <param name="Description">What it holds, with the unit; empty on the screen.</param>
 public record Column(string Name, string Type = "", string Description = "")
 {
@@ -27,7 +29,9 @@ public sealed record Column<TRow>(string Name, string Type, string Description, 
     }
 }
 
-/// <summary>A table, from which the screen (rounded), CSV, JSON, the report and the data dictionary are written.</summary>
+/// <summary>
+/// A table, from which the screen (rounded), CSV, JSON, the report and the data dictionary are written.
+/// </summary>
 /// <param name="Title">What it holds, in a few words.</param>
 /// <param name="Rows">Rows with one cell for each column.</param>
 public sealed record ResultTable(
@@ -39,8 +43,10 @@ public sealed record ResultTable(
     /// <summary>A table whose cells follow from its rows.</summary>
     /// <typeparam name="TRow">What a row is about.</typeparam>
     /// <param name="title">What it holds, in a few words.</param>
-    public static ResultTable Of<TRow>(string name, string title, ImmutableArray<Column<TRow>> columns, IEnumerable<TRow> rows) =>
-        new(name, title, [.. columns], [.. rows.Select(row => columns.Select(column => column.Cell(row)).ToImmutableArray())]);
+    public static ResultTable Of<TRow>(
+        string name, string title, ImmutableArray<Column<TRow>> columns, IEnumerable<TRow> rows) =>
+            new(name, title, [.. columns],
+                [.. rows.Select(row => columns.Select(column => column.Cell(row)).ToImmutableArray())]);
 
     /// <summary>The exact table as CSV text.</summary>
     public string ToCsv()

@@ -4,12 +4,16 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The network between MEC nodes that a scenario names: a GraphML file, or places with given round trips.</summary>
+/// <summary>
+/// The network between MEC nodes that a scenario names: a GraphML file, or places with given round trips.
+/// </summary>
 internal static class BackboneFile
 {
     /// <summary>Loads the network.</summary>
     /// <returns>The full mesh where it names none.</returns>
-    /// <exception cref="InputException">A file cannot be used, or the network does not have the nodes that the scenario needs.</exception>
+    /// <exception cref="InputException">
+    /// A file cannot be used, or the network does not have the nodes that the scenario needs.
+    /// </exception>
     public static BackboneGraph Load(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
@@ -25,7 +29,9 @@ internal static class BackboneFile
             && (graph.Find(leader) is not { } node
                 || (world.Sites.Rule == SiteRule.First && !graph.Places.Take(world.MecNodes).Contains(node))))
         {
-            throw At(scenario, "consensus.leader", $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
+            throw At(
+                scenario, "consensus.leader",
+                $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
         }
 
         if (graph.IsFullMesh)
@@ -36,10 +42,14 @@ internal static class BackboneFile
         var (nodes, mecNodes) = (graph.Places.Count(), world.MecNodes);
         var unknown = world.Sites.Names.Where(name => graph.Find(name) is null).ToArray();
         var problem = world.Sites.Rule == SiteRule.All && nodes > mecNodes
-            ? $"backbone.sites is all and the network has {nodes} nodes: network.mec-nodes must be at least {nodes}, found {mecNodes}"
-            : unknown.Length > 0 ? $"backbone.site-names: '{string.Join("', '", unknown)}' is neither the id nor the label of one node"
+            ? $"backbone.sites is all and the network has {nodes} nodes: network.mec-nodes must be at least {nodes}, "
+                + $"found {mecNodes}"
+            : unknown.Length > 0
+                ? $"backbone.site-names: '{string.Join("', '", unknown)}' is neither the id nor the label of one node"
             : null;
-        return problem is null ? graph : throw new InputException($"{world.BackboneFile ?? "backbone.regions"}: {problem}");
+        return problem is null
+            ? graph
+            : throw new InputException($"{world.BackboneFile ?? "backbone.regions"}: {problem}");
     }
 
     /// <summary>What becomes of keys in whose place the network of a scenario says something.</summary>
@@ -64,7 +74,8 @@ internal static class BackboneFile
             return new Dictionary<string, string>();
         }
 
-        var (links, without, unplaced) = (import.Graph.Links.Length, import.Notes.DefaultedRates, import.Notes.DefaultedDelays);
+        var (links, without, unplaced) =
+            (import.Graph.Links.Length, import.Notes.DefaultedRates, import.Notes.DefaultedDelays);
         if (unplaced > 0)
         {
             remarks["backbone.delay-mean"] = remarks["backbone.delay-deviation"] =
@@ -90,7 +101,8 @@ internal static class BackboneFile
         }
         catch (FormatException exception)
         {
-            throw At(scenario, "backbone.round-trips", $"{path}:{exception.Message}"); // The message begins with the line.
+            // The message begins with the line.
+            throw At(scenario, "backbone.round-trips", $"{path}:{exception.Message}");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -108,7 +120,8 @@ internal static class BackboneFile
                 $"found '{string.Join("', '", unknown)}', expected places of {path ?? "AWS"}: {known}{more}");
         }
 
-        return matrix.Between(regions.IsEmpty ? matrix.Places : regions, world.MecNodes, world.Backbone.RateBitsPerSecond);
+        return matrix.Between(
+            regions.IsEmpty ? matrix.Places : regions, world.MecNodes, world.Backbone.RateBitsPerSecond);
     }
 
     private static InputException At(ResolvedScenario scenario, string key, string problem) =>

@@ -22,10 +22,13 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
 
     /// <summary>Reads all parts of one study, in the order of their numbers.</summary>
     /// <param name="folders">Folders of parts, or folders that contain them.</param>
-    /// <exception cref="InputException">The parts belong to different studies or builds, or runs are missing.</exception>
+    /// <exception cref="InputException">
+    /// The parts belong to different studies or builds, or runs are missing.
+    /// </exception>
     public static ImmutableArray<PartFolder> ReadStudy(IReadOnlyList<string> folders)
     {
-        ImmutableArray<PartFolder> parts = [.. folders.SelectMany(FindParts).Select(Read).OrderBy(part => part.Note.Part)];
+        ImmutableArray<PartFolder> parts =
+            [.. folders.SelectMany(FindParts).Select(Read).OrderBy(part => part.Note.Part)];
         if (parts.IsEmpty)
         {
             throw new InputException($"there is no part of a study in {string.Join(", ", folders)}");
@@ -40,7 +43,9 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
         return parts;
     }
 
-    /// <summary>Writes the runs of all parts into one journal, from which <c>--resume</c> has nothing left to run.</summary>
+    /// <summary>
+    /// Writes the runs of all parts into one journal, from which <c>--resume</c> has nothing left to run.
+    /// </summary>
     /// <param name="output">A new or empty folder.</param>
     /// <exception cref="InputException">The folder is not empty.</exception>
     public static void MergeJournals(ImmutableArray<PartFolder> parts, string output)
@@ -55,7 +60,8 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
         merged.Write(ReplicationJournal.Head(parts[0].Journal.Basis, parts[0].Journal.Build));
         foreach (var part in parts)
         {
-            ReplicationJournal.Copy(part.Journal.Kept, Path.Combine(part.Folder, ReplicationJournal.FileName), Store, merged);
+            ReplicationJournal.Copy(
+                part.Journal.Kept, Path.Combine(part.Folder, ReplicationJournal.FileName), Store, merged);
         }
 
         merged.Complete();
@@ -110,7 +116,8 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
 
         if (Journal.Build is not { } build || first.Journal.Build is not { } firstBuild)
         {
-            throw new InputException($"{Folder} and {first.Folder} were made by different versions, whose numbers may differ");
+            throw new InputException(
+                $"{Folder} and {first.Folder} were made by different versions, whose numbers may differ");
         }
 
         throw new InputException(

@@ -12,8 +12,10 @@ internal static class PartScenario
 {
     /// <summary>The way out when a file, data set or program of the study is not found.</summary>
     public const string InputAdvice =
-        "collect needs no scenario file, but it needs the input files, data and programs that the runs read: copy files "
-        + "and programs beside the parts or run collect where the parts were started, and name a data folder with --data";
+        "collect needs no scenario file, but it needs the input files, data and programs that the runs read: "
+            + "copy files "
+        + "and programs beside the parts or run collect where the parts were started, and name a data folder "
+        + "with --data";
 
     /// <summary>Returns the scenario of a part.</summary>
     /// <param name="original">The scenario that the part's command line gives today; null if it gives none.</param>
@@ -23,7 +25,8 @@ internal static class PartScenario
     public static ResolvedScenario Recover(
         PartFolder part, ResolvedScenario? original, string? originalFile, IEnumerable<ScenarioOverride> options)
     {
-        // An unchanged original is the best source: it knows where its inputs are, and which keys were left at defaults.
+        // An unchanged original is the best source: it knows where its inputs are, and which keys were left at
+        // defaults.
         var yaml = ResultBasis.GetConfigYaml(part.Journal.Basis);
         if (original is not null && ResultBasis.HasSameSettings(yaml, original))
         {
@@ -47,16 +50,21 @@ internal static class PartScenario
             errors = errors.IsEmpty ? read.Diagnostics : errors;
         }
 
-        throw new InputException(string.Join('\n', errors.Select(error => $"{error.Origin}: {error.Key}: {error.Problem}")));
+        throw new InputException(
+            string.Join('\n', errors.Select(error => $"{error.Origin}: {error.Key}: {error.Problem}")));
     }
 
-    /// <summary>Lists the locations that config.yaml omits: data folders, and paths given on the command line.</summary>
-    private static IEnumerable<ScenarioOverride> ListLocations(ResolvedScenario? original, IEnumerable<ScenarioOverride> options)
+    /// <summary>
+    /// Lists the locations that config.yaml omits: data folders, and paths given on the command line.
+    /// </summary>
+    private static IEnumerable<ScenarioOverride> ListLocations(
+        ResolvedScenario? original, IEnumerable<ScenarioOverride> options)
     {
         var dataFolders = (original?.Values ?? [])
             .Where(value => value.Key.Kind == KeyKind.Folder)
             .Select(value => new ScenarioOverride(value.Key.Path, value.Value.Text));
-        return options.Concat(dataFolders).Where(IsUsableLocation).DistinctBy(option => ScenarioKeys.NameOf(option.Key));
+        return options.Concat(dataFolders).Where(IsUsableLocation)
+            .DistinctBy(option => ScenarioKeys.NameOf(option.Key));
     }
 
     private static bool IsUsableLocation(ScenarioOverride option)

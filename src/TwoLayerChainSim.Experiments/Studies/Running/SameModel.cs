@@ -34,17 +34,25 @@ internal static class SameModel
         return different > 0 ? $"{different} of {repeated.Count} runs give different numbers when repeated" : null;
     }
 
-    /// <summary>Chooses at most one run per point of the study. Schemes take turns, each with its shortest run first.</summary>
+    /// <summary>
+    /// Chooses at most one run per point of the study. Schemes take turns, each with its shortest run first.
+    /// </summary>
     private static PlannedRun[] ChooseSample(IEnumerable<PlannedRun> runs)
     {
         var onePerPoint = runs.GroupBy(run => run.Scenario).Select(point => point.MinBy(run => run.Key.Replication)!);
         var rankedWithinScheme = onePerPoint
             .GroupBy(run => run.Key.Scheme)
             .SelectMany(scheme => scheme.OrderBy(run => run.Work).Index());
-        return [.. rankedWithinScheme.OrderBy(ranked => ranked.Index).Take(MaximumRepeatedRuns).Select(ranked => ranked.Item)];
+        return
+        [
+            .. rankedWithinScheme.OrderBy(ranked => ranked.Index).Take(MaximumRepeatedRuns)
+                .Select(ranked => ranked.Item),
+        ];
     }
 
-    /// <summary>Returns true if every kept number is repeated exactly. Later versions may measure more metrics.</summary>
+    /// <summary>
+    /// Returns true if every kept number is repeated exactly. Later versions may measure more metrics.
+    /// </summary>
     private static bool HasSameNumbers(ReplicationResult kept, ReplicationResult repeated)
     {
         var values = repeated.Measurements.ToDictionary(GetIdentity, measurement => measurement.Value);

@@ -11,7 +11,8 @@ internal sealed record LatencyRow(int Line, string[] Cells)
     /// <summary>The cell in a column; empty beyond the end of the row.</summary>
     public string this[int column] => column < Cells.Length ? Cells[column] : "";
 
-    public bool HasSameCells(LatencyRow other) => Cells.AsSpan(0, Length).SequenceEqual(other.Cells.AsSpan(0, other.Length));
+    public bool HasSameCells(LatencyRow other) =>
+        Cells.AsSpan(0, Length).SequenceEqual(other.Cells.AsSpan(0, other.Length));
 }
 
 /// <summary>
@@ -66,7 +67,9 @@ internal sealed class LatencyCells
     /// <summary>The rows above the table.</summary>
     public ImmutableArray<LatencyRow> Titles { get; }
 
-    /// <summary>The rows inside the table that have neither a first cell nor a number, such as a row of units.</summary>
+    /// <summary>
+    /// The rows inside the table that have neither a first cell nor a number, such as a row of units.
+    /// </summary>
     public ImmutableArray<LatencyRow> Notes { get; }
 
     /// <summary>Number of cells in the longest row.</summary>
@@ -81,7 +84,9 @@ internal sealed class LatencyCells
 
     public bool IsText(string cell) => !IsMissing(cell) && Numbers.Read(cell) is null;
 
-    /// <summary>Returns true for 0, 1, 2, ... and 1, 2, 3, ..., as pandas and R label unnamed rows and columns.</summary>
+    /// <summary>
+    /// Returns true for 0, 1, 2, ... and 1, 2, 3, ..., as pandas and R label unnamed rows and columns.
+    /// </summary>
     public static bool AreConsecutiveLabels(string[] cells) =>
         cells is ["0" or "1", ..]
         && cells.SequenceEqual(Enumerable.Range(cells[0] == "0" ? 0 : 1, cells.Length).Select(ToLabel));
@@ -145,8 +150,10 @@ internal sealed class LatencyCells
     /// <summary>Drops the empty cells between aligned columns, unless they stand for missing values.</summary>
     private static List<LatencyRow> RemoveAlignment(List<LatencyRow> rows)
     {
-        var compact = rows.ConvertAll(row => new LatencyRow(row.Line, Array.FindAll(row.Cells, cell => cell.Length > 0)));
-        var isRectangle = compact.Skip(1).All(row => row.Length == compact[^1].Length && row.Length >= compact[0].Length);
+        var compact =
+            rows.ConvertAll(row => new LatencyRow(row.Line, Array.FindAll(row.Cells, cell => cell.Length > 0)));
+        var isRectangle =
+            compact.Skip(1).All(row => row.Length == compact[^1].Length && row.Length >= compact[0].Length);
         return isRectangle ? compact : rows;
     }
 }

@@ -41,7 +41,9 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         return new LatencyColumns(hasHeader ? first : null, from.Index, to.Index, delay.Index);
     }
 
-    /// <summary>Takes a source and a target column; of several, those with the most places (cities, not countries).</summary>
+    /// <summary>
+    /// Takes a source and a target column; of several, those with the most places (cities, not countries).
+    /// </summary>
     private static (Column From, Column To)? FindByHeadings(Column[] columns)
     {
         // The places of a square may be called source and target, too.
@@ -50,7 +52,8 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             from source in columns.Where(column => column.Heading.IsSource && column.CanHoldPlaces)
             from target in columns.Where(column => column.Heading.IsTarget && column.CanHoldPlaces)
             where !rowNames.Contains(source.FirstCell) || !rowNames.Contains(target.FirstCell)
-            orderby source.Values.Overlaps(target.Values) descending, source.Values.Count + target.Values.Count descending
+            orderby source.Values.Overlaps(target.Values) descending, source.Values.Count
+                + target.Values.Count descending
             select ((Column, Column)?)(source, target);
         return pairs.FirstOrDefault();
     }
@@ -68,7 +71,9 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         return sharing.FirstOrDefault() ?? (texts is [var one, { Index: < 3 } other, ..] ? (one, other) : null);
     }
 
-    /// <summary>Takes the first two columns of whole numbers, unless the numbers are the row names of a square.</summary>
+    /// <summary>
+    /// Takes the first two columns of whole numbers, unless the numbers are the row names of a square.
+    /// </summary>
     private static (Column From, Column To)? FindNumberedPlaces(Column[] columns, LatencyCells cells)
     {
         var isHeaderless = columns.All(column => cells.IsNumber(column.FirstCell));
@@ -92,7 +97,8 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         }
 
         // pandas and R write the row numbers under an empty heading.
-        Column[] possible = [.. candidates.Where(column => column.FirstCell.Length > 0 && !column.Heading.IsOtherQuantity)];
+        Column[] possible =
+            [.. candidates.Where(column => column.FirstCell.Length > 0 && !column.Heading.IsOtherQuantity)];
         var best = possible
             .Where(column => possible.Length == 1 || IsStatisticOrDelay(column.Heading))
             .GroupBy(column => Rank(column.Heading))
@@ -102,16 +108,21 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             return chosen;
         }
 
-        var names = candidates.Take(6).Select(column => hasHeader ? $"'{LatencyError.Echo(column.FirstCell)}'" : $"{column.Index + 1}");
-        var found = candidates.Length == 0 ? "no column of numbers" : $"numbers in the columns {string.Join(", ", names)}";
+        var names = candidates.Take(6)
+            .Select(column => hasHeader ? $"'{LatencyError.Echo(column.FirstCell)}'" : $"{column.Index + 1}");
+        var found =
+            candidates.Length == 0 ? "no column of numbers" : $"numbers in the columns {string.Join(", ", names)}";
         throw LatencyError.Expected(
-            line, $"one column of round trips, found {found}; give it the heading rtt, or keep three columns: from, to, rtt");
+            line,
+            $"one column of round trips, found {found}; give it the heading rtt, or keep three columns: from, to, rtt");
     }
 
     private static bool IsStatisticOrDelay(LatencyHeading heading) =>
         heading.IsDelay || heading.IsMean || heading.IsMedian || heading.IsExtreme;
 
-    /// <summary>Orders headings from the best: typical before extreme values, round trips first, means before medians.</summary>
+    /// <summary>
+    /// Orders headings from the best: typical before extreme values, round trips first, means before medians.
+    /// </summary>
     private static (bool, bool, bool, bool, bool) Rank(LatencyHeading heading) =>
         (heading.IsExtreme, !heading.IsDelay, !heading.IsRoundTrip, !heading.IsMean, !heading.IsMedian);
 
@@ -129,7 +140,8 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             var texts = values.Count(cells.IsText);
             IsText = texts > values.Length / 2;
             HasNumbers = !IsText && values.Any(cells.IsNumber);
-            HasWholeNumbers = values.Count(value => value.Length > 0 && value.All(char.IsAsciiDigit)) > values.Length / 2;
+            HasWholeNumbers =
+                values.Count(value => value.Length > 0 && value.All(char.IsAsciiDigit)) > values.Length / 2;
             HasDates = IsText && Values.All(value => DateTime.TryParse(value, CultureInfo.InvariantCulture, out _));
         }
 

@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Errors in a latency file. Each message begins with the line number; the caller adds the file name.</summary>
+/// <summary>
+/// Errors in a latency file. Each message begins with the line number; the caller adds the file name.
+/// </summary>
 internal static class LatencyError
 {
     private const int MaximumEchoLength = 60;

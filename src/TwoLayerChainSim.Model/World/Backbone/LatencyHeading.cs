@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The meaning of a heading or title in a latency file, such as <c>avg_rtt</c> or <c>One-way delay (ms)</c>.</summary>
+/// <summary>
+/// The meaning of a heading or title in a latency file, such as <c>avg_rtt</c> or <c>One-way delay (ms)</c>.
+/// </summary>
 internal sealed partial class LatencyHeading
 {
     /// <summary>The text in lower case, with one space between words: <c>avgRtt</c> becomes <c>avg rtt</c>.</summary>
@@ -74,7 +76,8 @@ internal sealed partial class LatencyHeading
     [GeneratedRegex(@"latenc|delay|\brtt|\bpings?\b|\bms\b")]
     private static partial Regex DelayWords();
 
-    [GeneratedRegex(@"%|\b(dist|distances?|km|miles?|bandwidths?|bw|throughputs?|capacity|speed|rate|[kmg]?(bps|bits?|bytes?)"
+    [GeneratedRegex(
+        @"%|\b(dist|distances?|km|miles?|bandwidths?|bw|throughputs?|capacity|speed|rate|[kmg]?(bps|bits?|bytes?)"
         + @"|[kmg] ?b s|loss|lost|jitter|mdev|std|stdev|stddev|sd|deviation|variance|hops?|ttl|costs?|prices?|count"
         + @"|samples|sent|received|timestamp|date|epoch|latitude|longitude|lon|lng|port)\b")]
     private static partial Regex OtherQuantityWords();

@@ -44,7 +44,8 @@ public sealed class LatencyMatrix
     public BackboneGraph Between(ImmutableArray<string> places, int nodes, double rateBitsPerSecond)
     {
         var count = Math.Max(nodes, places.Length);
-        int[] placeOfNode = [.. Enumerable.Range(0, count).Select(node => Places.IndexOf(places[node % places.Length]))];
+        int[] placeOfNode =
+            [.. Enumerable.Range(0, count).Select(node => Places.IndexOf(places[node % places.Length]))];
         var links =
             from a in Enumerable.Range(0, count)
             from b in Enumerable.Range(a + 1, count - a - 1)
@@ -73,7 +74,8 @@ public sealed class LatencyMatrix
 
     private static LatencyMatrix ReadAws()
     {
-        using var reader = new StreamReader(typeof(LatencyMatrix).Assembly.GetManifestResourceStream("aws-round-trips.csv")!);
+        using var reader =
+            new StreamReader(typeof(LatencyMatrix).Assembly.GetManifestResourceStream("aws-round-trips.csv")!);
         return Parse(reader.ReadToEnd());
     }
 }

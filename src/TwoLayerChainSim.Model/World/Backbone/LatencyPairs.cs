@@ -33,7 +33,8 @@ internal static class LatencyPairs
             // A decimal comma in a file with commas splits a value, and its first half must not pass for the delay.
             if (header is not null && row.Length > header.Length && cells.IsNumber(row[header.Length]))
             {
-                throw LatencyError.Expected(row.Line, $"{header.Length} columns as in the headings, found {row.Length}");
+                throw LatencyError.Expected(
+                    row.Line, $"{header.Length} columns as in the headings, found {row.Length}");
             }
 
             var roundTripMs = scale.ToRoundTripMs(row[columns.Delay], row.Line, ReadUnitMs(row, unitColumn));
@@ -43,7 +44,9 @@ internal static class LatencyPairs
         return table;
     }
 
-    /// <summary>Numbers the places as they appear, sources first, so the order of the columns moves no MEC node.</summary>
+    /// <summary>
+    /// Numbers the places as they appear, sources first, so the order of the columns moves no MEC node.
+    /// </summary>
     private static OrderedDictionary<string, int> NumberPlaces(LatencyRow[] rows, LatencyColumns columns)
     {
         var indexOfPlace = new OrderedDictionary<string, int>();
@@ -76,7 +79,8 @@ internal static class LatencyPairs
             throw LatencyError.Expected(
                 other.Line,
                 $"one {header[column]} in all rows, found '{LatencyError.Echo(other[column])}' after "
-                + $"'{LatencyError.Echo(rows[0][column])}'; keep only the rows with round trips, or remove that column");
+                + $"'{LatencyError.Echo(rows[0][column])}'; keep only the rows with round trips, or remove "
+                + $"that column");
         }
     }
 

@@ -58,7 +58,8 @@ internal sealed class LatencyScale(CellNumbers numbers)
 
         if (numbers.IsAmbiguous(cell))
         {
-            throw LatencyError.Expected(line, $"a number without thousands separators, found '{LatencyError.Echo(cell)}'");
+            throw LatencyError.Expected(
+                line, $"a number without thousands separators, found '{LatencyError.Echo(cell)}'");
         }
 
         var hasOwnUnit = cell.EndsWith("ms", StringComparison.OrdinalIgnoreCase);
@@ -93,7 +94,8 @@ internal sealed class LatencyScale(CellNumbers numbers)
         {
             throw LatencyError.Expected(
                 line,
-                $"either one-way delays or round trips, but the headings name both, here in '{LatencyError.Echo(text)}'; "
+                $"either one-way delays or round trips, but the headings name both, here in "
+                    + $"'{LatencyError.Echo(text)}'; "
                 + "remove the wrong word");
         }
     }

@@ -18,7 +18,8 @@ internal static class LatencySquare
         {
             throw LatencyError.Expected(
                 header.Line,
-                $"a square with zeros on its diagonal, or three columns (from, to, round trip), found {rows.Length} rows "
+                $"a square with zeros on its diagonal, or three columns (from, to, round trip), found "
+                    + $"{rows.Length} rows "
                 + $"of up to {cells.Width} cells without names; add a row of headings");
         }
 
@@ -29,9 +30,11 @@ internal static class LatencySquare
         }
 
         var rowNames = body.Select(row => row[0]).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        int[] columns = [.. Enumerable.Range(1, Math.Max(header.Length, cells.Width) - 1).Where(column => !IsRemarks(column))];
+        int[] columns =
+            [.. Enumerable.Range(1, Math.Max(header.Length, cells.Width) - 1).Where(column => !IsRemarks(column))];
         int[] placeColumns = [.. columns.Where(column => column < header.Length)];
-        var places = placeColumns.Select(column => ReadPlace(header[column], header.Line, rowNames, scale)).ToImmutableArray();
+        var places =
+            placeColumns.Select(column => ReadPlace(header[column], header.Line, rowNames, scale)).ToImmutableArray();
         ValidatePlaces(places, header.Line);
 
         var table = new LatencyTable(places, rows[^1].Line);
@@ -43,7 +46,8 @@ internal static class LatencySquare
             {
                 throw LatencyError.Expected(
                     row.Line,
-                    $"each name once; {LatencyError.Echo(row[0])} is in line {rowOfPlace[from].Line} too, with other values");
+                    $"each name once; {LatencyError.Echo(row[0])} is in line {rowOfPlace[from].Line} too, with "
+                        + $"other values");
             }
 
             if (columns.Skip(places.Length).Any(column => row[column].Length > 0))
@@ -90,7 +94,9 @@ internal static class LatencySquare
         if (rows.Length + 1 == cells.Width && rows.All(row => cells.IsText(row[0])))
         {
             var values = rows.Select(row => new LatencyRow(row.Line, row.Cells[1..])).ToImmutableArray();
-            return IsSquareOfDelays(values, cells) ? AddNames([.. rows.Select(row => row[0])], values, first.Line) : null;
+            return IsSquareOfDelays(values, cells)
+                ? AddNames([.. rows.Select(row => row[0])], values, first.Line)
+                : null;
         }
 
         return null;
@@ -103,8 +109,8 @@ internal static class LatencySquare
     ];
 
     /// <summary>
-    /// Returns true if each diagonal cell is empty, 0, or the smallest value of a complete row. This tells a square from
-    /// a list of numbered pairs, and from a triangle that lacks its diagonal.
+    /// Returns true if each diagonal cell is empty, 0, or the smallest value of a complete row. This tells a square
+    /// from a list of numbered pairs, and from a triangle that lacks its diagonal.
     /// </summary>
     private static bool IsSquareOfDelays(ImmutableArray<LatencyRow> rows, LatencyCells cells)
     {
@@ -118,7 +124,9 @@ internal static class LatencySquare
         bool IsDiagonal(LatencyRow row, int column) =>
             LatencyCells.IsMissing(row[column])
             || (cells.Numbers.Read(row[column]) is { } own
-                && (own == 0 || (row.Length == rows.Length && row.Cells[..row.Length].All(cell => cells.Numbers.Read(cell) >= own))));
+                && (own == 0
+                    || (row.Length == rows.Length
+                        && row.Cells[..row.Length].All(cell => cells.Numbers.Read(cell) >= own))));
     }
 
     /// <summary>Returns true if the first row and column of a square of numbers are the ids of places.</summary>
@@ -183,9 +191,11 @@ internal static class LatencySquare
 
     private static int FindPlace(LatencyRow row, ImmutableArray<string> places)
     {
-        var index = places.Contains(row[0]) ? places.IndexOf(row[0]) : places.IndexOf(row[0], StringComparer.OrdinalIgnoreCase);
+        var index =
+            places.Contains(row[0]) ? places.IndexOf(row[0]) : places.IndexOf(row[0], StringComparer.OrdinalIgnoreCase);
         return index >= 0
             ? index
-            : throw LatencyError.Expected(row.Line, $"the name of a place above the columns, found '{LatencyError.Echo(row[0])}'");
+            : throw LatencyError.Expected(
+                row.Line, $"the name of a place above the columns, found '{LatencyError.Echo(row[0])}'");
     }
 }

@@ -95,7 +95,8 @@ internal sealed class LatencyTable
         {
             throw LatencyError.Expected(
                 there.HasZero ? there.Line : back.Line,
-                $"{pair}, found 0 ms, and a zero means not measured; {WayOut}; write 0.001 for places without distance");
+                $"{pair}, found 0 ms, and a zero means not measured; {WayOut}; write 0.001 for places "
+                    + $"without distance");
         }
 
         throw LatencyError.Expected(there.Line > 0 ? there.Line : _lastLine, $"{pair}; {WayOut}");

@@ -3,7 +3,9 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>The config.yaml of a released version keeps its meaning, and says when the model was corrected since.</summary>
+/// <summary>
+/// The config.yaml of a released version keeps its meaning, and says when the model was corrected since.
+/// </summary>
 public class StoredConfigTests
 {
     /// <summary>Later keys without a Before value, because these defaults do what releases without them did.</summary>
@@ -35,7 +37,8 @@ public class StoredConfigTests
         Assert.Equal(revision, ModelRevision.Find(yaml));
         Assert.True(
             forgotten.Length == 0,
-            $"Give the setting Before = \"its former value, as config.yaml writes it\" and SinceRevision = {ModelRevision.Current}: "
+            $"Give the setting Before = \"its former value, as config.yaml writes it\" and SinceRevision = "
+                + $"{ModelRevision.Current}: "
                 + string.Join("; ", forgotten));
     }
 
@@ -76,15 +79,17 @@ public class StoredConfigTests
     }
 
     [Fact]
-    public void Every_correction_has_a_known_revision_and_known_keys() => Assert.All(ModelRevision.Corrections, correction =>
-    {
-        Assert.InRange(correction.Revision, 1, ModelRevision.Current);
-        var terms = new KeyCondition(correction.When).Clauses.SelectMany(clause => clause.Terms);
-        Assert.All(terms, term => Assert.True(ScenarioKeys.IsKey(term.Key), term.Key));
-    });
+    public void Every_correction_has_a_known_revision_and_known_keys() =>
+        Assert.All(ModelRevision.Corrections, correction =>
+        {
+            Assert.InRange(correction.Revision, 1, ModelRevision.Current);
+            var terms = new KeyCondition(correction.When).Clauses.SelectMany(clause => clause.Terms);
+            Assert.All(terms, term => Assert.True(ScenarioKeys.IsKey(term.Key), term.Key));
+        });
 
     private static string ReadReleasedConfig(int revision) =>
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "released", $"revision-{revision}", "config.yaml"));
+        File.ReadAllText(
+            Path.Combine(AppContext.BaseDirectory, "Data", "released", $"revision-{revision}", "config.yaml"));
 
     private static IEnumerable<string> ListCorrectionWarnings(string yaml) =>
         ScenarioReader.ReadText(yaml, "config.yaml").Diagnostics

@@ -56,9 +56,11 @@ public class LatencyLayoutTests
 
     [Theory]
     [InlineData("source,destination,timestamp,min,avg,max,mdev\n1,2,2021-03-04 00:00:00,1,70,99,2\n"
-        + "1,3,2021-03-04 00:00:00,1,120,199,2\n2,3,2021-03-04 00:00:00,1,60,99,2\n1,2,2021-03-04 01:00:00,1,90,99,2", "1 2 3")]
+        + "1,3,2021-03-04 00:00:00,1,120,199,2\n2,3,2021-03-04 00:00:00,1,60,99,2\n1,2,2021-03-04 01:00:00,1,90,99,2",
+            "1 2 3")]
     [InlineData(",from,to,distance (km),rtt,loss\n0,a,b,900,80,0\n1,a,c,950,120,0\n2,b,c,990,60,0", "a b c")]
-    [InlineData("epoch,node1,node2,p90,p50\n1700000000,a,b,99,80\n1700000001,a,c,199,120\n1700000002,b,c,99,60", "a b c")]
+    [InlineData(
+        "epoch,node1,node2,p90,p50\n1700000000,a,b,99,80\n1700000001,a,c,199,120\n1700000002,b,c,99,60", "a b c")]
     [InlineData("src_land,src_city,dst_land,dst_city,rtt\nx,a,x,b,80\nx,a,y,c,120\nx,b,y,c,60", "a b c")]
     [InlineData("i,j,rtt_min,rtt_avg\n1,2,7,80\n1,3,7,120\n2,3,7,60", "1 2 3")]
     [InlineData("i,j,ms\n1,2,80\n1,3,120\n2,3,60", "1 2 3")]
@@ -101,7 +103,8 @@ public class LatencyLayoutTests
     {
         const string Text = "from,to,ms\na,b,80\na,c,120";
 
-        Assert.Equal(0.04, LatencyMatrix.Parse(Text, ["a", "b"]).Between(["a", "b"], 2, 1e9).Links[0].Delay.MeanSeconds, 9);
+        Assert.Equal(
+            0.04, LatencyMatrix.Parse(Text, ["a", "b"]).Between(["a", "b"], 2, 1e9).Links[0].Delay.MeanSeconds, 9);
         Assert.Contains("backbone.regions", Reject(Text), StringComparison.Ordinal);
     }
 
@@ -112,7 +115,8 @@ public class LatencyLayoutTests
         var limit = $"expected at most {LatencyTable.MaximumPlaces} places";
 
         Assert.Contains(limit, Reject($"ms,{string.Join(',', places)}\np0,0,1"), StringComparison.Ordinal);
-        Assert.Contains(limit, Reject(string.Join('\n', places.Select(place => $"hub,{place},1"))), StringComparison.Ordinal);
+        Assert.Contains(
+            limit, Reject(string.Join('\n', places.Select(place => $"hub,{place},1"))), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -127,7 +131,8 @@ public class LatencyLayoutTests
         Assert.InRange(message.Length, 60, 250);
     }
 
-    private static string Reject(string text) => Assert.Throws<FormatException>(() => LatencyMatrix.Parse(text)).Message;
+    private static string Reject(string text) =>
+        Assert.Throws<FormatException>(() => LatencyMatrix.Parse(text)).Message;
 
     private static void AssertRead(string text, string places)
     {

@@ -39,13 +39,19 @@ public class LatencyMatrixTests
 
     /// <summary>The same table as spreadsheets, R and pandas write it, and as people type it.</summary>
     [Theory]
-    [InlineData("\"\",\"New York\",\"Zürich\",\"c\"\n\"New York\",0,90.5,10\n\"Zürich\",90.5,0,1200\n\"c\",10,1200,0\n")] // write.csv
-    [InlineData("\"New York\" \"Zürich\" \"c\"\n\"New York\" 0 90.5 10\n\"Zürich\" 90.5 0 1200\n\"c\" 10 1200 0\n")] // write.table
-    [InlineData("\"\";\"New York\";\"Zürich\";\"c\"\n\"New York\";NA;90,5;10\n\"Zürich\";90,5;NA;1200\n\"c\";10;1200;NA\n")] // write.csv2
+    // write.csv
+    [InlineData(
+        "\"\",\"New York\",\"Zürich\",\"c\"\n\"New York\",0,90.5,10\n\"Zürich\",90.5,0,1200\n\"c\",10,1200,0\n")]
+    // write.table
+    [InlineData("\"New York\" \"Zürich\" \"c\"\n\"New York\" 0 90.5 10\n\"Zürich\" 90.5 0 1200\n\"c\" 10 1200 0\n")]
+    // write.csv2
+    [InlineData(
+        "\"\";\"New York\";\"Zürich\";\"c\"\n\"New York\";NA;90,5;10\n\"Zürich\";90,5;NA;1200\n\"c\";10;1200;NA\n")]
     [InlineData("sep=;\r\n;New York;Zürich;c;;\r\nNew York;0;90,5;10;;\r\nZürich;;0;1.200;;\r\nc;;;0;;\r\n;;;;;\r\n")]
     [InlineData("Round trips\n\nms,New York,Zürich,c\nNew York,0,90.5,10\nc,10,\"1,200\",0\nZürich,90.5,0,\"1,200\"\n")]
     [InlineData("ms\tNew York\tZürich\tc\nNew York\t\t90.5 ms\t10 ms\nZürich\t\t\t1200 ms\n")]
-    [InlineData("PING,New York,Zürich,c,Remarks\n,ms,ms,ms,\nNEW YORK,0,90.5,10,checked\nZürich,90.5,0,1200,\nc,10,1200,0,")]
+    [InlineData(
+        "PING,New York,Zürich,c,Remarks\n,ms,ms,ms,\nNEW YORK,0,90.5,10,checked\nZürich,90.5,0,1200,\nc,10,1200,0,")]
     [InlineData("ms;to;from\n90,5;Zürich;New York\n1200;c;Zürich\n10;c;New York\n")]
     [InlineData("from,to,ms\nNew York,Zürich,90.5\nc,Zürich,1200\nNew York,c,10\n")]
     [InlineData("from,to,ms\nNew\u00a0York,Zürich\u00a0,90.5\nc,Zürich,1\u00a0200\nNew York,c,10\n")]
@@ -65,7 +71,8 @@ public class LatencyMatrixTests
     [InlineData("ms,a,b\na,,0.03 s\nb,,", "2: expected 0 to 1000000 ms, found '0.03 s'")]
     [InlineData("ms,a,b\na,,\"1,234\"\nb,,", "2: expected a number without thousands separators, found '1,234'")]
     [InlineData("ms,a,b\na,,\nb,,", "3: expected a round trip from b to a")]
-    [InlineData("ms,a,b\n# a comment\n#REF!,,1\nb,1,", "3: expected the name of a place above the columns, found '#REF!'")]
+    [InlineData(
+        "ms,a,b\n# a comment\n#REF!,,1\nb,1,", "3: expected the name of a place above the columns, found '#REF!'")]
     [InlineData("ms,from,to\n3,a,b\n#N/A,b,a\n4,a,c", "3: expected 0 to 1000000 ms, found '#N/A'")]
     [InlineData("from,ms,to\na,3,b\nb,about 3,a\na,4,c", "3: expected 0 to 1000000 ms, found 'about 3'")]
     [InlineData("from,to,ms\na,b,3\na,c,4", "3: expected a round trip from c to b")]
