@@ -1,17 +1,20 @@
-"""Runs the simulator and reads its results: tables as pandas DataFrames, figures that show themselves in a notebook."""
+"""Runs the simulator and reads its results: tables as pandas DataFrames, and figures that a notebook displays."""
 
 from __future__ import annotations
 
 import html
+import io
 import json
 import os
 import shlex
-import shutil
 import subprocess
 import sys
 import threading
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Dict, Iterable, List, Mapping, Optional, Sequence, Union
+from typing import IO, TYPE_CHECKING, Any, Union
+
+from . import _launcher
 
 if TYPE_CHECKING:
     import pandas
@@ -19,23 +22,31 @@ if TYPE_CHECKING:
 PathLike = Union[str, "os.PathLike[str]"]
 Settings = Mapping[str, Any]
 
-_FAILED, _BAD_INPUT, _INTERRUPTED = 1, 2, (130, 143)
+# Exit codes of the simulator: a run failed; SIGINT or SIGTERM ended the study.
+_EXIT_FAILED = 1
+_EXIT_INTERRUPTED = (130, 143)
+
+_LAUNCHER_HINT = (
+    f"set the environment variable {_launcher.VARIABLE} to its path, "
+    "or to 'dotnet run -c Release --project PATH/src/TwoLayerChainSim.Cli --'."
+)
 
 
 class SimulatorError(RuntimeError):
-    """The simulator refused its input or a run failed; the message is its own."""
+    """The simulator rejected its input or a run failed. The message is the simulator's."""
 
-    def __init__(self, message: str, result: "Optional[Result]" = None) -> None:
+    def __init__(self, message: str, result: Result | None = None) -> None:
         super().__init__(message)
         self.result = result
-        """What the finished runs gave; None when nothing ran."""
+        """The result of the finished runs; None if nothing ran."""
 
 
 class Figure:
-    """A figure of a result; the last expression of a notebook cell shows it."""
+    """A figure of a result. A notebook displays it when it is the last expression of a cell."""
 
     def __init__(self, path: Path) -> None:
-        self.path, self.name = path, path.stem
+        self.path = path
+        self.name = path.stem
 
     @property
     def svg(self) -> str:
@@ -43,9 +54,9 @@ class Figure:
         return self.path.read_text(encoding="utf-8")
 
     @property
-    def data(self) -> "pandas.DataFrame":
+    def data(self) -> pandas.DataFrame:
         """The numbers behind the figure."""
-        return _read(self.path.with_suffix(".csv"))
+        return _read_table(self.path.with_suffix(".csv"))
 
     def _repr_svg_(self) -> str:
         return self.svg
@@ -55,35 +66,35 @@ class Figure:
 
 
 class Result:
-    """What a study found. In a notebook it shows its findings and figures."""
+    """The result of a study. A notebook displays its findings and figures."""
 
     def __init__(self, folder: PathLike, findings: Iterable[str] = (), as_expected: bool = True) -> None:
         self.folder = Path(folder)
-        """The result folder: figures, tables, and the configuration with which everything can be run again."""
-        self.findings: List[str] = list(findings)
-        """The answer, a sentence each."""
+        """The result folder: figures, tables, and the configuration that repeats the study."""
+        self.findings: list[str] = list(findings)
+        """The study's answer, one sentence per item."""
         self.as_expected = as_expected
-        """False when a ledger has another verdict than the scenario expects, or when nothing meets the targets of a plan."""
+        """False if a ledger's verdict differs from the scenario's expectation, or a plan misses its targets."""
 
     @property
-    def figures(self) -> Dict[str, Figure]:
+    def figures(self) -> dict[str, Figure]:
         """All figures by name."""
         return {path.stem: Figure(path) for path in sorted((self.folder / "figures").glob("*.svg"))}
 
     @property
-    def tables(self) -> "Dict[str, pandas.DataFrame]":
-        """All tables by name; `metrics` has every number of every run."""
-        return {path.stem: _read(path) for path in sorted(self.folder.glob("*.csv"))}
+    def tables(self) -> dict[str, pandas.DataFrame]:
+        """All tables by name."""
+        return {path.stem: _read_table(path) for path in sorted(self.folder.glob("*.csv"))}
 
     @property
-    def metrics(self) -> "pandas.DataFrame":
-        """Every number of every run, a row each."""
-        return _read(self.folder / "metrics.csv")
+    def metrics(self) -> pandas.DataFrame:
+        """Every measurement of every run, one per row."""
+        return _read_table(self.folder / "metrics.csv")
 
     @property
-    def summary(self) -> "pandas.DataFrame":
-        """Means over the replications with their 95 % intervals."""
-        return _read(self.folder / "summary.csv")
+    def summary(self) -> pandas.DataFrame:
+        """Means over the replications with their 95 % confidence intervals."""
+        return _read_table(self.folder / "summary.csv")
 
     def __repr__(self) -> str:
         return "\n".join([*self.findings, str(self.folder)])
@@ -94,78 +105,110 @@ class Result:
         return f"{findings}{figures}<p><code>{html.escape(str(self.folder))}</code></p>"
 
 
-def run(scenario: Optional[PathLike] = None, settings: Optional[Settings] = None, **options: Any) -> Result:
-    """Runs one scheme, episode by episode; without a scenario a small built-in one. For `options` see `compare`."""
-    return _call("run", scenario, settings, [], options)
+def run(scenario: PathLike | None = None, settings: Settings | None = None, **options: Any) -> Result:
+    """Runs one scheme, episode by episode. The default scenario is a small built-in one. See `compare`."""
+    return _run_study("run", scenario, settings, options)
 
 
-def compare(scenario: PathLike, settings: Optional[Settings] = None, **options: Any) -> Result:
-    """Compares the schemes: accuracy by episode, delay by devices.
+def compare(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Result:
+    """Compares the schemes: accuracy by episode, and delay by number of devices.
 
     scenario: the scenario file.
-    settings: keys of the scenario with other values, such as {"network.devices-per-mec": 20}.
-    options: those of the command: quick=True, threads=2, output="folder", seed=7, force=True, ...; progress="off" shows none.
+    settings: overrides of scenario keys, such as {"network.devices-per-mec": 20}.
+    options: command-line options, such as quick=True, threads=2, output="folder", seed=7 or progress="off".
     """
-    return _call("compare", scenario, settings, [], options)
+    return _run_study("compare", scenario, settings, options)
 
 
 def sweep(
-    scenario: PathLike, axes: Optional[Mapping[str, Sequence[Any]]] = None, settings: Optional[Settings] = None, **options: Any
+    scenario: PathLike,
+    axes: Mapping[str, Sequence[Any]] | None = None,
+    settings: Settings | None = None,
+    **options: Any,
 ) -> Result:
-    """Runs a scheme at all combinations of values, such as {"gmuc.shards": [1, 2, 3]}; without axes those of the scenario."""
-    varied = [word for key, values in (axes or {}).items() for word in ("--axis", f"{key}={','.join(map(_text, values))}")]
-    return _call("sweep", scenario, settings, varied, options)
+    """Runs a scheme at every combination of values, such as {"gmuc.shards": [1, 2, 3]}; by default the scenario's."""
+    axis_arguments = []
+    for key, values in (axes or {}).items():
+        axis_arguments += ["--axis", f"{key}={','.join(map(_format_value, values))}"]
+    return _run_study("sweep", scenario, settings, options, axis_arguments)
 
 
-def plan(scenario: PathLike, settings: Optional[Settings] = None, **options: Any) -> Result:
+def plan(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Result:
     """Finds the cheapest configuration that meets the targets of the scenario."""
-    return _call("plan", scenario, settings, [], options)
+    return _run_study("plan", scenario, settings, options)
 
 
-def _command() -> List[str]:
-    """The simulator: what TWOLAYERCHAIN says, or the installed command."""
-    if "TWOLAYERCHAIN" in os.environ:
-        return shlex.split(os.environ["TWOLAYERCHAIN"])
-    found = shutil.which("twolayerchain") or shutil.which("twolayerchain", path=Path.home() / ".dotnet" / "tools")
-    if found is None:
+def _run_study(
+    command: str,
+    scenario: PathLike | None,
+    settings: Settings | None,
+    options: Mapping[str, Any],
+    extra_arguments: Sequence[str] = (),
+) -> Result:
+    launcher = _launcher.find_command()
+    if launcher is None:
         raise SimulatorError(
-            "The command twolayerchain is not installed. The README of TwoLayerChainSim says how; or set the environment variable "
-            "TWOLAYERCHAIN to 'dotnet run -c Release --project PATH/src/TwoLayerChainSim.Cli --'."
+            "The command twolayerchain is not installed. "
+            f"Install it as the README of TwoLayerChainSim says, or {_LAUNCHER_HINT}"
         )
-    return [found]
+    scenario_argument = [] if scenario is None else [os.fspath(scenario)]
+    words = [*launcher, command, *scenario_argument, "--format", "json", *extra_arguments]
+    words += _format_options(settings or {}, {"progress": "live", **options})
+
+    exit_code, output, messages = _execute(words)
+    if exit_code in _EXIT_INTERRUPTED:
+        raise KeyboardInterrupt
+    result = None
+    if output.lstrip().startswith("{"):
+        document = json.loads(output)
+        result = Result(document["folder"], document["findings"], document["as_expected"])
+        if exit_code != _EXIT_FAILED:
+            return result
+        messages = [line for line in messages if line.startswith("error: ")]
+    explanation = "\n".join(line.removeprefix("error: ") for line in messages)
+    raise SimulatorError(explanation or f"{shlex.join(words)} ended with exit code {exit_code}", result)
 
 
-def _call(verb: str, scenario: Optional[PathLike], settings: Optional[Settings], more: List[str], options: Dict[str, Any]) -> Result:
-    words = [*_command(), verb, *([] if scenario is None else [os.fspath(scenario)]), "--format", "json", *more]
-    for key, value in (settings or {}).items():
-        words += ["--set", f"{key}={_text(value)}"]
-    for name, value in {"progress": "live", **options}.items():
-        if value is not None and value is not False:
-            words += [f"--{name.replace('_', '-')}", *([] if value is True else [os.fspath(value) if isinstance(value, os.PathLike) else _text(value)])]
-    with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, encoding="utf-8") as process:
-        messages: List[str] = []
-        listener = threading.Thread(target=_listen, args=(process.stderr, messages))
+def _format_options(settings: Settings, options: Mapping[str, Any]) -> list[str]:
+    """Returns the command-line words for settings and options. True is a flag; None and False are omitted."""
+    words = []
+    for key, value in settings.items():
+        words += ["--set", f"{key}={_format_value(value)}"]
+    for name, value in options.items():
+        if value is None or value is False:
+            continue
+        words.append(f"--{name.replace('_', '-')}")
+        if value is not True:
+            words.append(_format_value(value))
+    return words
+
+
+def _execute(words: list[str]) -> tuple[int, str, list[str]]:
+    """Runs the simulator. Returns its exit code, its standard output and the messages on its standard error."""
+    try:
+        process = subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+    except OSError as error:
+        raise SimulatorError(
+            f"The simulator '{words[0]}' does not start ({error.strerror}): {_LAUNCHER_HINT}"
+        ) from None
+    with process:
+        assert process.stdout is not None
+        messages: list[str] = []
+        listener = threading.Thread(target=_relay_messages, args=(process.stderr, messages))
         listener.start()
         try:
-            output = process.stdout.read()  # type: ignore[union-attr]
+            output = process.stdout.read().decode("utf-8")
         except KeyboardInterrupt:
-            process.wait()  # Ctrl-C has reached it too: it keeps the finished runs.
+            process.wait()  # Ctrl-C has reached the simulator too, which now saves the finished runs.
             raise
         listener.join()
-    if process.returncode in _INTERRUPTED:
-        raise KeyboardInterrupt
-    found = json.loads(output) if output.lstrip().startswith("{") else None
-    result = found and Result(found["folder"], found["findings"], found["as_expected"])
-    if result is None or process.returncode == _FAILED:
-        errors = [line.removeprefix("error: ") for line in messages if not result or line.startswith("error: ")]
-        raise SimulatorError("\n".join(errors) or f"{shlex.join(words)} ended with exit code {process.returncode}", result)
-    return result
+    return process.returncode, output, messages
 
 
-def _listen(stream: Any, messages: List[str]) -> None:
-    """Shows progress, which ends with a carriage return, and warnings; keeps all messages."""
-    stream.reconfigure(newline="")  # Or each carriage return would arrive as the end of a message.
-    for line in stream:
+def _relay_messages(stream: IO[bytes], messages: list[str]) -> None:
+    """Prints progress, warnings and the names of started programs; appends all but progress to `messages`."""
+    # newline="" keeps the carriage return with which a progress line ends.
+    for line in io.TextIOWrapper(stream, encoding="utf-8", errors="replace", newline=""):
         if line.endswith("\r"):
             print(f"\r{line[:-1]}", end="", file=sys.stderr, flush=True)
         elif line.strip():
@@ -174,17 +217,19 @@ def _listen(stream: Any, messages: List[str]) -> None:
                 print(f"\r{line.strip()}", file=sys.stderr, flush=True)
 
 
-def _text(value: Any) -> str:
-    """A value as a scenario has it."""
+def _format_value(value: Any) -> str:
+    """Returns a value in the syntax of a scenario file."""
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, (list, tuple)):
-        return f"[{', '.join(map(_text, value))}]"
+        return f"[{', '.join(map(_format_value, value))}]"
+    if isinstance(value, os.PathLike):
+        return os.fsdecode(value)
     return str(value)
 
 
-def _read(path: Path) -> "pandas.DataFrame":
+def _read_table(path: Path) -> pandas.DataFrame:
     import pandas
 
-    # An episode is a whole number also in a column in which numbers of whole runs have none.
+    # Int64 keeps episodes whole although rows that describe a whole run have no episode.
     return pandas.read_csv(path, keep_default_na=False, na_values=[""], dtype={"episode": "Int64"})

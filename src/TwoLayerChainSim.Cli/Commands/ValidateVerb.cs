@@ -4,7 +4,8 @@ using TwoLayerChainSim.Experiments.Studies.Programs;
 namespace TwoLayerChainSim.Cli.Verbs;
 
 /// <summary>
-/// The command <c>validate FILE</c>, which lists a scenario's errors and warnings, and the programs that it would start.
+/// The command <c>validate FILE</c>, which lists a scenario's errors and warnings, and the programs that it would
+/// start.
 /// </summary>
 internal sealed class ValidateVerb : IVerb
 {

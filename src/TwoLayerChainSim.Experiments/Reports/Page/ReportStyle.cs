@@ -42,7 +42,7 @@ internal static class ReportStyle
         code { overflow-wrap: anywhere; }
         a { color: #0072B2; }
         a:focus-visible, .scroll:focus-visible, summary:focus-visible { outline: .15rem solid #0072B2; outline-offset: .1rem; }
-        main { overflow-wrap: break-word; }
+        header, main { overflow-wrap: break-word; }
         .player .controls { position: sticky; top: 0; z-index: 1; display: flex; flex-wrap: wrap; align-items: center; gap: .25rem .5rem; }
         .player .controls { background: var(--page); padding: .4rem 0; }
         .player .controls :is(button, select) { font: inherit; font-size: .9rem; min-height: 2.4rem; min-width: 4rem; margin: 0; }

@@ -10,9 +10,12 @@ internal static class InputFileRecord
 {
     /// <summary>Returns the scenario with the hash and name of each file and alternative program of a study.</summary>
     /// <param name="points">The scenarios of the study's runs.</param>
-    /// <param name="findProgramItem">Returns the item for a scenario's learning program, or null if it has none.</param>
+    /// <param name="findProgramItem">
+    /// Returns the item for a scenario's learning program, or null if it has none.
+    /// </param>
     public static ResolvedScenario In(
-        ResolvedScenario scenario, IEnumerable<ResolvedScenario> points, Func<ResolvedScenario, string?> findProgramItem)
+        ResolvedScenario scenario, IEnumerable<ResolvedScenario> points,
+        Func<ResolvedScenario, string?> findProgramItem)
     {
         ResolvedScenario[] scenarios = [.. points.Append(scenario).Distinct()];
         var fileItems = scenarios.SelectMany(point => point.Values)

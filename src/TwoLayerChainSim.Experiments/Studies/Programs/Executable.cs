@@ -9,7 +9,9 @@ internal static class Executable
     private static readonly string[] PythonNames = ["python", "python3"];
 
     /// <summary>Returns the path of a command's first word, or null if there is no such file.</summary>
-    /// <remarks>A word with a directory separator is relative to the command's folder; others are on the PATH.</remarks>
+    /// <remarks>
+    /// A word with a directory separator is relative to the command's folder; others are on the PATH.
+    /// </remarks>
     public static string? Find(ProgramCommand command)
     {
         var word = command.Words[0];

@@ -4,7 +4,9 @@ using System.Runtime.InteropServices;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>A child process and all processes that it starts, which can be ended even after the child is gone.</summary>
+/// <summary>
+/// A child process and all processes that it starts, which can be ended even after the child is gone.
+/// </summary>
 /// <remarks>
 /// On Unix the child leads its own process group, which its descendants inherit. The <c>setsid</c> program creates the
 /// group; where that is missing (macOS), the Python package does. On Linux, descendants that leave the group are
@@ -17,7 +19,9 @@ internal sealed class ProcessFamily : IDisposable
 
     private readonly Lock _gate = new();
 
-    /// <summary>The start time of each known descendant by id, which tells it from a later process with that id.</summary>
+    /// <summary>
+    /// The start time of each known descendant by id, which tells it from a later process with that id.
+    /// </summary>
     private readonly Dictionary<int, string> _descendants = [];
     private bool _isKilled;
 
@@ -78,7 +82,8 @@ internal sealed class ProcessFamily : IDisposable
             {
                 Leader.Kill(entireProcessTree: true);
             }
-            catch (Exception exception) when (exception is InvalidOperationException or Win32Exception or AggregateException)
+            catch (Exception exception)
+                when (exception is InvalidOperationException or Win32Exception or AggregateException)
             {
                 // The process or one of its descendants has already exited.
             }
@@ -105,7 +110,8 @@ internal sealed class ProcessFamily : IDisposable
     {
         try
         {
-            var lists = Directory.GetDirectories($"/proc/{parent}/task").Select(thread => ReadProcFile($"{thread}/children"));
+            var lists =
+                Directory.GetDirectories($"/proc/{parent}/task").Select(thread => ReadProcFile($"{thread}/children"));
             foreach (var word in lists.SelectMany(list => list.Split(' ', StringSplitOptions.RemoveEmptyEntries)))
             {
                 var child = int.Parse(word, CultureInfo.InvariantCulture);
@@ -147,7 +153,9 @@ internal sealed class ProcessFamily : IDisposable
     private static bool IsExecutable(string file) =>
         OperatingSystem.IsWindows() || File.GetUnixFileMode(file).HasFlag(UnixFileMode.UserExecute);
 
-    /// <summary>Sends a signal to a process, or to a process group if the id is negative. Returns 0 on success.</summary>
+    /// <summary>
+    /// Sends a signal to a process, or to a process group if the id is negative. Returns 0 on success.
+    /// </summary>
     [DllImport("libc", EntryPoint = "kill")]
     private static extern int SendSignal(int id, int signal);
 }

@@ -43,7 +43,8 @@ internal static class ProgramLocator
         return expectedHash is null ? nearby.FirstOrDefault() ?? command : command;
 
         IEnumerable<ProgramCommand> ListCandidates(IEnumerable<string> folders) =>
-            folders.Select(folder => command with { Folder = folder }).Where(candidate => CountFiles(candidate) > ownCount);
+            folders.Select(folder => command with { Folder = folder })
+                .Where(candidate => CountFiles(candidate) > ownCount);
     }
 
     private static int CountFiles(ProgramCommand command) => Inspect(command, files => files.Count);

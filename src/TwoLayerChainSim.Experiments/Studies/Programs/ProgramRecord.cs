@@ -24,7 +24,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
     private readonly Lazy<string?> _resumedConfiguration = new(() => ReadResumedConfiguration(location));
 
     /// <summary>Each program is located and hashed once, however many runs use it.</summary>
-    private readonly Dictionary<(ProgramCommand, string? ExpectedHash), (ProgramCommand Command, string Hash)> _verified = [];
+    private readonly Dictionary<(ProgramCommand, string? ExpectedHash), VerifiedProgram> _verified = [];
 
     /// <summary>Returns the hash that a scenario requires of its program, or null if it accepts any.</summary>
     public static string? FindExpectedHash(ResolvedScenario scenario)
@@ -71,7 +71,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
         return recorded.Scenario ?? throw new InputException(recorded.Diagnostics);
     }
 
-    private (ProgramCommand Command, string Hash) Verify(ResolvedScenario scenario)
+    private VerifiedProgram Verify(ResolvedScenario scenario)
     {
         var command = ProgramLocator.Locate(scenario);
         try
@@ -83,19 +83,24 @@ internal sealed class ProgramRecord(ResultLocation? location)
             }
 
             var legacyHash = files.ComputeLegacyHash();
-            var resumesLegacyResults = _resumedConfiguration.Value?.Contains(legacyHash, StringComparison.Ordinal) ?? false;
-            return (command, resumesLegacyResults ? legacyHash : files.ComputeHash());
+            var resumesLegacyResults =
+                _resumedConfiguration.Value?.Contains(legacyHash, StringComparison.Ordinal) ?? false;
+            return new VerifiedProgram(command, resumesLegacyResults ? legacyHash : files.ComputeHash());
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             var problem = $"a file of '{command}' cannot be read: {exception.Message}";
-            throw new InputException([new ScenarioDiagnostic(Severity.Error, scenario[ProgramKey].Origin, ProgramKey, problem)]);
+            throw new InputException(
+                [new ScenarioDiagnostic(Severity.Error, scenario[ProgramKey].Origin, ProgramKey, problem)]);
         }
     }
 
-    private static InputException CreateMismatchError(ResolvedScenario scenario, ProgramCommand command, ProgramFiles files)
+    private static InputException CreateMismatchError(
+        ResolvedScenario scenario, ProgramCommand command, ProgramFiles files)
     {
         var (key, acceptAny) = IsRecordedInItem(scenario) ? (InputFiles.Key, "[]") : (HashKey, AnyHash);
+
+        // Files that the command names by absolute path, such as the interpreter, exist from any folder.
         var hasOwnFiles = files.Named.Concat(files.Imported).Any(file => !command.Words.Contains(file));
         var isMissing = !hasOwnFiles && !command.Words.Skip(1).Any(Path.IsPathRooted);
         var problem = isMissing
@@ -121,7 +126,9 @@ internal sealed class ProgramRecord(ResultLocation? location)
     {
         try
         {
-            return location is { Resume: true, Output: { } folder } ? EarlierRun.In(folder, new DiskStore())?.Basis : null;
+            return location is { Resume: true, Output: { } folder }
+                ? EarlierRun.In(folder, new DiskStore())?.Basis
+                : null;
         }
         catch (Exception exception) when (FolderClaim.IsOfTheDisk(exception))
         {
@@ -129,4 +136,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
             return null;
         }
     }
+
+    /// <summary>A command with the folder that holds its files, and the hash to record for it.</summary>
+    private sealed record VerifiedProgram(ProgramCommand Command, string Hash);
 }

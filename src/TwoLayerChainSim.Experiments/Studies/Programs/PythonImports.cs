@@ -108,7 +108,9 @@ internal sealed partial class PythonImports
     }
 
     /// <summary>Adds the folders that a source may put on <c>sys.path</c>.</summary>
-    /// <remarks>These are its folder, the parent, and each folder that a string in it names relative to those.</remarks>
+    /// <remarks>
+    /// These are its folder, the parent, and each folder that a string in it names relative to those.
+    /// </remarks>
     private void AddChangedSearchPath(string folder, string source)
     {
         string[] bases = [folder, _workingFolder, .. SourceFolders.ListAncestors(folder).Take(1)];
@@ -127,7 +129,8 @@ internal sealed partial class PythonImports
     {
         foreach (var subfolder in SourceFolders.ListTree(folder))
         {
-            foreach (var file in Directory.GetFiles(subfolder, "*.py", new EnumerationOptions()).Order(StringComparer.Ordinal))
+            foreach (var file in Directory.GetFiles(subfolder, "*.py", new EnumerationOptions())
+                .Order(StringComparer.Ordinal))
             {
                 AddFile(file);
             }

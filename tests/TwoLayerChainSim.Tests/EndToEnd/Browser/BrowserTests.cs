@@ -1,0 +1,88 @@
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd.Browser;
+
+/// <summary>report.html and the episode player in headless Chromium, at the width of a phone.</summary>
+[Collection(InProcessCli.Collection)]
+public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Chromium>
+{
+    private const string LongWord = "fedavg_cifar10_resnet18_dirichlet05_seed7_final";
+
+    private string Report => Path.Combine(study.Baseline, "report.html");
+
+    [BrowserFact]
+    public async Task The_player_of_a_report_runs_between_play_and_pause()
+    {
+        await using var page = await chromium.OpenAsync(Report);
+        Assert.False(await page.IsPlayingAsync());
+
+        await page.ClickAsync("Play");
+        Assert.True(await page.IsPlayingAsync());
+
+        await page.ClickAsync("Pause");
+        Assert.False(await page.IsPlayingAsync());
+        await AssertFitsWithoutErrorsAsync(page);
+    }
+
+    [BrowserFact]
+    public async Task The_page_of_the_player_starts_by_itself()
+    {
+        var file = study.PathOf("browser-episode.html");
+        var result = InProcessCli.RunReal("why", study.Scenario, "--play", file, "--set", $"name={LongWord}");
+        Assert.True(result.ExitCode == 0, result.Error);
+
+        await using var page = await chromium.OpenAsync(file);
+        Assert.True(await page.HasStartedAsync());
+        await AssertFitsWithoutErrorsAsync(page);
+    }
+
+    [BrowserTheory]
+    [InlineData("run", "--set", "replications=1")]
+    [InlineData(
+        "sweep", "--axis", "network.devices-per-mec=2,3", "--variant", $"{LongWord}:",
+        "--variant", "b: scheme=flchain")]
+    [InlineData("stress", "--set", "stress.trials=3", "--set", "stress.replications=1")]
+    [InlineData(
+        "plan", "--set", "plan.vary=['network.devices-per-mec=2,3']", "--set", "plan.targets=['delay p50 <= 100 s']")]
+    public async Task A_report_with_long_names_fits_a_phone(string command, params string[] options)
+    {
+        string[] names = ["--set", $"name={LongWord}", "--set", $"description={LongWord}"];
+        var folder = study.Done(command, study.Scenario, $"browser-{command}", [.. options, .. names]);
+
+        await using var page = await chromium.OpenAsync(Path.Combine(folder, "report.html"));
+        await AssertFitsWithoutErrorsAsync(page);
+    }
+
+    [BrowserFact]
+    public async Task The_checks_detect_a_blocked_script()
+    {
+        var tampered = study.PathOf("browser-tampered.html");
+        File.WriteAllText(
+            tampered, File.ReadAllText(Report).Replace("PLAY_SECONDS", "SECONDS", StringComparison.Ordinal));
+
+        await using var page = await chromium.OpenAsync(tampered);
+        await page.FindOverflowAsync();
+        Assert.Contains(page.Errors, error => error.Contains("Content Security Policy", StringComparison.Ordinal));
+    }
+
+    [BrowserFact]
+    public async Task The_checks_detect_a_player_that_throws_and_an_element_that_is_too_wide()
+    {
+        await using var page = await chromium.OpenAsync(Report);
+        await page.RunAsync(
+            "CanvasRenderingContext2D.prototype.clearRect = null; document.querySelector('h1').style.width = '400px'");
+        await page.ClickAsync("Play");
+
+        Assert.False(await page.IsPlayingAsync());
+        Assert.Contains(page.Errors, error => error.Contains("clearRect", StringComparison.Ordinal));
+        Assert.Contains("<h1> A study for tests", await page.FindOverflowAsync());
+    }
+
+    private static async Task AssertFitsWithoutErrorsAsync(PhonePage page)
+    {
+        var overflow = await page.FindOverflowAsync();
+        await page.ClickAllButtonsAsync();
+        string[] problems = [.. overflow, .. await page.FindOverflowAsync(), .. page.Errors];
+        Assert.True(problems.Length == 0, string.Join('\n', problems.Distinct()));
+    }
+}

@@ -1,0 +1,103 @@
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+
+/// <summary>A learning program exits normally, leaves no process behind, and cannot block the simulator.</summary>
+[Collection(InProcessCli.Collection)]
+public class ProgramLifetimeTests
+{
+    /// <summary>Python code that starts children which inherit the pipes, and records them as started.</summary>
+    private const string StartChildren = """
+        import subprocess
+        from concurrent.futures import ProcessPoolExecutor
+        pool = ProcessPoolExecutor(1)
+        for child in [pool.submit(os.getpid).result(), subprocess.Popen(["sleep", "1000"]).pid]:
+            (here / "started" / str(child)).touch()
+
+        """;
+
+    [PythonFact]
+    public void Every_process_flushes_its_log_runs_its_exit_handlers_and_leaves_no_child()
+    {
+        using var folder = new ProgramFolder(StartChildren + """
+            import atexit
+            log = open("log", "a")
+            print("start", file=log)
+            atexit.register(print, "exit", file=log)
+            serve(net, train, score)
+            """);
+        var result = Run(folder);
+
+        Assert.True(result.ExitCode == 0, result.Error);
+        const int ProcessesPerStart = 3;
+        var expected = Enumerable.Repeat<string[]>(["start", "exit"], folder.Started.Length / ProcessesPerStart);
+        Assert.Equal(expected.SelectMany(lines => lines), File.ReadAllLines(folder.PathOf("log")));
+        Assert.Empty(folder.Left());
+    }
+
+    [PythonTheory]
+    [InlineData("os.kill(os.getpid(), 9)", "10 h", "it ended with exit code 137")]
+    [InlineData("time.sleep(1000)", "5 s", "no answer within 5 s")]
+    public void A_failure_is_reported_although_children_keep_the_pipes_open(
+        string fault, string timeout, string message)
+    {
+        using var folder = new ProgramFolder(StartChildren + $"""
+            def faulty(net, x, y):
+                {fault}
+            serve(net, faulty, score)
+            """);
+        var result = Run(folder, "--set", $"learning.program-timeout={timeout}");
+
+        Assert.NotEqual(0, result.ExitCode);
+        Assert.Contains(message, result.Error, StringComparison.Ordinal);
+        Assert.Empty(folder.Left());
+    }
+
+    [PythonFact]
+    public void A_wrapper_that_exits_is_reported_although_its_child_keeps_the_pipes_open()
+    {
+        using var folder = new ProgramFolder();
+        var wrapper = folder.PathOf("wrapper.sh");
+        File.WriteAllText(wrapper, "cd \"${0%/*}\"\nmkdir started\nsleep 1000 &\ntouch started/$!\nexit 3\n");
+        var result = Run(folder, "--set", $"learning.program=[sh, '{wrapper}']");
+
+        Assert.Contains("it ended with exit code 3", result.Error, StringComparison.Ordinal);
+        Assert.Single(folder.Started);
+        Assert.Empty(folder.Left());
+    }
+
+    [PythonFact]
+    public void A_thread_that_never_ends_does_not_cost_the_log()
+    {
+        using var folder = new ProgramFolder("""
+            import threading
+            threading.Thread(target=time.sleep, args=(1000,)).start()
+            log = open("log", "a")
+            print("start", file=log)
+            serve(net, train, score)
+            """);
+        var result = Run(folder, "--set", "learning.mode=timing-only");
+
+        Assert.True(result.ExitCode == 0, result.Error);
+        Assert.Equal(folder.Started.Length, File.ReadAllLines(folder.PathOf("log")).Length);
+        Assert.Empty(folder.Left());
+    }
+
+    [PythonFact]
+    public void Workers_that_start_workers_are_told_to_use_a_main_guard()
+    {
+        using var folder = new ProgramFolder("""
+            import multiprocessing
+            multiprocessing.get_context("spawn").Pool(1).apply(abs, (-1,))
+            serve(net, train, score)
+            """);
+        var result = Run(folder);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Contains("put the code that starts them under if __name__", result.Error, StringComparison.Ordinal);
+        Assert.Empty(folder.Left());
+    }
+
+    private static CliResult Run(ProgramFolder folder, params string[] options) => folder.Study(
+        "run", "results", ["--threads", "1", "--scheme", "vanilla-plain", "--set", "replications=1", .. options]);
+}
