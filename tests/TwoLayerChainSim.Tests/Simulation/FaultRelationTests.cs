@@ -114,7 +114,8 @@ public class FaultRelationTests
             var fault = Strong(entry) with { Select = new FaultSelection { Nodes = [2] } };
             var schedule = new FaultSchedule(FaultPlan.Of(fault), 4, [.. Enumerable.Range(0, 16).Select(i => (long)i)], world.Streams);
             var members = Enumerable.Range(0, 4)
-                .Select(node => new TwoLayerChainSim.Model.Consensus.Committees.CommitteeMember(node, new Model.Consensus.HonestApplication()))
+                .Select(node => new TwoLayerChainSim.Model.Consensus.Committees.CommitteeMember(
+                    node, new Model.Consensus.HonestApplication()))
                 .ToArray();
             var wiring = new TwoLayerChainSim.Model.Consensus.Committees.CommitteeWiring(members, null!, new KeyRing(1));
             var hit = schedule.Apply(wiring, new("gmuc", ChainLayers.Global, 1, SimTime.Zero, SimTime.Zero, SimTime.Zero));
