@@ -2,48 +2,54 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus;
 
-/// <summary>A message between replicas, passed by value: sending one allocates nothing.</summary>
-/// <param name="Height">Which decision it is about, from 0.</param>
+/// <summary>A message between replicas. It is a value type, so sending it does not allocate.</summary>
+/// <param name="Height">The index of the decision that the message concerns, from 0.</param>
 /// <param name="View">View (term, round) in which it was sent, from 0.</param>
 /// <param name="Value">Digest of the value voted for or proposed.</param>
 /// <param name="Signature">The sender's simulated signature; see <see cref="VoteSigner"/>.</param>
-/// <param name="Body">What goes beyond a vote, e.g. the proposal; null for a plain vote.</param>
+/// <param name="Body">The payload, e.g. a proposal; null for a plain vote.</param>
 public readonly record struct ConsensusMessage(
     MessageKind Kind, int Height, int View, Digest Value, ulong Signature = 0, IMessageBody? Body = null)
 {
-    /// <summary>Index of the sender in the committee. Set by the host, so that no replica can speak in another's name.</summary>
+    /// <summary>
+    /// Index of the sender in the committee. The host sets it, so a replica cannot impersonate another.
+    /// </summary>
     public int From { get; init; }
 
-    /// <summary>Number of the protocol instance where several run side by side, else 0; only instance 0 decides.</summary>
+    /// <summary>
+    /// Index of the protocol instance if several run in parallel, otherwise 0. Only instance 0 decides.
+    /// </summary>
     public int Instance { get; init; }
 }
 
-/// <summary>The immutable part of a message that is larger than a vote.</summary>
+/// <summary>The immutable payload of a message that carries more than a vote.</summary>
 public interface IMessageBody
 {
-    /// <summary>Its size in bits.</summary>
+    /// <summary>The size of the payload in bits.</summary>
     long SizeBits { get; }
 
-    /// <summary>The votes of a quorum that it shows; null when it shows none.</summary>
+    /// <summary>The quorum certificate in the payload; null if it has none.</summary>
     VoteCertificate? Certificate => null;
 }
 
 /// <summary>A message body by which a leader proposes a value.</summary>
 public interface IProposalBody : IMessageBody
 {
-    /// <summary>The value.</summary>
+    /// <summary>The proposed value.</summary>
     Proposal Proposal { get; }
 
-    /// <summary>What replicas vote for: the digest of the value or, in protocols that vote for blocks, of the block.</summary>
+    /// <summary>
+    /// The digest that replicas vote for: that of the value or, in protocols that vote on blocks, that of the block.
+    /// </summary>
     Digest Vote { get; }
 
-    /// <summary>The same body with another value.</summary>
+    /// <summary>Returns a copy of this body that proposes another value.</summary>
     IProposalBody Replace(Proposal proposal);
 }
 
 /// <summary>A value proposed for decision.</summary>
-/// <param name="Value">Its digest, e.g. of a block header.</param>
-/// <param name="Content">The content by reference, e.g. the block; replicas do not look at it, applications may.</param>
+/// <param name="Value">The digest of the value, e.g. of a block header.</param>
+/// <param name="Content">The value itself, e.g. the block. Only applications read it; protocols do not.</param>
 public sealed record Proposal(Digest Value, long SizeBits, object? Content = null) : IProposalBody
 {
     Proposal IProposalBody.Proposal => this;
@@ -54,14 +60,16 @@ public sealed record Proposal(Digest Value, long SizeBits, object? Content = nul
 }
 
 /// <summary>A decided value with the certificate that proves it.</summary>
-/// <param name="Height">Which decision, from 0.</param>
+/// <param name="Height">The index of the decision, from 0.</param>
 public sealed record Decision(int Height, int View, Proposal Proposal, VoteCertificate Certificate) : IMessageBody
 {
     /// <inheritdoc/>
     public long SizeBits => Proposal.SizeBits + Certificate.SizeBits;
 }
 
-/// <summary>Kinds of consensus messages (Castro and Liskov, OSDI 1999, unless said otherwise).</summary>
+/// <summary>
+/// The kinds of consensus messages. They follow PBFT (Castro and Liskov, OSDI 1999) unless noted otherwise.
+/// </summary>
 public enum MessageKind
 {
     /// <summary>A client asks for a decision.</summary>
@@ -76,7 +84,7 @@ public enum MessageKind
     /// <summary>A replica has seen a quorum of prepare votes.</summary>
     Commit,
 
-    /// <summary>A replica gives up a view and reports what it has prepared.</summary>
+    /// <summary>A replica abandons a view and reports the value that it has prepared.</summary>
     ViewChange,
 
     /// <summary>The leader of a new view proposes, with the view changes that justify the value.</summary>
@@ -88,31 +96,33 @@ public enum MessageKind
     /// <summary>A replica tells the client that the value is decided.</summary>
     Reply,
 
-    /// <summary>A replica has seen the prepare votes of a quorum, which the leader shows (HotStuff).</summary>
+    /// <summary>A replica's vote in response to the leader's prepare certificate (HotStuff).</summary>
     PreCommit,
 
-    /// <summary>The leader shows the votes of a quorum, on which the next vote follows (HotStuff).</summary>
+    /// <summary>The leader broadcasts a quorum certificate, which starts the next voting phase (HotStuff).</summary>
     Certificate,
 
     /// <summary>A replica that has fallen behind asks for the decisions from a height on.</summary>
     Fetch,
 
-    /// <summary>A replica tells all others that there is something to decide (redundant BFT).</summary>
+    /// <summary>A replica forwards a request to all others (redundant BFT).</summary>
     Propagate,
 
-    /// <summary>A leader sends entries of its log, or tells what is decided (Ongaro and Ousterhout, USENIX ATC 2014).</summary>
+    /// <summary>
+    /// A leader sends log entries and its commit index (Raft: Ongaro and Ousterhout, USENIX ATC 2014).
+    /// </summary>
     AppendEntries,
 
-    /// <summary>A follower says how far its log agrees with the leader's.</summary>
+    /// <summary>A follower reports how far its log matches the leader's (Raft).</summary>
     AppendReply,
 
-    /// <summary>A replica stands for leadership.</summary>
+    /// <summary>A candidate requests votes to become leader (Raft).</summary>
     RequestVote,
 
-    /// <summary>A replica grants its vote to a candidate, or does not.</summary>
+    /// <summary>A replica grants or denies its vote to a candidate (Raft).</summary>
     VoteReply,
 
-    /// <summary>A replica tells the digest of all that it has decided up to a height.</summary>
+    /// <summary>A replica announces the digest of its decisions up to a height.</summary>
     Checkpoint,
 
     /// <summary>A block of a DAG protocol, with its author's vote. A leader's block is a <see cref="PrePrepare"/>.</summary>
@@ -128,10 +138,13 @@ public enum MessageKind
     Relay,
 }
 
-/// <summary>What messages stand for.</summary>
+/// <summary>Extension methods for <see cref="MessageKind"/>.</summary>
 public static class MessageKinds
 {
-    /// <summary>The vote that the signature of such a message is; null when it is none or signs more than a vote.</summary>
+    /// <summary>
+    /// Returns the voting phase for which a message of this kind counts as a vote; null if its signature is not a plain
+    /// vote.
+    /// </summary>
     public static VotePhase? Vote(this MessageKind kind) => kind switch
     {
         MessageKind.PrePrepare or MessageKind.NewView or MessageKind.Prepare => VotePhase.Prepare,

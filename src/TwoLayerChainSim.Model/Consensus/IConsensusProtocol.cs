@@ -1,22 +1,25 @@
 namespace TwoLayerChainSim.Model.Consensus;
 
 /// <summary>
-/// The state machine of one replica. Same settings and same inputs always give the same outputs: it has no clock, no
-/// randomness and no network, only what <see cref="IReplicaContext"/> offers.
+/// The deterministic state machine of one replica. It has no clock, randomness or network of its own and acts only
+/// through its <see cref="IReplicaContext"/>.
 /// </summary>
 public interface IConsensusProtocol
 {
-    /// <summary>Begins with height 0; called once, before any input.</summary>
+    /// <summary>Starts work on the first decision (height 0). Called once, before any input.</summary>
     void Start();
 
-    /// <summary>A message has arrived and was processed; its sender is authentic.</summary>
+    /// <summary>Handles a received message. Its sender is authenticated.</summary>
     void Receive(in ConsensusMessage message);
 
-    /// <summary>A timer that was set and not cancelled has run out.</summary>
+    /// <summary>Handles the expiry of a timer that was set and not cancelled.</summary>
     void TimerExpired(int timer);
 }
 
-/// <summary>Everything that a replica can do to the world. A faulty replica is a decorator of this.</summary>
+/// <summary>
+/// The actions available to a replica: sending messages, setting timers and announcing decisions. Faults decorate this
+/// interface.
+/// </summary>
 public interface IReplicaContext
 {
     /// <summary>Number of timers of a replica.</summary>
@@ -30,7 +33,7 @@ public interface IReplicaContext
     void Broadcast(in ConsensusMessage message);
 
     /// <summary>Sends to some replicas, in one transmission where the medium allows it.</summary>
-    /// <param name="receivers">Indices of the receivers, ascending, this replica not among them.</param>
+    /// <param name="receivers">Indices of the receivers, ascending, excluding this replica.</param>
     void Multicast(ReadOnlySpan<int> receivers, in ConsensusMessage message)
     {
         foreach (var receiver in receivers)
@@ -46,24 +49,32 @@ public interface IReplicaContext
     /// <summary>Cancels a timer; nothing happens when it is not set.</summary>
     void CancelTimer(int timer);
 
-    /// <summary>Announces a decision, once a height and in order of heights.</summary>
+    /// <summary>Announces a decision. Call it once per height, in order of height.</summary>
     void Commit(Decision decision);
 }
 
-/// <summary>What a replica decides about: it makes proposals when it leads and judges those of others.</summary>
+/// <summary>
+/// The application above the consensus protocol. It creates a replica's proposals and validates those of others.
+/// </summary>
 public interface IReplicaApplication
 {
-    /// <summary>The value this replica proposes when it leads. Asking twice gives equal values.</summary>
+    /// <summary>
+    /// Returns the value that this replica proposes as leader. Repeated calls for one height return equal values.
+    /// </summary>
     Proposal Propose(int height);
 
-    /// <summary>True when this replica would vote for <paramref name="proposal"/>, e.g. because it computes the same digest.</summary>
+    /// <summary>
+    /// Returns true if this replica would vote for the proposal, e.g. because it computes the same digest.
+    /// </summary>
     bool IsValid(int height, Proposal proposal);
 }
 
-/// <summary>Passes everything on; a fault overrides what it changes.</summary>
+/// <summary>
+/// A context that forwards every call to another context. A fault overrides the calls that it changes.
+/// </summary>
 public abstract class ReplicaContextDecorator(IReplicaContext inner) : IReplicaContext
 {
-    /// <summary>What passes everything on.</summary>
+    /// <summary>The context to which calls are forwarded.</summary>
     protected IReplicaContext Decorated { get; } = inner;
 
     /// <inheritdoc/>

@@ -1,22 +1,22 @@
 namespace TwoLayerChainSim.Model.Consensus;
 
-/// <summary>How the timer of a leader grows with the views that failed before it.</summary>
+/// <summary>The growth of the view timeout (the time that a leader gets) with the number of failed views.</summary>
 public enum ViewGrowth
 {
-    /// <summary>Exponentially.</summary>
+    /// <summary>Exponential growth.</summary>
     [Choice("Doubles with each failed view", "Castro & Liskov 1999, Sec. 4.5.2")]
     Doubling,
 
-    /// <summary>By the same step each time.</summary>
+    /// <summary>Linear growth.</summary>
     [Choice("Grows by a sixth of the first timeout with each failed view", "CometBFT: 3 s, and 0.5 s more a round")]
     Linear,
 
-    /// <summary>Slowly, and not for ever.</summary>
+    /// <summary>Slow exponential growth up to a maximum.</summary>
     [Choice("Grows 1.2-fold with each failed view, up to the sixth", "Pacemaker of Aptos")]
     Capped,
 }
 
-/// <summary>The timers that follow from it.</summary>
+/// <summary>Computes view timeouts for a <see cref="ViewGrowth"/>.</summary>
 public static class ViewTimers
 {
     private const int DoublingsMax = 20;
@@ -24,8 +24,10 @@ public static class ViewTimers
     private const double CappedFactor = 1.2;
     private const int CappedViews = 6;
 
-    /// <summary>The timer after some failed views; that of doubling ones stays the same after 20.</summary>
-    /// <param name="first">The timer without a failed view.</param>
+    /// <summary>
+    /// Returns the timeout after a number of failed views. A doubling timeout stops growing after 20 views.
+    /// </summary>
+    /// <param name="first">The timeout before any view has failed.</param>
     public static SimDuration After(this ViewGrowth growth, SimDuration first, int failedViews) => growth switch
     {
         ViewGrowth.Linear => first.Scale(1 + (LinearStep * failedViews)),
@@ -33,18 +35,22 @@ public static class ViewTimers
         _ => first * (1L << Math.Min(failedViews, DoublingsMax)),
     };
 
-    /// <summary>All timers together until so many views have failed and one more; at most half of what the clock can tell.</summary>
-    /// <param name="first">The timer without a failed view.</param>
+    /// <summary>
+    /// Returns the sum of the timeouts after 0 to <paramref name="failedViews"/> failed views, limited to half the
+    /// clock's range.
+    /// </summary>
+    /// <param name="first">The timeout before any view has failed.</param>
     public static SimDuration Sum(this ViewGrowth growth, SimDuration first, int failedViews)
     {
-        var timers = growth switch
+        // The sum in multiples of the first timeout: an arithmetic or a geometric series.
+        var multiple = growth switch
         {
             ViewGrowth.Linear => (failedViews + 1.0) * (1 + (LinearStep * failedViews / 2)),
             ViewGrowth.Capped => ((Math.Pow(CappedFactor, Math.Min(failedViews, CappedViews) + 1) - 1) / (CappedFactor - 1))
                 + (Math.Max(0, failedViews - CappedViews) * Math.Pow(CappedFactor, CappedViews)),
             _ => Math.Pow(2, failedViews + 1.0) - 1,
         };
-        const long most = long.MaxValue / 2;
-        return first.Nanoseconds * timers >= most ? new(most) : first.Scale(timers);
+        const long maxNanoseconds = long.MaxValue / 2;
+        return first.Nanoseconds * multiple >= maxNanoseconds ? new SimDuration(maxNanoseconds) : first.Scale(multiple);
     }
 }

@@ -2,17 +2,16 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus;
 
-/// <summary>
-/// Votes of one phase in one view: one vote a sender, whatever it repeats or contradicts later, counted by value.
-/// </summary>
+/// <summary>The votes of one phase in one view, counted by value. Only the first vote of each sender counts.</summary>
 public sealed class VoteSet(int replicas)
 {
+    /// <summary>Per sender, 1 + the index of its value in <see cref="_values"/>; 0 if it has not voted.</summary>
     private readonly int[] _choices = new int[replicas];
     private readonly ulong[] _signatures = new ulong[replicas];
     private readonly List<Digest> _values = [];
     private readonly List<int> _counts = [];
 
-    /// <summary>Counts a vote unless its sender has voted already.</summary>
+    /// <summary>Records a vote. Returns false if its sender has already voted.</summary>
     public bool Add(int sender, in Digest value, ulong signature)
     {
         if (_choices[sender] != 0)
@@ -34,14 +33,14 @@ public sealed class VoteSet(int replicas)
         return true;
     }
 
-    /// <summary>Number of distinct senders that voted for <paramref name="value"/>.</summary>
+    /// <summary>Returns the number of senders that voted for <paramref name="value"/>.</summary>
     public int Count(in Digest value)
     {
         var choice = IndexOf(value);
         return choice < 0 ? 0 : _counts[choice];
     }
 
-    /// <summary>Forgets all votes.</summary>
+    /// <summary>Removes all votes.</summary>
     public void Clear()
     {
         Array.Clear(_choices);
@@ -49,7 +48,7 @@ public sealed class VoteSet(int replicas)
         _counts.Clear();
     }
 
-    /// <summary>The votes for <paramref name="value"/> as a certificate.</summary>
+    /// <summary>Returns the votes for <paramref name="value"/> as a certificate.</summary>
     public VoteCertificate ToCertificate(VotePhase phase, int height, int view, in Digest value)
     {
         var choice = IndexOf(value) + 1;
@@ -65,7 +64,7 @@ public sealed class VoteSet(int replicas)
             }
         }
 
-        return new(phase, height, view, value, signers.MoveToImmutable(), signatures.MoveToImmutable());
+        return new VoteCertificate(phase, height, view, value, signers.MoveToImmutable(), signatures.MoveToImmutable());
     }
 
     private int IndexOf(in Digest value)
@@ -93,7 +92,9 @@ public sealed record VoteCertificate(
 
     VoteCertificate? IMessageBody.Certificate => this;
 
-    /// <summary>True when at least <paramref name="quorum"/> distinct replicas signed.</summary>
+    /// <summary>
+    /// Returns true if at least <paramref name="quorum"/> distinct replicas signed and all signatures are valid.
+    /// </summary>
     public bool IsValid(int quorum, VoteSigner signer)
     {
         if (Signers.Length < quorum || Signers.Length != Signatures.Length)

@@ -1,10 +1,13 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The attributes document the choices and settings.
 using TwoLayerChainSim.Model.Consensus.Protocols;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
-/// <summary>What once chose how messages are simulated; every message is an event now. Kept for programs that name it.</summary>
+/// <summary>
+/// A former choice of the simulation's level of detail, kept for compatibility. Every message is now simulated.
+/// </summary>
+/// <remarks>The source tag "[P]" marks a choice of this project rather than of a paper.</remarks>
 public enum Fidelity
 {
     [Choice("No effect", "[P]")]
@@ -17,16 +20,22 @@ public enum Fidelity
     Round,
 }
 
-/// <summary>What <see cref="PbftRound"/> is asked: a decision without faults.</summary>
+/// <summary>The input of <see cref="PbftRound"/>: the parameters of one fault-free decision.</summary>
+/// <param name="RepliesNeeded">Number of matching replies that the client waits for; 0 for no client.</param>
 public sealed record RoundRequest(
     int Replicas, int Quorum, int Leader, long ProposalBits, long VoteBits, int RepliesNeeded, IMessageDelays Delays);
 
-/// <summary>What it answers; all times count from the start.</summary>
+/// <summary>The result of <see cref="PbftRound"/>. All times are measured from the start of the run.</summary>
+/// <param name="Proposed">The time of the leader's proposal.</param>
+/// <param name="Commits">The decision time of each replica.</param>
+/// <param name="Replied">The time at which the client had enough replies; null without a client.</param>
+/// <param name="Signers">The replicas whose commit votes form the certificate.</param>
+/// <param name="Messages">The number of messages of each kind and their mean size in bits.</param>
 public sealed record RoundSample(
     SimDuration Proposed, SimDuration[] Commits, SimDuration? Replied, ImmutableArray<int> Signers,
     IReadOnlyList<(MessageKind Kind, int Count, long Bits)> Messages);
 
-/// <summary>A decision of PBFT as a whole.</summary>
+/// <summary>A compatibility wrapper that simulates one PBFT decision with <see cref="CommitteeRun"/>.</summary>
 [Obsolete("CommitteeRun tells more.")]
 public static class PbftRound
 {
@@ -34,35 +43,44 @@ public static class PbftRound
     /// <param name="leaderPrepares">True when the leader sends a prepare vote as well (IBFT).</param>
     public static RoundSample Sample(RoundRequest request, bool leaderPrepares)
     {
-        var application = new Application(new(Digest.Of([1]), request.ProposalBits - request.VoteBits));
-        var wiring = new CommitteeWiring(
-            [.. Enumerable.Range(0, request.Replicas).Select(replica => new CommitteeMember(replica, application))],
-            new DelayTransport(request.Delays), new KeyRing(0))
+        var proposal = new Proposal(Digest.Of([1]), request.ProposalBits - request.VoteBits);
+        var application = new Application(proposal);
+        var members = Enumerable.Range(0, request.Replicas).Select(replica => new CommitteeMember(replica, application));
+        var wiring = new CommitteeWiring([.. members], new DelayTransport(request.Delays), new KeyRing(0))
         {
-            Protocol = new(
-                (settings, context, own) => leaderPrepares ? new Ibft(settings, context, own) : new Pbft(settings, context, own),
-                _ => Math.Max(0, request.RepliesNeeded - 1), _ => request.Quorum, n => 2L * n * (n - 1)),
+            Protocol = new CommitteeProtocol(
+                Create: (settings, context, own) =>
+                    leaderPrepares ? new Ibft(settings, context, own) : new Pbft(settings, context, own),
+                Faults: _ => Math.Max(0, request.RepliesNeeded - 1),
+                Quorum: _ => request.Quorum,
+                Messages: n => 2L * n * (n - 1)),
         };
-        var simulator = new Simulator();
-        var run = CommitteeRun.Start(simulator, new()
+        var options = new CommitteeOptions
         {
             FirstLeader = request.Leader,
             VoteBits = request.VoteBits,
             HasClient = request.RepliesNeeded > 0,
             ProcessingTime = SimDuration.Zero,
-            BaseTimeout = SimDuration.FromSeconds(1e6),
-        }, wiring);
+            BaseTimeout = SimDuration.FromSeconds(1e6), // Long enough that no view times out.
+        };
+
+        var simulator = new Simulator();
+        var run = CommitteeRun.Start(simulator, options, wiring);
         simulator.Run();
-        var (outcome, decision) = (run.Outcome, run.Outcome.Decisions[0]);
-        return new(
-            outcome.Proposed!.Value - outcome.Started, [.. decision.CommitTimes.Select(time => time!.Value - outcome.Started)],
-            outcome.Replied - outcome.Started, decision.VoteCertificate.Signers,
-            [
-                .. from kind in Enum.GetValues<MessageKind>()
-                   let messages = (int)outcome.MessagesByKind[(int)kind]
-                   where messages > 0
-                   select (kind, messages, outcome.BitsByKind[(int)kind] / messages),
-            ]);
+
+        var outcome = run.Outcome;
+        var decision = outcome.Decisions[0];
+        var traffic =
+            from kind in Enum.GetValues<MessageKind>()
+            let messages = (int)outcome.MessagesByKind[(int)kind]
+            where messages > 0
+            select (kind, messages, outcome.BitsByKind[(int)kind] / messages);
+        return new RoundSample(
+            Proposed: outcome.Proposed!.Value - outcome.Started,
+            Commits: [.. decision.CommitTimes.Select(time => time!.Value - outcome.Started)],
+            Replied: outcome.Replied - outcome.Started,
+            Signers: decision.VoteCertificate.Signers,
+            Messages: [.. traffic]);
     }
 
     private sealed class Application(Proposal proposal) : IReplicaApplication

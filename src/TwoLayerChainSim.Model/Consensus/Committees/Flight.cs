@@ -1,77 +1,87 @@
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
-/// <summary>
-/// One transmission on its way to its receivers. Its arrivals are sorted, and only the next one stands on the calendar, so
-/// that a broadcast to n replicas does not make the calendar n entries deeper. Flights are reused.
-/// </summary>
+/// <summary>One message in flight to one or more receivers. Instances are pooled by the host.</summary>
+/// <remarks>
+/// The arrivals are sorted and only the next one is on the event calendar, so a broadcast to n replicas adds one
+/// calendar entry instead of n. An event token is either <see cref="NextArrival"/> or a receiver index with flags in
+/// its high bits.
+/// </remarks>
 internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHandler
 {
-    /// <summary>The message does not arrive.</summary>
+    /// <summary>Token flag for a message that is lost.</summary>
     public const long LostFlag = 1L << 40;
 
-    /// <summary>A held message or a copy: no rule looks at it again.</summary>
-    private const long JudgedFlag = 1L << 41;
+    /// <summary>Token flag for a held message or a duplicate, whose verdict has already been applied.</summary>
+    private const long VerdictAppliedFlag = 1L << 41;
     private const long NextArrival = -1;
     private const int ReceiverBits = 14;
-    private const long LongestDelay = long.MaxValue >> ReceiverBits;
+    private const long MaxDelayNanoseconds = long.MaxValue >> ReceiverBits;
 
+    /// <summary>Arrivals packed for sorting: the delay in nanoseconds in the high bits, the receiver in the low.</summary>
     private readonly long[] _arrivals = new long[host.Replicas + 1];
     private ConsensusMessage _message;
     private MessageVerdict[]? _verdicts;
-    private SimTime _departed;
-    private CausalStep? _departure;
-    private bool _isJudged;
-    private bool _isBoarding;
-    private int _open;
-    private int _count;
-    private int _next;
+    private SimTime _sentAt;
+    private CausalStep? _sendingStep;
+    private bool _hasVerdicts;
+    private bool _isPreparing;
+    private int _pendingDeliveries;
+    private int _arrivalCount;
+    private int _nextArrivalIndex;
 
     public static int ReplicasMax => (1 << ReceiverBits) - 1;
 
     public ref readonly ConsensusMessage Message => ref _message;
 
+    /// <summary>Starts a transmission of the message at the current time.</summary>
     public void Board(in ConsensusMessage message, int receivers)
     {
-        Require.That(_open == 0, "a flight was reused before it had arrived");
-        (_message, _open, _count, _next, _departed, _isBoarding) = (message, receivers, 0, 0, simulator.Now, true);
-        _departure = simulator.Causes?.Current;
+        Require.That(_pendingDeliveries == 0, "a flight was reused before it had arrived");
+        _message = message;
+        _pendingDeliveries = receivers;
+        _arrivalCount = 0;
+        _nextArrivalIndex = 0;
+        _sentAt = simulator.Now;
+        _isPreparing = true;
+        _sendingStep = simulator.Causes?.Current;
     }
 
-    /// <summary>Notes the verdict of the rules; it takes effect at the arrival.</summary>
+    /// <summary>Stores the verdict of a network fault for one receiver. It takes effect at the arrival.</summary>
     public void Judge(int receiver, MessageVerdict verdict)
     {
-        _isJudged = true;
+        _hasVerdicts = true;
         _verdicts ??= new MessageVerdict[host.Replicas + 1];
         _verdicts[receiver] = verdict;
-        _open += verdict.Fate == MessageFate.Duplicate ? 1 : 0;
+        _pendingDeliveries += verdict.Fate == MessageFate.Duplicate ? 1 : 0;
     }
 
+    /// <summary>Adds the arrival at one receiver. A what-if run of the causal trace may change the delay.</summary>
     public void DeliverAfter(int receiver, SimDuration delay)
     {
-        Require.That(delay >= SimDuration.Zero && delay.Nanoseconds < LongestDelay, $"a message takes {delay}");
-        delay = simulator.Causes?.Changed(TravelTo(receiver), delay) ?? delay;
-        Require.That(_count < _open, "a transport delivered a message more often than it was sent");
-        _arrivals[_count++] = (delay.Nanoseconds << ReceiverBits) | (uint)receiver;
+        Require.That(delay >= SimDuration.Zero && delay.Nanoseconds < MaxDelayNanoseconds, $"a message takes {delay}");
+        delay = simulator.Causes?.Changed(CreateTravelCause(receiver), delay) ?? delay;
+        Require.That(_arrivalCount < _pendingDeliveries, "a transport delivered a message more often than it was sent");
+        _arrivals[_arrivalCount++] = (delay.Nanoseconds << ReceiverBits) | (uint)receiver;
     }
 
-    /// <summary>Called when the transport has taken over.</summary>
+    /// <summary>Schedules the first arrival, after the transport has accepted the transmission.</summary>
     public void Depart()
     {
-        _isBoarding = false;
-        _arrivals.AsSpan(0, _count).Sort();
+        _isPreparing = false;
+        _arrivals.AsSpan(0, _arrivalCount).Sort();
         ScheduleNext();
-        LandIfEmpty();
+        RecycleIfDone();
     }
 
     public void Handle(long token)
     {
         if (token == NextArrival)
         {
-            token = _arrivals[_next++] & ReplicasMax;
+            token = _arrivals[_nextArrivalIndex++] & ReplicasMax;
             ScheduleNext();
-            simulator.Causes?.Ended(_departure!, TravelTo((int)token));
+            simulator.Causes?.Ended(_sendingStep!, CreateTravelCause((int)token));
         }
-        else if ((token & JudgedFlag) != 0)
+        else if ((token & VerdictAppliedFlag) != 0)
         {
             simulator.Causes?.Ended(new Cause("a fault held a message of {n0} back", host.NodeOf(_message.From)));
         }
@@ -79,32 +89,34 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         Arrive(token);
     }
 
-    /// <summary>The message has reached one of its receivers, or is lost on the way to it.</summary>
+    /// <summary>Returns the message and counts one delivery or loss as complete.</summary>
     public ConsensusMessage Take()
     {
-        Require.That(_open > 0, "a message arrived more often than it was sent");
+        Require.That(_pendingDeliveries > 0, "a message arrived more often than it was sent");
         var message = _message;
-        _open--;
-        LandIfEmpty();
+        _pendingDeliveries--;
+        RecycleIfDone();
         return message;
     }
 
-    private Cause TravelTo(int receiver) => ReplicaCauses.Travel(host.NodeOf(_message.From), host.NodeOf(receiver));
+    private Cause CreateTravelCause(int receiver) => ReplicaCauses.Travel(host.NodeOf(_message.From), host.NodeOf(receiver));
 
     private void Arrive(long token)
     {
         var receiver = (int)(token & ReplicasMax);
-        var verdict = _isJudged && (token & JudgedFlag) == 0 ? _verdicts![receiver] : default;
+        var verdict = _hasVerdicts && (token & VerdictAppliedFlag) == 0 ? _verdicts![receiver] : default;
         if ((token & LostFlag) != 0 || verdict.Fate == MessageFate.Drop)
         {
             Lose(receiver, verdict.Fate == MessageFate.Duplicate ? 2 : 1);
             return;
         }
 
-        Require.That(!_isBoarding, "a transport delivered a message before it had taken over all of them");
+        Require.That(!_isPreparing, "a transport delivered a message before it had taken over all of them");
+
+        // A held message arrives only later; a duplicated one arrives now and again later.
         if (verdict.Fate != MessageFate.Pass)
         {
-            simulator.After(verdict.Delay, this, token | JudgedFlag);
+            simulator.After(verdict.Delay, this, token | VerdictAppliedFlag);
         }
 
         if (verdict.Fate != MessageFate.Hold)
@@ -115,10 +127,10 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
 
     private void ScheduleNext()
     {
-        if (_next < _count)
+        if (_nextArrivalIndex < _arrivalCount)
         {
-            var at = _departed + new SimDuration(_arrivals[_next] >> ReceiverBits);
-            simulator.After(at - simulator.Now, this, NextArrival);
+            var arrivalTime = _sentAt + new SimDuration(_arrivals[_nextArrivalIndex] >> ReceiverBits);
+            simulator.After(arrivalTime - simulator.Now, this, NextArrival);
         }
     }
 
@@ -130,17 +142,17 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         }
     }
 
-    private void LandIfEmpty()
+    private void RecycleIfDone()
     {
-        if (_open > 0 || _isBoarding)
+        if (_pendingDeliveries > 0 || _isPreparing)
         {
             return;
         }
 
-        if (_isJudged)
+        if (_hasVerdicts)
         {
             Array.Clear(_verdicts!);
-            _isJudged = false;
+            _hasVerdicts = false;
         }
 
         host.Reuse(this);

@@ -1,13 +1,18 @@
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>
-/// A replica on the simulator: its state machine, its processor (first come first served, the same service time for each
-/// received message) and its timers.
+/// The simulated environment of one replica: it runs the protocol's state machine and provides its processor and
+/// timers.
 /// </summary>
+/// <remarks>
+/// The processor serves received messages first come, first served, each for the same time. An event token is either
+/// <see cref="ServiceEnd"/> or encodes a timer as generation * TimerCount + timer. Setting or cancelling a timer
+/// increments its generation, so that its earlier events are ignored.
+/// </remarks>
 internal sealed class HostedReplica : IReplicaContext, IEventHandler
 {
-    /// <summary>Enough for a twin, which is two state machines in one replica.</summary>
-    private const int Timers = 2 * IReplicaContext.Timers;
+    /// <summary>Number of timers, doubled for a twin: a faulty replica that runs two state machines.</summary>
+    private const int TimerCount = 2 * IReplicaContext.Timers;
     private const long ServiceEnd = -1;
 
     private readonly MessageHost _host;
@@ -17,7 +22,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
     private readonly FifoServer? _sharedProcessor;
     private readonly int[] _others;
     private readonly Queue<Flight> _queue = new();
-    private readonly long[] _generations = new long[Timers];
+    private readonly long[] _generations = new long[TimerCount];
     private readonly IConsensusProtocol _protocol;
     private readonly ReplicaCauses? _causes;
 
@@ -25,18 +30,23 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         MessageHost host, Simulator simulator, ReplicaSettings settings, CommitteeMember member, CommitteeProtocol protocol,
         SimDuration processingTime)
     {
-        (_host, _simulator, _index) = (host, simulator, settings.Index);
-        (_processingTime, _sharedProcessor) = (processingTime.Scale(member.ProcessingFactor), member.Processor);
+        _host = host;
+        _simulator = simulator;
+        _index = settings.Index;
+        _processingTime = processingTime.Scale(member.ProcessingFactor);
+        _sharedProcessor = member.Processor;
         _others = [.. Enumerable.Range(0, settings.Replicas).Where(replica => replica != settings.Index)];
-        _causes = simulator.Causes is { } causes ? new(causes, member.Node) : null;
+        _causes = simulator.Causes is { } causes ? new ReplicaCauses(causes, member.Node) : null;
         var parts = new ReplicaParts(protocol, settings, this, member.Application, simulator);
         _protocol = member.Fault?.Build(parts) ?? parts.Build();
     }
 
+    /// <summary>The processing time per message, which a what-if run of the causal trace may change.</summary>
     private SimDuration ServiceTime => _causes?.Changed(_processingTime) ?? _processingTime;
 
     public void Start() => _protocol.Start();
 
+    /// <summary>Queues an arriving message for the processor.</summary>
     public void Arrive(Flight flight)
     {
         if (_processingTime == SimDuration.Zero)
@@ -48,7 +58,8 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         _queue.Enqueue(flight);
         if (_sharedProcessor is not null)
         {
-            _simulator.After(_sharedProcessor.Enter(_processingTime) - _simulator.Now, this, ServiceEnd);
+            var serviceEnd = _sharedProcessor.Enter(_processingTime);
+            _simulator.After(serviceEnd - _simulator.Now, this, ServiceEnd);
         }
         else if (_queue.Count == 1)
         {
@@ -73,11 +84,11 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
 
             Receive(flight);
         }
-        else if (_generations[token % Timers] == token / Timers && !_host.IsFinished)
+        else if (_generations[token % TimerCount] == token / TimerCount && !_host.IsFinished)
         {
             _causes?.TimerExpired();
             _host.Observer?.TimerExpired(_simulator.Now, _index);
-            _protocol.TimerExpired((int)(token % Timers));
+            _protocol.TimerExpired((int)(token % TimerCount));
         }
     }
 
@@ -97,7 +108,8 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
     {
         if (!_host.IsFinished)
         {
-            _simulator.After(delay, this, (++_generations[timer] * Timers) + timer);
+            var generation = ++_generations[timer];
+            _simulator.After(delay, this, (generation * TimerCount) + timer);
         }
     }
 
@@ -105,14 +117,15 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
 
     public void Commit(Decision decision) => _host.Commit(_index, decision);
 
-    /// <summary>Other messages pass a proposal while its entries are checked.</summary>
-    private void ReceiveAfter(SimDuration checking, Flight flight) => _simulator.After(checking, () => Receive(flight));
+    /// <summary>Delays a proposal while its entries are validated. Other messages may overtake it.</summary>
+    private void ReceiveAfter(SimDuration validationTime, Flight flight) => _simulator.After(validationTime, () => Receive(flight));
 
     private void Receive(Flight flight)
     {
-        if (_host.TimeToCheck(_index, flight.Message) is var checking && checking > SimDuration.Zero)
+        var validationTime = _host.TimeToCheck(_index, flight.Message);
+        if (validationTime > SimDuration.Zero)
         {
-            ReceiveAfter(checking, flight);
+            ReceiveAfter(validationTime, flight);
             return;
         }
 

@@ -1,16 +1,20 @@
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>
-/// Carries the messages of a committee: the seam where a scheme plugs in D2D links, cellular relays, a backbone or a plain
-/// delay distribution. Called once for each send or broadcast, so that a shared medium can be charged once.
+/// The network of a committee. A scheme implements it with device-to-device links, cellular relays, a backbone or a
+/// delay distribution.
 /// </summary>
+/// <remarks>
+/// It is called once per send or broadcast, so that a broadcast can occupy a shared medium only once.
+/// </remarks>
 public interface ICommitteeTransport
 {
-    /// <summary>
-    /// Takes over a transmission. Every receiver must get it or lose it exactly once: by a delay that is known now, or by an
-    /// arrival that the transport completes after this call. Links work in parallel unless the transport says otherwise.
-    /// </summary>
-    /// <param name="transmission">Who sends what to whom; not valid after the call, but its arrivals are.</param>
+    /// <summary>Accepts a transmission, which must be delivered or lost exactly once for each receiver.</summary>
+    /// <remarks>
+    /// For each receiver, either call <see cref="Transmission.DeliverAfter"/> now, or complete its
+    /// <see cref="Arrival"/> after this call returns. Links work in parallel unless the transport models contention.
+    /// </remarks>
+    /// <param name="transmission">The message and its receivers. Only its arrivals stay valid after the call.</param>
     void Transmit(in Transmission transmission);
 }
 
@@ -21,7 +25,10 @@ public readonly ref struct Transmission
 
     internal Transmission(Flight flight, int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits)
     {
-        (_flight, From, Kind, SizeBits) = (flight, from, kind, sizeBits);
+        _flight = flight;
+        From = from;
+        Kind = kind;
+        SizeBits = sizeBits;
         Receivers = receivers;
     }
 
@@ -37,93 +44,109 @@ public readonly ref struct Transmission
     /// <summary>Size of the message in bits.</summary>
     public long SizeBits { get; }
 
-    /// <summary>Delivers to one receiver after <paramref name="delay"/>.</summary>
+    /// <summary>Delivers the message to the receiver at a position of <see cref="Receivers"/> after a delay.</summary>
     public void DeliverAfter(int position, SimDuration delay) =>
         _flight.DeliverAfter(Receivers[position], delay);
 
-    /// <summary>The arrival at one receiver, for a transport that knows only later when it happens.</summary>
+    /// <summary>
+    /// Returns the pending arrival for a position of <see cref="Receivers"/>, for a transport that learns the delay
+    /// only later.
+    /// </summary>
     public Arrival ArrivalAt(int position) => new(_flight, Receivers[position]);
 }
 
-/// <summary>The arrival of a message at one receiver, to be completed exactly once, after the call that announced it.</summary>
+/// <summary>
+/// A pending arrival at one receiver. The transport completes it exactly once, after
+/// <see cref="ICommitteeTransport.Transmit"/> has returned.
+/// </summary>
 public readonly struct Arrival
 {
     private readonly Flight _flight;
     private readonly int _receiver;
 
-    internal Arrival(Flight flight, int receiver) => (_flight, _receiver) = (flight, receiver);
+    internal Arrival(Flight flight, int receiver)
+    {
+        _flight = flight;
+        _receiver = receiver;
+    }
 
-    /// <summary>Who is told of the arrival; for a transport that schedules it itself.</summary>
+    /// <summary>
+    /// The event handler that completes the arrival, for a transport that schedules the event itself.
+    /// </summary>
     public IEventHandler Sink => _flight;
 
-    /// <summary>What <see cref="Sink"/> is told when the message arrives.</summary>
+    /// <summary>The event token to pass to <see cref="Sink"/>.</summary>
     public long Token => _receiver;
 
-    /// <summary>The message arrives now.</summary>
+    /// <summary>Delivers the message now.</summary>
     public void Deliver() => _flight.Handle(Token);
 
-    /// <summary>The message never arrives.</summary>
+    /// <summary>Reports the message as lost.</summary>
     public void Lose() => _flight.Handle(Token | Flight.LostFlag);
 }
 
-/// <summary>A network fault: looks at a message when it is sent and says what happens to it on the way.</summary>
+/// <summary>
+/// A network fault that decides, when a message is sent, whether it is passed, held, duplicated or dropped.
+/// </summary>
 public interface IMessageRule
 {
-    /// <summary>The verdict on one message to one receiver.</summary>
+    /// <summary>Returns the verdict for one message to one receiver.</summary>
     MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now);
 }
 
-/// <summary>What happens to a message on the way.</summary>
+/// <summary>The effect of a network fault on a message.</summary>
 public enum MessageFate
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>The message is unaffected.</summary>
     Pass,
 
-    /// <summary>It takes longer by <see cref="MessageVerdict.Delay"/>.</summary>
+    /// <summary>The message is delayed by an additional <see cref="MessageVerdict.Delay"/>.</summary>
     Hold,
 
-    /// <summary>It arrives, and a copy after another <see cref="MessageVerdict.Delay"/>.</summary>
+    /// <summary>The message arrives, and a duplicate arrives <see cref="MessageVerdict.Delay"/> later.</summary>
     Duplicate,
 
-    /// <summary>It is lost.</summary>
+    /// <summary>The message is lost.</summary>
     Drop,
 }
 
-/// <summary>The verdict of a rule.</summary>
-/// <param name="Delay">By how much it is held, or how long after the original a copy arrives.</param>
+/// <summary>The decision of an <see cref="IMessageRule"/> about one message.</summary>
+/// <param name="Delay">The additional delay of a held message, or the time between original and duplicate.</param>
 public readonly record struct MessageVerdict(MessageFate Fate, SimDuration Delay = default)
 {
-    /// <summary>Nothing happens to the message.</summary>
+    /// <summary>The verdict that leaves the message unaffected.</summary>
     public static MessageVerdict Pass => default;
 
-    /// <summary>The message is lost.</summary>
+    /// <summary>The verdict that drops the message.</summary>
     public static MessageVerdict Drop => new(MessageFate.Drop);
 }
 
-/// <summary>Watches a committee: traces, metrics and checkers. Observing never changes the run.</summary>
+/// <summary>
+/// An observer of a committee run, for traces, metrics and checkers. Observing never changes the run.
+/// </summary>
 public interface ICommitteeObserver
 {
-    /// <summary>A message leaves its sender.</summary>
+    /// <summary>Reports that a message was sent, once per receiver.</summary>
     void Sent(SimTime now, int receiver, in ConsensusMessage message)
     {
     }
 
-    /// <summary>A message has arrived and was processed.</summary>
+    /// <summary>Reports that a message has arrived and passed the receiver's processor.</summary>
     void Delivered(SimTime now, int receiver, in ConsensusMessage message)
     {
     }
 
-    /// <summary>A message is lost.</summary>
+    /// <summary>Reports that a message was lost.</summary>
     void Dropped(SimTime now, int receiver, in ConsensusMessage message)
     {
     }
 
-    /// <summary>A timer of a replica has run out.</summary>
+    /// <summary>Reports that a timer of a replica expired.</summary>
     void TimerExpired(SimTime now, int replica)
     {
     }
 
-    /// <summary>A replica has decided.</summary>
+    /// <summary>Reports that a replica has decided.</summary>
     void Committed(SimTime now, int replica, Decision decision)
     {
     }

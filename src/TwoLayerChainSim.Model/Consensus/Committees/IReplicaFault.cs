@@ -1,38 +1,42 @@
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>
-/// Misbehaviour of a replica: a decorator of its state machine, of what it can do, or of both. Honest code knows nothing of it.
+/// A misbehaviour of a replica. It decorates the replica's state machine, its context, or both, so that protocols need
+/// no code for faults.
 /// </summary>
 public interface IReplicaFault
 {
-    /// <summary>The state machine that stands in the place of a correct replica.</summary>
+    /// <summary>Builds the state machine that replaces a correct replica.</summary>
     IConsensusProtocol Build(ReplicaParts parts);
 }
 
-/// <summary>What a replica is built of.</summary>
-/// <param name="Simulator">The run, for faults that begin or end at an instant.</param>
+/// <summary>The components from which a replica's state machine is built.</summary>
+/// <param name="Simulator">The simulator, for faults that begin or end at a given time.</param>
 public sealed record ReplicaParts(
     CommitteeProtocol Protocol, ReplicaSettings Settings, IReplicaContext Context, IReplicaApplication Application,
     Simulator Simulator)
 {
-    /// <summary>The replica of these parts.</summary>
+    /// <summary>Builds the state machine from these components.</summary>
     public IConsensusProtocol Build() => Protocol.Create(Settings, Context, Application);
 
-    /// <summary>The replica of these parts, with another context.</summary>
+    /// <summary>Builds the state machine from these components, but with another context.</summary>
     public IConsensusProtocol BuildWith(IReplicaContext context) => Protocol.Create(Settings, context, Application);
 }
 
-/// <summary>Two faults of one replica.</summary>
-/// <param name="outer">Nearer to the network: it sees what the other one has left of the replica's doings.</param>
+/// <summary>Two faults applied to one replica.</summary>
+/// <param name="outer">The fault nearer to the network; it acts on the output of the inner fault.</param>
+/// <param name="inner">The fault nearer to the protocol.</param>
 public sealed class CombinedFault(IReplicaFault outer, IReplicaFault inner) : IReplicaFault
 {
     /// <inheritdoc/>
-    public IConsensusProtocol Build(ReplicaParts parts) => outer.Build(parts with
+    public IConsensusProtocol Build(ReplicaParts parts)
     {
-        Protocol = parts.Protocol with
+        // The outer fault treats the replica with the inner fault as its protocol.
+        var innerProtocol = parts.Protocol with
         {
             Create = (settings, context, application) =>
                 inner.Build(parts with { Settings = settings, Context = context, Application = application }),
-        },
-    });
+        };
+        return outer.Build(parts with { Protocol = innerProtocol });
+    }
 }

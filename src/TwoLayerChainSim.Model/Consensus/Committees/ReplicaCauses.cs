@@ -1,40 +1,47 @@
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
-/// <summary>Names what takes the time of a replica, when causes are remembered. {n0} is a node by its number on ledgers.</summary>
+/// <summary>
+/// The recorder of one replica's delays in the causal trace, which explains where the time of a run went.
+/// </summary>
+/// <remarks>In the text of a cause, {n0} and {n1} are placeholders for its first and second node number.</remarks>
 internal sealed class ReplicaCauses(CauseRecorder causes, int node)
 {
-    /// <summary>Stands for the client among the numbers of nodes.</summary>
+    /// <summary>The node number that represents the client.</summary>
     public const int Client = -2;
 
-    private static readonly string[] Kinds = [.. Enum.GetNames<MessageKind>().Select(kind => $"{kind} of {{n0}}")];
+    private static readonly string[] ReceiptTexts = [.. Enum.GetNames<MessageKind>().Select(kind => $"{kind} of {{n0}}")];
     private readonly Cause _processing = Processing(node);
-    private readonly (Cause Cause, SimTime At)[] _last = new (Cause, SimTime)[Kinds.Length];
+    private readonly (Cause Cause, SimTime At)[] _lastReceipts = new (Cause, SimTime)[ReceiptTexts.Length];
 
-    /// <summary>The work of the processor of a node, by its number on ledgers.</summary>
+    /// <summary>Returns the cause for message processing at a node.</summary>
     public static Cause Processing(int node) => new("{n0} processed messages", node, With: "the message processor of {n0}");
 
-    /// <summary>A message on its way between replicas.</summary>
+    /// <summary>Returns the cause for a message in transit between two nodes.</summary>
     public static Cause Travel(int from, int to) =>
         new("a message travelled from {n0} to {n1}", from, to, "the way from {n0} to {n1}");
 
-    /// <summary>How long a message is processed in this run.</summary>
+    /// <summary>Returns the processing time per message, changed if this is a what-if run that varies it.</summary>
     public SimDuration Changed(SimDuration processingTime) => causes.Changed(_processing, processingTime);
 
     public void Processed() => causes.Ended(_processing);
 
-    public void TimerExpired() => causes.Ended(new("the timer of {n0} ran out", node, With: "the timer of {n0}"));
+    public void TimerExpired() =>
+        causes.Ended(new Cause("the timer of {n0} ran out", node, With: "the timer of {n0}"));
 
-    /// <summary>Says which message it was; it may have closed a quorum, so also how much earlier the vote before it was there.</summary>
-    /// <param name="sender">Number of the sender on ledgers.</param>
+    /// <summary>
+    /// Records a received message, and the previous message of the same kind as the runner-up. If the message completes
+    /// a quorum, the trace can then show how much earlier the previous vote arrived.
+    /// </summary>
+    /// <param name="sender">The node number of the sender.</param>
     public void Received(MessageKind kind, int sender)
     {
-        var note = new Cause(Kinds[(int)kind], sender);
+        var note = new Cause(ReceiptTexts[(int)kind], sender);
         causes.Note(note);
-        if (_last[(int)kind] is { Cause.What: not null } last)
+        if (_lastReceipts[(int)kind] is { Cause.What: not null } last)
         {
             causes.Second(last.Cause, last.At);
         }
 
-        _last[(int)kind] = (note, causes.Now);
+        _lastReceipts[(int)kind] = (note, causes.Now);
     }
 }

@@ -3,19 +3,19 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>
-/// What a member of a committee knows of the others from their messages: who proposed and who voted for the value that it wants
-/// itself. It names those who are to blame when nothing is decided.
+/// One committee member's record of the replicas that proposed or voted for its own value. It determines which replicas
+/// to blame if nothing is decided.
 /// </summary>
-/// <param name="member">Its replica index.</param>
-/// <param name="wanted">Digest of the value.</param>
+/// <param name="member">The replica index of the member.</param>
+/// <param name="wanted">The digest of the member's own value.</param>
 internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
 {
     private readonly HashSet<int> _supporters = [];
     private readonly HashSet<int> _opponents = [];
-    private readonly HashSet<Digest> _votes = [wanted];
+    private readonly HashSet<Digest> _supportingDigests = [wanted];
     private SimTime? _proposed;
 
-    /// <summary>Who is to blame that nothing was decided, by replica index. Empty until that is so.</summary>
+    /// <summary>Indices of the replicas blamed for a failed run. Empty until <see cref="Close"/> is called.</summary>
     public ImmutableArray<int> Blamed { get; private set; } = [];
 
     /// <inheritdoc/>
@@ -36,21 +36,22 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
         }
     }
 
-    /// <summary>
-    /// Nothing was decided. To blame are the voters that never voted for the value, when it was proposed and they had the time to;
-    /// otherwise only leaders: those who proposed something else, and the first one when it proposed nothing.
-    /// </summary>
-    /// <param name="voters">Replica indices of those with a vote.</param>
-    /// <param name="latestProposal">A value that was proposed later may not have had its votes yet.</param>
+    /// <summary>Sets <see cref="Blamed"/> after a run without a decision.</summary>
+    /// <remarks>
+    /// If votes are broadcast and the value was proposed in time, every voter that did not support it is blamed.
+    /// Otherwise only leaders are blamed: those that proposed another value, and the first leader if it did not support
+    /// the value. A member without a vote blames nobody.
+    /// </remarks>
+    /// <param name="voters">Indices of the voting replicas.</param>
+    /// <param name="latestProposal">The latest proposal time that left the voters enough time to vote.</param>
     public void Close(CommitteeProtocol protocol, ImmutableArray<int> voters, int firstLeader, SimTime latestProposal)
     {
-        var hasHeardAll = protocol.VotesGoToAll && _proposed <= latestProposal;
-        Blamed =
-        [
-            .. (voters.Contains(member) ? voters : []).Where(voter => voter != member && (hasHeardAll
-                ? !_supporters.Contains(voter)
-                : _opponents.Contains(voter) || (voter == firstLeader && !_supporters.Contains(voter)))),
-        ];
+        var hasSeenAllVotes = protocol.VotesGoToAll && _proposed <= latestProposal;
+        Blamed = voters.Contains(member) ? [.. voters.Where(voter => voter != member && IsToBlame(voter))] : [];
+
+        bool IsToBlame(int voter) => hasSeenAllVotes
+            ? !_supporters.Contains(voter)
+            : _opponents.Contains(voter) || (voter == firstLeader && !_supporters.Contains(voter));
     }
 
     private void Note(SimTime now, in ConsensusMessage message)
@@ -63,11 +64,11 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
                 return;
             }
 
-            _votes.Add(body.Vote);
+            _supportingDigests.Add(body.Vote);
             _proposed ??= now;
             _supporters.Add(message.From);
         }
-        else if (message.Kind == MessageKind.AppendEntries || (message.Kind.Vote() is not null && _votes.Contains(message.Value)))
+        else if (message.Kind == MessageKind.AppendEntries || (message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value)))
         {
             _supporters.Add(message.From);
         }

@@ -2,22 +2,25 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>
-/// Byzantine replicas of one committee that act together. They divide the other replicas into two halves, by turns in the
-/// order of their indices, and remember which values they propose to which half.
-/// </summary>
+/// <summary>The shared state of the colluding Byzantine replicas of one committee.</summary>
+/// <remarks>
+/// To equivocate, the coalition assigns the other replicas alternately, in index order, to two halves. It records which
+/// value it proposed to each half, so that all its members can vote consistently with each half.
+/// </remarks>
 public sealed class Coalition
 {
     private readonly SortedSet<int> _members = [];
     private readonly Dictionary<Digest, (Digest First, Digest Second)> _pairs = [];
 
-    /// <summary>Messages between those of them that are twins.</summary>
+    /// <summary>
+    /// The routing table for messages between coalition members that are twins (see <see cref="TwinReplica"/>).
+    /// </summary>
     public TwinPost Twins { get; } = new();
 
-    /// <summary>A replica joins, before anything is sent.</summary>
+    /// <summary>Adds a replica to the coalition. Call it rankAmongOthers any message is sent.</summary>
     public void Join(int replica) => _members.Add(replica);
 
-    /// <summary>True for the replicas of the second half; the coalition itself sees what the first half sees.</summary>
+    /// <summary>Returns true if a replica is in the second half. Coalition members count as the first half.</summary>
     public bool IsInSecondHalf(int replica)
     {
         if (_members.Contains(replica))
@@ -25,20 +28,20 @@ public sealed class Coalition
             return false;
         }
 
-        var before = replica;
+        var rankAmongOthers = replica;
         foreach (var member in _members)
         {
-            before -= member < replica ? 1 : 0;
+            rankAmongOthers -= member < replica ? 1 : 0;
         }
 
-        return before % 2 == 1;
+        return rankAmongOthers % 2 == 1;
     }
 
-    /// <summary>Remembers what the halves are told.</summary>
-    /// <param name="first">What the first half votes for.</param>
-    /// <param name="second">What the second half votes for instead.</param>
+    /// <summary>Records a pair of conflicting values.</summary>
+    /// <param name="first">The value proposed to the first half.</param>
+    /// <param name="second">The value proposed to the second half.</param>
     public void Remember(in Digest first, in Digest second) => _pairs[first] = _pairs[second] = (first, second);
 
-    /// <summary>What the halves vote for when one of them votes for <paramref name="value"/>; null when all do.</summary>
+    /// <summary>Returns the recorded pair that contains the value; null if both halves got the same value.</summary>
     public (Digest First, Digest Second)? Halves(in Digest value) => _pairs.TryGetValue(value, out var pair) ? pair : null;
 }

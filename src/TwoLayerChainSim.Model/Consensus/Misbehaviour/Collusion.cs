@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Validators follow the protocol, but judge by what their coalition wants.</summary>
+/// <summary>
+/// The misbehaviour "collude": validators follow the protocol, but propose and accept only their coalition's poisoned
+/// value.
+/// </summary>
 internal static class Collusion
 {
     public static MisbehaviourEntry Entry { get; } = new(
@@ -9,14 +12,17 @@ internal static class Collusion
         + "captures any committee in which it holds a quorum",
         "[P] committee capture")
     {
-        Apply = Hit,
+        Apply = ApplyFault,
         Takes = ["strength"],
         Lies = true,
         Strength = fault => fault.Strength,
         Verb = "collude",
     };
 
-    private static void Hit(FaultScene scene)
+    /// <summary>
+    /// Replaces the victims' application with the poisoned one, and stops waiting for their decisions.
+    /// </summary>
+    private static void ApplyFault(FaultScene scene)
     {
         if (scene.Committee.Poisoned is { } poisoned && scene.Fault.Window.Contains(scene.Committee.Now))
         {

@@ -2,9 +2,12 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>One fault at one committee: whom it takes there, and what it may change.</summary>
-/// <param name="replicas">Replica indices of those that it takes.</param>
-/// <param name="coalition">The liars of the committee, shared by all its faults.</param>
+/// <summary>
+/// The application of one fault to one committee. A misbehaviour uses it to change the victims and the links.
+/// </summary>
+/// <param name="replicas">Indices of the victims: the replicas that the fault affects.</param>
+/// <param name="coalition">The Byzantine replicas of the committee, shared by all its faults.</param>
+/// <param name="wiring">The committee before the fault is applied.</param>
 public sealed class FaultScene(
     FaultSpec fault, ImmutableArray<int> replicas, CommitteeScene committee, Coalition coalition, CommitteeWiring wiring,
     RandomStreams streams)
@@ -12,29 +15,29 @@ public sealed class FaultScene(
     private readonly CommitteeMember[] _members = [.. wiring.Members];
     private readonly List<IMessageRule> _rules = [.. wiring.Rules];
 
-    /// <summary>The fault.</summary>
+    /// <summary>The fault being applied.</summary>
     public FaultSpec Fault { get; } = fault;
 
-    /// <summary>Replica indices of those that it takes.</summary>
+    /// <summary>Indices of the victims: the replicas that the fault affects.</summary>
     public ImmutableArray<int> Replicas { get; } = replicas;
 
     /// <summary>Number of members of the committee.</summary>
     public int Members => _members.Length;
 
-    /// <summary>Where and when the committee decides.</summary>
+    /// <summary>The ledger, episode and time of the committee's run.</summary>
     public CommitteeScene Committee { get; } = committee;
 
-    /// <summary>The liars of the committee.</summary>
+    /// <summary>The Byzantine replicas of the committee.</summary>
     public Coalition Coalition { get; } = coalition;
 
-    /// <summary>The committee with the fault.</summary>
+    /// <summary>Applies the fault and returns the changed committee.</summary>
     public CommitteeWiring Play()
     {
         Fault.Kind.Apply(this);
         return wiring with { Members = _members, Rules = _rules };
     }
 
-    /// <summary>Changes those that are taken.</summary>
+    /// <summary>Replaces each victim with the result of a function.</summary>
     public void Change(Func<CommitteeMember, CommitteeMember> change)
     {
         foreach (var replica in Replicas)
@@ -43,16 +46,18 @@ public sealed class FaultScene(
         }
     }
 
-    /// <summary>Those that are taken behave as the misbehaviour says, on top of what they do already.</summary>
+    /// <summary>Adds the fault's own behaviour to each victim, on top of its earlier faults.</summary>
     public void Behave() => Behave(Fault.Kind.Behaviour!(this));
 
-    /// <summary>Those that are taken behave like this, on top of what they do already.</summary>
+    /// <summary>Adds a behaviour to each victim, on top of its earlier faults.</summary>
     public void Behave(IReplicaFault behaviour) => Change(member => member with
     {
         Fault = member.Fault is null ? behaviour : new CombinedFault(behaviour, member.Fault),
     });
 
-    /// <summary>The same, and from the beginning of the fault on they are Byzantine: nothing that they decide counts.</summary>
+    /// <summary>
+    /// Adds the fault's behaviour to each victim, and ignores the victims' decisions from the start of the fault.
+    /// </summary>
     public void MakeByzantine()
     {
         Behave();
@@ -64,7 +69,7 @@ public sealed class FaultScene(
     [Obsolete("Use MakeByzantine.")]
     public void Betray() => MakeByzantine();
 
-    /// <summary>From an instant on nobody waits for some replicas.</summary>
+    /// <summary>Stops the run from waiting for the decisions of some replicas, from a given time on.</summary>
     public void GiveUp(IEnumerable<int> replicas, SimTime from)
     {
         foreach (var replica in replicas)
@@ -78,29 +83,34 @@ public sealed class FaultScene(
         }
     }
 
-    /// <summary>Judges the messages that are sent over affected links while the fault is on, after all other rules.</summary>
-    /// <param name="judge">The verdict by replica index of sender and receiver.</param>
-    public void Judge(Func<int, int, MessageVerdict> judge) => _rules.Add(new Rule(Fault.Window, Links(), judge));
+    /// <summary>
+    /// Adds a rule, after all existing ones, for messages sent over affected links while the fault is active.
+    /// </summary>
+    /// <param name="judge">Returns the verdict for a sender index and a receiver index.</param>
+    public void Judge(Func<int, int, MessageVerdict> judge) =>
+        _rules.Add(new Rule(Fault.Window, CreateLinkFilter(), judge));
 
-    /// <summary>Seed of what the fault draws otherwise.</summary>
+    /// <summary>The seed for the pseudorandom choices of the victims' behaviour.</summary>
     public ulong Seed => streams.Key($"fault-behaviour:{Fault.Name}:{Committee.Ledger}", Committee.Episode);
 
-    /// <summary>The draws of the fault for the messages of each link.</summary>
-    public LinkDraws Draws() => Draws("fault:", Committee.Episode);
+    /// <summary>Returns the fault's random streams for the messages of each link in this episode.</summary>
+    public LinkDraws Draws() => CreateDraws("fault:", Committee.Episode);
 
-    /// <summary>The links that the fault affects: those of the replicas that it takes, or a share of all.</summary>
-    private Func<int, int, bool> Links()
+    /// <summary>
+    /// Returns a predicate for the affected links: the links of the victims, or a random share of all links.
+    /// </summary>
+    private Func<int, int, bool> CreateLinkFilter()
     {
         if (Fault.On != FaultTarget.Links)
         {
             return (from, receiver) => Replicas.Contains(from) || Replicas.Contains(receiver);
         }
 
-        var links = Draws("fault-links:", part: 0);
+        var links = CreateDraws("fault-links:", part: 0);
         return (from, receiver) => links.OfLink(from, receiver) < Fault.Select.Fraction;
     }
 
-    private LinkDraws Draws(string purpose, int part) =>
+    private LinkDraws CreateDraws(string purpose, int part) =>
         new(streams, $"{purpose}{Fault.Name}:{Committee.Ledger}", [.. _members.Select(member => member.Node)], part);
 
     private sealed class Rule(FaultWindow window, Func<int, int, bool> affects, Func<int, int, MessageVerdict> judge) : IMessageRule
@@ -110,25 +120,32 @@ public sealed class FaultScene(
     }
 }
 
-/// <summary>Where and when a committee decides, and what there is to lie about.</summary>
-/// <param name="Layer">Its layer; a single chain counts as global.</param>
-/// <param name="LatestEnd">When it is given up at the latest.</param>
+/// <summary>The circumstances of one committee run that faults depend on.</summary>
+/// <param name="Ledger">The name of the committee's chain.</param>
+/// <param name="Layer">The chain's layer; a single chain counts as global.</param>
+/// <param name="Now">The start time of the run.</param>
+/// <param name="LatestEnd">The latest time at which the run is abandoned.</param>
 public sealed record CommitteeScene(
     string Ledger, ChainLayers Layer, int Episode, SimTime EpisodeStart, SimTime Now, SimTime LatestEnd)
 {
     /// <summary>
-    /// Another value that a correct replica accepts just as well, for a leader that tells the halves different things. Default
-    /// one that nobody accepts.
+    /// The function that gives an equivocating leader a second, equally valid proposal. The default gives a proposal
+    /// that no replica accepts.
     /// </summary>
     public Func<Proposal, Proposal> Variant { get; init; } = WrongProposal.Spoil;
 
-    /// <summary>True for a node, by its number on ledgers, that tampers or malfunctions in this episode. Default nobody.</summary>
+    /// <summary>
+    /// The predicate, by node number, for nodes that tamper or malfunction in this episode. Default: none.
+    /// </summary>
     public Func<int, bool> Misbehaves { get; init; } = _ => false;
 
     /// <summary>Replica index of the leader of the first view. Default 0.</summary>
     public int FirstLeader { get; init; }
 
-    /// <summary>What a coalition proposes and accepts instead, by its strength; null where there is nothing to poison.</summary>
+    /// <summary>
+    /// The factory of a coalition's application for a given attack strength; null if the committee has nothing to
+    /// poison.
+    /// </summary>
     public Func<double, IReplicaApplication>? Poisoned { get; init; }
 }
 
@@ -141,15 +158,19 @@ public sealed class LinkDraws(RandomStreams streams, string purpose, IReadOnlyLi
     private readonly RandomStream?[] _streams = new RandomStream?[(nodes.Count + 1) * (nodes.Count + 1)];
     private readonly ulong _purpose = streams.Key(purpose, part);
 
-    /// <summary>The stream of the messages from one replica to another.</summary>
+    /// <summary>Returns the stream for the messages from one replica to another.</summary>
     public RandomStream Of(int from, int receiver) =>
-        _streams[(from * (nodes.Count + 1)) + receiver] ??= new(Key(Node(from), Node(receiver)));
+        _streams[(from * (nodes.Count + 1)) + receiver] ??= new RandomStream(Key(GetNode(from), GetNode(receiver)));
 
-    /// <summary>A number in [0, 1) that belongs to the link between two replicas, whatever the direction.</summary>
-    public double OfLink(int one, int other) => new RandomStream(
-        Key(Math.Min(Node(one), Node(other)), Math.Max(Node(one), Node(other)))).NextDouble();
+    /// <summary>Returns a fixed random number in [0, 1) for a link, the same in both directions.</summary>
+    public double OfLink(int one, int other)
+    {
+        var lower = Math.Min(GetNode(one), GetNode(other));
+        var higher = Math.Max(GetNode(one), GetNode(other));
+        return new RandomStream(Key(lower, higher)).NextDouble();
+    }
 
-    private int Node(int replica) => replica < nodes.Count ? nodes[replica] : -1;
+    private int GetNode(int replica) => replica < nodes.Count ? nodes[replica] : -1;
 
     private ulong Key(int from, int to) =>
         StableHash.Combine(StableHash.Combine(_purpose, unchecked((ulong)from)), unchecked((ulong)to));

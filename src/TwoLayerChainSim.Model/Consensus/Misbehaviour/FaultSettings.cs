@@ -1,6 +1,10 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>One fault of a scenario: what, where, when, how strongly.</summary>
+/// <summary>One fault of a scenario: its kind, victims, time and strength.</summary>
+/// <remarks>
+/// A setting's arguments are its meaning, its source and its range. The source tag "[P]" marks a choice of this
+/// project. In a duration, "t" is the scenario's time unit.
+/// </remarks>
 public sealed record FaultSpec
 {
     [Setting("Name that seeds the fault's random draws; defaults to its kind, numbered if repeated", "[P]")]
@@ -15,11 +19,11 @@ public sealed record FaultSpec
     [Setting("Which committees it hits", "[P]", Name = "layer")]
     public ChainLayers Layers { get; init; } = ChainLayers.All;
 
-    /// <summary>Whom it takes. Default all.</summary>
+    /// <summary>The selection of the victims. Default: all candidates.</summary>
     [Section]
     public FaultSelection Select { get; init; } = FaultSelection.All;
 
-    /// <summary>When it is on. Default always.</summary>
+    /// <summary>The period in which the fault is active. Default: always.</summary>
     [Section]
     public FaultWindow Window { get; init; } = FaultWindow.Always;
 
@@ -50,21 +54,27 @@ public sealed record FaultSpec
     [Setting("Whether the nodes cut off by a partition still receive messages", "[P]")]
     public bool OneWay { get; init; }
 
-    /// <summary>A crash happens after this many inputs (messages and timers) instead of at the start; 0 for not. Default 0.</summary>
+    /// <summary>
+    /// Number of inputs (messages and timers) after which a crash begins. With 0 (the default), it begins at the start
+    /// of the window.
+    /// </summary>
     public int AfterInputs { get; init; }
 
-    /// <summary>The same after messages to single receivers, also within a broadcast; 0 for not. Default 0.</summary>
+    /// <summary>
+    /// Number of sent messages after which a crash begins, counted per receiver, so that it can interrupt a broadcast.
+    /// Default 0: unused.
+    /// </summary>
     public int AfterOutputs { get; init; }
 
-    /// <summary>True when it can do nothing at all, because its strength, its choice or its time is nothing.</summary>
+    /// <summary>True if the fault has no effect, because it has no victims, no duration or zero strength.</summary>
     public bool IsNothing => Select.IsEmpty || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
 
-    /// <summary>True when it may be on in an episode between two instants.</summary>
+    /// <summary>Returns true if the fault may be active in an episode at some time between two instants.</summary>
     public bool MayBeOn(int episode, SimTime first, SimTime last) =>
         !IsNothing && episode >= FirstEpisode && episode <= LastEpisode && Window.Start <= last && Window.End > first;
 }
 
-/// <summary>Among whom a fault chooses.</summary>
+/// <summary>The population from which a fault chooses its victims.</summary>
 public enum FaultTarget
 {
     [Choice("The members of each committee, by their position in it", "[P]")]
@@ -92,10 +102,10 @@ public enum FaultTarget
     Links,
 }
 
-/// <summary>
-/// Which candidates a fault takes: some by number or by share, chosen at random, or named ones. A larger number takes those of
-/// a smaller one and others, and a candidate that is added changes no order among the rest.
-/// </summary>
+/// <summary>The selection of a fault's victims: a random count or fraction of the candidates, or listed ones.</summary>
+/// <remarks>
+/// A larger selection includes every smaller one. Adding a candidate does not change the order of the others.
+/// </remarks>
 public sealed record FaultSelection
 {
     [Setting("Number of random victims; a larger count includes those of a smaller one. Give one of count, fraction and nodes",
@@ -108,15 +118,17 @@ public sealed record FaultSelection
     [Setting("The victims' numbers, counted from 0", "[P]", 0, 1_000_000)]
     public ImmutableArray<int> Nodes { get; init; } = [];
 
-    /// <summary>Every candidate.</summary>
+    /// <summary>The selection of every candidate.</summary>
     public static FaultSelection All => new() { Fraction = 1 };
 
-    /// <summary>True when no candidate can be taken.</summary>
+    /// <summary>True if the selection contains no candidate.</summary>
     public bool IsEmpty => Count == 0 && Fraction == 0 && Nodes.IsEmpty;
 
-    /// <summary>True for each candidate that is taken.</summary>
-    /// <param name="idOf">A number of each candidate that names its draw and does not change when others are added.</param>
-    /// <param name="draw">The draw of a candidate, in [0, 1).</param>
+    /// <summary>
+    /// Chooses the candidates with the lowest draws and the listed ones. Returns a flag per candidate.
+    /// </summary>
+    /// <param name="idOf">Returns a candidate's id, which must not change when other candidates are added.</param>
+    /// <param name="draw">Returns the draw for an id, e.g. a random number in [0, 1).</param>
     public bool[] Choose(int candidates, Func<int, long> idOf, Func<long, double> draw)
     {
         var count = Count + Rounding.Nearest(Fraction * candidates);
@@ -131,32 +143,32 @@ public sealed record FaultSelection
     }
 }
 
-/// <summary>When a fault is on.</summary>
-/// <param name="End">First instant after it; <see cref="Never"/> for a fault that does not end.</param>
+/// <summary>The period in which a fault is active.</summary>
+/// <param name="End">The exclusive end; <see cref="Never"/> for a permanent fault.</param>
 public sealed record FaultWindow(
     [property: Setting("When it begins, counted from the start of the run", "[P]", "0 s", "1000000 h", Unit = "s")] SimTime Start,
     [property: Setting("When it ends", "[P]", "0 s", "1000000 h", Name = "stop")] SimTime End)
 {
-    /// <summary>The end of what does not end: a million hours, which no run reaches.</summary>
+    /// <summary>The end time of a permanent fault: a million hours, which no run reaches.</summary>
     public static SimTime Never { get; } = new(3_600_000_000_000_000_000);
 
-    /// <summary>From the start of the run for ever.</summary>
+    /// <summary>The window that covers the whole run.</summary>
     public static FaultWindow Always => From(SimTime.Zero);
 
-    /// <summary>From an instant for ever.</summary>
+    /// <summary>Returns a window that begins at a given time and never ends.</summary>
     public static FaultWindow From(SimTime start) => new(start, Never);
 
-    /// <summary>True when the fault is on at <paramref name="instant"/>.</summary>
+    /// <summary>Returns true if the fault is active at <paramref name="instant"/>.</summary>
     public bool Contains(SimTime instant) => instant >= Start && instant < End;
 }
 
-/// <summary>All faults of a run, as data.</summary>
-/// <param name="Faults">The faults; where several hit one message or replica, they are asked in this order.</param>
+/// <summary>The list of all faults of a run.</summary>
+/// <param name="Faults">The faults. If several affect one message or replica, they apply in this order.</param>
 public sealed record FaultPlan(ImmutableArray<FaultSpec> Faults)
 {
-    /// <summary>Nothing goes wrong.</summary>
+    /// <summary>The plan without faults.</summary>
     public static FaultPlan None { get; } = new([]);
 
-    /// <summary>A plan of these faults.</summary>
+    /// <summary>Creates a plan of the given faults.</summary>
     public static FaultPlan Of(params ImmutableArray<FaultSpec> faults) => new(faults);
 }

@@ -1,18 +1,21 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>A MEC node that is down for whole episodes, as a member of committees and as a base station.</summary>
+/// <summary>
+/// The fault "mec-down": a MEC node is down for whole episodes, both as a committee member and as a base station.
+/// </summary>
 internal static class MecOutage
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "mec-down", "A MEC node is down for whole episodes; its devices attach to the neighbouring cell with the best path, or sit out",
         "[P] outage of an edge site")
     {
-        Apply = Hit,
+        Apply = ApplyFault,
         Targets = [FaultTarget.MecNodes],
         LastsEpisodes = true,
     };
 
-    private static void Hit(FaultScene scene)
+    /// <summary>Crashes the victims for the whole committee run, and stops waiting for their decisions.</summary>
+    private static void ApplyFault(FaultScene scene)
     {
         scene.Behave(new CrashedReplica(FaultWindow.Always));
         scene.GiveUp(scene.Replicas, SimTime.Zero);

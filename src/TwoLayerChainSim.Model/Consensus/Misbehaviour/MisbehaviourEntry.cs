@@ -2,48 +2,63 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>A way to fail or to cheat. Each stands in a file of its own, beside the code that does it.</summary>
-/// <param name="Meaning">What it does, in a sentence.</param>
-/// <param name="Behaviour">How a replica behaves; null where it is not a replica that misbehaves.</param>
+/// <summary>
+/// The catalogue entry of one kind of fault or attack in a committee. Each entry is declared next to its
+/// implementation.
+/// </summary>
+/// <param name="Meaning">A one-sentence description for users.</param>
+/// <param name="Source">The publication that describes it; "[P]" marks a choice of this project.</param>
+/// <param name="Behaviour">Creates the victims' behaviour; null if the fault does not change their messages this way.</param>
 public sealed record MisbehaviourEntry(
     string Name, string Meaning, string Source, Func<FaultScene, IReplicaFault>? Behaviour = null)
 {
-    /// <summary>The source of what only Byzantine replicas do.</summary>
+    /// <summary>The source cited for Byzantine behaviours.</summary>
     internal const string Byzantine = "Castro & Liskov 1999: a faulty replica behaves arbitrarily";
 
-    /// <summary>Where validators can be hit.</summary>
+    /// <summary>All targets that select validators rather than links.</summary>
     private static readonly ImmutableArray<FaultTarget> AnyValidators =
     [
         FaultTarget.Validators, FaultTarget.MecNodes, FaultTarget.Devices, FaultTarget.MaliciousDevices,
         FaultTarget.MalfunctioningMecNodes, FaultTarget.BestReputed, FaultTarget.Leaders,
     ];
 
-    /// <summary>What it changes in a committee. Default: those that it takes are Byzantine and behave like that.</summary>
+    /// <summary>
+    /// The action that applies the fault to a committee. The default makes the victims Byzantine with
+    /// <see cref="Behaviour"/>.
+    /// </summary>
     public Action<FaultScene> Apply { get; init; } = scene => scene.MakeByzantine();
 
-    /// <summary>Among whom it may choose, the default first. Default all that vote.</summary>
+    /// <summary>The allowed targets; the first is the default target. Default: all targets except links.</summary>
     public ImmutableArray<FaultTarget> Targets { get; init; } = AnyValidators;
 
-    /// <summary>Parameters that must be given. Default none.</summary>
+    /// <summary>Names of the required parameters. Default none.</summary>
     public ImmutableArray<string> Needs { get; init; } = [];
 
-    /// <summary>Parameters that may be given. Default none.</summary>
+    /// <summary>Names of the optional parameters. Default none.</summary>
     public ImmutableArray<string> Takes { get; init; } = [];
 
-    /// <summary>True when a validator lies, which a protocol against crashes does not tolerate. Default false.</summary>
+    /// <summary>
+    /// True if a validator sends false messages, which a crash-fault-tolerant protocol does not tolerate. Default
+    /// false.
+    /// </summary>
     public bool Lies { get; init; }
 
-    /// <summary>True when it is on for whole episodes: those that begin while its time lasts. Default false.</summary>
+    /// <summary>
+    /// True if the fault is active for the whole of each episode that begins within its window. Default false.
+    /// </summary>
     public bool LastsEpisodes { get; init; }
 
-    /// <summary>How strong a fault is; at 0 it changes nothing. Default: it has no strength that could be 0.</summary>
+    /// <summary>The strength of a configured fault; a fault of strength 0 has no effect. Default: always 1.</summary>
     public Func<FaultSpec, double> Strength { get; init; } = _ => 1;
 
-    /// <summary>What Byzantine validators do, where trials of committees have it; empty where they do not. Default empty.</summary>
+    /// <summary>
+    /// The name of the behaviour in standalone committee trials; empty (the default) if it is not available there.
+    /// </summary>
     public string Verb { get; init; } = "";
 
-    /// <summary>What links do to messages, each by itself.</summary>
-    /// <param name="judge">What happens to a message, with the draws of its link.</param>
+    /// <summary>Creates the entry of a network fault that treats each message independently.</summary>
+    /// <param name="needs">Names of the required parameters.</param>
+    /// <param name="judge">Returns the verdict for a message, given the random stream of its link.</param>
     internal static MisbehaviourEntry OfLinks(
         string name, string meaning, ImmutableArray<string> needs, Func<FaultSpec, RandomStream, MessageVerdict> judge) =>
         new(name, meaning, "[P] unreliable channels of the asynchronous model")

@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>A device whose processor is slower in all that it does.</summary>
+/// <summary>
+/// The fault "slow-device": a straggler whose processor is slower by a constant factor in all its work.
+/// </summary>
 internal static class SlowDevice
 {
     public static MisbehaviourEntry Entry { get; } = new(

@@ -2,19 +2,18 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
-/// <summary>
-/// Mining without restarts (Nakamoto 2008): every miner extends the longest chain that it knows, of equally long ones the one
-/// that it saw first; a block outside the main chain is stale, and what it records returns to the pool.
-/// </summary>
+/// <summary>Continuous proof-of-work mining with the longest-chain rule (Nakamoto 2008).</summary>
 /// <remarks>
-/// A miner's time to its next block is exponential and therefore not drawn anew when its tip changes. A block that arrives
-/// brings its ancestors along. Every miner knows every item of the pool, and records those that its chain does not have yet.
+/// Each miner extends the longest chain that it knows; on a tie it keeps the one that it saw first. A block outside the
+/// main chain is stale, and its items are recorded again. Mining times are exponential and thus memoryless, so they are
+/// not redrawn when a miner's tip changes. An arriving block includes its ancestors. All miners share one pool of items
+/// (transactions) and record those that their chain lacks.
 /// </remarks>
 internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandler
 {
-    private static readonly MinedBlock Root = new(null, -1, SimTime.Zero, []);
+    private static readonly MinedBlock Genesis = new(parent: null, miner: -1, SimTime.Zero, items: []);
 
-    private readonly MinedBlock[] _tips = Enumerable.Repeat(Root, miners.RatesHz.Count).ToArray();
+    private readonly MinedBlock[] _tips = Enumerable.Repeat(Genesis, miners.RatesHz.Count).ToArray();
     private readonly List<MinedBlock> _blocks = [];
     private readonly HashSet<int> _pool = [];
     private readonly SlotPool<(MinedBlock Block, int Receiver)> _deliveries = new();
@@ -26,76 +25,85 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     /// <summary>All blocks mined so far, in order of time.</summary>
     public IReadOnlyList<MinedBlock> Blocks => _blocks;
 
-    /// <summary>The last block of the main chain: the longest, of equally long ones the one found first.</summary>
-    public MinedBlock Tip { get; private set; } = Root;
+    /// <summary>The last block of the main chain: the longest chain or, on a tie, the one completed first.</summary>
+    public MinedBlock Tip { get; private set; } = Genesis;
 
     public MinedBlock TipOf(int miner) => _tips[miner];
 
     /// <summary>
-    /// The blocks so far: on the main chain, stale (all miners have them, to no avail), and under way to some miner while not on
-    /// the main chain. Together they are all that were mined.
+    /// Counts the blocks mined so far: those on the main chain, the stale ones that all miners have received, and the
+    /// other ones, which have not yet reached every miner.
     /// </summary>
     public (int Main, int Stale, int UnderWay) Count()
     {
         var main = Tip.Chain().ToHashSet();
         var others = _blocks.Where(block => !main.Contains(block)).ToArray();
         return (
-            main.Count, others.Count(block => block.Holders == _tips.Length), others.Count(block => block.Holders < _tips.Length));
+            Main: main.Count,
+            Stale: others.Count(block => block.Holders == _tips.Length),
+            UnderWay: others.Count(block => block.Holders < _tips.Length));
     }
 
     public void Submit(int item) => _pool.Add(item);
 
-    /// <param name="ready">Instant at which each miner starts; not in the past.</param>
+    /// <summary>Starts mining.</summary>
+    /// <param name="ready">The start time of each miner; not in the past.</param>
     public void Start(IReadOnlyList<SimTime> ready)
     {
         Require.That(miners.RatesHz.Any(rate => rate > 0), "no miner mines");
         for (var miner = 0; miner < _tips.Length; miner++)
         {
-            ScheduleFind(miner, ready[miner]);
+            ScheduleNextBlock(miner, ready[miner]);
         }
     }
 
-    /// <summary>Miners stop; blocks under way still arrive.</summary>
+    /// <summary>Stops mining. Blocks in transit still arrive.</summary>
     public void Stop() => _isStopped = true;
 
     /// <summary>
-    /// Mines until the block that records the pool is settled: all tips and all blocks under way descend from it, and every tip
-    /// is at least <paramref name="confirmations"/> blocks further.
+    /// Mines until the first block is settled: all tips and all blocks in transit descend from it, and every tip is at
+    /// least <paramref name="confirmations"/> blocks above it.
     /// </summary>
-    /// <param name="blocksMax">Most blocks before it is given up.</param>
-    /// <returns>The settled block; null when it was given up.</returns>
+    /// <param name="blocksMax">Maximum number of blocks before mining is abandoned.</param>
+    /// <returns>The settled block; null if mining was abandoned.</returns>
     public async Task<MinedBlock?> Settle(IReadOnlyList<SimTime> ready, int confirmations, int blocksMax)
     {
-        (_confirmations, _blocksMax) = (confirmations, blocksMax);
+        _confirmations = confirmations;
+        _blocksMax = blocksMax;
         Start(ready);
         await _ended;
-        return Settled();
+        return FindSettledBlock();
     }
 
+    /// <summary>
+    /// Handles an event. A token below the number of miners is the miner that found a block; a higher one is that
+    /// number plus the slot of a delivery.
+    /// </summary>
     public void Handle(long token)
     {
         if (token < _tips.Length)
         {
             simulator.Causes?.Ended(PowRace.Mined((int)token));
-            Find((int)token);
+            MineBlock((int)token);
         }
         else
         {
-            simulator.Causes?.Ended(new("a block reached miner {0}", _deliveries[(int)(token - _tips.Length)].Receiver));
-            Arrive((int)(token - _tips.Length));
+            var slot = (int)(token - _tips.Length);
+            simulator.Causes?.Ended(new Cause("a block reached miner {0}", _deliveries[slot].Receiver));
+            Arrive(slot);
         }
 
-        if (_blocksMax < int.MaxValue && !_isStopped && (_blocks.Count >= _blocksMax || Settled() is not null))
+        if (_blocksMax < int.MaxValue && !_isStopped && (_blocks.Count >= _blocksMax || FindSettledBlock() is not null))
         {
             Stop();
             _ended.Complete();
         }
     }
 
-    /// <summary>A miner has found a block: an honest one sends it to the others.</summary>
+    /// <summary>Handles a newly mined block. An honest miner sends it to the others.</summary>
     protected virtual void Found(MinedBlock block) => Send(block);
 
-    /// <summary>A miner gets a block of another one.</summary>
+    /// <summary>Handles the arrival of another miner's block.</summary>
     protected virtual void Received(MinedBlock block, int receiver)
     {
         if (IsBetter(block, _tips[receiver]))
@@ -111,15 +119,18 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         {
             if (other != block.Miner)
             {
-                simulator.After(miners.Propagation(block.Miner, other), this, _tips.Length + _deliveries.Add((block, other)));
+                var token = _tips.Length + _deliveries.Add((block, other));
+                simulator.After(miners.Propagation(block.Miner, other), this, token);
             }
         }
     }
 
-    /// <summary>True when a miner goes over to a block: only to a longer chain; of equally long ones the first seen stays.</summary>
+    /// <summary>
+    /// Returns true if a miner switches from its tip to the block, which requires a strictly longer chain.
+    /// </summary>
     protected virtual bool IsBetter(MinedBlock block, MinedBlock tip) => block.Height > tip.Height;
 
-    /// <summary>What a new block records: the items that its chain does not have yet, in order.</summary>
+    /// <summary>Returns the pool's items that the parent's chain has not recorded, ascending.</summary>
     protected virtual ImmutableArray<int> Unrecorded(MinedBlock parent, IReadOnlySet<int> pool)
     {
         if (pool.Count == 0)
@@ -131,7 +142,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         return [.. pool.Where(item => !recorded.Contains(item)).Order()];
     }
 
-    private void Find(int miner)
+    private void MineBlock(int miner)
     {
         if (_isStopped)
         {
@@ -144,7 +155,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         _tips[miner] = block;
         Tip = block.Height > Tip.Height ? block : Tip;
         Found(block);
-        ScheduleFind(miner, simulator.Now);
+        ScheduleNextBlock(miner, simulator.Now);
     }
 
     private void Arrive(int slot)
@@ -155,30 +166,34 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         Received(block, receiver);
     }
 
-    private void ScheduleFind(int miner, SimTime from)
+    private void ScheduleNextBlock(int miner, SimTime from)
     {
         // Drawn also for a miner that never finds a block, so that the draws of others do not depend on it.
         var work = miners.Streams[miner].NextExponential();
         if (miners.RatesHz[miner] > 0)
         {
-            simulator.After(from + SimDuration.FromSeconds(work / miners.RatesHz[miner]) - simulator.Now, this, miner);
+            var foundAt = from + SimDuration.FromSeconds(work / miners.RatesHz[miner]);
+            simulator.After(foundAt - simulator.Now, this, miner);
         }
     }
 
-    /// <summary>The first block after the root when nothing can replace it any more; else null.</summary>
-    private MinedBlock? Settled()
+    /// <summary>Returns the block at height 1 if it is settled; otherwise null.</summary>
+    private MinedBlock? FindSettledBlock()
     {
         if (Tip.Height == 0 || Tip.Height <= _confirmations)
         {
             return null;
         }
 
-        var first = First(Tip);
-        var isDeep = _tips.All(tip => tip.Height > _confirmations && First(tip) == first);
-        return isDeep && _blocks.All(block => block.IsGivenUp || block.Holders == _tips.Length || First(block) == first) ? first : null;
+        var first = GetFirstAncestor(Tip);
+        var isConfirmed = _tips.All(tip => tip.Height > _confirmations && GetFirstAncestor(tip) == first);
+        return isConfirmed && _blocks.All(CannotReplaceFirst) ? first : null;
+
+        bool CannotReplaceFirst(MinedBlock block) =>
+            block.IsGivenUp || block.Holders == _tips.Length || GetFirstAncestor(block) == first;
     }
 
-    private static MinedBlock First(MinedBlock block)
+    private static MinedBlock GetFirstAncestor(MinedBlock block)
     {
         while (block.Height > 1)
         {
@@ -190,14 +205,14 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
 }
 
 /// <summary>A mined block.</summary>
-/// <param name="parent">The block that it extends; null for the root.</param>
-/// <param name="miner">Its finder; -1 for the root.</param>
-/// <param name="items">Numbers of the pool's items that it records.</param>
+/// <param name="parent">The block that it extends; null for the genesis block.</param>
+/// <param name="miner">The miner that found it; -1 for the genesis block.</param>
+/// <param name="items">The ids of the items that it records.</param>
 internal sealed class MinedBlock(MinedBlock? parent, int miner, SimTime found, ImmutableArray<int> items)
 {
     public MinedBlock? Parent => parent;
 
-    /// <summary>Number of blocks before it; 0 for the root.</summary>
+    /// <summary>Number of ancestors; 0 for the genesis block.</summary>
     public int Height { get; } = parent is null ? 0 : parent.Height + 1;
 
     public int Miner => miner;
@@ -206,13 +221,13 @@ internal sealed class MinedBlock(MinedBlock? parent, int miner, SimTime found, I
 
     public ImmutableArray<int> Items => items;
 
-    /// <summary>Number of miners that have it, its finder included.</summary>
+    /// <summary>Number of miners that have the block, including the one that found it.</summary>
     public int Holders { get; internal set; } = 1;
 
-    /// <summary>True when its finder will never send it. Default false.</summary>
+    /// <summary>True if the block was withheld and will never be sent.</summary>
     public bool IsGivenUp { get; internal set; }
 
-    /// <summary>This block and those before it, without the root, the latest first.</summary>
+    /// <summary>Returns this block and its ancestors, newest first, without the genesis block.</summary>
     public IEnumerable<MinedBlock> Chain()
     {
         for (var block = this; block.Parent is not null; block = block.Parent)

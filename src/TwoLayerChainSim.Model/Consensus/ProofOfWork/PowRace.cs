@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
 /// <summary>The miners of a proof-of-work chain.</summary>
-/// <param name="RatesHz">Blocks that each miner finds per second while it mines, at least 0 and above 0 for one of them.</param>
+/// <param name="RatesHz">Each miner's rate in blocks per second; none is negative and at least one positive.</param>
 /// <param name="Propagation">Time that a block takes from its finder (first argument) to another miner (second).</param>
 /// <param name="Streams">One stream of random numbers for each miner.</param>
 internal sealed record PowMiners(
@@ -10,7 +10,7 @@ internal sealed record PowMiners(
 /// <summary>Result of one race for a block.</summary>
 /// <param name="Winner">The miner that found its block first.</param>
 /// <param name="Forks">Miners that found a block of their own before the winner's reached them, in order of time.</param>
-/// <param name="Propagated">When all others had the winner's block, so that every missing acknowledgement is noticed.</param>
+/// <param name="Propagated">The time at which the winner's block had reached all miners, revealing any fork.</param>
 internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int> Forks, SimTime Propagated)
 {
     /// <summary>True when some miner saw a fork and returned no acknowledgement.</summary>
@@ -23,10 +23,10 @@ internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int>
 /// </summary>
 internal sealed class PowRace(Simulator simulator, PowMiners miners)
 {
-    /// <summary>The name of the time until a miner finds a block.</summary>
+    /// <summary>Returns the causal-trace entry for the time that a miner needs to find a block.</summary>
     public static Cause Mined(int miner) => new("miner {0} found a block", miner, With: "miner {0}");
 
-    /// <summary>Runs one race; several may run at the same time.</summary>
+    /// <summary>Runs one race, given each miner's start time. Several races may run concurrently.</summary>
     public async Task<PowAttempt> Run(IReadOnlyList<SimTime> ready)
     {
         var attempt = new Attempt(simulator, miners);
@@ -37,14 +37,15 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
 
     private sealed class Attempt(Simulator simulator, PowMiners miners) : IEventHandler
     {
+        // Event tokens. A non-negative token is the index of a miner that has found a competing block.
         private const long Won = -1;
         private const long Received = -2;
 
-        private readonly SimTime[] _finds = new SimTime[miners.RatesHz.Count];
+        private readonly SimTime[] _findTimes = new SimTime[miners.RatesHz.Count];
         private readonly List<int> _forks = [];
         private int _winner;
         private SimTime _found;
-        private int _missing;
+        private int _pendingDeliveries;
 
         public Completion Ended { get; } = new(simulator);
 
@@ -53,37 +54,37 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
         public void Start(IReadOnlyList<SimTime> ready)
         {
             Require.That(miners.RatesHz.Any(rate => rate > 0), "no miner mines");
-            for (var miner = 0; miner < _finds.Length; miner++)
+            for (var miner = 0; miner < _findTimes.Length; miner++)
             {
                 // The time to find a block is exponential with the miner's rate (Kim et al. 2020, Sec. III-B).
                 var work = miners.Streams[miner].NextExponential();
                 var rate = miners.RatesHz[miner];
-                _finds[miner] = rate > 0 ? ready[miner] + SimDuration.FromSeconds(work / rate) : SimTime.MaxValue;
+                _findTimes[miner] = rate > 0 ? ready[miner] + SimDuration.FromSeconds(work / rate) : SimTime.MaxValue;
             }
 
-            _winner = Array.IndexOf(_finds, _finds.Min());
-            Schedule(_finds[_winner], Won);
+            _winner = Array.IndexOf(_findTimes, _findTimes.Min());
+            Schedule(_findTimes[_winner], Won);
         }
 
         public void Handle(long token)
         {
-            simulator.Causes?.Ended(token == Received
-                ? new("the block of miner {0} reached the others", _winner)
-                : Mined(token == Won ? _winner : (int)token));
             if (token == Won)
             {
+                simulator.Causes?.Ended(Mined(_winner));
                 Propagate();
             }
             else if (token == Received)
             {
-                _missing--;
+                simulator.Causes?.Ended(new Cause("the block of miner {0} reached the others", _winner));
+                _pendingDeliveries--;
             }
             else
             {
+                simulator.Causes?.Ended(Mined((int)token));
                 _forks.Add((int)token);
             }
 
-            if (_missing == 0)
+            if (_pendingDeliveries == 0)
             {
                 Ended.Complete();
             }
@@ -91,8 +92,9 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
 
         private void Propagate()
         {
-            (_found, _missing) = (simulator.Now, _finds.Length - 1);
-            for (var miner = 0; miner < _finds.Length; miner++)
+            _found = simulator.Now;
+            _pendingDeliveries = _findTimes.Length - 1;
+            for (var miner = 0; miner < _findTimes.Length; miner++)
             {
                 if (miner == _winner)
                 {
@@ -100,9 +102,9 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
                 }
 
                 var arrival = simulator.Now + miners.Propagation(_winner, miner);
-                if (_finds[miner] <= arrival)
+                if (_findTimes[miner] <= arrival)
                 {
-                    Schedule(_finds[miner], miner);
+                    Schedule(_findTimes[miner], miner);
                 }
 
                 Schedule(arrival, Received);
@@ -118,34 +120,36 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
 /// <param name="IsDecided">False when the limit of attempts was reached.</param>
 internal sealed record PowOutcome(ImmutableArray<PowAttempt> Attempts, bool IsDecided)
 {
-    /// <summary>The miner whose block everyone took, meaningful when decided.</summary>
+    /// <summary>The miner whose block was accepted; meaningful only if <see cref="IsDecided"/>.</summary>
     public int Winner => Attempts[^1].Winner;
 
     public int Forks => Attempts.Count(attempt => attempt.IsForked);
 
-    /// <summary>When the last race was over.</summary>
+    /// <summary>The end time of the last race.</summary>
     public SimTime Finished => Attempts[^1].Propagated;
 }
 
 /// <summary>
-/// A round of BlockFL: a race for a block, and when it forks, the whole operation again from local training on (Kim et al.
-/// 2020, step 5), until a block is acknowledged by all.
+/// One consensus round of BlockFL (Kim et al. 2020, step 5). After a fork, the round restarts from local training,
+/// until all miners acknowledge one block.
 /// </summary>
 internal sealed class PowRound(PowRace race)
 {
+    /// <summary>Runs races until one has no fork or the limit is reached.</summary>
     /// <param name="prepare">
-    /// What comes before the race of an attempt (number from 0), e.g. training, upload and cross-verification: it may take
-    /// simulated time, and returns the instant at which each miner starts.
+    /// Simulates the work before an attempt (numbered from 0), e.g. training, upload and cross-verification, and
+    /// returns the start time of each miner.
     /// </param>
-    /// <param name="attemptsMax">Most attempts before the round is given up. Default 1000.</param>
+    /// <param name="attemptsMax">Maximum number of attempts.</param>
     public async Task<PowOutcome> Run(Func<int, Task<IReadOnlyList<SimTime>>> prepare, int attemptsMax = 1000)
     {
         var attempts = ImmutableArray.CreateBuilder<PowAttempt>();
         do
         {
-            attempts.Add(await race.Run(await prepare(attempts.Count)));
+            var startTimes = await prepare(attempts.Count);
+            attempts.Add(await race.Run(startTimes));
         }
         while (attempts[^1].IsForked && attempts.Count < attemptsMax);
-        return new(attempts.ToImmutable(), !attempts[^1].IsForked);
+        return new PowOutcome(attempts.ToImmutable(), IsDecided: !attempts[^1].IsForked);
     }
 }

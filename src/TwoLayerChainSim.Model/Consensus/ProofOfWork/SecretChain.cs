@@ -1,11 +1,15 @@
 namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
 /// <summary>
-/// The longest chain with a miner that mines one of its own in secret and shows it when it is long enough to count: with more than
-/// half of the hash power it replaces what the others have, however many confirmations they wait for (Nakamoto 2008, Sec. 11).
+/// Longest-chain mining with one attacker, who mines a private chain and publishes it once its first block has enough
+/// confirmations.
 /// </summary>
-/// <param name="attacker">Number of this miner; it gives up when the chain of the others counts first.</param>
-/// <param name="confirmations">Blocks on top of one before it counts, at least 0.</param>
+/// <remarks>
+/// With more than half of the hash power, the attacker can replace the public chain for any number of confirmations
+/// (Nakamoto 2008, Sec. 11). It abandons its chain if the public chain is confirmed first.
+/// </remarks>
+/// <param name="attacker">The index of the attacking miner.</param>
+/// <param name="confirmations">Number of blocks needed on top of a block to confirm it, at least 0.</param>
 internal sealed class SecretChain(Simulator simulator, PowMiners miners, int attacker, int confirmations)
     : LongestChain(simulator, miners)
 {

@@ -4,19 +4,23 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// A block of chained HotStuff: a node of the tree that carries the value of its height and the certificate of its parent.
+/// A block of chained HotStuff. It carries the value for its height and the quorum certificate of its parent.
 /// </summary>
 /// <remarks>
-/// Blocks are numbered by view and, within a view, by height; the paper, in which each block has a view of its own, has one
-/// number. Deviation: the ancestors go along by reference, where the paper fetches those that are missing; their size is
-/// charged where they are proposed.
+/// Blocks are ordered by view and then by height. In the paper (Yin et al., PODC 2019) each block has its own view, so
+/// one number suffices. Another deviation is that a block references its ancestors directly, whereas the paper fetches
+/// missing ones. A block's size is counted only when it is proposed.
 /// </remarks>
 internal sealed class ChainBlock : IProposalBody
 {
     public ChainBlock(int view, CertifiedBlock? parent, Proposal proposal)
     {
-        (View, Parent, Proposal) = (view, parent, proposal);
+        View = view;
+        Parent = parent;
+        Proposal = proposal;
         Height = parent is null ? 0 : parent.Block.Height + 1;
+
+        // The block's digest covers the value, the parent's digest, the view and the height.
         Span<byte> content = stackalloc byte[(2 * Digest.Bytes) + (2 * sizeof(int))];
         proposal.Value.CopyTo(content);
         (parent?.Block.Vote ?? default).CopyTo(content[Digest.Bytes..]);
@@ -25,20 +29,21 @@ internal sealed class ChainBlock : IProposalBody
         Vote = Digest.Of(content);
     }
 
-    /// <summary>The value of a block that is there only so that earlier ones are decided.</summary>
+    /// <summary>The value of a filler block, proposed only so that earlier blocks get decided.</summary>
     public static Proposal Empty { get; } = new(default, 0);
 
-    /// <summary>The view in which it is proposed.</summary>
+    /// <summary>The view in which the block is proposed.</summary>
     public int View { get; }
 
-    /// <summary>Number of blocks below it, i.e. the height that its value is for.</summary>
+    /// <summary>Number of ancestors, which is also the index of the decision that the block's value is for.</summary>
     public int Height { get; }
 
-    /// <summary>The block that it extends, with the proof that a quorum voted for that; null for the first one.</summary>
+    /// <summary>The parent block and its quorum certificate; null for the first block.</summary>
     public CertifiedBlock? Parent { get; }
 
     public Proposal Proposal { get; }
 
+    /// <summary>The digest of the block, which replicas vote for.</summary>
     public Digest Vote { get; }
 
     public long SizeBits => Proposal.SizeBits + (Certificate?.SizeBits ?? 0);
@@ -47,17 +52,19 @@ internal sealed class ChainBlock : IProposalBody
 
     public IProposalBody Replace(Proposal proposal) => new ChainBlock(View, Parent, proposal);
 
-    /// <summary>True when its number is higher; every number is higher than that of no block.</summary>
+    /// <summary>
+    /// Returns true if this block is later than the other by view, then height, or if the other is null.
+    /// </summary>
     public bool IsAbove(ChainBlock? other) =>
         other is null || View > other.View || (View == other.View && Height > other.Height);
 }
 
-/// <summary>A block with the votes of a quorum.</summary>
+/// <summary>A block together with its quorum certificate.</summary>
 internal sealed record CertifiedBlock(ChainBlock Block, VoteCertificate Certificate) : IMessageBody
 {
     public long SizeBits => Block.SizeBits + Certificate.SizeBits;
 
-    /// <summary>True when the certificate is one for this block.</summary>
+    /// <summary>Returns true if the certificate is valid and belongs to this block.</summary>
     public bool IsProved(ReplicaSettings settings) =>
         Certificate.Phase == VotePhase.Prepare && Certificate.Height == Block.Height && Certificate.View == Block.View
         && Certificate.Value == Block.Vote && Certificate.IsValid(settings.Quorum, settings.Signer);

@@ -1,16 +1,17 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Chained HotStuff (Yin et al., PODC 2019, algorithm 3): every block is one round of votes, which go to the leader of the next
-/// block, who shows them in it. A block is decided by three certificates in a row: its own, that of its child, and that of
-/// its grandchild.
+/// A replica of chained HotStuff (Yin et al., PODC 2019, algorithm 3). Each block gets one round of votes. They go to
+/// the leader of the next block, which includes them in that block as a certificate. A block is decided by three
+/// consecutive certificates: its own, its child's and its grandchild's.
 /// </summary>
 /// <remarks>
-/// So a decision takes 7 hops, and there is one every 2 hops. A leader asks the application for the value of a height before
-/// the heights below are decided, and proposes empty blocks above the last one until all are. Leaders take turns block by
-/// block in view 0; the leader of a later view, which begins when a view is given up, proposes all its blocks. Deviation: the
-/// paper leaves both the leaders and the pacemaker open; with turns only, f silent ones of 3f+1 would break every chain of
-/// four (Giridharan et al., "BeeGees", 2023).
+/// A decision takes 7 message delays, and one completes every 2. A leader asks the application for a height's value
+/// before the lower heights are decided. After the last height it proposes empty blocks until all are decided.
+/// In view 0 the leader rotates with each block. After a view change, one leader proposes all blocks of the view.
+/// The paper leaves the leader schedule and the pacemaker open. With rotation alone, f silent replicas of 3f+1 could
+/// break every chain of four blocks (Giridharan et al., "BeeGees", 2023).
+/// The view change is in ChainedHotStuffViews.cs. The virtual members let variants and tests replace single rules.
 /// </remarks>
 internal partial class ChainedHotStuff : IConsensusProtocol
 {
@@ -23,19 +24,30 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     private readonly DeferredMessages _deferred;
     private readonly MessageHandler _handle;
     private readonly VoteSet _votes;
+
+    /// <summary>The highest certified block known (highQC in the paper).</summary>
     private CertifiedBlock? _highest;
+
+    /// <summary>The certified block that proves the latest decision, for replicas that have fallen behind.</summary>
     private CertifiedBlock? _proof;
     private ChainBlock? _locked;
     private ChainBlock? _voted;
+
+    /// <summary>The latest block accepted in the current view; null if there is none yet.</summary>
     private ChainBlock? _tip;
     private bool _hasRequest;
 
     public ChainedHotStuff(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        (_settings, _context, _application) = (settings, context, application);
-        (_decisions, _votes) = (new(settings, context), new(settings.Replicas));
-        (_deferred, _handle) = (new(settings with { Heights = int.MaxValue }), Handle);
-        (_views, _hasRequest) = (new int[settings.Replicas], !settings.HasClient);
+        _settings = settings;
+        _context = context;
+        _application = application;
+        _decisions = new DecisionLog(settings, context);
+        _votes = new VoteSet(settings.Replicas);
+        _deferred = new DeferredMessages(settings with { Heights = int.MaxValue }); // Includes the empty blocks.
+        _handle = Handle;
+        _latestViews = new int[settings.Replicas];
+        _hasRequest = !settings.HasClient;
     }
 
     public void Start()
@@ -54,7 +66,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     {
         if (!_decisions.IsDone)
         {
-            GiveUpView();
+            AbandonView();
             _deferred.Replay(_handle);
         }
     }
@@ -73,7 +85,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
                 OnViewChange(message);
                 break;
             case MessageKind.Decision when message.Body is CertifiedBlock proof && proof.IsProved(_settings):
-                Learn(proof);
+                ProcessCertificate(proof);
                 break;
             case MessageKind.Request when !_hasRequest:
                 _hasRequest = true;
@@ -84,11 +96,11 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         }
     }
 
-    private int LeaderOf(int view, int height) => _settings.LeaderOf(view == 0 ? height : view);
+    private int GetLeader(int view, int height) => _settings.LeaderOf(view == 0 ? height : view);
 
     private void ProposeFirst()
     {
-        if (_hasRequest && _view == 0 && _tip is null && LeaderOf(0, 0) == _settings.Index)
+        if (_hasRequest && _view == 0 && _tip is null && GetLeader(view: 0, height: 0) == _settings.Index)
         {
             Propose(null);
         }
@@ -99,7 +111,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         var height = parent is null ? 0 : parent.Block.Height + 1;
         var value = height < _settings.Heights ? _application.Propose(height) : ChainBlock.Empty;
         var block = new ChainBlock(_view, parent, value);
-        _context.Broadcast(new(MessageKind.PrePrepare, height, _view, block.Vote, Sign(block), block));
+        _context.Broadcast(new ConsensusMessage(MessageKind.PrePrepare, height, _view, block.Vote, Sign(block), block));
         if (!_decisions.IsDone)
         {
             Accept(block);
@@ -109,7 +121,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     private void OnProposal(in ConsensusMessage message)
     {
         if (message.Body is not ChainBlock block || block.View != message.View || block.Height != message.Height
-            || block.Vote != message.Value || message.From != LeaderOf(block.View, block.Height) || !IsSigned(message))
+            || block.Vote != message.Value || message.From != GetLeader(block.View, block.Height) || !IsSigned(message))
         {
             return;
         }
@@ -117,8 +129,8 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         var isExtension = block.Parent is null || (block.IsAbove(block.Parent.Block) && block.Parent.IsProved(_settings));
         if (isExtension && block.Parent is not null)
         {
-            // Whatever becomes of the block, the certificate in it proves itself.
-            Learn(block.Parent);
+            // The parent's certificate is valid even if the block itself is rejected.
+            ProcessCertificate(block.Parent);
         }
 
         if (_decisions.IsDone || block.View < _view || (block.View == _view && !IsAboveVote(block, _voted)))
@@ -136,26 +148,28 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         }
         else
         {
-            GiveUpView();
+            AbandonView();
         }
     }
 
-    /// <summary>True when a block is above the last one that this replica has voted for, as all that it votes for must be.</summary>
+    /// <summary>
+    /// Returns true if a block is later than the last block voted for, which is a condition for voting.
+    /// </summary>
     protected virtual bool IsAboveVote(ChainBlock block, ChainBlock? voted) => block.IsAbove(voted);
 
     /// <summary>
-    /// The rule safeNode (algorithm 1). Since a block extends the one whose certificate it shows, both of its cases say that
-    /// this one is not below the lock.
+    /// Applies the rule safeNode (algorithm 1). A block always extends the block whose certificate it carries, so both
+    /// cases of the rule reduce to one: the parent must not be below the locked block.
     /// </summary>
     protected virtual bool IsSafe(ChainBlock block, ChainBlock? locked) =>
         locked is null || (block.Parent is not null && !locked.IsAbove(block.Parent.Block));
 
-    /// <summary>The block that a certificate locks (algorithm 3): the parent of its block.</summary>
+    /// <summary>Returns the block that a certificate locks (algorithm 3): the parent of the certified block.</summary>
     protected virtual ChainBlock? LockedBy(CertifiedBlock certified) => certified.Block.Parent?.Block;
 
     /// <summary>
-    /// The block that a certificate decides (algorithm 3): the grandparent of its block when the three follow each other without
-    /// a change of the view; else none.
+    /// Returns the block that a certificate decides (algorithm 3): the grandparent of the certified block if all three
+    /// are in one view; otherwise null.
     /// </summary>
     protected virtual CertifiedBlock? DecidedBy(CertifiedBlock certified) =>
         certified.Block.Parent?.Block.Parent is { } grandparent && grandparent.Block.View == certified.Block.View ? grandparent : null;
@@ -164,27 +178,30 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         ? _application.IsValid(block.Height, block.Proposal)
         : block.Proposal == ChainBlock.Empty;
 
+    /// <summary>Votes for a block and sends the vote to the leader of the next block.</summary>
     private void Accept(ChainBlock block)
     {
-        (_isOpen, _tip, _voted) = (true, block, block);
+        _isOpen = true;
+        _tip = block;
+        _voted = block;
         _votes.Clear();
         _deferred.MarkDue();
         SetTimer();
         var vote = new ConsensusMessage(MessageKind.Prepare, block.Height, block.View, block.Vote, Sign(block));
-        var next = LeaderOf(block.View, block.Height + 1);
-        if (next == _settings.Index)
+        var nextLeader = GetLeader(block.View, block.Height + 1);
+        if (nextLeader == _settings.Index)
         {
-            Count(next, vote);
+            CountVote(nextLeader, vote);
         }
         else
         {
-            _context.Send(next, vote);
+            _context.Send(nextLeader, vote);
         }
     }
 
     private void OnVote(in ConsensusMessage message)
     {
-        if (_decisions.IsDone || message.View < _view || LeaderOf(message.View, message.Height + 1) != _settings.Index)
+        if (_decisions.IsDone || message.View < _view || GetLeader(message.View, message.Height + 1) != _settings.Index)
         {
             return;
         }
@@ -195,26 +212,25 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         }
         else if (message.Height == _tip.Height && IsSigned(message))
         {
-            Count(message.From, message);
+            CountVote(message.From, message);
         }
     }
 
-    private void Count(int voter, in ConsensusMessage vote)
+    private void CountVote(int voter, in ConsensusMessage vote)
     {
         if (_votes.Add(voter, vote.Value, vote.Signature) && _votes.Count(_tip!.Vote) >= _settings.Quorum)
         {
             var certified = new CertifiedBlock(
                 _tip, _votes.ToCertificate(VotePhase.Prepare, _tip.Height, _tip.View, _tip.Vote));
-            Learn(certified);
+            ProcessCertificate(certified);
             Propose(certified);
         }
     }
 
     /// <summary>
-    /// What a certificate means (algorithm 3, lines 18 to 25): its block is the one to extend, one below is locked, and one further
-    /// below may be decided.
+    /// Updates the highest certificate and the lock, and decides blocks if possible (algorithm 3, lines 18 to 25).
     /// </summary>
-    private void Learn(CertifiedBlock certified)
+    private void ProcessCertificate(CertifiedBlock certified)
     {
         if (certified.Block.IsAbove(_highest?.Block))
         {
@@ -226,7 +242,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             _locked = locked;
         }
 
-        // The deciding certificates may also lie deeper, below views that failed.
+        // Search the ancestors too: the deciding certificates may precede views that failed.
         for (var tip = certified; tip is not null && tip.Block.View >= _startView; tip = tip.Block.Parent)
         {
             if (DecidedBy(tip) is { } decided)
@@ -238,7 +254,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         }
     }
 
-    /// <summary>Decides a block and all below it.</summary>
+    /// <summary>Decides a block and its undecided ancestors, oldest first.</summary>
     private void Decide(CertifiedBlock last, CertifiedBlock proof)
     {
         var undecided = new Stack<CertifiedBlock>();
@@ -254,7 +270,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
 
         while (!_decisions.IsDone && undecided.TryPop(out var next))
         {
-            _decisions.Add(new(next.Block.Height, proof.Block.View, next.Block.Proposal, next.Certificate));
+            _decisions.Add(new Decision(next.Block.Height, proof.Block.View, next.Block.Proposal, next.Certificate));
         }
 
         if (_decisions.IsDone)

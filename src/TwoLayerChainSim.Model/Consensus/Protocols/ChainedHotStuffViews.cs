@@ -1,32 +1,44 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <content>The pacemaker: as that of <see cref="ViewReplica"/>, over blocks instead of heights.</content>
+/// <content>
+/// The pacemaker of chained HotStuff, which changes the view (and thus the leader) after a timeout or an invalid
+/// proposal. It follows the view change of <see cref="ViewReplica"/>, but a view spans many blocks. The committee
+/// tolerates f faults.
+/// </content>
 internal partial class ChainedHotStuff
 {
-    private readonly int[] _views;
+    /// <summary>The highest view that each replica has announced.</summary>
+    private readonly int[] _latestViews;
     private int _view;
 
-    /// <summary>The latest view known to have decided something: the same for all who know the same chain, as timers must be.</summary>
+    /// <summary>
+    /// The latest view known to have decided a block. Timeouts grow from it, so replicas that know the same chain use
+    /// the same timeout.
+    /// </summary>
     private int _startView;
 
+    /// <summary>False from a view change until the new view has its first block.</summary>
     private bool _isOpen = true;
     private bool _sawQuorumOfViewChanges;
 
-    /// <summary>The block that the leader of a later view extends.</summary>
+    /// <summary>Returns the block that the leader of a new view extends.</summary>
     protected virtual CertifiedBlock? BlockToExtend(CertifiedBlock? highest) => highest;
 
-    private void GiveUpView() => MoveTo(_view + 1);
+    private void AbandonView() => MoveTo(_view + 1);
 
     private void MoveTo(int view)
     {
-        (_view, _isOpen, _tip, _sawQuorumOfViewChanges) = (view, false, null, false);
+        _view = view;
+        _isOpen = false;
+        _tip = null;
+        _sawQuorumOfViewChanges = false;
         _votes.Clear();
         _deferred.MarkDue();
         SetTimer();
-        _views[_settings.Index] = view;
+        _latestViews[_settings.Index] = view;
 
-        // NEW-VIEW with the highest certificate; the height says what this replica has decided.
-        _context.Broadcast(new(
+        // The paper's NEW-VIEW message with the highest certificate. Its height tells how far this replica has decided.
+        _context.Broadcast(new ConsensusMessage(
             MessageKind.ViewChange, _decisions.Height, view, _highest?.Block.Vote ?? default, Body: _highest));
         OpenViewIfLeader();
     }
@@ -35,26 +47,27 @@ internal partial class ChainedHotStuff
     {
         if (message.Body is CertifiedBlock highest && highest.IsProved(_settings))
         {
-            Learn(highest);
+            ProcessCertificate(highest);
         }
         else if (message.Body is not null)
         {
             return;
         }
 
+        // Send the proof of the latest decision to a replica that has fallen behind.
         if (message.Height < _decisions.Height)
         {
-            _context.Send(message.From, new(
+            _context.Send(message.From, new ConsensusMessage(
                 MessageKind.Decision, _decisions.Height - 1, _proof!.Block.View, _proof.Block.Vote, Body: _proof));
         }
 
-        if (_decisions.IsDone || message.View <= _views[message.From])
+        if (_decisions.IsDone || message.View <= _latestViews[message.From])
         {
             return;
         }
 
-        _views[message.From] = message.View;
-        if (ViewToJoin() is { } view)
+        _latestViews[message.From] = message.View;
+        if (FindViewToJoin() is { } view)
         {
             MoveTo(view);
             return;
@@ -63,20 +76,23 @@ internal partial class ChainedHotStuff
         OpenViewIfLeader();
         if (!_isOpen && !_sawQuorumOfViewChanges && HasQuorum())
         {
-            // A quorum now waits for the same leader, so the time it is given starts here.
+            // A quorum now waits for the same leader, so the leader's timeout restarts.
             _sawQuorumOfViewChanges = true;
             SetTimer();
         }
     }
 
-    /// <summary>The least later view that some have moved to, when so many have that a correct one is among them.</summary>
-    private int? ViewToJoin()
+    /// <summary>
+    /// Returns the lowest announced later view once f+1 replicas, and thus a correct one, are in later views; otherwise
+    /// null.
+    /// </summary>
+    private int? FindViewToJoin()
     {
-        var later = _views.Where(view => view > _view).ToArray();
+        var later = _latestViews.Where(view => view > _view).ToArray();
         return later.Length > _settings.Faults ? later.Min() : null;
     }
 
-    private bool HasQuorum() => _views.Count(view => view == _view) >= _settings.Quorum;
+    private bool HasQuorum() => _latestViews.Count(view => view == _view) >= _settings.Quorum;
 
     private void OpenViewIfLeader()
     {

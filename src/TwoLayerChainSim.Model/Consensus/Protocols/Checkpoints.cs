@@ -3,26 +3,28 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Checkpoints of a replica (Castro and Liskov, OSDI 1999, section 4.3): after every K heights it tells all others the digest
-/// of what it has decided. The votes of a quorum make a checkpoint stable; those of f+1 tell a replica that it has fallen behind.
+/// The checkpoints of one PBFT replica (Castro and Liskov, OSDI 1999, section 4.3). At a fixed interval of heights, the
+/// replica broadcasts the digest of all its decisions.
 /// </summary>
 /// <remarks>
-/// The last height has no checkpoint, since nothing follows it. Deviations: the votes of a height are discarded with the height,
-/// since one is decided after the other, and what waits for later heights is bounded by number, not by watermarks; decisions
-/// stay, being the chain, and a replica that has fallen behind gets them with their own certificates.
+/// Matching votes of a quorum make a checkpoint stable. Matching votes of f+1 replicas, where f faults are tolerated,
+/// show a replica that it has fallen behind. The last height has no checkpoint. Unlike in the paper, checkpoints do not
+/// drive garbage collection: votes are discarded when their height is decided, and deferred messages are limited by
+/// count instead of watermarks. Decisions are kept, and a lagging replica fetches them with their certificates.
 /// </remarks>
 internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext context)
 {
+    /// <summary>The latest checkpoint vote of each replica; height -1 if there is none.</summary>
     private readonly (int Height, Digest State, ulong Signature)[] _latest =
         [.. Enumerable.Repeat((-1, default(Digest), 0UL), settings.Replicas)];
 
     private Digest _state;
-    private int _fetched = -1;
+    private int _lastFetchedHeight = -1;
 
     /// <summary>The votes that prove the last stable checkpoint; null before the first one.</summary>
     public VoteCertificate? Stable { get; private set; }
 
-    /// <summary>Takes a decision into the state, and tells all others when a checkpoint is due.</summary>
+    /// <summary>Adds a decision to the state digest, and broadcasts a checkpoint if one is due.</summary>
     public void Add(Decision decision, int view)
     {
         Span<byte> content = stackalloc byte[2 * Digest.Bytes];
@@ -32,31 +34,34 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
         if (IsDue(decision.Height))
         {
             var signature = settings.Signer.Sign(Statement(decision.Height, _state));
-            context.Broadcast(new(MessageKind.Checkpoint, decision.Height, view, _state, signature));
-            Count(settings.Index, decision.Height, _state, signature);
+            context.Broadcast(new ConsensusMessage(MessageKind.Checkpoint, decision.Height, view, _state, signature));
+            RecordVote(settings.Index, decision.Height, _state, signature);
         }
     }
 
-    /// <summary>Another replica has reached a checkpoint.</summary>
+    /// <summary>
+    /// Handles another replica's checkpoint, and fetches decisions if this replica is a full interval behind.
+    /// </summary>
     /// <param name="height">The height that this replica decides next.</param>
     public void Receive(in ConsensusMessage message, int height, int view)
     {
-        var isNews = IsDue(message.Height) && message.Height > _latest[message.From].Height
+        var isNewVote = IsDue(message.Height) && message.Height > _latest[message.From].Height
             && settings.Signer.Verifies(message.From, Statement(message.Height, message.Value), message.Signature);
-        if (!isNews)
+        if (!isNewVote)
         {
             return;
         }
 
-        var votes = Count(message.From, message.Height, message.Value, message.Signature);
-        if (votes > settings.Faults && message.Height >= height + settings.CheckpointInterval && message.Height > _fetched)
+        var votes = RecordVote(message.From, message.Height, message.Value, message.Signature);
+        var isBehind = votes > settings.Faults && message.Height >= height + settings.CheckpointInterval;
+        if (isBehind && message.Height > _lastFetchedHeight)
         {
-            _fetched = message.Height;
+            _lastFetchedHeight = message.Height;
             for (var replica = 0; replica < settings.Replicas; replica++)
             {
                 if (_latest[replica].Height == message.Height && _latest[replica].State == message.Value)
                 {
-                    context.Send(replica, new(MessageKind.Fetch, height, view, default));
+                    context.Send(replica, new ConsensusMessage(MessageKind.Fetch, height, view, Value: default));
                 }
             }
         }
@@ -65,8 +70,10 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
     private bool IsDue(int height) => settings.CheckpointInterval > 0
         && (height + 1) % settings.CheckpointInterval == 0 && height + 1 < settings.Heights;
 
-    /// <summary>Counts a vote; one that is older than the last stable checkpoint is forgotten with the next of its sender.</summary>
-    private int Count(int replica, int height, Digest state, ulong signature)
+    /// <summary>
+    /// Replaces a replica's previous vote, updates the stable checkpoint, and returns the number of matching votes.
+    /// </summary>
+    private int RecordVote(int replica, int height, Digest state, ulong signature)
     {
         _latest[replica] = (height, state, signature);
         var votes = 0;
@@ -82,7 +89,7 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
                 .. Enumerable.Range(0, settings.Replicas)
                     .Where(voter => _latest[voter].Height == height && _latest[voter].State == state),
             ];
-            Stable = new(
+            Stable = new VoteCertificate(
                 VotePhase.Checkpoint, height, 0, state, [.. voters], [.. voters.Select(voter => _latest[voter].Signature)]);
         }
 

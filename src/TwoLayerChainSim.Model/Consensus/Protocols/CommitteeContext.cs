@@ -1,28 +1,28 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// What a member of a committee within a larger group can do: it speaks to the committee only, and when it has led a decision
-/// it passes that on to the rest.
+/// The context of a replica in a voting committee that is a subset of all replicas. Broadcasts reach only the
+/// committee, and the leader of a decision forwards it to the other replicas.
 /// </summary>
-/// <param name="settings">What it knows, the leaders being the committee.</param>
-/// <param name="turnOf">Whose turn led to a decision: the view, where the height does not matter.</param>
-internal sealed class CommitteeContext(IReplicaContext inner, ReplicaSettings settings, Func<Decision, long> turnOf)
+/// <param name="settings">The replica's settings; <see cref="ReplicaSettings.Leaders"/> is the committee.</param>
+/// <param name="getLeaderTurn">Returns the position in the leader rotation at which a decision was made.</param>
+internal sealed class CommitteeContext(IReplicaContext inner, ReplicaSettings settings, Func<Decision, long> getLeaderTurn)
     : ReplicaContextDecorator(inner), IReplicaContext
 {
-    private readonly int[] _others =
+    private readonly int[] _otherMembers =
         [.. settings.Leaders.Where(replica => replica != settings.Index).Order()];
 
-    private readonly int[] _rest = [.. Enumerable.Range(0, settings.Replicas).Except(settings.Leaders)];
+    private readonly int[] _nonMembers = [.. Enumerable.Range(0, settings.Replicas).Except(settings.Leaders)];
 
-    public override void Broadcast(in ConsensusMessage message) => Multicast(_others, message);
+    public override void Broadcast(in ConsensusMessage message) => Multicast(_otherMembers, message);
 
     public void Multicast(ReadOnlySpan<int> receivers, in ConsensusMessage message) => Decorated.Multicast(receivers, message);
 
     public override void Commit(Decision decision)
     {
-        if (settings.LeaderOf(turnOf(decision)) == settings.Index)
+        if (settings.LeaderOf(getLeaderTurn(decision)) == settings.Index)
         {
-            Multicast(_rest, DecisionLog.Message(decision));
+            Multicast(_nonMembers, DecisionLog.Message(decision));
         }
 
         base.Commit(decision);

@@ -1,12 +1,12 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// A replica that has no vote: it accepts decisions that the votes of a quorum prove, and asks the committee when it has not
-/// heard of one for too long.
+/// A replica outside the voting committee. It accepts decisions with a valid quorum certificate, and fetches them from
+/// the committee after a timeout.
 /// </summary>
 internal class DecisionFollower : IConsensusProtocol
 {
-    private const int PatienceTimer = 0;
+    private const int FetchTimer = 0;
 
     private readonly ReplicaSettings _settings;
     private readonly IReplicaContext _context;
@@ -14,18 +14,21 @@ internal class DecisionFollower : IConsensusProtocol
     private readonly DeferredMessages _deferred;
     private readonly MessageHandler _handle;
     private readonly int[] _committee;
-    private int _questions;
+    private int _fetchAttempts;
 
-    /// <param name="settings">What it knows from the start, the leaders being the committee.</param>
+    /// <param name="settings">The replica's settings; <see cref="ReplicaSettings.Leaders"/> is the committee.</param>
     public DecisionFollower(ReplicaSettings settings, IReplicaContext context)
     {
-        // The client listens to the committee.
-        (_settings, _context) = (settings with { HasClient = false }, context);
-        (_decisions, _deferred, _handle) = (new(_settings, context), new(settings), Handle);
+        // Only committee members reply to the client.
+        _settings = settings with { HasClient = false };
+        _context = context;
+        _decisions = new DecisionLog(_settings, context);
+        _deferred = new DeferredMessages(settings);
+        _handle = Handle;
         _committee = [.. settings.Leaders.Order()];
     }
 
-    public void Start() => Wait();
+    public void Start() => UpdateTimer();
 
     public void Receive(in ConsensusMessage message)
     {
@@ -35,13 +38,13 @@ internal class DecisionFollower : IConsensusProtocol
 
     public void TimerExpired(int timer)
     {
-        // The number of the question goes as the view.
-        _questions++;
-        _context.Multicast(_committee, new(MessageKind.Fetch, _decisions.Height, _questions, default));
-        Wait();
+        // The message's view field carries the number of the attempt.
+        _fetchAttempts++;
+        _context.Multicast(_committee, new ConsensusMessage(MessageKind.Fetch, _decisions.Height, _fetchAttempts, default));
+        UpdateTimer();
     }
 
-    /// <summary>The next decision, if a message proves it; null when it does not.</summary>
+    /// <summary>Returns the next decision if the message proves it; otherwise null.</summary>
     protected virtual Decision? Proved(in ConsensusMessage message) => _decisions.Proved(message);
 
     private void Handle(in ConsensusMessage message)
@@ -58,20 +61,20 @@ internal class DecisionFollower : IConsensusProtocol
         {
             _decisions.Add(decision);
             _deferred.MarkDue();
-            _questions = 0;
-            Wait();
+            _fetchAttempts = 0;
+            UpdateTimer();
         }
     }
 
-    private void Wait()
+    private void UpdateTimer()
     {
         if (_decisions.IsDone)
         {
-            _context.CancelTimer(PatienceTimer);
+            _context.CancelTimer(FetchTimer);
         }
         else
         {
-            _context.SetTimer(PatienceTimer, _settings.Timeout(_questions));
+            _context.SetTimer(FetchTimer, _settings.Timeout(_fetchAttempts));
         }
     }
 }

@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <summary>What a replica has decided, height by height, and how it tells others of it.</summary>
+/// <summary>
+/// The decisions of one replica, indexed by height. It announces them and sends them to replicas that have fallen
+/// behind.
+/// </summary>
 public sealed class DecisionLog(ReplicaSettings settings, IReplicaContext context)
 {
     private readonly List<Decision> _decisions = [];
@@ -14,30 +17,40 @@ public sealed class DecisionLog(ReplicaSettings settings, IReplicaContext contex
     /// <summary>The last decision; null before the first.</summary>
     public Decision? Last => _decisions.Count > 0 ? _decisions[^1] : null;
 
-    /// <summary>Announces a decision and replies to the client.</summary>
+    /// <summary>Records and announces a decision, and replies to the client if there is one.</summary>
     public void Add(Decision decision)
     {
         _decisions.Add(decision);
         if (settings.HasClient)
         {
-            context.Send(
-                settings.Replicas, new(MessageKind.Reply, decision.Height, decision.View, decision.Proposal.Value));
+            var reply = new ConsensusMessage(MessageKind.Reply, decision.Height, decision.View, decision.Proposal.Value);
+            context.Send(receiver: settings.Replicas, reply); // The client's index follows those of the replicas.
         }
 
         context.Commit(decision);
     }
 
-    /// <summary>The decision of the next height that a message proves by the commit votes of a quorum; null when it does not.</summary>
+    /// <summary>
+    /// Returns the message's decision if it is for the next height and has valid commit votes of a quorum; otherwise
+    /// null.
+    /// </summary>
     /// <param name="message">A message of kind <see cref="MessageKind.Decision"/>.</param>
-    public Decision? Proved(in ConsensusMessage message) =>
-        message.Body is Decision decision && decision.Height == Height && decision.Certificate is var certificate
-        && certificate.Phase == VotePhase.Commit && certificate.Height == Height
-        && certificate.Value == decision.Proposal.Value && certificate.IsValid(settings.Quorum, settings.Signer)
-            ? decision
-            : null;
+    public Decision? Proved(in ConsensusMessage message)
+    {
+        if (message.Body is not Decision decision || decision.Height != Height)
+        {
+            return null;
+        }
+
+        var certificate = decision.Certificate;
+        var isForDecision = certificate.Phase == VotePhase.Commit
+            && certificate.Height == Height
+            && certificate.Value == decision.Proposal.Value;
+        return isForDecision && certificate.IsValid(settings.Quorum, settings.Signer) ? decision : null;
+    }
 
     /// <summary>Sends all decisions from a height on.</summary>
-    /// <param name="height">The first height, which may not be decided yet.</param>
+    /// <param name="height">The first height to send. Nothing is sent if it is not yet decided.</param>
     public void SendFrom(int height, int receiver)
     {
         for (var i = Math.Max(height, 0); i < _decisions.Count; i++)
@@ -46,7 +59,7 @@ public sealed class DecisionLog(ReplicaSettings settings, IReplicaContext contex
         }
     }
 
-    /// <summary>The message that carries a decision with its certificate.</summary>
+    /// <summary>Creates the message that carries a decision and its certificate.</summary>
     public static ConsensusMessage Message(Decision decision) => new(
         MessageKind.Decision, decision.Height, decision.View, decision.Proposal.Value, Body: decision);
 }

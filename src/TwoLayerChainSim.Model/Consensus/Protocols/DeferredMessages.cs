@@ -1,35 +1,41 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <summary>What a replica does with a message.</summary>
+/// <summary>A replica's handler for a received message.</summary>
 public delegate void MessageHandler(in ConsensusMessage message);
 
-/// <summary>Messages that came too early wait here until the replica has moved on.</summary>
+/// <summary>
+/// A bounded buffer for messages that arrive before the replica has reached their height, view or phase.
+/// </summary>
 public sealed class DeferredMessages(ReplicaSettings settings)
 {
-    private const int PerReplicaMax = 64;
+    private const int MaxMessagesPerReplica = 64;
 
     private List<ConsensusMessage> _waiting = [];
     private List<ConsensusMessage> _replayed = [];
     private bool _isDue;
 
-    /// <summary>Keeps a message, unless the shelf is full or the message is about a height that is never reached.</summary>
+    /// <summary>Buffers a message, unless the buffer is full or the message is for a height beyond the last.</summary>
     public void Add(in ConsensusMessage message)
     {
-        if (_waiting.Count < PerReplicaMax * settings.Replicas && message.Height < settings.Heights)
+        if (_waiting.Count < MaxMessagesPerReplica * settings.Replicas && message.Height < settings.Heights)
         {
             _waiting.Add(message);
         }
     }
 
-    /// <summary>The replica has moved on: the waiting messages are to be handled again.</summary>
+    /// <summary>Marks the buffered messages for replay because the replica's state has advanced.</summary>
     public void MarkDue() => _isDue = true;
 
-    /// <summary>Handles the waiting messages again, as often as the replica moves on by it.</summary>
+    /// <summary>
+    /// Passes the buffered messages to a handler if a replay is due, and repeats while the handler makes it due again.
+    /// </summary>
     public void Replay(MessageHandler handle)
     {
         while (_isDue)
         {
             _isDue = false;
+
+            // Swap the lists, because the handler may defer messages again.
             (_waiting, _replayed) = (_replayed, _waiting);
             foreach (ref readonly var message in System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_replayed))
             {

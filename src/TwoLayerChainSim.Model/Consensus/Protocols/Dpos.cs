@@ -1,21 +1,25 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Delegated proof of stake (Larimer, "Delegated proof-of-stake (DPOS)", white paper, 2014): the D replicas with the most stake
-/// are the delegates, who take turns to produce a block as soon as they are ready and decide by <see cref="Ibft"/>
-/// among themselves; who has led then sends the decision with its certificate to the others, who accept nothing else.
+/// Delegated proof of stake (Larimer, "Delegated proof-of-stake (DPOS)", white paper, 2014). The replicas with the most
+/// stake are the delegates. They take turns proposing and decide among themselves with <see cref="Ibft"/>. The leader
+/// then sends the decision and its certificate to the other replicas.
 /// </summary>
 /// <remarks>
-/// Deviation: in the paper a block is final when most delegates have built on it; here the delegates vote on every block, so
-/// that it is final at once. Nobody else's stake supports a delegate but its own, which stays as it is during a run.
-/// It tolerates f(D) faulty delegates, whatever the others do. A replica outside that hears of no decision asks the delegates.
+/// In the paper, a block is final once most delegates have built on it. Here the delegates vote on every block, so it
+/// is final at once. A delegate is ranked by its own stake only, which is constant during a run. With D delegates, the
+/// protocol tolerates ⌊(D-1)/3⌋ faulty delegates and any number of other faulty replicas. A replica that misses a
+/// decision fetches it from the delegates.
 /// </remarks>
 internal static class Dpos
 {
-    /// <summary>Number of delegates: as many as a reduced committee has.</summary>
+    /// <summary>Returns the number of delegates, which equals the committee size of reduced BFT.</summary>
     public static int Delegates(int replicas) => ReducedBft.CommitteeSize(replicas);
 
-    /// <summary>Messages of a fault-free decision: those of IBFT among D, and one to each of the others.</summary>
+    /// <summary>
+    /// Returns the messages of a fault-free decision: those of IBFT among the delegates, plus one to each other
+    /// replica.
+    /// </summary>
     public static long Messages(int replicas)
     {
         long delegates = Delegates(replicas);
@@ -24,9 +28,9 @@ internal static class Dpos
 
     public static IConsensusProtocol Create(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        var known = settings.ForCommittee(Delegates(settings.Replicas));
-        return known.Leaders.Contains(settings.Index)
-            ? new Ibft(known, new CommitteeContext(context, known, decision => (long)decision.Height + decision.View), application)
-            : new DecisionFollower(known, context);
+        var committeeSettings = settings.ForCommittee(Delegates(settings.Replicas));
+        return committeeSettings.Leaders.Contains(settings.Index)
+            ? new Ibft(committeeSettings, new CommitteeContext(context, committeeSettings, decision => (long)decision.Height + decision.View), application)
+            : new DecisionFollower(committeeSettings, context);
     }
 }

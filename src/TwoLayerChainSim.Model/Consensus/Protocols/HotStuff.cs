@@ -3,15 +3,16 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Basic HotStuff (Yin et al., "HotStuff: BFT consensus with linearity and responsiveness", PODC 2019, algorithm 2): in three
-/// rounds all vote to the leader, who shows the votes of a quorum to all: prepare, pre-commit, commit; the last show decides.
-/// Every height has another leader.
+/// A replica of basic HotStuff (Yin et al., "HotStuff: BFT consensus with linearity and responsiveness", PODC 2019,
+/// algorithm 2). In each of three rounds (prepare, pre-commit, commit), the replicas send their votes to the leader,
+/// which broadcasts a quorum certificate. The commit certificate decides. The leader rotates with each height.
 /// </summary>
 /// <remarks>
-/// A height begins at view 0; from the second height on the leader waits for the NEW-VIEW of a quorum, which goes as a view
-/// change. Deviations: the pacemaker, which the paper leaves open, is that of <see cref="ViewReplica"/>, so a NEW-VIEW after
-/// a failed view goes to all; a certificate is a list of signatures, not one threshold signature; a replica whose proposal
-/// has got lost learns the value with the decision of others when it gives up the view.
+/// Each height begins at view 0. From the second height on, the leader first waits for the NEW-VIEW messages of a
+/// quorum, which are sent as view changes. There are three deviations from the paper. The pacemaker, which the paper
+/// leaves open, is that of <see cref="ViewReplica"/>, so a NEW-VIEW after a failed view is broadcast. A certificate is
+/// a list of signatures rather than a threshold signature. A replica that missed the proposal learns the decision from
+/// the others when it abandons the view.
 /// </remarks>
 internal class HotStuff : ViewReplica
 {
@@ -20,12 +21,21 @@ internal class HotStuff : ViewReplica
     private Proposal? _proposal;
 
     public HotStuff(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
-        : base(settings, context, application) => _rounds =
+        : base(settings, context, application)
+    {
+        _rounds =
         [
-            new(MessageKind.Prepare, VotePhase.Prepare, settings.Replicas),
-            new(MessageKind.PreCommit, VotePhase.PreCommit, settings.Replicas),
-            new(MessageKind.Commit, VotePhase.Commit, settings.Replicas),
+            new Round(MessageKind.Prepare, VotePhase.Prepare, settings.Replicas),
+            new Round(MessageKind.PreCommit, VotePhase.PreCommit, settings.Replicas),
+            new Round(MessageKind.Commit, VotePhase.Commit, settings.Replicas),
         ];
+    }
+
+    private Round PrepareRound => _rounds[0];
+
+    private Round PreCommitRound => _rounds[1];
+
+    private Round CommitRound => _rounds[2];
 
     protected override int LeaderOf(int view) => Settings.LeaderOf((long)Height + view);
 
@@ -72,9 +82,9 @@ internal class HotStuff : ViewReplica
             {
                 OnCertificate(message);
             }
-            else if (RoundOf(message.Kind.Vote()) is { } round && IsSigned(round.Phase, message))
+            else if (FindRound(message.Kind.Vote()) is { } round && IsSigned(round.Phase, message))
             {
-                Count(round, message.From, message);
+                CountVote(round, message.From, message);
             }
         }
     }
@@ -83,7 +93,7 @@ internal class HotStuff : ViewReplica
     {
         var signature = SignVote(VotePhase.Prepare, proposal.Value);
         var body = new JustifiedProposal(proposal, justification);
-        Context.Broadcast(new(MessageKind.PrePrepare, Height, View, proposal.Value, signature, body));
+        Context.Broadcast(new ConsensusMessage(MessageKind.PrePrepare, Height, View, proposal.Value, signature, body));
         Accept(proposal);
     }
 
@@ -111,23 +121,26 @@ internal class HotStuff : ViewReplica
     }
 
     /// <summary>
-    /// The rule safeNode (algorithm 1): the proposal is the value that this replica is locked on, or it was prepared in a
-    /// later view than that of the lock.
+    /// Applies the rule safeNode (algorithm 1): the proposal must be the locked value, or must have been prepared in a
+    /// view after that of the lock.
     /// </summary>
     protected virtual bool IsSafe(JustifiedProposal body)
     {
-        var isLockedValue = _locked is null || _locked.Value == body.Vote;
-        return body.Certificate is { } certificate
-            ? new PreparedValue(certificate, body.Proposal).IsProved(Height, View, Settings)
-                && (isLockedValue || certificate.View > _locked!.View)
-            : isLockedValue && Application.IsValid(Height, body.Proposal);
+        var respectsLock = _locked is null || _locked.Value == body.Vote;
+        if (body.Certificate is not { } certificate)
+        {
+            return respectsLock && Application.IsValid(Height, body.Proposal);
+        }
+
+        return new PreparedValue(certificate, body.Proposal).IsProved(Height, View, Settings)
+            && (respectsLock || certificate.View > _locked!.View);
     }
 
     private void Accept(Proposal proposal)
     {
         _proposal = proposal;
         ResumePostponed();
-        Vote(_rounds[0]);
+        Vote(PrepareRound);
     }
 
     private void Vote(Round round)
@@ -136,7 +149,7 @@ internal class HotStuff : ViewReplica
         var vote = new ConsensusMessage(round.Kind, Height, View, value, SignVote(round.Phase, value));
         if (IsLeader)
         {
-            Count(round, Settings.Index, vote);
+            CountVote(round, Settings.Index, vote);
         }
         else
         {
@@ -144,7 +157,8 @@ internal class HotStuff : ViewReplica
         }
     }
 
-    private void Count(Round round, int voter, in ConsensusMessage vote)
+    /// <summary>Counts a vote at the leader, and broadcasts the round's certificate when it has a quorum.</summary>
+    private void CountVote(Round round, int voter, in ConsensusMessage vote)
     {
         if (!IsLeader || !round.Votes.Add(voter, vote.Value, vote.Signature) || round.IsCertified
             || _proposal is null || round.Votes.Count(_proposal.Value) < Settings.Quorum)
@@ -153,14 +167,15 @@ internal class HotStuff : ViewReplica
         }
 
         var certificate = round.Votes.ToCertificate(round.Phase, Height, View, _proposal.Value);
-        Context.Broadcast(new(MessageKind.Certificate, Height, View, certificate.Value, Body: certificate));
-        Follow(round, certificate);
+        Context.Broadcast(
+            new ConsensusMessage(MessageKind.Certificate, Height, View, certificate.Value, Body: certificate));
+        CompleteRound(round, certificate);
     }
 
     private void OnCertificate(in ConsensusMessage message)
     {
         if (message.Body is not VoteCertificate certificate || certificate.Height != Height || certificate.View != View
-            || RoundOf(certificate.Phase) is not { IsCertified: false } round
+            || FindRound(certificate.Phase) is not { IsCertified: false } round
             || !certificate.IsValid(Settings.Quorum, Settings.Signer))
         {
             return;
@@ -172,32 +187,32 @@ internal class HotStuff : ViewReplica
         }
         else if (certificate.Value == _proposal.Value)
         {
-            Follow(round, certificate);
+            CompleteRound(round, certificate);
         }
         else
         {
-            // The leader has proposed two values; if one is decided, others know it.
+            // The leader has equivocated. If its other value gets decided, the view change will reveal that.
             GiveUpView();
         }
     }
 
-    private Round? RoundOf(VotePhase? phase) => Array.Find(_rounds, round => round.Phase == phase);
+    private Round? FindRound(VotePhase? phase) => Array.Find(_rounds, round => round.Phase == phase);
 
-    private void Follow(Round round, VoteCertificate certificate)
+    private void CompleteRound(Round round, VoteCertificate certificate)
     {
         round.IsCertified = true;
         switch (round.Phase)
         {
             case VotePhase.Prepare:
-                HighestPrepared = new(certificate, _proposal!);
-                Vote(_rounds[1]);
+                HighestPrepared = new PreparedValue(certificate, _proposal!);
+                Vote(PreCommitRound);
                 break;
             case VotePhase.PreCommit:
                 _locked = certificate;
-                Vote(_rounds[2]);
+                Vote(CommitRound);
                 break;
             default:
-                Decide(new(Height, View, _proposal!, certificate));
+                Decide(new Decision(Height, View, _proposal!, certificate));
                 break;
         }
     }
@@ -224,7 +239,7 @@ internal class HotStuff : ViewReplica
 
 /// <summary>A proposal with the prepare votes that make it safe (the message PREPARE of HotStuff).</summary>
 /// <param name="Certificate">
-/// Prepare votes of a quorum for the same value in an earlier view; null when the leader knows of none and is free.
+/// Prepare votes of a quorum for the same value in an earlier view; null if the leader may propose any value.
 /// </param>
 internal sealed record JustifiedProposal(Proposal Proposal, VoteCertificate? Certificate) : IProposalBody
 {

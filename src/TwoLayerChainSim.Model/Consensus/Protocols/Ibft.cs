@@ -1,13 +1,15 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// IBFT, also known as QBFT (Moniz, "The Istanbul BFT consensus algorithm", arXiv 2002.03613, 2020): PBFT whose leader
-/// prepares like everybody else, with another leader at every height, where rounds begin at 0 again. A round change goes as
-/// a view change; the pre-prepare of a later round, with its justification, goes as a new view.
+/// A replica of IBFT, also known as QBFT (Moniz, "The Istanbul BFT consensus algorithm", arXiv 2002.03613, 2020). It
+/// differs from PBFT in that the leader also sends a prepare vote, the leader rotates with each height, and each height
+/// begins at view 0.
 /// </summary>
 /// <remarks>
-/// Prepared: the leader's pre-prepare and Q prepare votes, own included. Deviation: a replica decides when it is prepared
-/// and has Q commit votes of its own round; the paper lets any Q commit votes of one round do.
+/// The paper's rounds are views here: its ROUND-CHANGE is sent as a view change, and the justified PRE-PREPARE of a
+/// later round as a new-view message. A replica is prepared once it has the leader's pre-prepare and a quorum of
+/// prepare votes, including its own. It decides once it is prepared and has a quorum of commit votes of its own view,
+/// whereas the paper accepts a quorum of commit votes of any one round.
 /// </remarks>
 internal class Ibft(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     : Pbft(settings, context, application)

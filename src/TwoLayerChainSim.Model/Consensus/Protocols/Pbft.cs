@@ -1,14 +1,15 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// PBFT (Castro and Liskov, OSDI 1999): pre-prepare, prepare, commit; on a timer or an invalid proposal the view changes and
-/// the new leader proposes what may have been decided. Heights are decided one after the other; the view stays from one
-/// height to the next.
+/// A replica of PBFT (Castro and Liskov, OSDI 1999) with the phases pre-prepare, prepare and commit. After a timeout or
+/// an invalid proposal the view changes, and the new leader proposes any value that may already be decided. Heights
+/// (decisions) are sequential, and the view carries over to the next height.
 /// </summary>
 /// <remarks>
-/// Prepared: the leader's pre-prepare and Q-1 prepare votes of distinct backups, own included. Committed: prepared and Q
-/// commit votes, own included. A replica that lags behind learns decisions from their commit certificates, which
-/// those ahead of it send when a checkpoint has made it ask, or when it asks to change the view.
+/// With quorum size Q, a replica is prepared once it has the leader's pre-prepare and Q-1 prepare votes of distinct
+/// backups (non-leaders). It decides once it is prepared and has Q commit votes. Its own votes count. A lagging replica
+/// learns decisions from their commit certificates, which others send when it fetches them after a checkpoint or asks
+/// for a view change.
 /// </remarks>
 internal class Pbft : ViewReplica
 {
@@ -19,15 +20,19 @@ internal class Pbft : ViewReplica
     private Proposal? _proposal;
 
     public Pbft(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
-        : base(settings, context, application) => (_prepares, _commits, _checkpoints) =
-            (new(settings.Replicas), new(settings.Replicas), new(settings, context));
+        : base(settings, context, application)
+    {
+        _prepares = new VoteSet(settings.Replicas);
+        _commits = new VoteSet(settings.Replicas);
+        _checkpoints = new Checkpoints(settings, context);
+    }
 
     /// <summary>True when the leader sends a prepare vote as well; false when its proposal is its vote.</summary>
     protected virtual bool LeaderPrepares => false;
 
     /// <summary>
-    /// What a new view must propose: the value prepared in the highest view, since it may have been decided; null when the
-    /// leader is free. Leader and backups apply the same rule.
+    /// Returns the value that a new view must propose because it may be decided: the one prepared in the highest view.
+    /// Returns null if the leader may propose any value. Leader and backups apply the same rule.
     /// </summary>
     protected virtual PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) => ViewChange.Highest(viewChanges);
 
@@ -45,10 +50,12 @@ internal class Pbft : ViewReplica
     {
         if (_isPrepared)
         {
-            HighestPrepared = new(_prepares.ToCertificate(VotePhase.Prepare, Height, View, _proposal!.Value), _proposal);
+            var certificate = _prepares.ToCertificate(VotePhase.Prepare, Height, View, _proposal!.Value);
+            HighestPrepared = new PreparedValue(certificate, _proposal);
         }
 
-        (_isPrepared, _proposal) = (false, null);
+        _isPrepared = false;
+        _proposal = null;
         _prepares.Clear();
         _commits.Clear();
     }
@@ -59,7 +66,8 @@ internal class Pbft : ViewReplica
     {
         var proposal = Application.Propose(Height);
         var signature = SignVote(VotePhase.Prepare, proposal.Value);
-        Context.Broadcast(new(MessageKind.PrePrepare, Height, View, proposal.Value, signature, proposal));
+        Context.Broadcast(
+            new ConsensusMessage(MessageKind.PrePrepare, Height, View, proposal.Value, signature, proposal));
         Accept(proposal, signature);
     }
 
@@ -67,8 +75,8 @@ internal class Pbft : ViewReplica
     {
         var proposal = ValueToKeep(viewChanges)?.Proposal ?? Application.Propose(Height);
         var signature = SignVote(VotePhase.Prepare, proposal.Value);
-        var opening = new NewView(Height, View, viewChanges, proposal);
-        Context.Broadcast(new(MessageKind.NewView, Height, View, proposal.Value, signature, opening));
+        var newView = new NewView(Height, View, viewChanges, proposal);
+        Context.Broadcast(new ConsensusMessage(MessageKind.NewView, Height, View, proposal.Value, signature, newView));
         Accept(proposal, signature);
     }
 
@@ -123,10 +131,10 @@ internal class Pbft : ViewReplica
             return;
         }
 
-        if (message.Body is NewView opening && IsJustified(opening, message))
+        if (message.Body is NewView newView && IsJustified(newView, message))
         {
             EnterView(message.View);
-            Accept(opening.Proposal, message.Signature);
+            Accept(newView.Proposal, message.Signature);
         }
         else if (isAwaited)
         {
@@ -134,15 +142,15 @@ internal class Pbft : ViewReplica
         }
     }
 
-    /// <summary>True when the leader of a new view proposes what the view changes of a quorum allow.</summary>
-    protected virtual bool IsJustified(NewView opening, in ConsensusMessage message)
+    /// <summary>Returns true if a new view's proposal is consistent with the view changes of a quorum.</summary>
+    protected virtual bool IsJustified(NewView newView, in ConsensusMessage message)
     {
-        var isWellFormed = opening.Height == message.Height && opening.View == message.View
-            && opening.Proposal.Value == message.Value && IsSigned(VotePhase.Prepare, message)
-            && opening.HasQuorum(Settings);
-        return isWellFormed && (ValueToKeep(opening.ViewChanges) is { } prepared
-            ? prepared.Proposal.Value == opening.Proposal.Value
-            : Application.IsValid(Height, opening.Proposal));
+        var isWellFormed = newView.Height == message.Height && newView.View == message.View
+            && newView.Proposal.Value == message.Value && IsSigned(VotePhase.Prepare, message)
+            && newView.HasQuorum(Settings);
+        return isWellFormed && (ValueToKeep(newView.ViewChanges) is { } prepared
+            ? prepared.Proposal.Value == newView.Proposal.Value
+            : Application.IsValid(Height, newView.Proposal));
     }
 
     private void Accept(Proposal proposal, ulong leaderSignature)
@@ -158,7 +166,7 @@ internal class Pbft : ViewReplica
         {
             var signature = SignVote(VotePhase.Prepare, proposal.Value);
             _prepares.Add(Settings.Index, proposal.Value, signature);
-            Context.Broadcast(new(MessageKind.Prepare, Height, View, proposal.Value, signature));
+            Context.Broadcast(new ConsensusMessage(MessageKind.Prepare, Height, View, proposal.Value, signature));
         }
 
         CheckPrepared();
@@ -166,8 +174,8 @@ internal class Pbft : ViewReplica
 
     private void OnPrepare(in ConsensusMessage message)
     {
-        var counts = !_isPrepared && (LeaderPrepares || message.From != LeaderOf(View)) && IsSigned(VotePhase.Prepare, message);
-        if (counts && _prepares.Add(message.From, message.Value, message.Signature))
+        var isCountable = !_isPrepared && (LeaderPrepares || message.From != LeaderOf(View)) && IsSigned(VotePhase.Prepare, message);
+        if (isCountable && _prepares.Add(message.From, message.Value, message.Signature))
         {
             CheckPrepared();
         }
@@ -191,7 +199,7 @@ internal class Pbft : ViewReplica
         _isPrepared = true;
         var signature = SignVote(VotePhase.Commit, _proposal.Value);
         _commits.Add(Settings.Index, _proposal.Value, signature);
-        Context.Broadcast(new(MessageKind.Commit, Height, View, _proposal.Value, signature));
+        Context.Broadcast(new ConsensusMessage(MessageKind.Commit, Height, View, _proposal.Value, signature));
         CheckCommitted();
     }
 
@@ -199,7 +207,8 @@ internal class Pbft : ViewReplica
     {
         if (_isPrepared && _commits.Count(_proposal!.Value) >= Settings.Quorum)
         {
-            Decide(new(Height, View, _proposal, _commits.ToCertificate(VotePhase.Commit, Height, View, _proposal.Value)));
+            var certificate = _commits.ToCertificate(VotePhase.Commit, Height, View, _proposal.Value);
+            Decide(new Decision(Height, View, _proposal, certificate));
         }
     }
 }

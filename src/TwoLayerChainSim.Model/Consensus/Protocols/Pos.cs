@@ -5,44 +5,48 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// consensus", arXiv 1807.04938, 2018): <see cref="Ibft"/> whose proposers are chosen in proportion to their stakes.
 /// </summary>
 /// <remarks>
-/// Deviations: the paper takes proposers by a weighted round-robin; here a hash that everybody can compute draws each one, so
-/// that successive proposers are independent. The paper weighs votes by stake; here one validator has one vote, because faults
-/// tolerated, certificates and verdicts count replicas in all protocols, and so stake decides about proposing only.
+/// The paper chooses proposers by weighted round-robin. Here each is drawn by a hash that every replica can compute, so
+/// successive proposers are independent. The paper also weights votes by stake. Here each validator has one vote,
+/// because fault bounds, certificates and verdicts count replicas in all protocols; stake affects only proposing.
 /// </remarks>
 internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     : Ibft(settings, context, application)
 {
-    /// <summary>Faulty proposers in a row that do not happen: the chance is below 3^-20 with equal stakes, of which f are faulty.</summary>
+    /// <summary>
+    /// Practical bound on consecutive faulty proposers. With equal stakes and fewer than a third of the replicas
+    /// faulty, 20 in a row have a probability below 3^-20.
+    /// </summary>
     public const int MaxConsecutiveFaultyLeaders = 20;
 
     /// <summary>
-    /// The proposer of a view: a hash of seed, height and view is a point on the ring of all stakes, which begins with that of
-    /// the first leader. The same at all replicas.
+    /// Returns the proposer of a view, identically at all replicas. A hash of seed, height and view selects a point in
+    /// the cumulative stakes, which start with the first leader's.
     /// </summary>
     public static int Proposer(ReplicaSettings settings, int height, int view)
     {
         var hash = StableHash.Combine(StableHash.Combine(settings.Seed, (ulong)height), (ulong)view);
         var share = StableHash.ToUniform(hash);
-        double StakeOf(int place) =>
-            settings.Stakes.IsEmpty ? 1 : settings.Stakes[(settings.FirstLeader + place) % settings.Replicas];
+        double GetStake(int offset) =>
+            settings.Stakes.IsEmpty ? 1 : settings.Stakes[(settings.FirstLeader + offset) % settings.Replicas];
 
         var total = 0.0;
-        for (var place = 0; place < settings.Replicas; place++)
+        for (var offset = 0; offset < settings.Replicas; offset++)
         {
-            total += StakeOf(place);
+            total += GetStake(offset);
         }
 
-        var (drawn, left) = (0, (share * total) - StakeOf(0));
-        while (left >= 0 && drawn < settings.Replicas - 1)
+        var drawn = 0;
+        var remaining = (share * total) - GetStake(0);
+        while (remaining >= 0 && drawn < settings.Replicas - 1)
         {
             drawn++;
-            left -= StakeOf(drawn);
+            remaining -= GetStake(drawn);
         }
 
         return (settings.FirstLeader + drawn) % settings.Replicas;
     }
 
-    /// <remarks>Where leaders are named, they lead in turns.</remarks>
+    /// <summary>Returns the drawn proposer, unless the settings list the leaders, which then rotate.</summary>
     protected override int LeaderOf(int view) =>
         Settings.Leaders.IsEmpty ? Proposer(Settings, Height, view) : base.LeaderOf(view);
 }

@@ -1,39 +1,53 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Raft (Ongaro and Ousterhout, "In search of an understandable consensus algorithm", USENIX ATC 2014): a leader replicates its
-/// log and decides what a majority has stored; followers that hear nothing elect another one. It tolerates ⌊(n-1)/2⌋ replicas
-/// that stop, and none that lie: nobody judges what the leader proposes.
+/// A replica of Raft (Ongaro and Ousterhout, "In search of an understandable consensus algorithm", USENIX ATC 2014).
+/// A leader replicates its log and commits the entries that a majority has stored; followers that time out elect a new
+/// leader. Raft tolerates ⌊(n-1)/2⌋ crashes among n replicas but no Byzantine faults: proposals are not validated.
 /// </summary>
 /// <remarks>
-/// Heights are decided one after the other: a leader proposes the next value when the one before it is decided. Followers learn
-/// of a decision with the entries of the next height, or with a message without entries. Deviations: the committee begins with
-/// a leader, of term 0; acknowledgements are signed and the decision carries those of a majority, so that a ledger can keep the
-/// proof; a follower keeps what overtakes the entries before it instead of refusing it, and answers what brings it nothing new
-/// only to heartbeats; timeouts grow with the terms that decide nothing; who refuses a candidate because its log is older
-/// hurries to stand itself; a replica that has decided all heights stops running for leader, but sends its decisions to a candidate that
-/// lags.
+/// This file has the follower's side; see RaftElection.cs and RaftReplication.cs for the rest. A message's view is its
+/// term. The leader proposes the next height (decision) only after the previous one is decided. Followers learn of a
+/// decision with the next AppendEntries message. Deviations from the paper:
+/// <list type="bullet">
+/// <item>The committee starts with a leader for term 0.</item>
+/// <item>Acknowledgements are signed, and a decision carries those of a majority as a proof for the ledger.</item>
+/// <item>A follower buffers entries that arrive out of order instead of rejecting them.</item>
+/// <item>A follower acknowledges entries that it already has only in a heartbeat.</item>
+/// <item>Timeouts grow with the number of terms without a decision.</item>
+/// <item>A replica that rejects a candidate with an outdated log shortens its own election timeout.</item>
+/// <item>A replica that has decided all heights starts no election, but sends decisions to lagging candidates.</item>
+/// </list>
 /// </remarks>
 internal partial class Raft : IConsensusProtocol
 {
     private const int Timer = 0;
-    private const int EarlyMax = 64;
+    private const int MaxOutOfOrder = 64;
 
     private readonly ReplicaSettings _settings;
     private readonly IReplicaContext _context;
     private readonly IReplicaApplication _application;
     private readonly DecisionLog _decisions;
     private readonly RaftLog _log = new();
-    private readonly List<ConsensusMessage> _early = [];
+    private readonly List<ConsensusMessage> _outOfOrder = [];
     private bool _hasRequest;
+
+    /// <summary>True once this replica's log is known to match that of the current term's leader.</summary>
     private bool _followsLog;
 
     public Raft(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        (_settings, _context, _application, _hasRequest) = (settings, context, application, !settings.HasClient);
-        (_decisions, _acknowledgements) = (new(settings, context), new(settings.Replicas));
-        (_matching, _sent, _probed) = (new int[settings.Replicas], new int[settings.Replicas], new int[settings.Replicas]);
-        (_heard, _supporters) = (new bool[settings.Replicas], new bool[settings.Replicas]);
+        _settings = settings;
+        _context = context;
+        _application = application;
+        _hasRequest = !settings.HasClient;
+        _decisions = new DecisionLog(settings, context);
+        _acknowledgements = new VoteSet(settings.Replicas);
+        _matchIndex = new int[settings.Replicas];
+        _sentIndex = new int[settings.Replicas];
+        _probedIndex = new int[settings.Replicas];
+        _hasReplied = new bool[settings.Replicas];
+        _supporters = new bool[settings.Replicas];
         _others = [.. Enumerable.Range(0, settings.Replicas).Where(replica => replica != settings.Index)];
     }
 
@@ -52,14 +66,15 @@ internal partial class Raft : IConsensusProtocol
 
     public void Start()
     {
-        (_votedFor, _followsLog) = (_settings.FirstLeader, true);
+        _votedFor = _settings.FirstLeader;
+        _followsLog = true;
         if (_votedFor == _settings.Index)
         {
-            Lead();
+            BecomeLeader();
         }
         else
         {
-            AwaitLeader();
+            ResetElectionTimer();
         }
     }
 
@@ -67,7 +82,7 @@ internal partial class Raft : IConsensusProtocol
     {
         if (message.View > Term)
         {
-            Follow(message.View);
+            EnterTerm(message.View);
         }
 
         switch (message.Kind)
@@ -101,7 +116,7 @@ internal partial class Raft : IConsensusProtocol
         }
         else if (!_decisions.IsDone)
         {
-            StandForElection();
+            StartElection();
         }
     }
 
@@ -121,30 +136,34 @@ internal partial class Raft : IConsensusProtocol
     {
         if (message.View < Term)
         {
-            // A leader of the past may have slept through decisions, and nobody who has all of them would stand against it.
+            // A stale leader may have missed decisions, and replicas that have them all would start no election against
+            // it.
             _decisions.SendFrom(message.Height, message.From);
-            Answer(message.From, index: 0, fits: false, leaderHeight: 0);
+            SendAppendReply(message.From, index: 0, fits: false, leaderHeight: 0);
         }
         else if (!IsLeader && message.Body is AppendEntries body)
         {
-            // Whoever sends entries has been elected: a candidate gives in.
+            // Only an elected leader sends entries, so a candidate withdraws.
             Array.Clear(_supporters);
-            AwaitLeader();
-            TakeOver(message, body);
+            ResetElectionTimer();
+            ProcessEntries(message, body);
         }
     }
 
-    private void TakeOver(in ConsensusMessage message, AppendEntries body)
+    /// <summary>
+    /// Merges the leader's entries into the log if they connect to it; otherwise buffers or rejects them.
+    /// </summary>
+    private void ProcessEntries(in ConsensusMessage message, AppendEntries body)
     {
         if (!_log.Matches(body.PreviousIndex, body.PreviousTerm))
         {
-            if (_followsLog && body.PreviousIndex > _log.LastIndex && !body.IsHeartbeat && _early.Count < EarlyMax)
+            if (_followsLog && body.PreviousIndex > _log.LastIndex && !body.IsHeartbeat && _outOfOrder.Count < MaxOutOfOrder)
             {
-                _early.Add(message);
+                _outOfOrder.Add(message);
             }
             else
             {
-                Answer(message.From, Math.Min(_log.LastIndex, body.PreviousIndex - 1), fits: false, message.Height);
+                SendAppendReply(message.From, Math.Min(_log.LastIndex, body.PreviousIndex - 1), fits: false, message.Height);
             }
 
             return;
@@ -152,57 +171,68 @@ internal partial class Raft : IConsensusProtocol
 
         _followsLog = true;
         var isNew = _log.Merge(body.PreviousIndex, body.Entries);
-        var agreed = body.PreviousIndex + body.Entries.Length;
-        if (body.Decided is { } decided && _log.IndexOf(decided.Height) is > 0 and var index && index <= agreed
-            && _decisions.Proved(DecisionLog.Message(decided)) is not null)
+        var matchIndex = body.PreviousIndex + body.Entries.Length;
+        if (body.Decided is { } decided)
         {
-            CommitIndex = Math.Max(CommitIndex, index);
-            Decide(decided);
+            var index = _log.IndexOf(decided.Height);
+            if (index > 0 && index <= matchIndex && _decisions.Proved(DecisionLog.Message(decided)) is not null)
+            {
+                CommitIndex = Math.Max(CommitIndex, index);
+                Decide(decided);
+            }
         }
 
         if (isNew || body.IsHeartbeat)
         {
-            Answer(message.From, agreed, fits: true, message.Height);
+            SendAppendReply(message.From, matchIndex, fits: true, message.Height);
             _decisions.SendFrom(message.Height, message.From);
         }
 
-        TakeOverEarly();
+        ProcessBufferedEntries();
     }
 
-    private void TakeOverEarly()
+    /// <summary>
+    /// Processes the buffered messages that now connect to the log, and discards those of earlier terms.
+    /// </summary>
+    private void ProcessBufferedEntries()
     {
-        var next = _early.FindIndex(message => message.View != Term
+        var next = _outOfOrder.FindIndex(message => message.View != Term
             || (message.Body is AppendEntries body && _log.Matches(body.PreviousIndex, body.PreviousTerm)));
         if (next >= 0)
         {
-            var message = _early[next];
-            _early.RemoveAt(next);
+            var message = _outOfOrder[next];
+            _outOfOrder.RemoveAt(next);
             if (message.View == Term)
             {
-                TakeOver(message, (AppendEntries)message.Body!);
+                ProcessEntries(message, (AppendEntries)message.Body!);
             }
             else
             {
-                TakeOverEarly();
+                ProcessBufferedEntries();
             }
         }
     }
 
-    /// <summary>Tells the leader how far the logs agree, with this replica's vote for the value that is to be decided next.</summary>
-    private void Answer(int leader, int index, bool fits, int leaderHeight)
+    /// <summary>
+    /// Tells the leader how far the logs match, with this replica's signed vote for the next value to decide.
+    /// </summary>
+    private void SendAppendReply(int leader, int index, bool fits, int leaderHeight)
     {
-        var subject = fits ? Subject(index) : null;
-        _context.Send(leader, new(
-            MessageKind.AppendReply, Height, Term, subject?.Value ?? default, subject is null ? 0 : Vote(subject),
-            new AppendReply(index, fits, Height < leaderHeight)));
+        var pending = fits ? FindPendingValue(index) : null;
+        _context.Send(leader, new ConsensusMessage(
+            MessageKind.AppendReply, Height, Term, pending?.Value ?? default, pending is null ? 0 : SignVote(pending),
+            new AppendReply(index, fits, LagsBehind: Height < leaderHeight)));
     }
 
-    /// <summary>The value that is to be decided next, if it is in the log up to an index.</summary>
-    private Proposal? Subject(int lastIndex) =>
-        _log.IndexOf(Height) is > 0 and var index && index <= lastIndex ? _log[index].Proposal : null;
+    /// <summary>Returns the next value to decide if the log has it at or before an index; otherwise null.</summary>
+    private Proposal? FindPendingValue(int lastIndex)
+    {
+        var index = _log.IndexOf(Height);
+        return index > 0 && index <= lastIndex ? _log[index].Proposal : null;
+    }
 
-    private ulong Vote(Proposal subject) =>
-        _settings.Signer.Sign(VoteSigner.Statement(VotePhase.Commit, Height, Term, subject.Value));
+    private ulong SignVote(Proposal pending) =>
+        _settings.Signer.Sign(VoteSigner.Statement(VotePhase.Commit, Height, Term, pending.Value));
 
     /// <summary>Announces a decision. A leader continues with the next height or tells its followers.</summary>
     private void Decide(Decision decision)

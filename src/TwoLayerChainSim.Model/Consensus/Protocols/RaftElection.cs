@@ -1,33 +1,42 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <content>Elections (section 5.2) and their restriction (section 5.4.1).</content>
+/// <content>
+/// Raft's leader election (Ongaro and Ousterhout 2014, sections 5.2 and 5.4.1). A message's view is its term.
+/// </content>
 internal partial class Raft
 {
+    /// <summary>For a candidate, the replicas that voted for it, including itself; otherwise all false.</summary>
     private readonly bool[] _supporters;
     private int? _votedFor;
 
-    /// <summary>The term of the last decision, which is the same for all who know it.</summary>
+    /// <summary>
+    /// The term of the last decision. Timeouts grow from it, so replicas that know the decision use the same timeout.
+    /// </summary>
     private int _startTerm;
-    private bool _isHurried;
+    private bool _isTimerShortened;
 
     /// <summary>
-    /// The timeout: it doubles with every other term since the last decision. So unknown delays are survived, and elections that
-    /// collide do not cost too much.
+    /// The base timeout, which grows one step for every two terms since the last decision. It thus adapts to unknown
+    /// delays without making split votes too expensive.
     /// </summary>
     private SimDuration Timeout => _settings.Timeout((Term - _startTerm) / 2);
 
-    /// <summary>True when the log of a candidate is at least as up to date as this replica's: the restriction on votes.</summary>
+    /// <summary>
+    /// Returns true if the candidate's log is at least as up to date as this replica's (the election restriction).
+    /// </summary>
     protected virtual bool IsUpToDate(VoteRequest candidate) =>
         candidate.LastTerm > _log.LastTerm
         || (candidate.LastTerm == _log.LastTerm && candidate.LastIndex >= _log.LastIndex);
 
-    /// <summary>True when this replica has voted for nobody else in this term.</summary>
+    /// <summary>Returns true if this replica has voted for no other candidate in this term.</summary>
     protected virtual bool IsFreeToVoteFor(int candidate) => _votedFor is null || _votedFor == candidate;
 
-    /// <summary>Continues in a later term, whose leader is not known yet.</summary>
-    private void Follow(int term)
+    /// <summary>Moves to a later term, whose leader is not yet known.</summary>
+    private void EnterTerm(int term)
     {
-        (Term, _votedFor, _followsLog) = (term, null, false);
+        Term = term;
+        _votedFor = null;
+        _followsLog = false;
         Array.Clear(_supporters);
         if (IsLeader)
         {
@@ -38,35 +47,36 @@ internal partial class Raft
     private void StepDown()
     {
         IsLeader = false;
-        AwaitLeader();
+        ResetElectionTimer();
     }
 
     /// <summary>
-    /// Waits for a leader, from one to two timeouts: another time for each replica and term, by which elections seldom
-    /// collide. The time is a hash, so that the replica needs no random numbers.
+    /// Sets the election timer to between one and two timeouts. The value is a hash of replica, height and term, which
+    /// makes split votes rare without random numbers.
     /// </summary>
-    /// <param name="isHurried">True to wait for half a timeout at most.</param>
-    private void AwaitLeader(bool isHurried = false)
+    /// <param name="isShortened">True to wait at most half a timeout; ignored if the timer is already shortened.</param>
+    private void ResetElectionTimer(bool isShortened = false)
     {
-        if (_decisions.IsDone || (isHurried && _isHurried))
+        if (_decisions.IsDone || (isShortened && _isTimerShortened))
         {
             return;
         }
 
-        _isHurried = isHurried;
+        _isTimerShortened = isShortened;
 
         var hash = StableHash.Combine(
             StableHash.Combine(_settings.Seed, ((ulong)Height << 32) | (uint)Term), (ulong)_settings.Index);
         var share = StableHash.ToUniform(hash);
-        _context.SetTimer(Timer, Timeout.Scale(isHurried ? share / 2 : 1 + share));
+        _context.SetTimer(Timer, Timeout.Scale(isShortened ? share / 2 : 1 + share));
     }
 
-    private void StandForElection()
+    private void StartElection()
     {
-        Follow(Term + 1);
-        (_votedFor, _supporters[_settings.Index]) = (_settings.Index, true);
-        AwaitLeader();
-        _context.Broadcast(new(
+        EnterTerm(Term + 1);
+        _votedFor = _settings.Index;
+        _supporters[_settings.Index] = true;
+        ResetElectionTimer();
+        _context.Broadcast(new ConsensusMessage(
             MessageKind.RequestVote, Height, Term, default, Body: new VoteRequest(_log.LastIndex, _log.LastTerm)));
         LeadIfElected();
     }
@@ -80,22 +90,24 @@ internal partial class Raft
         if (isGranted)
         {
             _votedFor = message.From;
-            AwaitLeader();
+            ResetElectionTimer();
         }
         else if (isOfThisTerm && !isUpToDate && !IsLeader)
         {
-            // Whoever knows better than a candidate is more likely to be elected, and should not wait for the others.
-            AwaitLeader(isHurried: true);
+            // This replica's log is more up to date, so it is more likely to win and should start an election soon.
+            ResetElectionTimer(isShortened: true);
         }
 
-        _context.Send(message.From, new(MessageKind.VoteReply, Height, Term, default, Body: new VoteReply(isGranted)));
+        _context.Send(
+            message.From,
+            new ConsensusMessage(MessageKind.VoteReply, Height, Term, default, Body: new VoteReply(isGranted)));
     }
 
     private void OnVote(in ConsensusMessage message)
     {
         _decisions.SendFrom(message.Height, message.From);
-        // Only a candidate has supporters, itself at least.
-        if (message.View == Term && _supporters[_settings.Index] && message.Body is VoteReply { IsGranted: true })
+        var isCandidate = _supporters[_settings.Index];
+        if (message.View == Term && isCandidate && message.Body is VoteReply { IsGranted: true })
         {
             _supporters[message.From] = true;
             LeadIfElected();
@@ -106,7 +118,7 @@ internal partial class Raft
     {
         if (!IsLeader && _supporters.Count(supports => supports) >= _settings.Quorum)
         {
-            Lead();
+            BecomeLeader();
         }
     }
 }

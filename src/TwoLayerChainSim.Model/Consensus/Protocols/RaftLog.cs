@@ -2,10 +2,13 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <summary>The log of one replica; indices begin at 1.</summary>
+/// <summary>
+/// The Raft log of one replica. Indices begin at 1. A height is the index of a decision; it differs from the log index
+/// because some entries have no value.
+/// </summary>
 internal sealed class RaftLog
 {
-    /// <summary>Term of the place before the first entry.</summary>
+    /// <summary>The term at index 0, before the first entry.</summary>
     private const int NoTerm = -1;
 
     private readonly List<LogEntry> _entries = [];
@@ -15,29 +18,33 @@ internal sealed class RaftLog
 
     public int LastTerm => TermAt(LastIndex);
 
-    /// <param name="index">From 1 to <see cref="LastIndex"/>.</param>
+    /// <summary>The entry at an index from 1 to <see cref="LastIndex"/>.</summary>
     public LogEntry this[int index] => _entries[index - 1];
 
-    /// <param name="index">From 0, the place before the first entry, to <see cref="LastIndex"/>.</param>
+    /// <summary>Returns the term of the entry at an index from 0 to <see cref="LastIndex"/>.</summary>
     public int TermAt(int index) => index == 0 ? NoTerm : this[index].Term;
 
-    /// <summary>True when the log has an entry of this term at this index, and therefore the same entries before it.</summary>
+    /// <summary>
+    /// Returns true if the entry at the index has the given term. By Raft's log matching property, all earlier entries
+    /// then match too.
+    /// </summary>
     public bool Matches(int index, int term) => index >= 0 && index <= LastIndex && TermAt(index) == term;
 
-    /// <summary>Index of the value of a height; 0 when there is none.</summary>
+    /// <summary>Returns the index of the value for a height; 0 if there is none.</summary>
     public int IndexOf(int height) =>
         1 + _entries.FindLastIndex(entry => entry.Height == height && entry.Proposal is not null);
 
-    /// <summary>The entries from an index on.</summary>
+    /// <summary>Returns the entries from an index on.</summary>
     public ImmutableArray<LogEntry> From(int index) => [.. _entries.Skip(index - 1)];
 
     public void Add(LogEntry entry) => _entries.Add(entry);
 
     /// <summary>
-    /// Takes over entries of a leader: the first one that contradicts the log ends it, what is there already stays, the rest is
-    /// added (Ongaro and Ousterhout 2014, Fig. 2, AppendEntries steps 3 and 4).
+    /// Merges a leader's entries: matching entries stay, and the log is replaced from the first conflicting or missing
+    /// entry on (Ongaro and Ousterhout 2014, Fig. 2, AppendEntries steps 3 and 4).
     /// </summary>
-    /// <param name="previous">Index of the entry before them, which matches.</param>
+    /// <param name="previous">Index of the entry before the given ones, which must match the leader's.</param>
+    /// <returns>True if the log changed.</returns>
     public bool Merge(int previous, ImmutableArray<LogEntry> entries)
     {
         for (var i = 0; i < entries.Length; i++)
@@ -58,16 +65,16 @@ internal sealed class RaftLog
 /// <summary>An entry of the replicated log.</summary>
 /// <param name="Term">Term of the leader that made it.</param>
 /// <param name="Height">The height that its leader was about to decide.</param>
-/// <param name="Proposal">The value; null for the entry without value by which a new leader commits what it inherited.</param>
+/// <param name="Proposal">The value; null for the no-op entry with which a new leader commits inherited entries.</param>
 internal sealed record LogEntry(int Term, int Height, Proposal? Proposal);
 
-/// <summary>What a leader sends: entries, a decision, or merely that it is alive.</summary>
-/// <param name="PreviousIndex">Index of the entry before the first one sent, from 1; 0 when there is none.</param>
+/// <summary>A leader's message with log entries and its last decision; it may be an empty heartbeat.</summary>
+/// <param name="PreviousIndex">Index of the entry before the first one sent; 0 if there is none.</param>
 /// <param name="Decided">
-/// The last decision of the leader, if any. Its certificate, the signed acknowledgements of a majority, stands for the commit
-/// index: it says that the entry of that height and all before it are committed.
+/// The leader's last decision, if any. It replaces the paper's commit index: its certificate, the signed
+/// acknowledgements of a majority, proves that the entry of that height and all earlier ones are committed.
 /// </param>
-/// <param name="IsHeartbeat">True for what the timer repeats; it is answered even when it brings nothing new.</param>
+/// <param name="IsHeartbeat">True for a periodic message, which is answered even if it has no new entries.</param>
 internal sealed record AppendEntries(
     int PreviousIndex, int PreviousTerm, ImmutableArray<LogEntry> Entries, Decision? Decided, bool IsHeartbeat) : IMessageBody
 {
@@ -78,23 +85,23 @@ internal sealed record AppendEntries(
         Entries.Where(entry => entry.Proposal is not null).Select(entry => entry.Proposal!.Value);
 }
 
-/// <summary>The answer of a follower.</summary>
-/// <param name="Index">Index up to which the logs agree; when they do not fit, where the leader should try next.</param>
-/// <param name="Fits">Whether the entry before those sent is in the follower's log.</param>
+/// <summary>A follower's reply to <see cref="AppendEntries"/>.</summary>
+/// <param name="Index">On success, the index up to which the logs match; otherwise the index to retry from.</param>
+/// <param name="Fits">True if the entry before those sent is in the follower's log.</param>
 /// <param name="LagsBehind">Whether the follower lacks decisions that the leader has.</param>
 internal sealed record AppendReply(int Index, bool Fits, bool LagsBehind) : IMessageBody
 {
     public long SizeBits => 0;
 }
 
-/// <summary>The log of a candidate for leadership.</summary>
-/// <param name="LastIndex">Index of its last entry; 0 for an empty log.</param>
+/// <summary>A candidate's request for votes, which describes the end of its log.</summary>
+/// <param name="LastIndex">Index of the candidate's last entry; 0 for an empty log.</param>
 internal sealed record VoteRequest(int LastIndex, int LastTerm) : IMessageBody
 {
     public long SizeBits => 0;
 }
 
-/// <summary>The answer to a candidate.</summary>
+/// <summary>The reply to a <see cref="VoteRequest"/>.</summary>
 internal sealed record VoteReply(bool IsGranted) : IMessageBody
 {
     public long SizeBits => 0;

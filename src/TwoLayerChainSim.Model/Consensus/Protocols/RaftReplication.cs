@@ -1,43 +1,56 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <content>What a leader does (sections 5.3 and 5.4.2).</content>
+/// <content>
+/// The leader's side of Raft's log replication (Ongaro and Ousterhout 2014, sections 5.3 and 5.4.2). A height is the
+/// index of a decision; the pending value is the log's value for the next height.
+/// </content>
 internal partial class Raft
 {
-    /// <summary>A leader that hears of no majority during so many heartbeats steps down (Ongaro 2014, section 6.2).</summary>
+    /// <summary>
+    /// Number of heartbeats within which a leader must hear from a majority, or step down (Ongaro 2014, section 6.2).
+    /// </summary>
     private const int HeartbeatsWithoutMajority = 4;
 
     private readonly VoteSet _acknowledgements;
     private readonly int[] _others;
-    private readonly int[] _matching;
-    private readonly int[] _sent;
-    private readonly int[] _probed;
-    private readonly bool[] _heard;
+
+    // Per follower: the last log index known to match, the last one sent, and the lowest one retried since then.
+    private readonly int[] _matchIndex;
+    private readonly int[] _sentIndex;
+    private readonly int[] _probedIndex;
+    private readonly bool[] _hasReplied;
     private int _heartbeats;
 
-    /// <summary>Share of the timeout after which a leader repeats what is not acknowledged.</summary>
+    /// <summary>
+    /// The heartbeat interval as a fraction of the timeout. A heartbeat repeats all unacknowledged entries.
+    /// </summary>
     public static double HeartbeatShare => 0.5;
 
-    /// <summary>A later leader proposes without the client's request, who would have repeated it by then.</summary>
-    private bool MayPropose => (_hasRequest || Term > 0) && !_decisions.IsDone && Subject(_log.LastIndex) is null;
+    /// <summary>
+    /// True if the next value can be proposed. After term 0 no client request is needed, because the client would have
+    /// repeated it by then.
+    /// </summary>
+    private bool MayPropose => (_hasRequest || Term > 0) && !_decisions.IsDone && FindPendingValue(_log.LastIndex) is null;
 
     /// <summary>
-    /// True when an entry is committed as soon as a majority has it; only entries of the leader's own term are, all before them
-    /// indirectly (section 5.4.2).
+    /// Returns true if an entry is committed once a majority has it. Only entries of the leader's own term are; earlier
+    /// ones are committed indirectly (section 5.4.2).
     /// </summary>
     protected virtual bool IsCommittable(LogEntry entry) => entry.Term == Term;
 
-    private void Lead()
+    private void BecomeLeader()
     {
-        (IsLeader, _heartbeats) = (true, 0);
+        IsLeader = true;
+        _heartbeats = 0;
         Array.Clear(_supporters);
-        Array.Clear(_matching);
-        Array.Clear(_heard);
-        Array.Fill(_sent, _log.LastIndex);
+        Array.Clear(_matchIndex);
+        Array.Clear(_hasReplied);
+        Array.Fill(_sentIndex, _log.LastIndex);
         _acknowledgements.Clear();
-        if (Subject(_log.LastIndex) is not null && !IsCommittable(_log[_log.IndexOf(Height)]))
+        if (FindPendingValue(_log.LastIndex) is not null && !IsCommittable(_log[_log.IndexOf(Height)]))
         {
-            // An inherited value is committed with an entry of the own term, which has no value (section 8).
-            Append(new(Term, Height, Proposal: null));
+            // An inherited value is committed through a no-op entry of the leader's own term (section 8).
+            Append(new LogEntry(Term, Height, Proposal: null));
         }
         else if (Term > 0 || MayPropose)
         {
@@ -49,7 +62,9 @@ internal partial class Raft
         }
     }
 
-    /// <summary>Proposes the next height; when that is not due, the followers are told what is decided.</summary>
+    /// <summary>
+    /// Proposes the next value if possible; otherwise votes for the pending value and updates the followers.
+    /// </summary>
     private void ProposeOrAcknowledge()
     {
         if (MayPropose)
@@ -63,22 +78,22 @@ internal partial class Raft
         }
     }
 
-    private void ProposeNext() => Append(new(Term, Height, _application.Propose(Height)));
+    private void ProposeNext() => Append(new LogEntry(Term, Height, _application.Propose(Height)));
 
     private void Append(LogEntry entry)
     {
         _log.Add(entry);
         Acknowledge();
         SendEntries(isHeartbeat: false);
-        CommitWhatAMajorityHas();
+        AdvanceCommitIndex();
     }
 
-    /// <summary>The leader's own vote.</summary>
+    /// <summary>Adds the leader's own vote for the pending value.</summary>
     private void Acknowledge()
     {
-        if (Subject(_log.LastIndex) is { } subject)
+        if (FindPendingValue(_log.LastIndex) is { } pending)
         {
-            _acknowledgements.Add(_settings.Index, subject.Value, Vote(subject));
+            _acknowledgements.Add(_settings.Index, pending.Value, SignVote(pending));
         }
     }
 
@@ -86,14 +101,15 @@ internal partial class Raft
     {
         if (++_heartbeats % HeartbeatsWithoutMajority == 0)
         {
-            if (1 + _heard.Count(hasAnswered => hasAnswered) < _settings.Quorum)
+            if (1 + _hasReplied.Count(hasAnswered => hasAnswered) < _settings.Quorum)
             {
                 StepDown();
                 return;
             }
 
-            // A request of the client that has not come by now is lost; it would have been repeated.
-            Array.Clear(_heard);
+            Array.Clear(_hasReplied);
+
+            // A client request that has not arrived by now is lost; assume that the client has repeated it.
             OnRequest();
         }
 
@@ -101,24 +117,24 @@ internal partial class Raft
     }
 
     /// <summary>
-    /// Sends each follower what it has not been sent yet; a heartbeat repeats what is not acknowledged. When all are to get the
-    /// same, it is one broadcast.
+    /// Sends each follower its unsent entries or, in a heartbeat, its unacknowledged entries. Uses one broadcast if all
+    /// followers need the same entries.
     /// </summary>
     private void SendEntries(bool isHeartbeat)
     {
-        var first = isHeartbeat ? _matching : _sent;
-        var common = _others.Length == 0 ? _log.LastIndex : first[_others[0]];
-        if (Array.TrueForAll(_others, replica => first[replica] == common))
+        var previousIndices = isHeartbeat ? _matchIndex : _sentIndex;
+        var commonIndex = _others.Length == 0 ? _log.LastIndex : previousIndices[_others[0]];
+        if (Array.TrueForAll(_others, replica => previousIndices[replica] == commonIndex))
         {
-            _context.Broadcast(Entries(common, isHeartbeat));
+            _context.Broadcast(CreateAppendEntries(commonIndex, isHeartbeat));
         }
         else
         {
-            Array.ForEach(_others, replica => _context.Send(replica, Entries(first[replica], isHeartbeat)));
+            Array.ForEach(_others, replica => _context.Send(replica, CreateAppendEntries(previousIndices[replica], isHeartbeat)));
         }
 
-        Array.Fill(_sent, _log.LastIndex);
-        Array.Fill(_probed, int.MaxValue);
+        Array.Fill(_sentIndex, _log.LastIndex);
+        Array.Fill(_probedIndex, int.MaxValue);
         SetHeartbeat();
     }
 
@@ -130,17 +146,17 @@ internal partial class Raft
         }
     }
 
-    private ConsensusMessage Entries(int previous, bool isHeartbeat)
+    private ConsensusMessage CreateAppendEntries(int previous, bool isHeartbeat)
     {
-        var subject = Subject(_log.LastIndex);
-        return new(
-            MessageKind.AppendEntries, Height, Term, subject?.Value ?? default, subject is null ? 0 : Vote(subject),
+        var pending = FindPendingValue(_log.LastIndex);
+        return new ConsensusMessage(
+            MessageKind.AppendEntries, Height, Term, pending?.Value ?? default, pending is null ? 0 : SignVote(pending),
             new AppendEntries(previous, _log.TermAt(previous), _log.From(previous + 1), _decisions.Last, isHeartbeat));
     }
 
     private void OnAppendReply(in ConsensusMessage message, AppendReply reply)
     {
-        _heard[message.From] = true;
+        _hasReplied[message.From] = true;
         if (reply.LagsBehind)
         {
             _decisions.SendFrom(message.Height, message.From);
@@ -153,50 +169,53 @@ internal partial class Raft
             return;
         }
 
-        _matching[message.From] = Math.Max(_matching[message.From], index);
+        _matchIndex[message.From] = Math.Max(_matchIndex[message.From], index);
         if (message.Height == Height && message.Signature != 0 && _settings.Signer.Verifies(
             message.From, VoteSigner.Statement(VotePhase.Commit, Height, Term, message.Value), message.Signature))
         {
             _acknowledgements.Add(message.From, message.Value, message.Signature);
         }
 
-        CommitWhatAMajorityHas();
+        AdvanceCommitIndex();
     }
 
-    /// <summary>Tries an earlier entry on a follower whose log does not fit; each only once in a heartbeat.</summary>
+    /// <summary>
+    /// Resends from an earlier index after a follower's log did not match. Each index is tried once between regular
+    /// sends.
+    /// </summary>
     private void ProbeFrom(int follower, int index)
     {
-        if (index < _probed[follower])
+        if (index < _probedIndex[follower])
         {
-            _probed[follower] = index;
-            _context.Send(follower, Entries(Math.Max(index, _matching[follower]), isHeartbeat: false));
+            _probedIndex[follower] = index;
+            _context.Send(follower, CreateAppendEntries(Math.Max(index, _matchIndex[follower]), isHeartbeat: false));
         }
     }
 
-    private void CommitWhatAMajorityHas()
+    private void AdvanceCommitIndex()
     {
         for (var index = _log.LastIndex; index > CommitIndex; index--)
         {
-            if (IsCommittable(_log[index]) && Holders(index) >= _settings.Quorum)
+            if (IsCommittable(_log[index]) && CountHolders(index) >= _settings.Quorum)
             {
                 CommitIndex = index;
             }
         }
 
-        if (Subject(CommitIndex) is { } subject && _acknowledgements.Count(subject.Value) >= _settings.Quorum)
+        if (FindPendingValue(CommitIndex) is { } pending && _acknowledgements.Count(pending.Value) >= _settings.Quorum)
         {
-            Decide(new(
-                Height, Term, subject, _acknowledgements.ToCertificate(VotePhase.Commit, Height, Term, subject.Value)));
+            var certificate = _acknowledgements.ToCertificate(VotePhase.Commit, Height, Term, pending.Value);
+            Decide(new Decision(Height, Term, pending, certificate));
         }
     }
 
-    /// <summary>Number of replicas that have the log up to an index, this one included.</summary>
-    private int Holders(int index)
+    /// <summary>Counts the replicas, including this one, that have the log up to an index.</summary>
+    private int CountHolders(int index)
     {
         var holders = 1;
         foreach (var replica in _others)
         {
-            holders += _matching[replica] >= index ? 1 : 0;
+            holders += _matchIndex[replica] >= index ? 1 : 0;
         }
 
         return holders;

@@ -1,18 +1,22 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Reduced BFT (Feng et al. 2022 name an RBFT that they do not define): PBFT in a committee of the m replicas of
-/// the best reputation; the leader then sends the decision with its certificate to the others, who accept nothing else.
+/// Reduced BFT: PBFT within a committee of the m most reputable of the n replicas. The leader then sends the decision
+/// and its certificate to the other replicas.
 /// </summary>
 /// <remarks>
-/// It tolerates f(m) faulty members, whatever the others do. A replica outside that hears of no decision asks the committee.
+/// Feng et al. 2022 name an "RBFT" without defining it; this is one interpretation. It tolerates ⌊(m-1)/3⌋ faulty
+/// committee members and any number of other faulty replicas. A replica that misses a decision fetches it from the
+/// committee.
 /// </remarks>
 internal static class ReducedBft
 {
-    /// <summary>Size of the committee: m = max(4, 3⌊n/6⌋ + 1), at most n.</summary>
+    /// <summary>Returns the committee size m = max(4, 3⌊n/6⌋ + 1), at most n.</summary>
     public static int CommitteeSize(int replicas) => Math.Min(replicas, Math.Max(4, (3 * (replicas / 6)) + 1));
 
-    /// <summary>Messages of a fault-free decision: those of PBFT among m, and one to each of the others.</summary>
+    /// <summary>
+    /// Returns the messages of a fault-free decision: those of PBFT in the committee, plus one to each other replica.
+    /// </summary>
     public static long Messages(int replicas)
     {
         long members = CommitteeSize(replicas);
@@ -21,9 +25,9 @@ internal static class ReducedBft
 
     public static IConsensusProtocol Create(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        var known = settings.ForCommittee(CommitteeSize(settings.Replicas));
-        return known.Leaders.Contains(settings.Index)
-            ? new Pbft(known, new CommitteeContext(context, known, decision => decision.View), application)
-            : new DecisionFollower(known, context);
+        var committeeSettings = settings.ForCommittee(CommitteeSize(settings.Replicas));
+        return committeeSettings.Leaders.Contains(settings.Index)
+            ? new Pbft(committeeSettings, new CommitteeContext(context, committeeSettings, decision => decision.View), application)
+            : new DecisionFollower(committeeSettings, context);
     }
 }

@@ -1,39 +1,48 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Redundant BFT (Aublin, Ben Mokhtar and Quéma, "RBFT: redundant Byzantine fault tolerance", ICDCS 2013): f+1 instances of
-/// PBFT with different leaders order the same requests, and only what the master, instance 0, decides counts. A replica whose
-/// master falls behind the others, or is too slow, changes the leaders of all instances at once.
+/// A replica of redundant BFT (Aublin, Ben Mokhtar and Quéma, "RBFT: redundant Byzantine fault tolerance", ICDCS 2013).
+/// With f tolerated faults, f+1 PBFT instances with different leaders order the same requests. Only the master,
+/// instance 0, decides. If the master is slow or falls behind another instance, all instances change their leaders.
 /// </summary>
 /// <remarks>
-/// Before a leader proposes, f+1 replicas, itself included, must have told all others that there is something to decide
-/// (PROPAGATE). Throughput is judged by heights: the master has a quarter of the view timer to catch up with an instance that is ahead,
-/// once a height; latency by the view timer. Deviations: a view change of the master is the INSTANCE-CHANGE; the client asks
-/// one replica, not all; a PROPAGATE does not carry the value, which goes with the proposal.
+/// A leader proposes only after f+1 replicas, including itself, have broadcast a PROPAGATE message for the height.
+/// Throughput is monitored by height: once per height, the master gets a quarter of the view timeout to catch up with a
+/// faster instance. Latency is monitored by the view timer. Unlike in the paper, the master's view change serves as the
+/// INSTANCE-CHANGE, the client contacts only one replica, and a PROPAGATE does not carry the value.
 /// </remarks>
 internal class RedundantBft : IConsensusProtocol
 {
     private const int ThroughputTimer = 1;
-    private const double PatienceShare = 0.25;
+    private const double CatchUpShare = 0.25;
 
     private readonly ReplicaSettings _settings;
     private readonly IReplicaContext _context;
     private readonly Instance[] _instances;
+
+    /// <summary>Number of heights that each instance has ordered.</summary>
     private readonly int[] _ordered;
+
+    /// <summary>The highest height that each replica has propagated; -1 for none.</summary>
     private readonly int[] _propagated;
-    private int _judgedHeight = -1;
-    private bool _isWatched;
+
+    /// <summary>The last height at which the throughput timer expired.</summary>
+    private int _lastTimedOutHeight = -1;
+    private bool _isThroughputTimerSet;
 
     public RedundantBft(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        (_settings, _context) = (settings, context);
+        _settings = settings;
+        _context = context;
         _propagated = new int[settings.Replicas];
         Array.Fill(_propagated, -1);
         _ordered = new int[settings.Faults + 1];
         _instances = [.. _ordered.Select((_, number) => new Instance(this, number, application))];
     }
 
-    /// <summary>Messages of a fault-free decision: (f+1) 2n(n-1) + n(n-1).</summary>
+    /// <summary>
+    /// Returns the messages of a fault-free decision among n replicas: 2n(n-1) per instance, plus n(n-1) to propagate.
+    /// </summary>
     public static long Messages(int replicas) =>
         ((2L * (BftQuorum.Faults(replicas) + 1)) + 1) * replicas * (replicas - 1);
 
@@ -71,20 +80,24 @@ internal class RedundantBft : IConsensusProtocol
     {
         if (timer == ThroughputTimer)
         {
-            (_isWatched, _judgedHeight) = (false, _ordered[0]);
+            _isThroughputTimerSet = false;
+            _lastTimedOutHeight = _ordered[0];
         }
 
+        // Either timer makes the master abandon its view.
         _instances[0].TimerExpired(0);
     }
 
-    /// <summary>True when what an instance has ordered is the decision: only what the master has.</summary>
+    /// <summary>
+    /// Returns true if an instance's ordering is the replica's decision, which holds only for the master.
+    /// </summary>
     protected virtual bool Counts(int instance, Decision decision) => instance == 0;
 
     private void OnPropagate(in ConsensusMessage message)
     {
         _propagated[message.From] = Math.Max(_propagated[message.From], message.Height);
         PropagateFirst();
-        ProposeWhatIsReady();
+        ProposePending();
     }
 
     private void PropagateFirst()
@@ -98,11 +111,11 @@ internal class RedundantBft : IConsensusProtocol
     private void Propagate(int height, int view)
     {
         _propagated[_settings.Index] = height;
-        _context.Broadcast(new(MessageKind.Propagate, height, view, default));
-        ProposeWhatIsReady();
+        _context.Broadcast(new ConsensusMessage(MessageKind.Propagate, height, view, Value: default));
+        ProposePending();
     }
 
-    private void ProposeWhatIsReady()
+    private void ProposePending()
     {
         foreach (var instance in _instances)
         {
@@ -119,32 +132,35 @@ internal class RedundantBft : IConsensusProtocol
         {
             _context.Commit(decision);
             _context.CancelTimer(ThroughputTimer);
-            _isWatched = false;
+            _isThroughputTimerSet = false;
             if (_ordered[0] < _settings.Heights)
             {
                 Propagate(_ordered[0], decision.View);
             }
         }
 
-        if (!_isWatched && _ordered[0] < _ordered.Max() && _judgedHeight < _ordered[0])
+        // Start the throughput timer when another instance is ahead of the master.
+        if (!_isThroughputTimerSet && _ordered[0] < _ordered.Max() && _lastTimedOutHeight < _ordered[0])
         {
-            _isWatched = true;
-            _context.SetTimer(ThroughputTimer, _settings.BaseTimeout.Scale(PatienceShare));
+            _isThroughputTimerSet = true;
+            _context.SetTimer(ThroughputTimer, _settings.BaseTimeout.Scale(CatchUpShare));
         }
     }
 
-    private void OnMasterMoved(int view)
+    private void OnMasterViewChange(int view)
     {
         for (var number = 1; number < _instances.Length; number++)
         {
             if (_ordered[number] < _settings.Heights)
             {
-                _instances[number].Follow(view);
+                _instances[number].JoinView(view);
             }
         }
     }
 
-    /// <summary>One instance: its leader is that of the master plus its number.</summary>
+    /// <summary>
+    /// One PBFT instance. Its leader's index is that of the master's leader plus the instance number.
+    /// </summary>
     private sealed class Instance(RedundantBft replica, int number, IReplicaApplication application) : Pbft(
         replica._settings with
         {
@@ -165,7 +181,7 @@ internal class RedundantBft : IConsensusProtocol
             }
         }
 
-        public void Follow(int view)
+        public void JoinView(int view)
         {
             if (view > View)
             {
@@ -189,7 +205,9 @@ internal class RedundantBft : IConsensusProtocol
         }
     }
 
-    /// <summary>What an instance can do: speak to its like, and have a timer if it is the master.</summary>
+    /// <summary>
+    /// The context of an instance. It tags messages with the instance number, and gives timers to the master only.
+    /// </summary>
     private sealed class InstanceContext(RedundantBft replica, int number) : IReplicaContext
     {
         public void Send(int receiver, in ConsensusMessage message) =>
@@ -200,7 +218,7 @@ internal class RedundantBft : IConsensusProtocol
             replica._context.Broadcast(message with { Instance = number });
             if (number == 0 && message.Kind == MessageKind.ViewChange)
             {
-                replica.OnMasterMoved(message.View);
+                replica.OnMasterViewChange(message.View);
             }
         }
 

@@ -1,12 +1,13 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Chained HotStuff that decides a block by two certificates in a row, its own and that of its child, in 5 hops instead of 7 (Gelashvili
-/// et al., "Jolteon and Ditto", FC 2022, Sec. 3).
+/// A variant of chained HotStuff that decides a block with two consecutive certificates, its own and its child's, in 5
+/// message delays instead of 7 (Gelashvili et al., "Jolteon and Ditto", FC 2022, Sec. 3).
 /// </summary>
 /// <remarks>
-/// A replica is locked on the last block whose certificate it has seen. A leader that does not know that block proposes in vain. The
-/// paper lets it prove its ignorance; here those who refuse show the certificate to all when they give up the view, as all do.
+/// A replica locks on the highest certified block that it has seen, and rejects proposals of a leader that does not
+/// know this block. In the paper, the leader instead proves which certificate is the highest that it has received. Here
+/// the rejecting replicas broadcast the certificate in their view-change messages.
 /// </remarks>
 internal sealed class TwoChainHotStuff(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     : ChainedHotStuff(settings, context, application)

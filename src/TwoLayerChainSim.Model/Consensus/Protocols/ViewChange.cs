@@ -2,36 +2,45 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <summary>A value that a quorum has prepared, with the proof.</summary>
+/// <summary>A value together with the certificate that a quorum has prepared it.</summary>
 public sealed record PreparedValue(VoteCertificate Certificate, Proposal Proposal)
 {
-    /// <summary>True when the certificate proves that the value was prepared at this height before <paramref name="view"/>.</summary>
+    /// <summary>
+    /// Returns true if the certificate proves that the value was prepared at this height before
+    /// <paramref name="view"/>.
+    /// </summary>
     public bool IsProved(int height, int view, ReplicaSettings settings) =>
         Certificate.Phase == VotePhase.Prepare && Certificate.Height == height && Certificate.View < view
         && Certificate.Value == Proposal.Value && Certificate.IsValid(settings.Quorum, settings.Signer);
 }
 
-/// <summary>The signed statement of a replica that gives up all views below <paramref name="View"/>.</summary>
+/// <summary>
+/// A replica's signed statement that it abandons all views below <paramref name="View"/> at one height.
+/// </summary>
 /// <remarks>
-/// Deviation: PBFT fetches the body of a prepared request separately; here it goes along by reference, and its size is
-/// charged where the new leader sends it out.
+/// PBFT fetches the body of a prepared request separately. Here it is included by reference, and its size is counted
+/// when the new leader proposes it.
 /// </remarks>
-/// <param name="Prepared">What it prepared in the highest view, if anything.</param>
+/// <param name="Prepared">The value that the sender prepared in the highest view; null if there is none.</param>
 public sealed record ViewChange(int Sender, int Height, int View, PreparedValue? Prepared, ulong Signature) : IMessageBody
 {
     /// <inheritdoc/>
     public long SizeBits => Prepared?.Certificate.SizeBits ?? 0;
 
-    /// <summary>The view change of a replica.</summary>
+    /// <summary>Creates the signer's view change.</summary>
     public static ViewChange Sign(VoteSigner signer, int height, int view, PreparedValue? prepared) =>
         new(signer.Replica, height, view, prepared, signer.Sign(Statement(height, view, prepared)));
 
-    /// <summary>True when the sender signed it and what it claims to have prepared is proved.</summary>
+    /// <summary>
+    /// Returns true if the sender's signature and the certificate of the prepared value, if any, are valid.
+    /// </summary>
     public bool IsValid(ReplicaSettings settings) =>
         settings.Signer.Verifies(Sender, Statement(Height, View, Prepared), Signature)
         && (Prepared is null || Prepared.IsProved(Height, View, settings));
 
-    /// <summary>The value prepared in the highest view that any of these reports; null when none reports one.</summary>
+    /// <summary>
+    /// Returns the value prepared in the highest view among the view changes; null if none reports a value.
+    /// </summary>
     public static PreparedValue? Highest(ImmutableArray<ViewChange> viewChanges) =>
         viewChanges.Select(change => change.Prepared).MaxBy(prepared => prepared?.Certificate.View ?? -1);
 
@@ -42,7 +51,7 @@ public sealed record ViewChange(int Sender, int Height, int View, PreparedValue?
     }
 }
 
-/// <summary>The opening of a view: the value and the view changes that justify it.</summary>
+/// <summary>The first proposal of a new view, with the view changes that justify its value.</summary>
 /// <param name="ViewChanges">View changes of a quorum, ascending by sender.</param>
 public sealed record NewView(int Height, int View, ImmutableArray<ViewChange> ViewChanges, Proposal Proposal)
     : IProposalBody
@@ -57,7 +66,9 @@ public sealed record NewView(int Height, int View, ImmutableArray<ViewChange> Vi
     /// <inheritdoc/>
     public IProposalBody Replace(Proposal proposal) => this with { Proposal = proposal };
 
-    /// <summary>True when a quorum of distinct, valid view changes for this view is attached.</summary>
+    /// <summary>
+    /// Returns true if valid view changes for this view from a quorum of distinct replicas are attached.
+    /// </summary>
     public bool HasQuorum(ReplicaSettings settings)
     {
         for (var i = 0; i < ViewChanges.Length; i++)
@@ -79,7 +90,9 @@ internal sealed class ViewChangeLog(int replicas)
 {
     private readonly ViewChange?[] _latest = new ViewChange?[replicas];
 
-    /// <summary>Records a view change unless its sender has already moved at least as far.</summary>
+    /// <summary>
+    /// Records a view change. Returns false if its sender has already announced the same or a later view.
+    /// </summary>
     public bool Add(ViewChange change)
     {
         if (_latest[change.Sender] is { } known && known.View >= change.View)
@@ -93,12 +106,12 @@ internal sealed class ViewChangeLog(int replicas)
 
     public void Clear() => Array.Clear(_latest);
 
-    /// <summary>The view that <paramref name="replica"/> has moved to, or -1.</summary>
+    /// <summary>Returns the latest view that a replica has announced; -1 if there is none.</summary>
     public int ViewOf(int replica) => _latest[replica]?.View ?? -1;
 
     public ViewChange? Of(int replica) => _latest[replica];
 
-    /// <summary>Number of replicas whose latest view change is for <paramref name="view"/>.</summary>
+    /// <summary>Counts the replicas whose latest view change is for <paramref name="view"/>.</summary>
     public int Count(int view)
     {
         var count = 0;
@@ -110,7 +123,7 @@ internal sealed class ViewChangeLog(int replicas)
         return count;
     }
 
-    /// <summary>Number of replicas whose latest view change is for a view below <paramref name="view"/>.</summary>
+    /// <summary>Counts the replicas whose latest view change is for a view below <paramref name="view"/>.</summary>
     public int CountBelow(int view)
     {
         var count = 0;
@@ -122,25 +135,26 @@ internal sealed class ViewChangeLog(int replicas)
         return count;
     }
 
-    /// <summary>The view changes for <paramref name="view"/>, ascending by sender.</summary>
+    /// <summary>Returns the view changes for <paramref name="view"/>, ascending by sender.</summary>
     public ImmutableArray<ViewChange> For(int view) => [.. _latest.Where(change => change?.View == view).Select(change => change!)];
 
     /// <summary>
-    /// The least view above <paramref name="view"/> among the latest view changes, when more than <paramref name="faults"/>
-    /// replicas are above it, so that a correct one is among them (Castro and Liskov, OSDI 1999, section 4.5.2).
+    /// Returns the lowest announced view above <paramref name="view"/> once more than <paramref name="faults"/>
+    /// replicas, and thus a correct one, are above it; otherwise null (Castro and Liskov, OSDI 1999, section 4.5.2).
     /// </summary>
     public int? ViewToJoin(int view, int faults)
     {
-        var (count, least) = (0, int.MaxValue);
+        var count = 0;
+        var lowestView = int.MaxValue;
         foreach (var change in _latest)
         {
             if (change?.View > view)
             {
                 count++;
-                least = Math.Min(least, change.View);
+                lowestView = Math.Min(lowestView, change.View);
             }
         }
 
-        return count > faults ? least : null;
+        return count > faults ? lowestView : null;
     }
 }

@@ -3,13 +3,14 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// What protocols with one leader a view have in common: heights decided one after the other, views within a height, the
-/// timer that ends a view, view changes, and decisions for replicas that have fallen behind.
+/// The base class of protocols with one leader per view. It manages heights (consecutive decisions), the views within a
+/// height, the view timer, view changes, and the catch-up of lagging replicas.
 /// </summary>
 /// <remarks>
-/// A replica that gives up a view tells all others of it, joins a later view that more than f others have moved to, and
-/// starts the timer of a view anew when a quorum waits for the same leader (Castro and Liskov, OSDI 1999, sections 4.4 and
-/// 4.5.2). The leader of a later view proposes without a request of the client, who would have repeated it by then.
+/// A replica that abandons a view broadcasts a view change. It joins a later view once more than f replicas have moved
+/// on, where f faults are tolerated. It restarts the view timer once a quorum waits for the same leader (Castro and
+/// Liskov, OSDI 1999, sections 4.4 and 4.5.2). The leader of a later view proposes without a client request, because
+/// the client would have repeated it by then.
 /// </remarks>
 public abstract partial class ViewReplica : IConsensusProtocol
 {
@@ -19,37 +20,44 @@ public abstract partial class ViewReplica : IConsensusProtocol
     private readonly DecisionLog _decisions;
     private readonly ViewChangeLog _viewChanges;
     private readonly MessageHandler _handle;
-    private bool _hasRepeated;
+    private bool _hasRepeatedViewChange;
     private bool _sawQuorumOfViewChanges;
     private bool _hasRequest;
 
-    /// <summary>A replica.</summary>
+    /// <summary>Initializes a replica; it acts only after <see cref="Start"/>.</summary>
     protected ViewReplica(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        (Settings, Context, Application) = (settings, context, application);
-        (_deferred, _decisions, _viewChanges) = (new(settings), new(settings, context), new(settings.Replicas));
-        (_handle, _hasRequest) = (Handle, !settings.HasClient);
+        Settings = settings;
+        Context = context;
+        Application = application;
+        _deferred = new DeferredMessages(settings);
+        _decisions = new DecisionLog(settings, context);
+        _viewChanges = new ViewChangeLog(settings.Replicas);
+        _handle = Handle;
+        _hasRequest = !settings.HasClient;
     }
 
-    /// <summary>What the replica knows from the start.</summary>
+    /// <summary>The replica's configuration.</summary>
     protected ReplicaSettings Settings { get; }
 
-    /// <summary>What the replica can do.</summary>
+    /// <summary>The context through which the replica sends messages, sets timers and announces decisions.</summary>
     protected IReplicaContext Context { get; }
 
-    /// <summary>What the replica decides about.</summary>
+    /// <summary>The application that creates and validates proposals.</summary>
     protected IReplicaApplication Application { get; }
 
     /// <summary>The height that is being decided, from 0.</summary>
     protected int Height => _decisions.Height;
 
-    /// <summary>The view, from 0.</summary>
+    /// <summary>The current view, from 0.</summary>
     protected int View { get; private set; }
 
     /// <summary>The view in which the height began.</summary>
     protected int StartView { get; private set; }
 
-    /// <summary>False from the moment at which the last view was given up until the leader of this one proposes.</summary>
+    /// <summary>
+    /// True if the current view is in normal operation; false from a view change until the new leader proposes.
+    /// </summary>
     protected bool IsOpen { get; private set; }
 
     /// <summary>The value of this height that was prepared in the highest view so far, as far as this replica knows.</summary>
@@ -83,36 +91,39 @@ public abstract partial class ViewReplica : IConsensusProtocol
     }
 
     /// <summary>
-    /// True when a replica that is ahead of others repeats its view change before it continues. Protocols need it in which replicas
-    /// may begin a height in different views, so that one may have a longer timer than the others in every view.
+    /// True if a replica that is ahead of others repeats its view change before it moves on. Protocols need this if
+    /// replicas may begin a height in different views, because one replica may then have a longer timeout than the
+    /// others in every view.
     /// </summary>
     protected virtual bool RepeatsViewChange => false;
 
-    /// <summary>Index of the leader of a view at the current height.</summary>
+    /// <summary>Returns the index of the leader of a view at the current height.</summary>
     protected virtual int LeaderOf(int view) => Settings.LeaderOf(view);
 
-    /// <summary>The view in which the height after a decision begins.</summary>
+    /// <summary>Returns the view in which the height after a decision begins.</summary>
     protected virtual int FirstViewAfter(Decision last) => 0;
 
-    /// <summary>Forgets what belongs to the height that has been decided.</summary>
+    /// <summary>Clears the protocol's state for the decided height.</summary>
     protected abstract void ForgetHeight();
 
-    /// <summary>Forgets what belongs to the view, after saving what a later view must know.</summary>
+    /// <summary>
+    /// Clears the protocol's state for the current view, after saving the state that later views need.
+    /// </summary>
     protected abstract void ForgetView();
 
-    /// <summary>The height has begun in an open view; only the leader of the first height may propose unasked.</summary>
+    /// <summary>Starts the protocol's work on a new height, whose first view is already open.</summary>
     protected abstract void BeginHeight();
 
-    /// <summary>The leader proposes in a view that no other has proposed in.</summary>
+    /// <summary>Proposes a value as leader of the height's first view.</summary>
     protected abstract void Propose();
 
-    /// <summary>The leader opens the view with the view changes of a quorum.</summary>
+    /// <summary>Proposes a value as leader of a new view, given the view changes of a quorum.</summary>
     protected abstract void OpenView(ImmutableArray<ViewChange> viewChanges);
 
-    /// <summary>Handles a message of this height that is special to the protocol.</summary>
+    /// <summary>Handles a protocol-specific message for the current height.</summary>
     protected abstract void OnProtocolMessage(in ConsensusMessage message);
 
-    /// <summary>A height has been decided, and the next one has not begun.</summary>
+    /// <summary>Handles a decision before the next height begins.</summary>
     protected virtual void OnDecided(Decision decision)
     {
     }
@@ -122,7 +133,9 @@ public abstract partial class ViewReplica : IConsensusProtocol
     {
     }
 
-    /// <summary>True when a message belongs to this view and the view is open; keeps it when that may come.</summary>
+    /// <summary>
+    /// Returns true if a message is for the current, open view. Defers a message for a view that is not yet open.
+    /// </summary>
     protected bool IsDue(in ConsensusMessage message)
     {
         if (message.View > View || (message.View == View && !IsOpen))
@@ -133,13 +146,16 @@ public abstract partial class ViewReplica : IConsensusProtocol
         return message.View == View && IsOpen;
     }
 
-    /// <summary>Keeps a message until the replica moves on.</summary>
+    /// <summary>Defers a message until the replica's state advances.</summary>
     protected void Postpone(in ConsensusMessage message) => _deferred.Add(message);
 
-    /// <summary>The replica has moved on within the view: what it kept is handled after the message at hand.</summary>
+    /// <summary>Schedules the deferred messages to be handled after the current message.</summary>
     protected void ResumePostponed() => _deferred.MarkDue();
 
-    /// <summary>The leader proposes; at the first height it waits for the request of the client, if there is one.</summary>
+    /// <summary>
+    /// Proposes if this replica leads. At the first height it does so only after the client's request, if there is a
+    /// client.
+    /// </summary>
     protected void ProposeIfAsked()
     {
         if (IsLeader && (_hasRequest || Height > 0))
@@ -148,7 +164,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
         }
     }
 
-    /// <summary>Begins the view as an open one: its leader has proposed, or needs no view changes to do so.</summary>
+    /// <summary>Enters a view in normal operation, because its leader has proposed or needs no view changes.</summary>
     protected void EnterView(int view)
     {
         LeaveViewFor(view);
@@ -165,11 +181,13 @@ public abstract partial class ViewReplica : IConsensusProtocol
         EnterHeight(FirstViewAfter(decision));
     }
 
-    /// <summary>True when the sender signed the vote that a message stands for.</summary>
+    /// <summary>Returns true if a message carries its sender's valid signature for a vote of the given phase.</summary>
     protected virtual bool IsSigned(VotePhase phase, in ConsensusMessage message) => Settings.Signer.Verifies(
         message.From, VoteSigner.Statement(phase, message.Height, message.View, message.Value), message.Signature);
 
-    /// <summary>The decision of this height that another replica tells and proves; null when it does not prove it.</summary>
+    /// <summary>
+    /// Returns the message's decision if it is for the current height and has a valid certificate; otherwise null.
+    /// </summary>
     /// <param name="message">A message of kind <see cref="MessageKind.Decision"/>.</param>
     protected virtual Decision? Proved(in ConsensusMessage message) => _decisions.Proved(message);
 
@@ -249,7 +267,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
         }
         else if (message.From == Settings.Replicas)
         {
-            // The client does not know who leads.
+            // Forward the request, because the client (index n) does not know the leader.
             Context.Send(LeaderOf(View), message);
         }
     }
@@ -273,7 +291,9 @@ public abstract partial class ViewReplica : IConsensusProtocol
     private void LeaveViewFor(int next)
     {
         ForgetView();
-        (View, _sawQuorumOfViewChanges, _hasRepeated) = (next, false, false);
+        View = next;
+        _sawQuorumOfViewChanges = false;
+        _hasRepeatedViewChange = false;
         _deferred.MarkDue();
     }
 

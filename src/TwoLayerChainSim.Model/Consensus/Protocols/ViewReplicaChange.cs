@@ -1,13 +1,16 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <content>Changing the view.</content>
+/// <content>
+/// The view change, which replaces a failed leader. A view is open once its leader has proposed; a height is the index
+/// of a decision.
+/// </content>
 public abstract partial class ViewReplica
 {
-    /// <summary>Moves to the next view and tells all others.</summary>
+    /// <summary>Moves to the next view and broadcasts the view change.</summary>
     protected void GiveUpView() => MoveTo(View + 1, tellAll: true);
 
-    /// <summary>Moves to a view that waits for its leader.</summary>
-    /// <param name="tellAll">True to tell all others; false to tell the leader only.</param>
+    /// <summary>Moves to a view, sends a view change, and waits for the view's leader.</summary>
+    /// <param name="tellAll">True to broadcast the view change; false to send it only to the leader.</param>
     protected void MoveTo(int view, bool tellAll)
     {
         LeaveViewFor(view);
@@ -17,35 +20,39 @@ public abstract partial class ViewReplica
         _viewChanges.Add(change);
         if (tellAll)
         {
-            Context.Broadcast(Message(change));
+            Context.Broadcast(ToMessage(change));
         }
         else if (!IsLeader)
         {
-            Context.Send(LeaderOf(view), Message(change));
+            Context.Send(LeaderOf(view), ToMessage(change));
         }
 
         OpenViewIfLeader();
     }
 
-    private static ConsensusMessage Message(ViewChange change) => new(
+    private static ConsensusMessage ToMessage(ViewChange change) => new(
         MessageKind.ViewChange, change.Height, change.View, change.Prepared?.Proposal.Value ?? default, change.Signature, change);
 
     /// <summary>
-    /// Gives up the view. When a correct replica is known to be in an earlier view, this one first repeats its view change, which
-    /// may have been lost, and waits twice as long: who always went on alone could stay a view ahead of all others for ever, when
-    /// liars help them to follow one view late. Deviation: in section 4.5.2 a backup waits for a quorum, however long.
+    /// Abandons the view after a timeout. If a correct replica is known to be in an earlier view, first repeats the
+    /// view change, which may have been lost, and waits for the next longer timeout.
     /// </summary>
+    /// <remarks>
+    /// Without the repetition, a replica could stay one view ahead forever while Byzantine replicas help the others to
+    /// follow one view late. In PBFT (Castro and Liskov 1999, section 4.5.2), a backup instead waits indefinitely for a
+    /// quorum.
+    /// </remarks>
     private void OnViewTimer()
     {
-        if (IsOpen || _hasRepeated || !RepeatsViewChange || _viewChanges.CountBelow(View) <= Settings.Faults)
+        if (IsOpen || _hasRepeatedViewChange || !RepeatsViewChange || _viewChanges.CountBelow(View) <= Settings.Faults)
         {
             GiveUpView();
             return;
         }
 
-        _hasRepeated = true;
+        _hasRepeatedViewChange = true;
         Context.SetTimer(ViewTimer, Settings.Timeout(View - StartView + 1));
-        Context.Broadcast(Message(_viewChanges.Of(Settings.Index)!));
+        Context.Broadcast(ToMessage(_viewChanges.Of(Settings.Index)!));
     }
 
     private void OnViewChange(in ConsensusMessage message)
@@ -65,7 +72,7 @@ public abstract partial class ViewReplica
         OpenViewIfLeader();
         if (!IsOpen && !_sawQuorumOfViewChanges && _viewChanges.Count(View) >= Settings.Quorum)
         {
-            // A quorum now waits for the same leader, so the time it is given starts here.
+            // A quorum now waits for the same leader, so the leader's timeout restarts.
             _sawQuorumOfViewChanges = true;
             SetTimer();
         }
@@ -81,7 +88,7 @@ public abstract partial class ViewReplica
         }
     }
 
-    /// <summary>Tells those who have already left the view of this decision.</summary>
+    /// <summary>Sends a decision to the replicas that have already left the view in which it was made.</summary>
     private void SendToViewChangers(Decision decision)
     {
         for (var replica = 0; replica < Settings.Replicas; replica++)

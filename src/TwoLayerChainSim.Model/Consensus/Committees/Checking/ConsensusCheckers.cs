@@ -4,43 +4,46 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
-/// <summary>
-/// Judges a run from outside, on every event: what was sent, delivered and decided, never what a replica believes. Agreement,
-/// validity, integrity, certificates made of votes that were really cast, promises of correct replicas, time and progress that
-/// never go back.
-/// </summary>
-/// <param name="replicas">Number of replicas. A lone replica sends nothing, so its values and votes cannot be seen.</param>
-/// <param name="isCorrect">Whether a replica follows the protocol; the decisions of others do not count.</param>
+/// <summary>An observer that checks the safety properties of a committee run after every event.</summary>
+/// <remarks>
+/// It uses only the messages and decisions that it observes, never the internal state of a replica. It checks
+/// agreement, validity, integrity, that certificates consist of votes that were actually cast, that correct replicas
+/// never contradict themselves, and that time, heights and views never go back. A height is the index of a decision; a
+/// view is one leader's attempt to reach it.
+/// </remarks>
+/// <param name="replicas">Number of replicas. A single replica sends nothing, so its votes cannot be observed.</param>
+/// <param name="quorum">Number of votes that a decision needs.</param>
+/// <param name="isCorrect">Tells whether a replica follows the protocol; decisions of the others are ignored.</param>
 public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> isCorrect) : ICommitteeObserver
 {
     private readonly bool[] _isCorrect = [.. Enumerable.Range(0, replicas).Select(isCorrect)];
     private readonly List<Digest> _decided = [];
     private readonly int[] _nextHeights = new int[replicas];
-    private readonly (int Height, int View)[] _places = new (int, int)[replicas];
+    private readonly (int Height, int View)[] _lastPositions = new (int, int)[replicas];
     private readonly HashSet<Digest> _proposed = [];
     private readonly HashSet<ulong> _votes = [];
     private readonly PrepareVotes _prepares = new(quorum);
     private readonly Promises _promises = new();
     private readonly List<Violation> _violations = [];
-    private ConsensusMessage _last;
+    private ConsensusMessage _lastSent;
     private SimTime _now;
 
-    /// <summary>Verifies the signatures of certificates, if given. Default none.</summary>
+    /// <summary>The verifier for the signatures of certificates; null (the default) skips that check.</summary>
     public VoteSigner? Verifier { get; init; }
 
-    /// <summary>Whether a value may be decided at all. Default any.</summary>
+    /// <summary>The predicate that every decided value must satisfy. The default accepts all values.</summary>
     public Func<Proposal, bool> IsAcceptable { get; init; } = _ => true;
 
-    /// <summary>What was noticed so far; empty for a run that is fine.</summary>
+    /// <summary>The violations found so far; empty for a correct run.</summary>
     public IReadOnlyList<Violation> Violations => _violations;
 
-    /// <summary>Messages sent, without copies that the network made.</summary>
+    /// <summary>Number of messages sent, excluding duplicates made by the network.</summary>
     public long SentCount { get; private set; }
 
-    /// <summary>Messages that arrived, copies included.</summary>
+    /// <summary>Number of messages delivered, including duplicates.</summary>
     public long DeliveredCount { get; private set; }
 
-    /// <summary>Messages lost.</summary>
+    /// <summary>Number of messages lost.</summary>
     public long DroppedCount { get; private set; }
 
     /// <inheritdoc/>
@@ -50,7 +53,7 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         CheckTime(now);
         if (message.From < replicas && message.Instance == 0 && !IsRepeated(message))
         {
-            _last = message;
+            _lastSent = message;
             CheckSent(message);
         }
     }
@@ -81,7 +84,8 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             return;
         }
 
-        var (height, value) = (decision.Height, decision.Proposal.Value);
+        var height = decision.Height;
+        var value = decision.Proposal.Value;
         if (height == _nextHeights[replica])
         {
             _nextHeights[replica]++;
@@ -103,8 +107,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         CheckCertificate(replica, decision);
     }
 
-    /// <summary>Checks that nothing was lost uncounted, at the end of a run in which nothing is under way any more.</summary>
-    /// <param name="sent">Messages sent, copies that the network made included.</param>
+    /// <summary>
+    /// Checks that every message was delivered or lost. Call it when no message is in flight any more.
+    /// </summary>
+    /// <param name="sent">Number of messages sent, including duplicates made by the network.</param>
     public void CheckConservation(long sent) => Check(
         sent == DeliveredCount + DroppedCount, "conservation", "messages vanish or appear",
         $"{sent} sent, {DeliveredCount} delivered, {DroppedCount} lost, none under way");
@@ -123,11 +129,12 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             _votes.Add(VoteKey(message.From, message.Height, message.View, message.Value, message.Signature));
         }
 
-        if (message.Body?.Certificate is { } shown && shown.Signers.IndexOf(message.From) is >= 0 and var own)
+        if (message.Body?.Certificate is { } certificate && certificate.Signers.Contains(message.From))
         {
-            // A leader to whom all votes go sends its own one to nobody, but shows it.
-            _votes.Add(VoteKey(message.From, shown.Height, shown.View, shown.Value, shown.Signatures[own]));
-            _prepares.Note(message.From, shown.Phase, shown.Height, shown.View, shown.Value);
+            // A leader that collects all votes never sends its own vote; it appears only in the leader's certificate.
+            var signature = certificate.Signatures[certificate.Signers.IndexOf(message.From)];
+            _votes.Add(VoteKey(message.From, certificate.Height, certificate.View, certificate.Value, signature));
+            _prepares.Note(message.From, certificate.Phase, certificate.Height, certificate.View, certificate.Value);
         }
 
         if (message.Kind.Vote() is { } phase)
@@ -143,11 +150,13 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         }
     }
 
-    /// <summary>True for a message of which the last one was a copy: a broadcast comes once for each receiver.</summary>
+    /// <summary>
+    /// Returns true if the message equals the previous one. A broadcast is reported once per receiver.
+    /// </summary>
     private bool IsRepeated(in ConsensusMessage message) =>
-        message.From == _last.From && message.Kind == _last.Kind && message.Height == _last.Height
-        && message.View == _last.View && message.Signature == _last.Signature && message.Value == _last.Value
-        && ReferenceEquals(message.Body, _last.Body);
+        message.From == _lastSent.From && message.Kind == _lastSent.Kind && message.Height == _lastSent.Height
+        && message.View == _lastSent.View && message.Signature == _lastSent.Signature && message.Value == _lastSent.Value
+        && ReferenceEquals(message.Body, _lastSent.Body);
 
     private static ulong VoteKey(int voter, int height, int view, in Digest value, ulong signature) => StableHash.Combine(
         StableHash.Combine(signature ^ (ulong)voter, value.Prefix), unchecked(((ulong)(uint)height << 32) | (uint)view));
@@ -166,11 +175,12 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         }
     }
 
-    /// <summary>No decision without a quorum of distinct replicas whose votes were really cast, counted here anew.</summary>
+    /// <summary>Checks that a decision has a quorum of distinct signers who actually cast their votes.</summary>
     private void CheckCertificate(int replica, Decision decision)
     {
         var certificate = decision.Certificate;
-        var (distinct, cast) = (0, 0);
+        var distinct = 0;
+        var cast = 0;
         for (var i = 0; i < certificate.Signers.Length; i++)
         {
             var signer = certificate.Signers[i];
@@ -197,21 +207,22 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             $"replica {replica}, height {decision.Height}");
     }
 
-    /// <summary>
-    /// True when the vote was sent by its signer. One that is not correct may give its vote to nobody but itself, so that only
-    /// its signature shows that it voted.
-    /// </summary>
-    private bool WasCast(VoteCertificate certificate, int i)
+    /// <summary>Returns true if the signer at a position of the certificate actually cast the vote.</summary>
+    private bool WasCast(VoteCertificate certificate, int position)
     {
-        var (signer, signature) = (certificate.Signers[i], certificate.Signatures[i]);
-        var isVisible = Verifier is null || _isCorrect[signer];
-        return isVisible
-            ? _votes.Contains(VoteKey(signer, certificate.Height, certificate.View, certificate.Value, signature))
-            : Verifier!.Verifies(
-                signer, VoteSigner.Statement(certificate.Phase, certificate.Height, certificate.View, certificate.Value), signature);
+        var signer = certificate.Signers[position];
+        var signature = certificate.Signatures[position];
+        if (Verifier is null || _isCorrect[signer])
+        {
+            return _votes.Contains(VoteKey(signer, certificate.Height, certificate.View, certificate.Value, signature));
+        }
+
+        // A faulty replica may vote without sending the vote, so only its signature proves that it voted.
+        var statement = VoteSigner.Statement(certificate.Phase, certificate.Height, certificate.View, certificate.Value);
+        return Verifier.Verifies(signer, statement, signature);
     }
 
-    /// <summary>What correct replicas say never contradicts what they have said.</summary>
+    /// <summary>Checks that a correct replica does not contradict earlier messages of correct replicas.</summary>
     private void CheckPromise(in ConsensusMessage message)
     {
         if (_promises.Problem(message) is { } problem)
@@ -222,7 +233,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         }
     }
 
-    /// <summary>A correct replica votes to prepare what the leader proposed, and to commit what a quorum has prepared.</summary>
+    /// <summary>
+    /// Checks that a prepare vote is for the leader's proposal, and a commit vote for a value that a quorum has
+    /// prepared.
+    /// </summary>
     private void CheckPrepared(in ConsensusMessage message)
     {
         if (_prepares.Problem(message) is { } clause)
@@ -233,10 +247,13 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     }
 
     /// <summary>
-    /// What a correct replica sends never goes back: neither the view at one height, nor the height unless the view is later,
-    /// in which another block may follow an earlier one. Answers to others do not count, nor do checkpoints and requests for
-    /// blocks, which tell of the past.
+    /// Checks that the messages of a correct replica never return to an earlier view of one height, or to an earlier
+    /// height.
     /// </summary>
+    /// <remarks>
+    /// An earlier height is allowed in a later view, which may rebuild on an earlier block. Replies, checkpoints and
+    /// messages that recover blocks are exempt because they refer to the past.
+    /// </remarks>
     private void CheckProgress(in ConsensusMessage message)
     {
         if (message.Kind is MessageKind.Decision or MessageKind.Reply or MessageKind.Checkpoint
@@ -245,17 +262,17 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             return;
         }
 
-        ref var place = ref _places[message.From];
-        if ((message.Height < place.Height && message.View <= place.View)
-            || (message.Height == place.Height && message.View < place.View))
+        ref var last = ref _lastPositions[message.From];
+        if ((message.Height < last.Height && message.View <= last.View)
+            || (message.Height == last.Height && message.View < last.View))
         {
             Report(
                 "progress", "a correct replica goes back",
-                $"replica {message.From} from height {place.Height}, view {place.View} to height {message.Height}, "
+                $"replica {message.From} from height {last.Height}, view {last.View} to height {message.Height}, "
                 + $"view {message.View}");
         }
 
-        place = (message.Height, message.View);
+        last = (message.Height, message.View);
     }
 
     private void CheckTime(SimTime now)
@@ -273,5 +290,6 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         }
     }
 
-    private void Report(string checker, string clause, string details) => _violations.Add(new(checker, clause, details));
+    private void Report(string checker, string clause, string details) =>
+        _violations.Add(new Violation(checker, clause, details));
 }

@@ -2,29 +2,33 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
-/// <summary>
-/// What correct replicas have said and must not contradict: each its own votes, all together who leads a term of Raft and what was
-/// decided up to a checkpoint.
-/// </summary>
+/// <summary>A record of the statements of correct replicas, used to detect contradictions.</summary>
+/// <remarks>
+/// A correct replica votes for one value per height, view and message kind. All correct replicas together have one
+/// leader per Raft term and one state digest per checkpoint.
+/// </remarks>
 internal sealed class Promises
 {
     private readonly Dictionary<ulong, Digest> _votes = [];
     private readonly Dictionary<int, int> _leaders = [];
     private readonly Dictionary<int, Digest> _states = [];
 
-    /// <summary>Checker and clause that a message of a correct replica breaks; null when it contradicts nothing.</summary>
+    /// <summary>
+    /// Records a message of a correct replica. Returns the checker name and the rule that it violates, or null if it
+    /// contradicts nothing.
+    /// </summary>
     public (string Checker, string Clause)? Problem(in ConsensusMessage message) => message.Kind switch
     {
-        MessageKind.AppendEntries when !Holds(_leaders, message.View, message.From) => ("election", "two correct replicas lead one term"),
-        MessageKind.Checkpoint when !Holds(_states, message.Height, message.Value) =>
+        MessageKind.AppendEntries when !TryRecord(_leaders, message.View, message.From) => ("election", "two correct replicas lead one term"),
+        MessageKind.Checkpoint when !TryRecord(_states, message.Height, message.Value) =>
             ("checkpoint", "correct replicas tell two states at one height"),
-        _ when message.Kind.Vote() is not null && !Holds(_votes, Key(message), message.Value) =>
+        _ when message.Kind.Vote() is not null && !TryRecord(_votes, Key(message), message.Value) =>
             ("promise", "a correct replica votes for two values in one view"),
         _ => null,
     };
 
-    /// <summary>Notes a statement, unless there is another one about the same.</summary>
-    private static bool Holds<TKey, TValue>(Dictionary<TKey, TValue> statements, TKey key, TValue value)
+    /// <summary>Records a statement. Returns false if a different one is already recorded under the key.</summary>
+    private static bool TryRecord<TKey, TValue>(Dictionary<TKey, TValue> statements, TKey key, TValue value)
         where TKey : notnull
         where TValue : IEquatable<TValue> =>
         statements.TryAdd(key, value) || statements[key].Equals(value);
@@ -34,24 +38,32 @@ internal sealed class Promises
 }
 
 /// <summary>
-/// Proposals and prepare votes as they were sent (a proposal is a vote too), to tell whether the votes of correct replicas follow
-/// from them: a prepare vote from the proposal of the leader, whoever that is, and a later vote from the prepare votes of a quorum.
+/// A record of the proposals and prepare votes sent, used to check that the votes of correct replicas are justified.
 /// </summary>
+/// <remarks>
+/// A prepare vote must be for a proposal of the view's leader. A pre-commit or commit vote needs the prepare votes of a
+/// quorum. A proposal counts as its sender's prepare vote. The checker does not know the leader: it requires that at
+/// least one replica proposed every value for which correct replicas voted in the view.
+/// </remarks>
 internal sealed class PrepareVotes(int quorum)
 {
     private readonly HashSet<ulong> _votes = [];
     private readonly Dictionary<ulong, int> _counts = [];
-    private readonly Dictionary<ulong, ulong> _proposers = [];
-    private readonly Dictionary<(int Height, int View), ulong> _leaders = [];
 
-    /// <summary>Notes who proposes a value.</summary>
+    /// <summary>Bit set of the replicas that proposed a value, by hash of height, view and value.</summary>
+    private readonly Dictionary<ulong, ulong> _proposers = [];
+
+    /// <summary>Bit set of the replicas that may still be the leader of a view.</summary>
+    private readonly Dictionary<(int Height, int View), ulong> _leaderCandidates = [];
+
+    /// <summary>Records the sender of a proposal.</summary>
     public void NoteProposal(in ConsensusMessage message)
     {
         var key = Key(message.Height, message.View, message.Value);
         _proposers[key] = _proposers.GetValueOrDefault(key) | Bit(message.From);
     }
 
-    /// <summary>Notes a vote; only the first prepare vote of a replica for a value counts.</summary>
+    /// <summary>Records a vote. Only the first prepare vote of a replica for a value counts.</summary>
     public void Note(int voter, VotePhase phase, int height, int view, in Digest value)
     {
         var key = Key(height, view, value);
@@ -61,7 +73,9 @@ internal sealed class PrepareVotes(int quorum)
         }
     }
 
-    /// <summary>Why a correct replica should not have sent a vote; null for a vote that follows, and for what is no vote.</summary>
+    /// <summary>
+    /// Returns the rule that a correct replica's vote violates; null for a justified vote or another message.
+    /// </summary>
     public string? Problem(in ConsensusMessage message)
     {
         var key = Key(message.Height, message.View, message.Value);
@@ -69,20 +83,27 @@ internal sealed class PrepareVotes(int quorum)
         {
             MessageKind.PreCommit or MessageKind.Commit when _counts.GetValueOrDefault(key) < quorum =>
                 "a correct replica votes to commit what no quorum has prepared",
-            MessageKind.Prepare when !Follows(message, _proposers.GetValueOrDefault(key)) =>
+            MessageKind.Prepare when !NarrowLeaderCandidates(message, _proposers.GetValueOrDefault(key)) =>
                 "correct replicas follow two leaders in one view",
             _ => null,
         };
     }
 
-    /// <summary>False when nobody is left who may be the leader whose proposals correct replicas vote for in this view.</summary>
-    private bool Follows(in ConsensusMessage message, ulong proposers)
+    /// <summary>
+    /// Keeps only the leader candidates that proposed the value voted for. Returns false if none remains.
+    /// </summary>
+    private bool NarrowLeaderCandidates(in ConsensusMessage message, ulong proposers)
     {
-        var place = (message.Height, message.View);
-        return (_leaders[place] = _leaders.GetValueOrDefault(place, ulong.MaxValue) & proposers) != 0;
+        var key = (message.Height, message.View);
+        var candidates = _leaderCandidates.GetValueOrDefault(key, ulong.MaxValue) & proposers;
+        _leaderCandidates[key] = candidates;
+        return candidates != 0;
     }
 
-    /// <summary>Replicas from the 65th on share bits: that can only hide a violation.</summary>
+    /// <summary>
+    /// Returns a replica's bit. Beyond 64 replicas bits are shared, which can hide a violation but never cause a false
+    /// one.
+    /// </summary>
     private static ulong Bit(int replica) => 1UL << (replica % 64);
 
     private static ulong Key(int height, int view, in Digest value) =>

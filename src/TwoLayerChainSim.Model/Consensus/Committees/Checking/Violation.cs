@@ -1,10 +1,11 @@
 namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
-/// <summary>Something that must not happen and did.</summary>
-/// <param name="Checker">Name of the checker that noticed it, one word.</param>
-/// <param name="Clause">The rule that is broken, without the numbers of the run, so that equal faults have equal words.</param>
+/// <summary>A violation of a safety or liveness property, found by a checker.</summary>
+/// <param name="Checker">One-word name of the checker that found it, e.g. "agreement".</param>
+/// <param name="Clause">The violated rule, without run-specific numbers, so that equal bugs have equal text.</param>
+/// <param name="Details">The replicas, heights and values involved.</param>
 public readonly record struct Violation(string Checker, string Clause, string Details)
 {
-    /// <summary>Checker, clause and details in one line.</summary>
+    /// <summary>Returns the checker, the clause and the details in one line.</summary>
     public override string ToString() => $"{Checker}: {Clause}: {Details}";
 }

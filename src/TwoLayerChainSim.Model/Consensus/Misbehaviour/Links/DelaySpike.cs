@@ -2,9 +2,12 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Makes every message take longer.</summary>
+/// <summary>The network fault "delay-spike", which adds a fixed delay to every message on the affected links.</summary>
 internal static class DelaySpike
 {
     public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
-        "delay-spike", "Adds the given delay to consensus messages", ["delay"], (fault, _) => new(MessageFate.Hold, fault.Delay));
+        name: "delay-spike",
+        meaning: "Adds the given delay to consensus messages",
+        needs: ["delay"],
+        (fault, _) => new MessageVerdict(MessageFate.Hold, fault.Delay));
 }

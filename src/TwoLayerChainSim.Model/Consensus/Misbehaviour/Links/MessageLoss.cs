@@ -2,10 +2,12 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Loses each message with a probability, independently.</summary>
+/// <summary>The network fault "loss", which drops each message independently with a given probability.</summary>
 internal static class MessageLoss
 {
     public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
-        "loss", "Drops consensus messages with the given probability", ["probability"],
+        name: "loss",
+        meaning: "Drops consensus messages with the given probability",
+        needs: ["probability"],
         (fault, stream) => stream.NextDouble() < fault.Probability ? MessageVerdict.Drop : MessageVerdict.Pass);
 }

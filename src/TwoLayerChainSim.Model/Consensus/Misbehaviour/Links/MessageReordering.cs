@@ -2,17 +2,23 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Holds each message with a probability, so that later ones overtake it.</summary>
+/// <summary>The network fault "reordering", which randomly delays messages so that later ones overtake them.</summary>
 internal static class MessageReordering
 {
     public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
-        "reordering", "Holds consensus messages for up to delay with the given probability, so that others overtake them",
-        ["probability", "delay"], (fault, stream) => Draw(MessageFate.Hold, fault, stream));
+        name: "reordering",
+        meaning: "Holds consensus messages for up to delay with the given probability, so that others overtake them",
+        needs: ["probability", "delay"],
+        (fault, stream) => Draw(MessageFate.Hold, fault, stream));
 
-    /// <summary>With the probability of a fault its fate and a part of its delay; else nothing.</summary>
+    /// <summary>
+    /// Draws a verdict: with the fault's probability, the given fate and a uniform delay up to the fault's delay;
+    /// otherwise pass.
+    /// </summary>
     public static MessageVerdict Draw(MessageFate fate, FaultSpec fault, RandomStream stream)
     {
-        var (chance, share) = (stream.NextDouble(), stream.NextDouble());
-        return chance < fault.Probability ? new(fate, fault.Delay.Scale(share)) : MessageVerdict.Pass;
+        var chance = stream.NextDouble();
+        var share = stream.NextDouble();
+        return chance < fault.Probability ? new MessageVerdict(fate, fault.Delay.Scale(share)) : MessageVerdict.Pass;
     }
 }

@@ -2,26 +2,32 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Loses every message between those chosen and the others; it heals at the end of its time.</summary>
+/// <summary>
+/// The network fault "partition", which drops all messages between the victims and the other replicas until the fault
+/// ends.
+/// </summary>
 internal static class NetworkPartition
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "partition", "Cuts consensus messages between the chosen nodes and the rest; with one-way, only those they send",
         "[P] network partition that heals")
     {
-        Apply = Hit,
+        Apply = ApplyFault,
         Takes = ["one-way"],
     };
 
-    private static void Hit(FaultScene scene)
+    private static void ApplyFault(FaultScene scene)
     {
-        var (chosen, members, oneWay) = (scene.Replicas, scene.Members, scene.Fault.OneWay);
+        var victims = scene.Replicas;
         scene.Judge((from, receiver) =>
-            chosen.Contains(from) != chosen.Contains(receiver) && (chosen.Contains(from) || !oneWay)
-                ? MessageVerdict.Drop : MessageVerdict.Pass);
+        {
+            var crossesPartition = victims.Contains(from) != victims.Contains(receiver);
+            var isBlockedDirection = victims.Contains(from) || !scene.Fault.OneWay;
+            return crossesPartition && isBlockedDirection ? MessageVerdict.Drop : MessageVerdict.Pass;
+        });
 
-        // Nobody can wait for the smaller side.
-        scene.GiveUp(
-            2 * chosen.Length <= members ? chosen : Enumerable.Range(0, members).Except(chosen), scene.Fault.Window.Start);
+        // The smaller side cannot reach a quorum, so the run does not wait for it.
+        var smallerSide = 2 * victims.Length <= scene.Members ? victims : Enumerable.Range(0, scene.Members).Except(victims);
+        scene.GiveUp(smallerSide, scene.Fault.Window.Start);
     }
 }

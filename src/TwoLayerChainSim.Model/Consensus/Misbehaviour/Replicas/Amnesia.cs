@@ -1,9 +1,12 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>A replica that was down and begins anew without any memory: it may contradict what it said before.</summary>
+/// <summary>
+/// The misbehaviour "amnesia": a replica crashes and restarts without its state, so it may contradict its earlier
+/// messages.
+/// </summary>
 public static class Amnesia
 {
-    /// <summary>The misbehaviour.</summary>
+    /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
         "amnesia", "Crashes and restarts with no memory", MisbehaviourEntry.Byzantine,
         scene => CrashedReplica.Of(scene.Fault, forgets: true));

@@ -2,24 +2,22 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>
-/// Is down for a time and then continues with the state it had, as if it wrote everything to disk. What arrives while it is
-/// down is lost, and a timer that runs out starts anew when it is up again.
-/// </summary>
-/// <param name="window">When it is down; it is up again at the end.</param>
-/// <param name="pauses">
-/// True for a replica that only stands still: what arrives waits for the end, and a timer that runs out does so at the end.
-/// </param>
+/// <summary>A replica that is down for a period and then resumes with its state, as if it had stable storage.</summary>
+/// <remarks>
+/// Messages that arrive during the outage are lost. A timer that expires during it restarts at recovery.
+/// </remarks>
+/// <param name="window">The period of the outage.</param>
+/// <param name="pauses">True to deliver the outage's messages and timer expiries at recovery instead.</param>
 public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IReplicaFault
 {
-    /// <summary>Works until it stops for good.</summary>
+    /// <summary>Creates a replica that crashes permanently.</summary>
     /// <param name="after">Time from the start of the run to the crash; 0 for a replica that is down from the start.</param>
     public CrashedReplica(SimDuration after)
         : this(FaultWindow.From(SimTime.Zero + after))
     {
     }
 
-    /// <summary>The misbehaviour.</summary>
+    /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
         "crash", "Crashes and later resumes with its state; with pause, messages wait instead of being lost",
         "[P] crash and recovery with stable storage", scene => Of(scene.Fault, forgets: false))
@@ -32,14 +30,16 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
         Takes = ["pause"],
     };
 
+    /// <summary>Number of inputs after which the outage begins; 0 if unused.</summary>
     private int AfterInputs { get; init; }
 
+    /// <summary>Number of sent messages after which the outage begins; 0 if unused.</summary>
     private int AfterOutputs { get; init; }
 
     private bool Forgets { get; init; }
 
-    /// <summary>The outage that a fault describes.</summary>
-    /// <param name="forgets">True when the replica begins anew without any memory.</param>
+    /// <summary>Creates the outage that a fault describes.</summary>
+    /// <param name="forgets">True if the replica restarts without its state.</param>
     internal static CrashedReplica Of(FaultSpec fault, bool forgets) => new(fault.Window, fault.Pauses)
     {
         AfterInputs = fault.AfterInputs,
@@ -48,19 +48,21 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
     };
 
     /// <inheritdoc/>
-    public IConsensusProtocol Build(ReplicaParts parts) => new Machine(parts, new(parts, this, window), this, window, pauses);
+    public IConsensusProtocol Build(ReplicaParts parts) =>
+        new Machine(parts, new Context(parts, this, window), this, window, pauses);
 
-    /// <summary>
-    /// What it can do: nothing while it is down. Remembers how each timer was set last, and sets none that would run out when the
-    /// replica is down for good.
-    /// </summary>
+    /// <summary>The replica's context, which suppresses its output during the outage and records its timers.</summary>
+    /// <remarks>
+    /// A timer's generation counts how often it was set or cancelled. Timers that would expire after a permanent crash
+    /// are not set.
+    /// </remarks>
     private sealed class Context(ReplicaParts parts, CrashedReplica fault, FaultWindow window) : ReplicaContextDecorator(parts.Context)
     {
-        private readonly Dictionary<int, (SimDuration? Delay, int Setting)> _timers = [];
+        private readonly Dictionary<int, (SimDuration? Delay, int Generation)> _timers = [];
         private int _inputs;
         private int _outputs;
 
-        public bool IsDown => HasBegun(parts.Simulator.Now) && parts.Simulator.Now < window.End;
+        public bool IsDown => HasOutageBegun(parts.Simulator.Now) && parts.Simulator.Now < window.End;
 
         public void CountInput() => _inputs++;
 
@@ -100,8 +102,8 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
 
         public override void SetTimer(int timer, SimDuration delay)
         {
-            _timers[timer] = (delay, Setting(timer) + 1);
-            if (window.End == FaultWindow.Never && HasBegun(parts.Simulator.Now + delay))
+            _timers[timer] = (delay, Generation(timer) + 1);
+            if (window.End == FaultWindow.Never && HasOutageBegun(parts.Simulator.Now + delay))
             {
                 base.CancelTimer(timer);
             }
@@ -113,21 +115,30 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
 
         public override void CancelTimer(int timer)
         {
-            _timers[timer] = (null, Setting(timer) + 1);
+            _timers[timer] = (null, Generation(timer) + 1);
             base.CancelTimer(timer);
         }
 
-        public int Setting(int timer) => _timers.GetValueOrDefault(timer).Setting;
+        public int Generation(int timer) => _timers.GetValueOrDefault(timer).Generation;
 
         public void Restart(int timer) => SetTimer(timer, _timers[timer].Delay!.Value);
 
         public void CancelAll() => _timers.Keys.ToList().ForEach(CancelTimer);
 
-        private bool HasBegun(SimTime at) => fault.AfterInputs > 0 ? _inputs > fault.AfterInputs
-            : fault.AfterOutputs > 0 ? _outputs > fault.AfterOutputs
-            : at >= window.Start;
+        private bool HasOutageBegun(SimTime time)
+        {
+            if (fault.AfterInputs > 0)
+            {
+                return _inputs > fault.AfterInputs;
+            }
+
+            return fault.AfterOutputs > 0 ? _outputs > fault.AfterOutputs : time >= window.Start;
+        }
     }
 
+    /// <summary>
+    /// The wrapper of the protocol's state machine that drops or postpones its inputs during the outage.
+    /// </summary>
     private sealed class Machine(ReplicaParts parts, Context context, CrashedReplica fault, FaultWindow window, bool pauses)
         : IConsensusProtocol
     {
@@ -140,7 +151,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
         {
             if (fault.Forgets && window.End > parts.Simulator.Now && window.End < FaultWindow.Never)
             {
-                parts.Simulator.After(window.End - parts.Simulator.Now, BeginAnew);
+                parts.Simulator.After(window.End - parts.Simulator.Now, RestartWithoutState);
             }
 
             if (IsUp)
@@ -176,10 +187,11 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
                 return;
             }
 
-            var setting = context.Setting(timer);
+            var generation = context.Generation(timer);
             Postpone(() =>
             {
-                if (context.Setting(timer) != setting)
+                // Ignore the expiry if the timer was set again or cancelled in the meantime.
+                if (context.Generation(timer) != generation)
                 {
                     return;
                 }
@@ -217,7 +229,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
             }
         }
 
-        private void BeginAnew()
+        private void RestartWithoutState()
         {
             context.CancelAll();
             _inner = parts.BuildWith(context);

@@ -2,9 +2,10 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Sends its proposals late, but otherwise does what the protocol says.</summary>
-/// <param name="delay">How late; 0 is the same as no fault.</param>
-/// <param name="everything">True when it sends all its messages late.</param>
+/// <summary>A replica that sends its proposals late but otherwise follows the protocol.</summary>
+/// <param name="delay">The delay; zero is the same as no fault.</param>
+/// <param name="window">The period in which the fault is active.</param>
+/// <param name="everything">True to delay all messages, not only proposals.</param>
 internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool everything = false) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(

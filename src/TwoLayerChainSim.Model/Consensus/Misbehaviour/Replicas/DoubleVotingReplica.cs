@@ -2,11 +2,12 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>
-/// Byzantine: votes twice wherever it votes, for the value and against it, each half of the replicas getting another of the
-/// two first. Against means for the other value of a proposal of its coalition, else for one that nobody proposed.
-/// </summary>
-/// <param name="coalition">Who acts together; this replica joins it.</param>
+/// <summary>A Byzantine replica that casts every vote twice, for two conflicting values.</summary>
+/// <remarks>
+/// The conflicting value is the other value of an equivocation by its coalition, or else a value that nobody proposed.
+/// The two halves of the committee receive the votes in opposite order.
+/// </remarks>
+/// <param name="coalition">The colluding replicas, which this replica joins.</param>
 internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow window) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
@@ -30,12 +31,13 @@ internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow windo
             return;
         }
 
-        var (first, second) = coalition.Halves(message.Value) ?? (message.Value, WrongProposal.Spoil(new(message.Value, 0)).Value);
-        foreach (var one in outbox.Each(receiver))
+        var (first, second) = coalition.Halves(message.Value)
+            ?? (message.Value, WrongProposal.Spoil(new Proposal(message.Value, SizeBits: 0)).Value);
+        foreach (var recipient in outbox.Each(receiver))
         {
-            var (sooner, later) = coalition.IsInSecondHalf(one) ? (second, first) : (first, second);
-            outbox.Pass(one, outbox.Signer.Restate(message, sooner));
-            outbox.Pass(one, outbox.Signer.Restate(message, later));
+            var (sooner, later) = coalition.IsInSecondHalf(recipient) ? (second, first) : (first, second);
+            outbox.Pass(recipient, outbox.Signer.Restate(message, sooner));
+            outbox.Pass(recipient, outbox.Signer.Restate(message, later));
         }
     }
 }

@@ -3,13 +3,16 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
-/// Byzantine: when it leads, it proposes one value to one half of the replicas and another to the other half, both properly
-/// signed; it votes for each with the half that knows it. The members of a coalition do so for each other.
+/// A Byzantine replica that, as leader, sends a different signed proposal to each half of the committee.
 /// </summary>
-/// <param name="other">What the second half is told instead of a proposal.</param>
+/// <remarks>
+/// Every member of the coalition then sends each half a vote for the value that this half has received.
+/// </remarks>
+/// <param name="coalition">The colluding replicas, which this replica joins.</param>
+/// <param name="other">Derives the second half's proposal from the original one.</param>
 public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Proposal> other, FaultWindow window) : TamperingReplica(window)
 {
-    /// <summary>The misbehaviour.</summary>
+    /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
         "equivocating-leader", "As leader, proposes a different valid block to each half; its accomplices vote for both",
         MisbehaviourEntry.Byzantine,
@@ -29,14 +32,15 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
     /// <inheritdoc/>
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        var (first, second) = Halves(outbox, message);
-        foreach (var one in outbox.Each(receiver))
+        var (first, second) = CreateVersions(outbox, message);
+        foreach (var recipient in outbox.Each(receiver))
         {
-            outbox.Pass(one, coalition.IsInSecondHalf(one) ? second : first);
+            outbox.Pass(recipient, coalition.IsInSecondHalf(recipient) ? second : first);
         }
     }
 
-    private (ConsensusMessage First, ConsensusMessage Second) Halves(Outbox outbox, in ConsensusMessage message)
+    /// <summary>Returns the versions of a message for the two halves, each signed by this replica.</summary>
+    private (ConsensusMessage First, ConsensusMessage Second) CreateVersions(Outbox outbox, in ConsensusMessage message)
     {
         if (message.Body is IProposalBody body)
         {

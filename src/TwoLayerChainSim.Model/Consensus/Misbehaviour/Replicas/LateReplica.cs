@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>A replica that sends everything late.</summary>
+/// <summary>The misbehaviour "late": a replica sends all its messages with a fixed delay.</summary>
 internal static class LateReplica
 {
     public static MisbehaviourEntry Entry { get; } = new(

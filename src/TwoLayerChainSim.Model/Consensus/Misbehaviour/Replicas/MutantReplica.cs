@@ -3,14 +3,17 @@ using TwoLayerChainSim.Model.Consensus.Protocols;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>
-/// Runs changed code of the protocol. Variants: 0 a quorum of one, 1 a quorum that is one too small, 2 a short timer, 3 itself as
-/// the first leader; from 4 on it proposes what it likes in every view, and the even ones hide what they have prepared.
-/// </summary>
-/// <param name="window">When its messages are changed; its numbers always are.</param>
+/// <summary>A Byzantine replica that runs a modified protocol.</summary>
+/// <remarks>
+/// Variants 0 to 3 change its settings: a quorum of one, a quorum that is one too small, a short timeout, or itself as
+/// first leader. Variants 4 and above propose its own value after a view change, ignoring the prepared value. The even
+/// ones among them also omit the prepared value from their view-change messages.
+/// </remarks>
+/// <param name="window">The period in which its messages are changed. Its settings are changed throughout.</param>
 internal sealed class MutantReplica(FaultWindow window, int variant) : TamperingReplica(window)
 {
-    private const int Impatience = 16;
+    private const int TimeoutDivisor = 16;
+    private const int FirstMessageVariant = 4;
 
     public static MisbehaviourEntry Entry { get; } = new(
         "mutant", "Runs changed code: variants 0 to 3 count or wait wrongly, 4 to 7 ignore what was prepared",
@@ -29,7 +32,10 @@ internal sealed class MutantReplica(FaultWindow window, int variant) : Tampering
             {
                 0 => settings with { Quorum = 1 },
                 1 => settings with { Quorum = Math.Max(1, settings.Quorum - 1), Faults = 0 },
-                2 => settings with { BaseTimeout = new(Math.Max(1, settings.BaseTimeout.Nanoseconds / Impatience)) },
+                2 => settings with
+                {
+                    BaseTimeout = new SimDuration(Math.Max(1, settings.BaseTimeout.Nanoseconds / TimeoutDivisor)),
+                },
                 3 => settings with { FirstLeader = settings.Index },
                 _ => settings,
             },
@@ -38,16 +44,20 @@ internal sealed class MutantReplica(FaultWindow window, int variant) : Tampering
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        if (variant >= 4 && variant % 2 == 0 && message.Body is ViewChange change)
+        var changesMessages = variant >= FirstMessageVariant;
+        if (changesMessages && variant % 2 == 0 && message.Body is ViewChange change)
         {
             var forgetful = ViewChange.Sign(outbox.Signer, change.Height, change.View, null);
             outbox.Pass(receiver, message with { Value = default, Signature = forgetful.Signature, Body = forgetful });
         }
+        else if (changesMessages && message.Body is IProposalBody body && message.View > 0)
+        {
+            var ownProposal = outbox.Parts.Application.Propose(message.Height);
+            outbox.Pass(receiver, outbox.Signer.Restate(message, body.Replace(ownProposal)));
+        }
         else
         {
-            outbox.Pass(receiver, variant >= 4 && message.Body is IProposalBody body && message.View > 0
-                ? outbox.Signer.Restate(message, body.Replace(outbox.Parts.Application.Propose(message.Height)))
-                : message);
+            outbox.Pass(receiver, message);
         }
     }
 }

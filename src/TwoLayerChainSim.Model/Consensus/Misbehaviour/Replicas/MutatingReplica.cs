@@ -1,9 +1,12 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Changes fields of some messages, for each receiver by itself, and signs what it then says.</summary>
+/// <summary>
+/// A Byzantine replica that corrupts one field of some messages, independently per receiver, and signs the result.
+/// </summary>
 internal sealed class MutatingReplica(FaultWindow window, ulong seed) : TamperingReplica(window)
 {
-    private const int OneIn = 4;
+    /// <summary>Mean number of messages per corrupted message.</summary>
+    private const int MessagesPerMutation = 4;
 
     public static MisbehaviourEntry Entry { get; } = new(
         "mutate", "Corrupts one message in four: a view or height off by one, another value or kind, or no body",
@@ -14,21 +17,25 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        foreach (var one in outbox.Each(receiver))
+        foreach (var recipient in outbox.Each(receiver))
         {
             var draw = outbox.Draw(seed);
-            outbox.Pass(one, draw % OneIn == 0 ? outbox.Signer.Restate(message, Mutated(message, StableHash.Mix(draw))) : message);
+            var sent = draw % MessagesPerMutation == 0
+                ? outbox.Signer.Restate(message, Mutate(message, StableHash.Mix(draw)))
+                : message;
+            outbox.Pass(recipient, sent);
         }
     }
 
-    private static ConsensusMessage Mutated(in ConsensusMessage message, ulong draw)
+    private static ConsensusMessage Mutate(in ConsensusMessage message, ulong draw)
     {
+        // The lowest bit of the draw chooses the direction; the other bits choose the field.
         var step = (draw & 1) == 0 ? 1 : -1;
         return ((draw >> 1) % 5) switch
         {
             0 => message with { View = Math.Max(0, message.View + step) },
             1 => message with { Height = Math.Max(0, message.Height + step) },
-            2 => message with { Value = WrongProposal.Spoil(new(message.Value, 0)).Value },
+            2 => message with { Value = WrongProposal.Spoil(new Proposal(message.Value, SizeBits: 0)).Value },
             3 => message with { Kind = message.Kind == MessageKind.Prepare ? MessageKind.Commit : MessageKind.Prepare },
             _ => message with { Body = null },
         };

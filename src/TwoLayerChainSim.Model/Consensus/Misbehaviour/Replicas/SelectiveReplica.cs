@@ -1,25 +1,25 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Leaves out half of the receivers: always the same ones, or others for each message.</summary>
-/// <param name="anew">True to choose for each message.</param>
-internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool anew) : TamperingReplica(window)
+/// <summary>A Byzantine replica that sends each message to only a pseudorandom half of its receivers.</summary>
+/// <param name="choosesPerMessage">True to choose a new half for each message; false to keep the same half.</param>
+internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool choosesPerMessage) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "selective", "Ignores half of its receivers: always the same half, or a new one each time with an odd variant",
         MisbehaviourEntry.Byzantine,
-        scene => new SelectiveReplica(scene.Fault.Window, scene.Seed, anew: scene.Fault.Variant % 2 != 0))
+        scene => new SelectiveReplica(scene.Fault.Window, scene.Seed, choosesPerMessage: scene.Fault.Variant % 2 != 0))
     {
         Takes = ["variant"],
     };
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        foreach (var one in outbox.Each(receiver))
+        foreach (var recipient in outbox.Each(receiver))
         {
-            var choice = anew ? outbox.Draw(seed) : StableHash.Combine(seed, (ulong)one);
+            var choice = choosesPerMessage ? outbox.Draw(seed) : StableHash.Combine(seed, (ulong)recipient);
             if (choice % 2 == 0)
             {
-                outbox.Pass(one, message);
+                outbox.Pass(recipient, message);
             }
         }
     }

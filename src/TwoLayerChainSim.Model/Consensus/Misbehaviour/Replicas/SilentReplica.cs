@@ -1,9 +1,9 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Sends nothing, although it listens.</summary>
+/// <summary>A replica that receives messages but sends none while the fault is active.</summary>
 public sealed class SilentReplica(FaultWindow window) : TamperingReplica(window)
 {
-    /// <summary>The misbehaviour.</summary>
+    /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
         "silent", "Listens but sends no consensus messages", MisbehaviourEntry.Byzantine,
         scene => new SilentReplica(scene.Fault.Window))
@@ -14,5 +14,6 @@ public sealed class SilentReplica(FaultWindow window) : TamperingReplica(window)
     /// <inheritdoc/>
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
+        // Drop the message.
     }
 }

@@ -3,29 +3,32 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Follows the protocol, but changes what it sends while its fault is on.</summary>
+/// <summary>
+/// The base class of faults that run the correct protocol but intercept its outgoing messages while the fault is
+/// active.
+/// </summary>
 public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
 {
-    /// <summary>The receiver of a message to all others.</summary>
+    /// <summary>The receiver index that represents a broadcast.</summary>
     protected const int All = -1;
 
     /// <inheritdoc/>
     public virtual IConsensusProtocol Build(ReplicaParts parts) => parts.BuildWith(new Outbox(this, parts, window));
 
-    /// <summary>Sends something, or nothing, instead of a message.</summary>
+    /// <summary>Handles an outgoing message by passing, changing or dropping it.</summary>
     /// <param name="receiver">Index of the receiver, or <see cref="All"/>.</param>
     protected abstract void Tamper(Outbox outbox, int receiver, in ConsensusMessage message);
 
-    /// <summary>What a faulty replica sends with.</summary>
+    /// <summary>The faulty replica's context, which diverts its messages to <see cref="Tamper"/>.</summary>
     protected sealed class Outbox(TamperingReplica replica, ReplicaParts parts, FaultWindow window)
         : ReplicaContextDecorator(parts.Context)
     {
         private ulong _draws;
 
-        /// <summary>What the replica is built of.</summary>
+        /// <summary>The components of the replica.</summary>
         public ReplicaParts Parts { get; } = parts;
 
-        /// <summary>Signs for the replica.</summary>
+        /// <summary>The replica's signer.</summary>
         public VoteSigner Signer => Parts.Settings.Signer;
 
         /// <inheritdoc/>
@@ -54,7 +57,7 @@ public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
             }
         }
 
-        /// <summary>Sends a message as it is.</summary>
+        /// <summary>Sends a message without further tampering.</summary>
         public void Pass(int receiver, in ConsensusMessage message)
         {
             if (receiver == All)
@@ -67,17 +70,17 @@ public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
             }
         }
 
-        /// <summary>The receivers of a message one by one.</summary>
+        /// <summary>Returns the given receiver, or all other replicas for <see cref="All"/>.</summary>
         public IEnumerable<int> Each(int receiver) => receiver != All
             ? [receiver]
             : Enumerable.Range(0, Parts.Settings.Replicas).Where(other => other != Parts.Settings.Index);
 
-        /// <summary>True when a message is a signed vote without a proposal.</summary>
+        /// <summary>Returns true if a message is a signed vote for a value and carries no proposal.</summary>
         public bool IsVote(in ConsensusMessage message) =>
             message.Body is not IProposalBody && message.Value != default(Digest)
             && Signer.PhaseOf(message) is { } phase && phase != VotePhase.ViewChange;
 
-        /// <summary>The next draw of this replica.</summary>
+        /// <summary>Returns this replica's next pseudorandom number for a seed.</summary>
         public ulong Draw(ulong seed) =>
             StableHash.Combine(StableHash.Combine(seed, (ulong)Parts.Settings.Index), ++_draws);
     }

@@ -3,14 +3,16 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
-/// Two correct state machines under one identity, each with proposals of its own (Bano et al., "Twins: BFT systems made robust",
-/// OPODIS 2021). Two of them in one view are an equivocating leader and voter.
+/// A Byzantine replica made of two correct state machines, the twins, that share one identity but propose different
+/// values (Bano et al., "Twins: BFT systems made robust", OPODIS 2021).
 /// </summary>
-/// <param name="variant">What the second one proposes instead of a proposal of the first.</param>
-/// <param name="post">Shared by all twins of a run.</param>
+/// <remarks>Together the twins equivocate as leader and as voter. Only the first twin announces decisions.</remarks>
+/// <param name="links">Determines which replicas each twin communicates with.</param>
+/// <param name="variant">Derives the second twin's proposal from the first twin's.</param>
+/// <param name="post">The routing table shared by all twin replicas of a run.</param>
 public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> variant, TwinPost post) : IReplicaFault
 {
-    /// <summary>The misbehaviour.</summary>
+    /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
         "twin", "Runs two correct validators under one identity; the variant sets who talks to whom",
         "Bano et al. 2021: Twins",
@@ -23,6 +25,7 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
     /// <inheritdoc/>
     public IConsensusProtocol Build(ReplicaParts parts) => new Pair(parts, links, variant, post);
 
+    /// <summary>The two twins as one state machine. The second twin uses the upper half of the timer numbers.</summary>
     private sealed class Pair : IConsensusProtocol
     {
         private readonly ReplicaParts _parts;
@@ -33,11 +36,13 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
 
         public Pair(ReplicaParts parts, ITwinLinks links, Func<Proposal, Proposal> variant, TwinPost post)
         {
-            (_parts, _links, _post) = (parts, links, post);
+            _parts = parts;
+            _links = links;
+            _post = post;
             post.Join(parts.Settings.Index);
-            _first = parts.BuildWith(new Half(this, isSecond: false));
+            _first = parts.BuildWith(new TwinContext(this, isSecond: false));
             _second = parts.Protocol.Create(
-                parts.Settings, new Half(this, isSecond: true), new Second(parts.Application, variant));
+                parts.Settings, new TwinContext(this, isSecond: true), new SecondApplication(parts.Application, variant));
         }
 
         public void Start()
@@ -55,12 +60,12 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             }
 
             var isFromTwin = message.From == _parts.Settings.Index;
-            if (!isFromTwin && _links.AreLinked(false, message.From, true, message))
+            if (!isFromTwin && _links.AreLinked(second: false, message.From, isToTwin: true, message))
             {
                 _first.Receive(message);
             }
 
-            if (!isFromTwin && _links.AreLinked(true, message.From, true, message))
+            if (!isFromTwin && _links.AreLinked(second: true, message.From, isToTwin: true, message))
             {
                 _second.Receive(message);
             }
@@ -78,16 +83,18 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             }
         }
 
-        /// <summary>Accepts what the first one does, but proposes something else.</summary>
-        private sealed class Second(IReplicaApplication first, Func<Proposal, Proposal> variant) : IReplicaApplication
+        /// <summary>
+        /// The second twin's application: it validates like the first twin but proposes another value.
+        /// </summary>
+        private sealed class SecondApplication(IReplicaApplication first, Func<Proposal, Proposal> variant) : IReplicaApplication
         {
             public Proposal Propose(int height) => variant(first.Propose(height));
 
             public bool IsValid(int height, Proposal proposal) => first.IsValid(height, proposal);
         }
 
-        /// <summary>What one of the two can do.</summary>
-        private sealed class Half(Pair pair, bool isSecond) : IReplicaContext
+        /// <summary>The context of one twin, which filters its messages by the twin's links.</summary>
+        private sealed class TwinContext(Pair pair, bool isSecond) : IReplicaContext
         {
             private readonly int _firstTimer = isSecond ? IReplicaContext.Timers : 0;
 
@@ -96,11 +103,11 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
                 var parts = pair._parts;
                 if (receiver < parts.Settings.Replicas && pair._post.Has(receiver))
                 {
-                    // The first of one pair is in league with the first of another one.
+                    // Between two twin replicas, first twins talk to each other, and so do second twins.
                     pair._post.Add(receiver, message with { From = parts.Settings.Index }, isSecond);
                     parts.Context.Send(receiver, message);
                 }
-                else if (pair._links.AreLinked(isSecond, receiver, false, message))
+                else if (pair._links.AreLinked(isSecond, receiver, isToTwin: false, message))
                 {
                     parts.Context.Send(receiver, message);
                 }
@@ -138,22 +145,24 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
     }
 }
 
-/// <summary>Which of the two state machines of a twin talks with whom.</summary>
+/// <summary>The connectivity of the two state machines of a <see cref="TwinReplica"/>.</summary>
 public interface ITwinLinks
 {
-    /// <summary>True when a twin and another replica can talk.</summary>
+    /// <summary>Returns true if a message can pass between a twin and another replica.</summary>
     /// <param name="second">False for the first twin, true for the second.</param>
-    /// <param name="isToTwin">True when the other one sends.</param>
+    /// <param name="isToTwin">True if the other replica is the sender.</param>
     bool AreLinked(bool second, int other, bool isToTwin, in ConsensusMessage message);
 
-    /// <summary>True when the two twins hear each other.</summary>
+    /// <summary>Returns true if a twin's broadcast also reaches the other twin.</summary>
     bool AreTwinsLinked(in ConsensusMessage message);
 }
 
-/// <summary>
-/// Links of twins. Variants: 0 both talk with everybody; 1 each with one half of the committee; 2 with halves
-/// that differ from view to view; 3 the second with everybody and the first with one half.
-/// </summary>
+/// <summary>Twin links that divide the committee into pseudorandom halves.</summary>
+/// <remarks>
+/// The variant modulo 4 selects the links. 0: both twins reach every replica. 1: each twin reaches one half. 2: as 1,
+/// with new halves in each view. 3: the first twin reaches one half and the second all replicas. From variant 4 on, the
+/// twins also reach each other.
+/// </remarks>
 internal sealed class HalvedTwinLinks(int variant, ulong seed) : ITwinLinks
 {
     public bool AreLinked(bool second, int other, bool isToTwin, in ConsensusMessage message) => (variant % 4) switch
@@ -170,32 +179,37 @@ internal sealed class HalvedTwinLinks(int variant, ulong seed) : ITwinLinks
         (StableHash.Combine(seed, ((ulong)(uint)view << 32) | (uint)other) & 1) != 0;
 }
 
-/// <summary>Addresses of messages between twins: the network knows identities only.</summary>
+/// <summary>
+/// The routing table for messages between twins. It records which twin a message is for, because the network addresses
+/// only their shared identity.
+/// </summary>
 public sealed class TwinPost
 {
-    private readonly List<(int Receiver, ConsensusMessage Message, bool IsForSecond)> _letters = [];
+    private readonly List<(int Receiver, ConsensusMessage Message, bool IsForSecond)> _pending = [];
     private readonly HashSet<int> _twins = [];
 
-    /// <summary>A replica has a twin.</summary>
+    /// <summary>Registers a replica that consists of twins.</summary>
     public void Join(int replica) => _twins.Add(replica);
 
-    /// <summary>True when a replica has a twin.</summary>
+    /// <summary>Returns true if a replica consists of twins.</summary>
     public bool Has(int replica) => _twins.Contains(replica);
 
-    /// <summary>Notes for which of the two a message is.</summary>
+    /// <summary>Records which of the receiver's twins a message is for.</summary>
     /// <param name="isForSecond">True for the second twin.</param>
-    public void Add(int receiver, in ConsensusMessage message, bool isForSecond) => _letters.Add((receiver, message, isForSecond));
+    public void Add(int receiver, in ConsensusMessage message, bool isForSecond) => _pending.Add((receiver, message, isForSecond));
 
-    /// <summary>For which of the two a message is; null when nothing was noted.</summary>
+    /// <summary>
+    /// Removes a message's entry and returns true if it is for the second twin; null if there is no entry.
+    /// </summary>
     public bool? Take(int receiver, in ConsensusMessage message)
     {
-        for (var i = 0; i < _letters.Count; i++)
+        for (var i = 0; i < _pending.Count; i++)
         {
-            if (_letters[i].Receiver == receiver && _letters[i].Message.Signature == message.Signature
-                && _letters[i].Message == message)
+            if (_pending[i].Receiver == receiver && _pending[i].Message.Signature == message.Signature
+                && _pending[i].Message == message)
             {
-                var isForSecond = _letters[i].IsForSecond;
-                _letters.RemoveAt(i);
+                var isForSecond = _pending[i].IsForSecond;
+                _pending.RemoveAt(i);
                 return isForSecond;
             }
         }

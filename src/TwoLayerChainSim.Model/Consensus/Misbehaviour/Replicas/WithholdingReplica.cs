@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
-/// Keeps its votes to itself, and decisions too, since they may be proved by them; it still proposes when it leads and takes
-/// part in changing views.
+/// A Byzantine replica that withholds its votes, and also decision messages, whose certificates may contain its votes.
+/// It still proposes as leader and takes part in view changes.
 /// </summary>
 internal sealed class WithholdingReplica(FaultWindow window) : TamperingReplica(window)
 {

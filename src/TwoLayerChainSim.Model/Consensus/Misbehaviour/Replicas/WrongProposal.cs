@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>Proposes a value of its own invention whenever it leads, e.g. a wrong aggregate.</summary>
+/// <summary>A Byzantine replica that proposes an invalid value whenever it leads, e.g. a wrong aggregate.</summary>
 internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
@@ -12,7 +12,7 @@ internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(windo
         Lies = true,
     };
 
-    /// <summary>What is proposed instead of <paramref name="proposal"/>.</summary>
+    /// <summary>Returns a corrupted proposal: its digest is hashed again and its content is removed.</summary>
     public static Proposal Spoil(Proposal proposal)
     {
         Span<byte> bytes = stackalloc byte[Digest.Bytes];
@@ -20,7 +20,11 @@ internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(windo
         return proposal with { Value = Digest.Of(bytes), Content = null };
     }
 
-    protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message) => outbox.Pass(
-        receiver,
-        message.Body is IProposalBody body ? outbox.Signer.Restate(message, body.Replace(Spoil(body.Proposal))) : message);
+    protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
+    {
+        var sent = message.Body is IProposalBody body
+            ? outbox.Signer.Restate(message, body.Replace(Spoil(body.Proposal)))
+            : message;
+        outbox.Pass(receiver, sent);
+    }
 }

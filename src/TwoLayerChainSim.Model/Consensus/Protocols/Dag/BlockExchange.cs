@@ -2,10 +2,17 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
-/// <summary>The traffic beside new blocks: echoes that certify them, and requests for what went missing.</summary>
+/// <summary>
+/// The auxiliary messages of one replica in a DAG protocol: echoes, and the recovery of missing blocks.
+/// </summary>
+/// <remarks>
+/// An echo is a signed acknowledgement of a block; enough echoes certify the block. To recover blocks, a replica sends
+/// its <see cref="Inventory"/>, and the receiver relays the blocks and echoes that are missing from it.
+/// </remarks>
+/// <param name="height">The index of the decision that the graph is for.</param>
 /// <param name="isForOneCommit">
-/// Whether the graph ends with its first commit. Voting blocks then need certificates only if the first leader fails, so their echoes
-/// wait for a sign of trouble.
+/// True if the graph ends with its first commit. Blocks after round 0 then need certificates only if the first leader
+/// fails, so their echoes are held back until a failure shows.
 /// </param>
 internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int height, bool isForOneCommit)
 {
@@ -15,7 +22,10 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     private bool _holdsEchoes = isForOneCommit;
     private int _requests;
 
-    /// <summary>Vouches for a block, but for only one per author and round.</summary>
+    /// <summary>
+    /// Broadcasts an echo of another replica's block, at most one per author and round. Does nothing in an uncertified
+    /// graph.
+    /// </summary>
     public void Echo(DagBlock block)
     {
         if (rules.Echoes == 1 || block.Author == _signer.Replica || _echoed.ContainsKey((block.Round, block.Author)))
@@ -27,14 +37,18 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
         {
             var signature = _signer.Sign(VoteSigner.Statement(VotePhase.Prepare, height, block.Round, block.Id));
             _graph.Echoes(block.Round, block.Id).Add(_signer.Replica, block.Id, signature);
-            context.Broadcast(_echoed[(block.Round, block.Author)] = new(MessageKind.Echo, height, block.Round, block.Id, signature));
+            var echo = new ConsensusMessage(MessageKind.Echo, height, block.Round, block.Id, signature);
+            _echoed[(block.Round, block.Author)] = echo;
+            context.Broadcast(echo);
         }
         else if (block.Round > 1 || block.VotesFor == default)
         {
+            // A later round or a missing vote shows that the first leader may have failed.
             ReleaseEchoes();
         }
     }
 
+    /// <summary>Stops holding echoes back, and echoes all blocks received so far.</summary>
     public void ReleaseEchoes()
     {
         _holdsEchoes = false;
@@ -44,42 +58,63 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
         }
     }
 
-    /// <summary>Asks the author of one block whose parents are missing; a correct author has them.</summary>
+    /// <summary>
+    /// Requests missing blocks from the author of a block that references them, choosing another author each time.
+    /// </summary>
     public void AskForParents(int view)
     {
         int[] authors = [.. _graph.Orphans.Select(vertex => vertex.Block.Author).Reverse().Except([_signer.Replica])];
         if (authors.Length > 0)
         {
-            context.Send(authors[_requests++ % authors.Length], Request(view));
+            context.Send(authors[_requests++ % authors.Length], CreateSyncRequest(view));
         }
     }
 
-    public void AskAll(int view) => context.Broadcast(Request(view));
+    public void AskAll(int view) => context.Broadcast(CreateSyncRequest(view));
 
-    /// <summary>Handles a request, an echo or a certificate; true when a block now has enough echoes.</summary>
+    /// <summary>
+    /// Handles a request, an echo or a certificate of echoes. Returns true if a block has just become certified.
+    /// </summary>
     public bool Receive(in ConsensusMessage message)
     {
         switch (message.Body)
         {
             case Inventory inventory:
-                Answer(message.From, inventory);
+                SendMissing(message.From, inventory);
                 return false;
             case VoteCertificate echoes:
-                return echoes.Signers.Zip(echoes.Signatures).Aggregate(
-                    false, (isNews, echo) => Count(echo.First, echoes.View, echoes.Value, echo.Second) || isNews);
+                var hasBecomeCertified = false;
+                foreach (var (signer, signature) in echoes.Signers.Zip(echoes.Signatures))
+                {
+                    hasBecomeCertified |= AddEcho(signer, echoes.View, echoes.Value, signature);
+                }
+
+                return hasBecomeCertified;
             default:
-                return Count(message.From, message.View, message.Value, message.Signature);
+                return AddEcho(message.From, message.View, message.Value, message.Signature);
         }
     }
 
-    private bool Count(int replica, int round, in Digest block, ulong signature) =>
-        _signer.Verifies(replica, VoteSigner.Statement(VotePhase.Prepare, height, round, block), signature)
-        && _graph.Echoes(round, block) is var echoes && echoes.Add(replica, block, signature) && echoes.Count(block) == rules.Echoes;
+    /// <summary>Records a valid echo. Returns true if it is the echo that certifies the block.</summary>
+    private bool AddEcho(int replica, int round, in Digest block, ulong signature)
+    {
+        if (!_signer.Verifies(replica, VoteSigner.Statement(VotePhase.Prepare, height, round, block), signature))
+        {
+            return false;
+        }
 
-    private ConsensusMessage Request(int view) => new(MessageKind.Sync, height, view, default, Body: new Inventory(
-        _graph.Held.ToDictionary(vertex => vertex.Block.Id, vertex => _graph.IsCertified(vertex))));
+        var echoes = _graph.Echoes(round, block);
+        return echoes.Add(replica, block, signature) && echoes.Count(block) == rules.Echoes;
+    }
 
-    private void Answer(int asker, Inventory inventory)
+    private ConsensusMessage CreateSyncRequest(int view)
+    {
+        var blocks = _graph.Held.ToDictionary(vertex => vertex.Block.Id, vertex => _graph.IsCertified(vertex));
+        return new ConsensusMessage(MessageKind.Sync, height, view, Value: default, Body: new Inventory(blocks));
+    }
+
+    /// <summary>Sends the blocks, certificates and own echoes that the requester lacks.</summary>
+    private void SendMissing(int requester, Inventory inventory)
     {
         foreach (var vertex in _graph.Held)
         {
@@ -87,7 +122,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
             var relay = new ConsensusMessage(MessageKind.Relay, height, block.Round, default);
             if (!inventory.Blocks.TryGetValue(block.Id, out var isCertified))
             {
-                context.Send(asker, block.Author == _signer.Replica
+                context.Send(requester, block.Author == _signer.Replica
                     ? vertex.Message with { Kind = MessageKind.Relay }
                     : relay with { Body = new RelayedBlock(vertex.Message) });
             }
@@ -99,11 +134,11 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
 
             if (_graph.IsCertified(vertex))
             {
-                context.Send(asker, relay with { Body = _graph.EchoCertificate(block) });
+                context.Send(requester, relay with { Body = _graph.EchoCertificate(block) });
             }
             else if (_echoed.TryGetValue((block.Round, block.Author), out var echo) && echo.Value == block.Id)
             {
-                context.Send(asker, echo with { Kind = MessageKind.Relay });
+                context.Send(requester, echo with { Kind = MessageKind.Relay });
             }
         }
     }

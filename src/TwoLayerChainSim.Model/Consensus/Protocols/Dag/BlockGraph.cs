@@ -2,8 +2,8 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
-/// <summary>A block as one replica holds it.</summary>
-/// <param name="message">The author's message, to pass on.</param>
+/// <summary>A block in one replica's graph (DAG), with the replica's local state for it.</summary>
+/// <param name="message">The author's signed message, kept for relaying.</param>
 internal sealed class Vertex(DagBlock block, ConsensusMessage message)
 {
     public DagBlock Block => block;
@@ -12,19 +12,28 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
 
     public int Round => block.Round;
 
-    /// <summary>The blocks that it refers to, as far as they are in the graph; its vote comes last.</summary>
+    /// <summary>
+    /// The referenced blocks that have been admitted so far, in reference order. The block voted for comes last.
+    /// </summary>
     public List<Vertex> Parents { get; } = new(block.References.Length);
 
-    /// <summary>The leader block that it votes for, once it has all its parents.</summary>
+    /// <summary>
+    /// The leader block that this block votes for; null for no vote. Valid only once all parents are resolved.
+    /// </summary>
     public Vertex? Vote => block.VotesFor == default ? null : Parents[^1];
 
-    /// <summary>Who vouched for it; null where that does not matter.</summary>
+    /// <summary>
+    /// The signed acknowledgements of the block; null for a non-leader block in an uncertified graph.
+    /// </summary>
     public VoteSet? Echoes { get; set; }
 
-    /// <summary>Whether it is in the graph, with its whole past.</summary>
+    /// <summary>True if the block and all its ancestors are in the graph.</summary>
     public bool IsAdmitted { get; set; }
 
-    /// <summary>This block and all in its past that <paramref name="seen"/> lacks, which then has them; by round and author.</summary>
+    /// <summary>
+    /// Returns this block and its ancestors from a round on, ordered by round and author. Skips the blocks in
+    /// <paramref name="seen"/> and adds the returned ones to it.
+    /// </summary>
     public List<Vertex> Past(HashSet<Vertex> seen, int fromRound = 0)
     {
         List<Vertex> past = seen.Add(this) ? [this] : [];
@@ -37,8 +46,11 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
     }
 }
 
-/// <summary>One replica's graph. A block waits outside until it has its whole past and the echoes that the protocol asks for.</summary>
-/// <param name="echoes">Replicas that must vouch for a block, its author among them; 1 in an uncertified graph.</param>
+/// <summary>
+/// One replica's directed acyclic graph of blocks. A received block is admitted once all its ancestors are admitted and
+/// it is certified, i.e. has enough echoes (signed acknowledgements).
+/// </summary>
+/// <param name="echoes">Number of echoes that certify a block, including its author's; 1 for an uncertified graph.</param>
 internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
 {
     private readonly OrderedDictionary<Digest, Vertex> _held = [];
@@ -49,20 +61,21 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     /// <summary>All blocks, admitted or not, in order of arrival.</summary>
     public IEnumerable<Vertex> Held => _held.Values;
 
-    /// <summary>The blocks that refer to something that is not in the graph.</summary>
-    public IEnumerable<Vertex> Orphans => _waiting.Where(vertex => !HasParents(vertex));
+    /// <summary>The waiting blocks that reference a block that is not yet admitted.</summary>
+    public IEnumerable<Vertex> Orphans => _waiting.Where(vertex => !TryResolveParents(vertex));
 
     public bool Holds(in Digest id) => _held.ContainsKey(id);
 
-    /// <summary>The admitted blocks of a round.</summary>
+    /// <summary>Returns the admitted blocks of a round.</summary>
     public IReadOnlyList<Vertex> Round(int round) => round >= 0 && round < _rounds.Count ? _rounds[round] : Array.Empty<Vertex>();
 
-    /// <summary>The first admitted leader block of a round.</summary>
+    /// <summary>Returns the first admitted leader block of a round; null if there is none.</summary>
     public Vertex? Leader(int round) => Round(round).FirstOrDefault(vertex => vertex.Block is LeaderBlock);
 
+    /// <summary>Returns true if a round has admitted blocks from a quorum of distinct authors.</summary>
     public bool HasQuorum(int round) => Round(round).Count >= settings.Quorum && Authors(Round(round), round) >= settings.Quorum;
 
-    /// <summary>The number of distinct authors among those of some blocks that belong to a round.</summary>
+    /// <summary>Counts the distinct authors of the given blocks that belong to a round.</summary>
     public int Authors(IEnumerable<Vertex> blocks, int round)
     {
         Span<bool> isAuthor = stackalloc bool[settings.Replicas];
@@ -74,33 +87,41 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         return isAuthor.Count(true);
     }
 
-    /// <summary>Who voted in a round for a leader block, or for none; blocks that still wait count too.</summary>
-    public VoteSet Votes(int round, in Digest leader) => Signatures(VotePhase.Commit, round, leader);
+    /// <summary>
+    /// Returns a round's votes for a leader block, including those of waiting blocks. The default digest gives the
+    /// votes for no leader.
+    /// </summary>
+    public VoteSet Votes(int round, in Digest leader) => GetOrCreateVotes(VotePhase.Commit, round, leader);
 
-    /// <summary>Who vouched for a block.</summary>
-    public VoteSet Echoes(int round, in Digest block) => Signatures(VotePhase.Prepare, round, block);
+    /// <summary>Returns the echoes of a block.</summary>
+    public VoteSet Echoes(int round, in Digest block) => GetOrCreateVotes(VotePhase.Prepare, round, block);
 
     public bool IsCertified(Vertex vertex) => echoes == 1 || vertex.Echoes!.Count(vertex.Block.Id) >= echoes;
 
     public VoteCertificate EchoCertificate(DagBlock block) =>
         Echoes(block.Round, block.Id).ToCertificate(VotePhase.Prepare, block.Certificate.Height, block.Round, block.Id);
 
-    /// <summary>Takes a block that it does not hold yet.</summary>
+    /// <summary>Adds a new block to the waiting blocks and records its vote.</summary>
     public void Add(DagBlock block, in ConsensusMessage message)
     {
-        var vertex = _held[block.Id] = new(block, message);
+        var vertex = new Vertex(block, message);
+        _held[block.Id] = vertex;
         _waiting.Add(vertex);
         Votes(block.Round, block.VotesFor).Add(block.Author, block.VotesFor, block.Certificate.Signatures[0]);
         if (echoes > 1 || block is LeaderBlock)
         {
-            (vertex.Echoes = Echoes(block.Round, block.Id)).Add(block.Author, block.Id, message.Signature);
+            // The author's signature is the first echo.
+            vertex.Echoes = Echoes(block.Round, block.Id);
+            vertex.Echoes.Add(block.Author, block.Id, message.Signature);
         }
     }
 
-    /// <summary>Admits one waiting block; null when none is ready. Malformed blocks stay outside for good.</summary>
+    /// <summary>
+    /// Admits and returns one waiting block; null if none is ready. Malformed blocks are never admitted.
+    /// </summary>
     public Vertex? AdmitNext()
     {
-        while (_waiting.Find(one => IsCertified(one) && HasParents(one)) is { } vertex)
+        while (_waiting.Find(waiting => IsCertified(waiting) && TryResolveParents(waiting)) is { } vertex)
         {
             _waiting.Remove(vertex);
             if (IsWellFormed(vertex))
@@ -119,22 +140,38 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         return null;
     }
 
+    /// <summary>
+    /// Returns true if a block references only earlier rounds, including a quorum of the previous round, and votes only
+    /// for the previous round's leader.
+    /// </summary>
     private bool IsWellFormed(Vertex vertex) =>
         vertex.Parents.TrueForAll(parent => parent.Round < vertex.Round)
         && (vertex.Round == 0 || Authors(vertex.Parents, vertex.Round - 1) >= settings.Quorum)
         && (vertex.Vote is not { } vote || (vote.Block is LeaderBlock && vote.Round == vertex.Round - 1));
 
-    private bool HasParents(Vertex vertex)
+    /// <summary>Resolves a block's references to admitted blocks. Returns true if all are resolved.</summary>
+    private bool TryResolveParents(Vertex vertex)
     {
-        var (found, wanted) = (vertex.Parents, vertex.Block.References);
-        while (found.Count < wanted.Length && _held.TryGetValue(wanted[found.Count], out var parent) && parent.IsAdmitted)
+        var parents = vertex.Parents;
+        var references = vertex.Block.References;
+        while (parents.Count < references.Length
+            && _held.TryGetValue(references[parents.Count], out var parent)
+            && parent.IsAdmitted)
         {
-            found.Add(parent);
+            parents.Add(parent);
         }
 
-        return found.Count == wanted.Length;
+        return parents.Count == references.Length;
     }
 
-    private VoteSet Signatures(VotePhase phase, int round, in Digest value) =>
-        _signatures.TryGetValue((phase, round, value), out var set) ? set : _signatures[(phase, round, value)] = new(settings.Replicas);
+    private VoteSet GetOrCreateVotes(VotePhase phase, int round, in Digest value)
+    {
+        if (!_signatures.TryGetValue((phase, round, value), out var votes))
+        {
+            votes = new VoteSet(settings.Replicas);
+            _signatures[(phase, round, value)] = votes;
+        }
+
+        return votes;
+    }
 }

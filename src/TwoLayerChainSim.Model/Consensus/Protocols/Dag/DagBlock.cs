@@ -2,46 +2,55 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
-/// <summary>A block of the graph. Its reference to the previous round's leader block is its vote.</summary>
+/// <summary>
+/// A block of a DAG protocol. Each replica creates one block per round, which references earlier blocks. A reference to
+/// the previous round's leader block is a vote for it.
+/// </summary>
 internal class DagBlock : IMessageBody
 {
-    /// <summary>Size of a reference to another block.</summary>
+    /// <summary>Size in bits of a reference to another block.</summary>
     public const long ReferenceBits = 8 * Digest.Bytes;
 
-    /// <param name="ballot">The author's signed vote; it names the height and the round.</param>
-    /// <param name="others">All references but the vote.</param>
+    /// <param name="ballot">The author's signed vote, which also names the height and the round.</param>
+    /// <param name="others">The references other than the vote.</param>
     /// <param name="payload">Digest of the value that the block carries, if any.</param>
     public DagBlock(VoteCertificate ballot, ImmutableArray<Digest> others, in Digest payload = default)
     {
-        (Certificate, Others, References) = (ballot, others, ballot.Value == default ? others : others.Add(ballot.Value));
+        Certificate = ballot;
+        Others = others;
+        References = ballot.Value == default ? others : others.Add(ballot.Value);
         ulong[] words = [ballot.Signatures[0], payload.Prefix, .. others.Select(other => other.Prefix)];
         Id = Digest.Of(System.Runtime.InteropServices.MemoryMarshal.AsBytes(words.AsSpan()));
     }
 
     public Digest Id { get; }
 
-    /// <summary>The author's signed vote.</summary>
+    /// <summary>The author's signed vote (the ballot), stored as a certificate with one signer.</summary>
     public VoteCertificate Certificate { get; }
 
     public int Author => Certificate.Signers[0];
 
     public int Round => Certificate.View;
 
-    /// <summary>The leader block that it votes for; the default digest for none.</summary>
+    /// <summary>The id of the leader block voted for; the default digest for no vote.</summary>
     public Digest VotesFor => Certificate.Value;
 
+    /// <summary>The references other than the vote.</summary>
     public ImmutableArray<Digest> Others { get; }
 
+    /// <summary>All references; the vote, if any, comes last.</summary>
     public ImmutableArray<Digest> References { get; }
 
     public virtual long SizeBits => References.Length * ReferenceBits;
 
-    /// <summary>A vote for a leader block or, with the default digest, for none.</summary>
+    /// <summary>Creates a signed vote for a leader block or, with the default digest, for no leader.</summary>
     public static VoteCertificate Ballot(VoteSigner signer, int height, int round, in Digest leader) => new(
         VotePhase.Commit, height, round, leader, [signer.Replica],
         [signer.Sign(VoteSigner.Statement(VotePhase.Commit, height, round, leader))]);
 
-    /// <summary>The block in a message of its author; null if it is not properly signed.</summary>
+    /// <summary>
+    /// Returns the block in a message from its author; null if the header or the signature does not match.
+    /// </summary>
     public static DagBlock? Read(in ConsensusMessage message, VoteSigner verifier)
     {
         if (message.Body is not DagBlock block
@@ -50,21 +59,30 @@ internal class DagBlock : IMessageBody
             return null;
         }
 
-        // The signed header has the last word on the vote, so an author who votes twice has made two blocks.
         var (phase, value) = block is LeaderBlock ? (VotePhase.Prepare, block.Id) : (VotePhase.Commit, message.Value);
-        return !verifier.Verifies(message.From, VoteSigner.Statement(phase, message.Height, message.View, value), message.Signature) ? null
-            : block is LeaderBlock || value == block.VotesFor ? block
-            : new(block.Certificate with { Value = value, Signatures = [message.Signature] }, block.Others);
+        var statement = VoteSigner.Statement(phase, message.Height, message.View, value);
+        if (!verifier.Verifies(message.From, statement, message.Signature))
+        {
+            return null;
+        }
+
+        if (block is LeaderBlock || value == block.VotesFor)
+        {
+            return block;
+        }
+
+        // The signed header overrides the vote in the body, so an author that votes twice has made two blocks.
+        return new DagBlock(block.Certificate with { Value = value, Signatures = [message.Signature] }, block.Others);
     }
 
-    /// <summary>The message in which its author sends it.</summary>
+    /// <summary>Returns the message in which the author sends the block.</summary>
     public virtual ConsensusMessage ToMessage(VoteSigner signer) =>
         new(MessageKind.Block, Certificate.Height, Round, VotesFor, Certificate.Signatures[0], this) { From = Author };
 }
 
-/// <summary>The block of a round's leader, the only one that proposes a value.</summary>
-/// <param name="isRepeated">Whether the block that it votes for has the same value, which then need not travel again.</param>
-/// <param name="noVotes">Proof that a quorum did not vote for the previous leader, where the protocol needs it.</param>
+/// <summary>The block of a round's leader. Only leader blocks propose a value.</summary>
+/// <param name="isRepeated">True if the block voted for has the same value, so that its size is not counted again.</param>
+/// <param name="noVotes">The proof that a quorum did not vote for the previous leader; null if not required.</param>
 internal sealed class LeaderBlock(
     VoteCertificate ballot, ImmutableArray<Digest> others, Proposal proposal, bool isRepeated, VoteCertificate? noVotes)
     : DagBlock(ballot, others, proposal.Value), IProposalBody
@@ -87,13 +105,16 @@ internal sealed class LeaderBlock(
     };
 }
 
-/// <summary>Another author's block, passed on under that author's signature.</summary>
+/// <summary>Another author's block, relayed with that author's signature.</summary>
 internal sealed record RelayedBlock(ConsensusMessage Original) : IMessageBody
 {
     public long SizeBits => Original.Body!.SizeBits + Signature.WireBits;
 }
 
-/// <summary>What a replica holds when it asks for the rest: block ids, and whether each has enough echoes.</summary>
+/// <summary>
+/// The body of a request for missing blocks: the ids of the requester's blocks, each with a flag that is true if the
+/// block is certified.
+/// </summary>
 internal sealed record Inventory(IReadOnlyDictionary<Digest, bool> Blocks) : IMessageBody
 {
     public long SizeBits => Blocks.Count * DagBlock.ReferenceBits;

@@ -2,29 +2,52 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
-/// <summary>Builds a graph with the other replicas, one block per round, and reports the committed leader blocks in order.</summary>
-/// <param name="height">Names the graph in messages and signatures.</param>
-/// <param name="commits">It stops after so many leader blocks, but still answers those who lag.</param>
+/// <summary>
+/// One replica's state machine for one graph of a DAG protocol. It creates a block per round and reports the committed
+/// leader blocks in order.
+/// </summary>
+/// <remarks>
+/// The leader rotates each round, and a block votes for the previous round's leader by referencing its block.
+/// <see cref="DagRules"/> supplies the protocol-specific rules.
+/// </remarks>
+/// <param name="height">The index of the decision, which identifies the graph in messages and signatures.</param>
+/// <param name="commits">Number of commits after which it stops creating blocks. It still answers requests.</param>
+/// <param name="committed">The callback for each committed leader block.</param>
 internal sealed class DagNode(
     DagRules rules, IReplicaContext context, IReplicaApplication application, int height, int commits, Action<Vertex> committed)
     : IConsensusProtocol
 {
-    private const int RoundTimer = 0, FirstGapTimer = 1, SecondGapTimer = 2;
+    private const int RoundTimer = 0;
+
+    // These timers request missing parents after a quarter and after half of the round's timeout.
+    private const int FirstGapTimer = 1;
+    private const int SecondGapTimer = 2;
 
     private readonly ReplicaSettings _settings = rules.Settings;
     private readonly BlockGraph _graph = rules.Graph;
     private readonly BlockExchange _exchange = new(rules, context, height, isForOneCommit: commits == 1);
+
+    /// <summary>Admitted blocks that none of this replica's blocks references yet.</summary>
     private readonly List<Vertex> _unreferenced = [];
-    private readonly HashSet<int> _refusedRounds = [];
+
+    /// <summary>Rounds whose leader block was invalid.</summary>
+    private readonly HashSet<int> _rejectedRounds = [];
     private int _round = -1;
+
+    /// <summary>The round after that of the last committed leader.</summary>
     private int _firstOpenRound;
     private int _commits;
+
+    /// <summary>Number of timeouts without progress since the last commit.</summary>
     private int _stalls;
     private bool _isOverdue;
 
     private bool IsDone => _commits == commits;
 
-    /// <summary>Grows when a round is stuck or a whole turn of leaders has failed; one missing leader does not change it.</summary>
+    /// <summary>
+    /// The round timeout. It grows with each stall and with each full rotation of leaders without a commit, but not for
+    /// a single missing leader.
+    /// </summary>
     private SimDuration Timeout => _settings.Timeout(_stalls + ((_round - _firstOpenRound) / (_settings.Replicas + Mysticeti.Wave)));
 
     public void Start()
@@ -35,13 +58,13 @@ internal sealed class DagNode(
 
     public void Receive(in ConsensusMessage message)
     {
-        var isNews = message.Body switch
+        var mayAdvance = message.Body switch
         {
-            DagBlock => Take(message),
-            RelayedBlock relayed => Take(relayed.Original),
+            DagBlock => TryAddBlock(message),
+            RelayedBlock relayed => TryAddBlock(relayed.Original),
             _ => _exchange.Receive(message),
         };
-        if (isNews)
+        if (mayAdvance)
         {
             Advance();
         }
@@ -54,8 +77,9 @@ internal sealed class DagNode(
             return;
         }
 
-        // For the limit on views, a stall counts as a failed wave.
-        var (round, view) = (_round, _round + (_stalls * Mysticeti.Wave));
+        // Towards the limit on views, a stall counts as the rounds of one failed commit (a wave).
+        var round = _round;
+        var view = _round + (_stalls * Mysticeti.Wave);
         if (timer != RoundTimer)
         {
             _exchange.AskForParents(view);
@@ -73,20 +97,22 @@ internal sealed class DagNode(
         }
     }
 
-    private bool Leads(int replica, int round) => _settings.LeaderOf((long)height + round) == replica;
+    private bool IsLeader(int replica, int round) => _settings.LeaderOf((long)height + round) == replica;
 
-    /// <summary>Keeps a block if it is new and valid; true when that may let the replica go on.</summary>
-    private bool Take(in ConsensusMessage message)
+    /// <summary>
+    /// Adds a new, valid block or records an invalid leader block. Returns true if the replica may now advance.
+    /// </summary>
+    private bool TryAddBlock(in ConsensusMessage message)
     {
         if (message.Height != height || DagBlock.Read(message, _settings.Signer) is not { } block || _graph.Holds(block.Id)
-            || (block is LeaderBlock) != Leads(block.Author, block.Round))
+            || (block is LeaderBlock) != IsLeader(block.Author, block.Round))
         {
             return false;
         }
 
         if (block is LeaderBlock leader && !(IsJustified(leader) && application.IsValid(height, leader.Proposal)))
         {
-            return _refusedRounds.Add(block.Round);
+            return _rejectedRounds.Add(block.Round);
         }
 
         _graph.Add(block, message);
@@ -94,12 +120,29 @@ internal sealed class DagNode(
         return true;
     }
 
+    /// <summary>
+    /// Returns true if a leader with this ballot skips the previous leader and must prove that a quorum did so too.
+    /// </summary>
     private bool NeedsNoVotes(VoteCertificate ballot) => rules.NeedsNoVotes && ballot.View > 0 && ballot.Value == default;
 
-    private bool IsJustified(LeaderBlock block) => !NeedsNoVotes(block.Certificate)
-        || (block.NoVotes is { } proof && (block.Certificate with { Signers = proof.Signers, Signatures = proof.Signatures })
-            .IsValid(_settings.Quorum, _settings.Signer));
+    private bool IsJustified(LeaderBlock block)
+    {
+        if (!NeedsNoVotes(block.Certificate))
+        {
+            return true;
+        }
 
+        if (block.NoVotes is not { } proof)
+        {
+            return false;
+        }
+
+        // The proof's signatures must be for the same statement as the leader's own ballot.
+        var noVotes = block.Certificate with { Signers = proof.Signers, Signatures = proof.Signatures };
+        return noVotes.IsValid(_settings.Quorum, _settings.Signer);
+    }
+
+    /// <summary>Admits blocks, commits leaders and starts new rounds until no further step is possible.</summary>
     private void Advance()
     {
         do
@@ -111,7 +154,8 @@ internal sealed class DagNode(
 
             while (!IsDone && rules.NextLeader(_firstOpenRound, _round) is { } leader)
             {
-                (_firstOpenRound, _stalls) = (leader.Round + 1, 0);
+                _firstOpenRound = leader.Round + 1;
+                _stalls = 0;
                 if (++_commits == commits)
                 {
                     Array.ForEach([RoundTimer, FirstGapTimer, SecondGapTimer], context.CancelTimer);
@@ -123,21 +167,35 @@ internal sealed class DagNode(
         while (!IsDone && IsRoundOver() && TryMakeBlock());
     }
 
-    /// <summary>A round always needs a quorum. It waits for its leader until the timer expires or a quorum has moved on.</summary>
-    private bool IsRoundOver() => _graph.HasQuorum(_round) && (_isOverdue || _graph.HasQuorum(_round + 1)
-        || ((_graph.Leader(_round) is not null || _refusedRounds.Contains(_round)) && rules.IsSettled(_round)));
+    /// <summary>
+    /// Returns true if the round has blocks of a quorum and needs no longer wait for its leader: the leader's block was
+    /// handled, the timer expired, or a quorum is in the next round.
+    /// </summary>
+    private bool IsRoundOver() =>
+        _graph.HasQuorum(_round) && (_isOverdue || _graph.HasQuorum(_round + 1) || IsLeaderHandled());
+
+    private bool IsLeaderHandled() =>
+        (_graph.Leader(_round) is not null || _rejectedRounds.Contains(_round)) && rules.IsSettled(_round);
 
     private bool TryMakeBlock()
     {
-        var (round, vote) = (_round + 1, _graph.Leader(_round)?.Block as LeaderBlock);
+        var round = _round + 1;
+        var vote = _graph.Leader(_round)?.Block as LeaderBlock;
         var ballot = DagBlock.Ballot(_settings.Signer, height, round, vote?.Id ?? default);
-        ImmutableArray<Digest> others = [.. _unreferenced.Where(one => one.Round < round && one.Block != vote).Select(one => one.Block.Id)];
-        if ((Leads(_settings.Index, round) ? Propose(ballot, others, vote) : new DagBlock(ballot, others)) is not { } block)
+        ImmutableArray<Digest> others =
+        [
+            .. _unreferenced
+                .Where(vertex => vertex.Round < round && vertex.Block != vote)
+                .Select(vertex => vertex.Block.Id),
+        ];
+        var block = IsLeader(_settings.Index, round) ? Propose(ballot, others, vote) : new DagBlock(ballot, others);
+        if (block is null)
         {
             return false;
         }
 
-        (_round, _isOverdue) = (round, false);
+        _round = round;
+        _isOverdue = false;
         _unreferenced.RemoveAll(vertex => vertex.Round < round);
         var message = block.ToMessage(_settings.Signer);
         context.Broadcast(message);
@@ -152,12 +210,15 @@ internal sealed class DagNode(
         return true;
     }
 
-    /// <summary>This replica's leader block; null while it lacks the proof that lets it pass over the previous leader.</summary>
+    /// <summary>
+    /// Creates this replica's leader block. Returns null while it lacks the proof required to skip the previous leader.
+    /// </summary>
     private LeaderBlock? Propose(VoteCertificate ballot, ImmutableArray<Digest> others, LeaderBlock? vote)
     {
         VoteCertificate? proof = null;
         if (NeedsNoVotes(ballot))
         {
+            // A vote for the default digest is a vote for no leader. The replica's own vote is added below.
             var noVotes = _graph.Votes(ballot.View, default);
             if (noVotes.Count(default) + 1 < _settings.Quorum)
             {
@@ -169,6 +230,6 @@ internal sealed class DagNode(
         }
 
         var proposal = application.Propose(height);
-        return new(ballot, others, proposal, isRepeated: vote?.Proposal.Value == proposal.Value, proof);
+        return new LeaderBlock(ballot, others, proposal, isRepeated: vote?.Proposal.Value == proposal.Value, proof);
     }
 }

@@ -1,21 +1,29 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
-/// <summary>Decides values with a DAG protocol: each height has its own graph, whose first committed leader block has the value.</summary>
+/// <summary>
+/// A replica that decides values with a DAG protocol. Each height (decision) has its own graph, whose first committed
+/// leader block supplies the value.
+/// </summary>
 internal sealed class DagReplica(
     ReplicaSettings settings, IReplicaContext context, IReplicaApplication application, Func<ReplicaSettings, DagRules> createRules)
     : IConsensusProtocol
 {
     private readonly DecisionLog _decisions = new(settings, context);
-    private readonly DeferredMessages _early = new(settings);
+    private readonly DeferredMessages _deferred = new(settings);
+
+    /// <summary>The state machine of each height's graph. Finished ones still answer replicas that lag.</summary>
     private readonly List<DagNode> _nodes = [];
 
-    /// <summary>The committee protocol with these rules.</summary>
+    /// <summary>Creates the committee protocol for the given DAG rules and message count.</summary>
     public static CommitteeProtocol Protocol(Func<ReplicaSettings, DagRules> rules, Func<int, long> messages) => new(
-        (own, world, values) => new DagReplica(own, world, values, rules), BftQuorum.Faults, BftQuorum.Size, messages)
+        (settings, context, application) => new DagReplica(settings, context, application, rules),
+        BftQuorum.Faults,
+        BftQuorum.Size,
+        messages)
     {
         RoundsPerView = Mysticeti.Wave,
 
-        // Nobody can vote in a graph that is stuck, so a missing vote is no ground for blame.
+        // No replica can vote in a stalled graph, so a missing vote must not be blamed on the voter.
         VotesGoToAll = false,
     };
 
@@ -23,7 +31,8 @@ internal sealed class DagReplica(
     {
         if (settings.HasClient && settings.LeaderOf(0) == settings.Index)
         {
-            // The first leader waits for the request, which the client would have repeated by then.
+            // The first leader waits for the request, but at most one timeout: the client would have repeated it by
+            // then.
             context.SetTimer(0, settings.BaseTimeout);
         }
         else
@@ -43,14 +52,14 @@ internal sealed class DagReplica(
             Handle(message);
         }
 
-        _early.Replay(Handle);
+        _deferred.Replay(Handle);
     }
 
     public void TimerExpired(int timer)
     {
         _nodes.LastOrDefault()?.TimerExpired(timer);
         BeginHeights();
-        _early.Replay(Handle);
+        _deferred.Replay(Handle);
     }
 
     private void Handle(in ConsensusMessage message)
@@ -62,19 +71,26 @@ internal sealed class DagReplica(
         }
         else if (message.Kind != MessageKind.Sync)
         {
-            _early.Add(message);
+            _deferred.Add(message);
         }
     }
 
+    /// <summary>Starts the graph of the next height once all earlier heights are decided.</summary>
     private void BeginHeights()
     {
         while (_nodes.Count == _decisions.Height && !_decisions.IsDone)
         {
             var rules = createRules(settings);
-            _nodes.Add(new(rules, context, application, _decisions.Height, commits: 1, leader => _decisions.Add(
-                new(_decisions.Height, leader.Round, ((LeaderBlock)leader.Block).Proposal, rules.CertificateOf(leader.Block)))));
+            void Decide(Vertex leader)
+            {
+                var proposal = ((LeaderBlock)leader.Block).Proposal;
+                var certificate = rules.CertificateOf(leader.Block);
+                _decisions.Add(new Decision(_decisions.Height, leader.Round, proposal, certificate));
+            }
+
+            _nodes.Add(new DagNode(rules, context, application, _decisions.Height, commits: 1, Decide));
             _nodes[^1].Start();
-            _early.MarkDue();
+            _deferred.MarkDue();
         }
     }
 }

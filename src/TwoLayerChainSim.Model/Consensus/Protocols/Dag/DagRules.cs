@@ -1,7 +1,14 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
-/// <summary>What sets one DAG protocol apart: when a block enters the graph, when a round ends, and which leaders are committed.</summary>
-/// <param name="echoes">Replicas that must vouch for a block, its author among them.</param>
+/// <summary>
+/// The rules that distinguish DAG protocols: when a block enters the graph, when a round ends, and which leader blocks
+/// are committed.
+/// </summary>
+/// <remarks>
+/// Each replica creates one block per round, and each round has one leader. An echo is a signed acknowledgement of a
+/// block.
+/// </remarks>
+/// <param name="echoes">Number of echoes that a block needs, including its author's; 1 for an uncertified graph.</param>
 internal abstract class DagRules(ReplicaSettings settings, int echoes)
 {
     public ReplicaSettings Settings { get; } = settings;
@@ -10,16 +17,18 @@ internal abstract class DagRules(ReplicaSettings settings, int echoes)
 
     public BlockGraph Graph { get; } = new(settings, echoes);
 
-    /// <summary>Whether a leader that does not vote for the one before must prove that a quorum did not.</summary>
+    /// <summary>
+    /// True if a leader that does not vote for the previous leader must prove that a quorum did not vote for it either.
+    /// </summary>
     public virtual bool NeedsNoVotes => false;
 
-    /// <summary>Whether a round that has its quorum and its leader block has nothing else to wait for.</summary>
+    /// <summary>Returns true if a round that has a quorum of blocks and its leader block may end.</summary>
     public virtual bool IsSettled(int round) => true;
 
-    /// <summary>The first committed leader block from a round on; null while that is open.</summary>
-    /// <param name="lastRound">The round of the replica; later blocks are not counted yet.</param>
+    /// <summary>Returns the first committed leader block from a round on; null if that is not yet determined.</summary>
+    /// <param name="lastRound">The replica's current round; later blocks are not counted yet.</param>
     public abstract Vertex? NextLeader(int fromRound, int lastRound);
 
-    /// <summary>The signatures of a quorum under a committed leader block.</summary>
+    /// <summary>Returns the quorum certificate of a committed leader block.</summary>
     public abstract VoteCertificate CertificateOf(DagBlock leader);
 }

@@ -1,14 +1,17 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
-/// <summary>
-/// Mysticeti-C with one leader per round (Babel et al., arXiv 2310.14821). Blocks of round r+1 vote for the leader of round r. A block
-/// of round r+2 supports that leader if it refers to a quorum of these votes, and a quorum of supporters commits it.
-/// </summary>
+/// <summary>The commit rules of Mysticeti-C with one leader per round (Babel et al., arXiv 2310.14821).</summary>
+/// <remarks>
+/// Blocks of round r+1 vote for the leader of round r. A block of round r+2 supports that leader if it references a
+/// quorum of these votes. A quorum of supporters commits the leader directly, and a quorum of blocks without a vote
+/// skips it. Any other leader is decided indirectly by its anchor: the first committed leader from round r+3 on.
+/// </remarks>
 internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 1)
 {
-    /// <summary>Rounds of a commit: proposal, votes, support.</summary>
+    /// <summary>Number of rounds of a commit: proposal, votes and support.</summary>
     public const int Wave = 3;
 
+    /// <summary>Cache of the leader block that each block supports; null for none.</summary>
     private readonly Dictionary<Vertex, Vertex?> _supported = [];
 
     /// <summary>Final verdicts by round: the committed block, or null for a skipped leader.</summary>
@@ -18,10 +21,13 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
 
     protected virtual int SupportersNeeded => Settings.Quorum;
 
-    /// <summary>Everyone sends everyone else one block in each of three rounds.</summary>
+    /// <summary>
+    /// Returns the messages of a fault-free decision: one block from each replica to each other in three rounds.
+    /// </summary>
     public static long Messages(int replicas) => (long)Wave * replicas * (replicas - 1);
 
-    public override bool IsSettled(int round) => IsSkipped(round - 1) || Elected(Graph.Round(round), round - 1) is not null;
+    /// <summary>Returns true if the previous round's leader is skipped or has enough votes.</summary>
+    public override bool IsSettled(int round) => IsSkipped(round - 1) || FindLeaderWithVotes(Graph.Round(round), round - 1) is not null;
 
     public override Vertex? NextLeader(int fromRound, int lastRound)
     {
@@ -29,47 +35,68 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
         {
             if (!_verdicts.ContainsKey(round))
             {
-                Judge(round);
+                TryDecideLeader(round);
             }
         }
 
-        return FirstCommitted(fromRound);
+        return FindFirstCommitted(fromRound);
     }
 
     public override VoteCertificate CertificateOf(DagBlock leader) =>
         Graph.Votes(leader.Round + 1, leader.Id).ToCertificate(VotePhase.Commit, leader.Certificate.Height, leader.Round + 1, leader.Id);
 
-    /// <summary>The indirect rule. If anyone committed this round's leader directly, the anchor's past has one of its supporters.</summary>
-    protected virtual Vertex? CommittedThrough(Vertex anchor, int round) => anchor.Past([], round + 2)
-        .Where(vertex => vertex.Round == round + 2).Select(Supported).FirstOrDefault(leader => leader is not null);
+    /// <summary>
+    /// Applies the indirect rule: returns the round's leader block if the anchor has one of its supporters as an
+    /// ancestor; otherwise null. A directly committed leader always has such a supporter.
+    /// </summary>
+    protected virtual Vertex? CommittedThrough(Vertex anchor, int round) => anchor.Past(seen: [], fromRound: round + 2)
+        .Where(vertex => vertex.Round == round + 2)
+        .Select(GetSupportedLeader)
+        .FirstOrDefault(leader => leader is not null);
 
-    private void Judge(int round)
+    private void TryDecideLeader(int round)
     {
         if (IsSkipped(round))
         {
             _verdicts[round] = null;
         }
-        else if (Chosen(Graph.Round(round + 2), round + 2, Supported, SupportersNeeded) is { } leader)
+        else if (FindChosenLeader(Graph.Round(round + 2), round + 2, GetSupportedLeader, SupportersNeeded) is { } leader)
         {
             _verdicts[round] = leader;
         }
-        else if (FirstCommitted(round + Wave) is { } anchor)
+        else if (FindFirstCommitted(round + Wave) is { } anchor)
         {
             _verdicts[round] = CommittedThrough(anchor, round);
         }
     }
 
-    private Vertex? FirstCommitted(int round) => _verdicts.TryGetValue(round, out var leader) ? leader ?? FirstCommitted(round + 1) : null;
+    /// <summary>Returns the first committed leader from a round on; null if an undecided round precedes it.</summary>
+    private Vertex? FindFirstCommitted(int round) => _verdicts.TryGetValue(round, out var leader) ? leader ?? FindFirstCommitted(round + 1) : null;
 
     private bool IsSkipped(int round) => Graph.Votes(round + 1, default).Count(default) >= Settings.Quorum;
 
-    private Vertex? Supported(Vertex vertex) =>
-        _supported.TryGetValue(vertex, out var leader) ? leader : _supported[vertex] = Elected(vertex.Parents, vertex.Round - 2);
+    /// <summary>Returns the leader block, two rounds earlier, that a block supports; null for none.</summary>
+    private Vertex? GetSupportedLeader(Vertex vertex)
+    {
+        if (!_supported.TryGetValue(vertex, out var leader))
+        {
+            leader = FindLeaderWithVotes(vertex.Parents, vertex.Round - 2);
+            _supported[vertex] = leader;
+        }
 
-    private Vertex? Elected(IReadOnlyList<Vertex> blocks, int round) => Chosen(blocks, round + 1, vertex => vertex.Vote, VotesNeeded);
+        return leader;
+    }
 
-    /// <summary>The leader block that enough authors choose with their blocks of a round.</summary>
-    private Vertex? Chosen(IReadOnlyList<Vertex> blocks, int round, Func<Vertex, Vertex?> choice, int needed) => blocks.Count < needed
+    /// <summary>
+    /// Returns the leader block of a round if enough of the given blocks vote for it; otherwise null.
+    /// </summary>
+    private Vertex? FindLeaderWithVotes(IReadOnlyList<Vertex> blocks, int round) => FindChosenLeader(blocks, round + 1, vertex => vertex.Vote, VotesNeeded);
+
+    /// <summary>
+    /// Returns the leader block that the blocks of at least <paramref name="needed"/> authors in a round choose; null
+    /// if there is none.
+    /// </summary>
+    private Vertex? FindChosenLeader(IReadOnlyList<Vertex> blocks, int round, Func<Vertex, Vertex?> choice, int needed) => blocks.Count < needed
         ? null
-        : blocks.GroupBy(choice).FirstOrDefault(same => same.Key is not null && Graph.Authors(same, round) >= needed)?.Key;
+        : blocks.GroupBy(choice).FirstOrDefault(group => group.Key is not null && Graph.Authors(group, round) >= needed)?.Key;
 }

@@ -1,15 +1,19 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
-/// <summary>
-/// Sailfish (Shrestha et al., IEEE S&amp;P 2025). A block enters the graph when a quorum has echoed it, so no author has two in a round.
-/// A quorum of votes commits a leader as soon as the voting blocks arrive, before they are certified themselves.
-/// </summary>
-/// <remarks>Deviation: a replica gives up on a leader by its own timer, without a timeout certificate.</remarks>
+/// <summary>The commit rules of the DAG protocol Sailfish (Shrestha et al., IEEE S&amp;P 2025).</summary>
+/// <remarks>
+/// A block enters the graph once a quorum has echoed (acknowledged) it, so no author has two blocks in one round. A
+/// quorum of votes in the next round commits a leader as soon as the voting blocks arrive, before they are certified
+/// themselves. Unlike in the paper, a replica abandons a leader on its own timeout, without a timeout certificate.
+/// </remarks>
 internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(settings, echoes)
 {
     public override bool NeedsNoVotes => true;
 
-    /// <summary>Two rounds of blocks, and an echo of each first-round block from everyone but its author.</summary>
+    /// <summary>
+    /// Returns the messages of a fault-free decision: two rounds of blocks, plus a broadcast echo of each first-round
+    /// block from every replica except its author.
+    /// </summary>
     public static long Messages(int replicas) => (replicas + 1L) * replicas * (replicas - 1);
 
     public override Vertex? NextLeader(int fromRound, int lastRound)
@@ -27,9 +31,13 @@ internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(setting
 
     public override VoteCertificate CertificateOf(DagBlock leader) => Graph.EchoCertificate(leader);
 
-    /// <summary>The indirect rule: a committed leader commits the latest leader in its past first, and so on.</summary>
-    protected virtual Vertex CommittedThrough(Vertex anchor, int fromRound) =>
-        anchor.Past([], fromRound).FindLast(vertex => vertex != anchor && vertex.Block is LeaderBlock) is { } earlier
-            ? CommittedThrough(earlier, fromRound)
-            : anchor;
+    /// <summary>
+    /// Applies the indirect rule: a committed leader (the anchor) also commits the latest leader among its ancestors,
+    /// recursively. Returns the earliest leader of that chain from a round on.
+    /// </summary>
+    protected virtual Vertex CommittedThrough(Vertex anchor, int fromRound)
+    {
+        var earlier = anchor.Past(seen: [], fromRound).FindLast(vertex => vertex != anchor && vertex.Block is LeaderBlock);
+        return earlier is null ? anchor : CommittedThrough(earlier, fromRound);
+    }
 }
