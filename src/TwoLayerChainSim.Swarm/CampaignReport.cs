@@ -2,31 +2,39 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>A scenario that ended otherwise than its faults allow.</summary>
+/// <summary>A scenario of a fault-injection campaign whose verdict is not allowed by its faults.</summary>
+/// <param name="Number">The index of the scenario in the campaign.</param>
 internal sealed record CampaignFailure(long Number, SwarmRecord Record, SwarmResult Result)
 {
+    /// <summary>The scenario's number, its verdict and its first five violations.</summary>
     public string Remark =>
         $"scenario {Number}: {Result.Verdict} {Result.Reason}".TrimEnd()
         + string.Concat(Result.Violations.Take(5).Select(violation => $"\n{violation}"));
 
-    /// <summary>The record as a file, with what is wrong as a comment.</summary>
+    /// <summary>Returns the record as YAML, with the failure as a comment.</summary>
     public override string ToString() => SwarmRecordText.Write(Record, Remark);
 }
 
-/// <summary>What a campaign found; adding up in any order gives the same.</summary>
+/// <summary>The totals of a fault-injection campaign, independent of the order in which results are added.</summary>
+/// <remarks>
+/// A verdict classifies the outcome of one scenario. A probe is a rare situation whose coverage is counted.
+/// </remarks>
+/// <param name="failuresMax">Maximum number of failures to keep.</param>
 internal sealed class CampaignReport(int failuresMax)
 {
     public long Scenarios { get; private set; }
 
     public long Events { get; private set; }
 
-    /// <summary>Decisions of single replicas in all.</summary>
+    /// <summary>Total number of decisions by correct replicas.</summary>
     public long Decisions { get; private set; }
 
     /// <summary>Number of scenarios by protocol and verdict, protocols in order of name.</summary>
     public SortedDictionary<string, long[]> Verdicts { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>For each probe how many scenarios hit it and the number of the first; -1 when none did.</summary>
+    /// <summary>
+    /// For each probe, the number of scenarios that hit it and the index of the first one (-1 for none).
+    /// </summary>
     public (SwarmProbe Probe, long Count, long First)[] Probes { get; } = [.. SwarmProbes.All.Select(probe => (probe, 0L, -1L))];
 
     /// <summary>The first scenarios whose verdict is not allowed.</summary>
@@ -35,19 +43,23 @@ internal sealed class CampaignReport(int failuresMax)
     /// <summary>Number of scenarios whose verdict is not allowed.</summary>
     public long Unexpected { get; private set; }
 
-    /// <summary>Sum of the hashes of all runs: equal campaigns have equal ones.</summary>
+    /// <summary>The sum of the event hashes of all runs; equal for equal campaigns.</summary>
     public ulong TraceHash { get; private set; }
 
-    /// <summary>Share of the scenarios in which nothing was decided although something could have been.</summary>
+    /// <summary>
+    /// Share of the scenarios that were inconclusive: a stall was allowed but not certain, and nothing was decided.
+    /// </summary>
     public double UnknownShare => (double)Count(SwarmVerdict.Unknown) / Math.Max(1, Scenarios);
 
     public long Count(SwarmVerdict verdict) => Verdicts.Values.Sum(counts => counts[(int)verdict]);
 
     public void Add(long number, SwarmResult result, SwarmRecord record)
     {
-        (Scenarios, Events, Decisions) = (Scenarios + 1, Events + result.Events, Decisions + result.Decisions);
+        Scenarios++;
+        Events += result.Events;
+        Decisions += result.Decisions;
         TraceHash = unchecked(TraceHash + StableHash.Combine(result.TraceHash, (ulong)number));
-        Of(record.Protocol)[(int)result.Verdict]++;
+        GetVerdictCounts(record.Protocol)[(int)result.Verdict]++;
         foreach (var probe in SwarmProbes.All.Where(probe => SwarmProbes.Contains(result.Probes, probe)))
         {
             AddProbe(probe, 1, number);
@@ -56,20 +68,23 @@ internal sealed class CampaignReport(int failuresMax)
         if (!result.IsAsExpected)
         {
             Unexpected++;
-            Keep([new(number, record, result)]);
+            KeepFailures([new CampaignFailure(number, record, result)]);
         }
     }
 
     public void Add(CampaignReport other)
     {
-        (Scenarios, Events, Decisions) = (Scenarios + other.Scenarios, Events + other.Events, Decisions + other.Decisions);
-        (Unexpected, TraceHash) = (Unexpected + other.Unexpected, unchecked(TraceHash + other.TraceHash));
+        Scenarios += other.Scenarios;
+        Events += other.Events;
+        Decisions += other.Decisions;
+        Unexpected += other.Unexpected;
+        TraceHash = unchecked(TraceHash + other.TraceHash);
         foreach (var (protocol, counts) in other.Verdicts)
         {
-            var own = Of(protocol);
-            for (var i = 0; i < own.Length; i++)
+            var totals = GetVerdictCounts(protocol);
+            for (var i = 0; i < totals.Length; i++)
             {
-                own[i] += counts[i];
+                totals[i] += counts[i];
             }
         }
 
@@ -78,10 +93,10 @@ internal sealed class CampaignReport(int failuresMax)
             AddProbe(probe, count, first);
         }
 
-        Keep(other.Failures);
+        KeepFailures(other.Failures);
     }
 
-    private long[] Of(string protocol)
+    private long[] GetVerdictCounts(string protocol)
     {
         if (!Verdicts.TryGetValue(protocol, out var counts))
         {
@@ -93,19 +108,19 @@ internal sealed class CampaignReport(int failuresMax)
 
     private void AddProbe(SwarmProbe probe, long count, long first)
     {
-        ref var own = ref Probes[(int)probe];
-        own = (probe, own.Count + count, own.First < 0 ? first : Math.Min(own.First, first));
+        ref var totals = ref Probes[(int)probe];
+        totals = (probe, totals.Count + count, totals.First < 0 ? first : Math.Min(totals.First, first));
     }
 
     /// <summary>Keeps the failures with the lowest numbers.</summary>
-    private void Keep(ImmutableArray<CampaignFailure> failures) =>
+    private void KeepFailures(ImmutableArray<CampaignFailure> failures) =>
         Failures = [.. Failures.Concat(failures).OrderBy(failure => failure.Number).Take(failuresMax)];
 }
 
-/// <summary>The report of a campaign as tables.</summary>
+/// <summary>Builds the result tables of a campaign.</summary>
 internal static class CampaignTables
 {
-    /// <summary>Scenarios by protocol and verdict.</summary>
+    /// <summary>Returns the number of scenarios by protocol and verdict.</summary>
     public static ResultTable Verdicts(CampaignReport report) => ResultTable.Of(
         "verdicts",
         "",
@@ -113,22 +128,22 @@ internal static class CampaignTables
             new("protocol", pair => pair.Key),
             new("scenarios", pair => pair.Value.Sum()),
             .. Enum.GetNames<SwarmVerdict>().Select((name, i) =>
-                new Column<KeyValuePair<string, long[]>>(Words(name), pair => pair.Value[i])),
+                new Column<KeyValuePair<string, long[]>>(ToSnakeCase(name), pair => pair.Value[i])),
         ],
         report.Verdicts);
 
-    /// <summary>Scenarios that hit each probe, and the number of the first.</summary>
+    /// <summary>Returns the number of scenarios that hit each probe, and the index of the first one.</summary>
     public static ResultTable Probes(CampaignReport report) => ResultTable.Of(
         "probes",
         "",
         [
-            new("probe", probe => Words(probe.Probe.ToString())),
+            new("probe", probe => ToSnakeCase(probe.Probe.ToString())),
             new("scenarios", probe => probe.Count),
             new("first", probe => probe.First < 0 ? null : (double?)probe.First),
         ],
         report.Probes);
 
-    /// <summary>The failures that were kept.</summary>
+    /// <summary>Returns the failures that were kept.</summary>
     public static ResultTable Failures(CampaignReport report) => ResultTable.Of(
         "failures",
         "",
@@ -139,7 +154,6 @@ internal static class CampaignTables
         ],
         report.Failures);
 
-    /// <summary>A name of words in lower case with underscores.</summary>
-    private static string Words(string name) => string.Concat(
+    private static string ToSnakeCase(string name) => string.Concat(
         name.Select((letter, i) => (char.IsUpper(letter) && i > 0 ? "_" : "") + char.ToLowerInvariant(letter)));
 }

@@ -3,58 +3,68 @@ using TwoLayerChainSim.Model.Consensus;
 namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
-/// The instant at which the next decision is due, derived and never guessed. After the network has healed (GST), or after the
-/// last decision: the timers of the running view, of f+1 bad leaders and of one good one, each twice as long as the one before,
-/// beginning with the largest timer that a correct replica has set, and three longest delays.
+/// The deadline by which a live protocol must make its next decision, derived from its timeouts and the network's
+/// delays.
 /// </summary>
 /// <remarks>
-/// A view that is shorter than its message delays fails whoever leads it. So the first timer counts as twice the time that a
-/// view needs when that is longer; the shorter views before it take no longer than that together, since timers double.
+/// The deadline counts from the last decision or from the time at which the network has healed (the global
+/// stabilization time, GST), whichever is later. It allows for the current view, f+1 failed leaders and one correct
+/// leader, with doubling timeouts, plus three message delays and one held message. The first timeout is the largest one
+/// that a correct replica has set, but at least twice the time that a view's messages need. Shorter views fail under
+/// any leader, and because timeouts double, all of them together take no longer than that.
 /// </remarks>
-/// <param name="faults">Faulty replicas tolerated, f, and more bad leaders where these are drawn.</param>
+/// <param name="faults">The tolerated faults f, plus an allowance for faulty leaders if leaders are drawn.</param>
 internal sealed class LivenessClock(SwarmRecord record, int faults)
 {
-    /// <summary>Message delays of the longest view: a view change, its answer, and the eight hops of basic HotStuff.</summary>
+    /// <summary>
+    /// Message delays in the longest view: a view change, its answer, and the eight hops of basic HotStuff.
+    /// </summary>
     private const int HopsMax = 10;
 
-    /// <summary>About thirty years, so that the deadlines of eight heights one after the other fit the clock.</summary>
-    private const double LongestSeconds = 1e9;
+    /// <summary>Upper limit of a wait, about thirty years, so that eight consecutive deadlines fit the clock.</summary>
+    private const double MaxWaitSeconds = 1e9;
 
+    /// <summary>The timeout that each replica set last.</summary>
     private readonly SimDuration[] _timers = new SimDuration[record.Replicas];
 
-    /// <summary>Instant from which on no link and no outage is in the way of those who are awaited.</summary>
-    public SimTime Healed { get; } = new(HealedUs(record) * 1000);
+    /// <summary>The time from which no network fault or outage obstructs the replicas that must decide.</summary>
+    public SimTime Healed { get; } = Microseconds.ToTime(GetHealTimeUs(record));
 
     public SimTime Deadline { get; private set; }
 
-    public IReplicaContext Watch(IReplicaContext context, int replica) => new Watched(this, context, replica);
+    /// <summary>Wraps a replica's context so that this clock sees its timeouts.</summary>
+    public IReplicaContext Watch(IReplicaContext context, int replica) => new TimerRecordingContext(this, context, replica);
 
-    /// <summary>Counts anew: the network has healed, or something was decided.</summary>
-    public void Restart(SimTime now, long underWay)
+    /// <summary>Recomputes the deadline after the network has healed or a replica has decided.</summary>
+    /// <param name="messagesInFlight">Number of messages sent but not yet delivered or lost.</param>
+    public void Restart(SimTime now, long messagesInFlight)
     {
-        var largest = _timers.Max();
+        // A processor's queue holds at most the messages in flight and those of one view, which a Byzantine replica
+        // may send twice.
+        var queueLength = messagesInFlight + (2 * HopsMax * record.Replicas);
+        var hop = Microseconds.ToDuration(record.LongestDelayUs + (record.ProcessingUs * queueLength));
+        var firstTimeout = SimDuration.Max(_timers.Max(), hop * (2 * HopsMax));
 
-        // What waits at one processor, and what a view can add to it; a liar may send everything twice.
-        var queue = underWay + (2 * HopsMax * record.Replicas);
-        var hop = new SimDuration((record.LongestDelayUs + (record.ProcessingUs * queue)) * 1000);
-        var first = SimDuration.Max(largest, hop * (2 * HopsMax));
-        var views = first.TotalSeconds * ((1L << (faults + 3)) - 1);
-        var wait = SimDuration.FromSeconds(Math.Min(LongestSeconds, views)) + (hop * 3) + new SimDuration(record.HoldMaxUs * 1000);
+        // The sum of f+3 doubling timeouts.
+        var viewSeconds = firstTimeout.TotalSeconds * ((1L << (faults + 3)) - 1);
+        var wait = SimDuration.FromSeconds(Math.Min(MaxWaitSeconds, viewSeconds))
+            + (hop * 3)
+            + Microseconds.ToDuration(record.HoldMaxUs);
         Deadline = SimTime.Max(now, Healed) + wait;
     }
 
-    private static long HealedUs(SwarmRecord record)
+    private static long GetHealTimeUs(SwarmRecord record)
     {
-        var ends = record.Partitions.Where(partition => partition.StopUs != PartitionEpisode.Never)
+        var partitionEnds = record.Partitions.Where(partition => partition.StopUs != PartitionEpisode.Never)
             .Select(partition => partition.StopUs);
-        var returns = record.Faults.Where(trouble => trouble is { IsByzantine: false, IsDownForGood: false })
-            .Select(trouble => trouble.StopUs);
-        var cuts = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never)
+        var recoveries = record.Faults.Where(fault => fault is { IsByzantine: false, IsDownForGood: false })
+            .Select(fault => fault.StopUs);
+        var permanentPartitionStarts = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never)
             .Select(partition => partition.StartUs);
-        return ends.Concat(returns).Concat(cuts).Append(record.HealUs).Max();
+        return partitionEnds.Concat(recoveries).Concat(permanentPartitionStarts).Append(record.HealUs).Max();
     }
 
-    private sealed class Watched(LivenessClock clock, IReplicaContext inner, int replica) : ReplicaContextDecorator(inner)
+    private sealed class TimerRecordingContext(LivenessClock clock, IReplicaContext inner, int replica) : ReplicaContextDecorator(inner)
     {
         public override void SetTimer(int timer, SimDuration delay)
         {

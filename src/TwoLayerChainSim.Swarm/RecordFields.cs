@@ -6,23 +6,27 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>The fields of a record, derived from its properties: written and read alike.</summary>
-/// <param name="start">The record of which fields that are not written are taken.</param>
-internal sealed class RecordFields<T>(T start)
+/// <summary>
+/// The YAML reader and writer for one of the record types that describe a campaign scenario. Its fields are the type's
+/// writable scalar properties, found by reflection.
+/// </summary>
+/// <param name="defaults">The default values. Fields that equal them are not written.</param>
+internal sealed class RecordFields<T>(T defaults)
     where T : class
 {
     private static readonly ImmutableArray<RecordField> Fields = [.. typeof(T).GetProperties()
         .Where(property => property.CanWrite && !property.PropertyType.Name.StartsWith("ImmutableArray", StringComparison.Ordinal))
         .Select(property => new RecordField(property))];
 
+    /// <summary>The compiler-generated clone method of the record type.</summary>
     private static readonly Func<T, T> Copy = typeof(T).GetMethod("<Clone>$")!.CreateDelegate<Func<T, T>>();
 
-    /// <summary>Key and text of the fields that differ from the start.</summary>
+    /// <summary>Returns "key: value" for each field that differs from its default.</summary>
     public IEnumerable<string> Write(T record) => Fields
-        .Where(field => field.Get(record) != field.Get(start))
+        .Where(field => field.Get(record) != field.Get(defaults))
         .Select(field => $"{field.Key}: {field.Get(record)}");
 
-    /// <summary>A list of records, one a line; nothing when it is empty.</summary>
+    /// <summary>Appends a YAML list with one record per line; nothing for an empty list.</summary>
     public void WriteList(StringBuilder text, string key, ImmutableArray<T> items)
     {
         text.Append(items.IsEmpty ? "" : $"{key}:\n");
@@ -32,22 +36,23 @@ internal sealed class RecordFields<T>(T start)
         }
     }
 
-    /// <summary>The record of a section; what is wrong with it goes into the diagnostics.</summary>
-    public T Read(SectionNode section, DiagnosticList diagnostics, params string[] others)
+    /// <summary>Reads a record from a section and reports errors to the diagnostics.</summary>
+    /// <param name="otherKeys">Keys that are allowed in the section but read by the caller.</param>
+    public T Read(SectionNode section, DiagnosticList diagnostics, params string[] otherKeys)
     {
-        var record = Copy(start);
+        var record = Copy(defaults);
         var seen = new HashSet<string>();
         foreach (var (written, value) in section.Entries)
         {
-            var key = NewNameOf(written, name => others.Contains(name) || Find(name) is not null, diagnostics);
+            var key = ResolveRenamedKey(written, name => otherKeys.Contains(name) || Find(name) is not null, diagnostics);
             var field = Find(key.Value);
             if (!seen.Add(key.Value))
             {
                 diagnostics.Error(key.Origin, key.Value, "the key stands twice");
             }
-            else if (field is null && !others.Contains(key.Value))
+            else if (field is null && !otherKeys.Contains(key.Value))
             {
-                var known = string.Join(", ", Fields.Select(one => one.Key).Concat(others));
+                var known = string.Join(", ", Fields.Select(candidate => candidate.Key).Concat(otherKeys));
                 diagnostics.Error(key.Origin, key.Value, "there is no such key", known);
             }
             else if (field is not null && !(value is TextNode text && Set(record, field, text, diagnostics)))
@@ -59,9 +64,12 @@ internal sealed class RecordFields<T>(T start)
         return record;
     }
 
-    private static RecordField? Find(string key) => Fields.FirstOrDefault(one => one.Key == key);
+    private static RecordField? Find(string key) => Fields.FirstOrDefault(field => field.Key == key);
 
-    /// <summary>Sets a field, and another one where its word said more than the new one does.</summary>
+    /// <summary>
+    /// Sets a field from its text, translating a renamed value, which may imply a second field. Returns false if the
+    /// text is invalid.
+    /// </summary>
     private static bool Set(T record, RecordField field, TextNode text, DiagnosticList diagnostics)
     {
         if (RenamedWords.Find(text.Value, field.IsWord) is not { } renamed)
@@ -74,7 +82,7 @@ internal sealed class RecordFields<T>(T start)
             && (renamed.Adds.Split(": ") is not [var other, var value] || Find(other)?.Set(record, value) == true);
     }
 
-    private static TextNode NewNameOf(TextNode key, Func<string, bool> isKnown, DiagnosticList diagnostics)
+    private static TextNode ResolveRenamedKey(TextNode key, Func<string, bool> isKnown, DiagnosticList diagnostics)
     {
         if (RenamedWords.Find(key.Value, isKnown) is not { } renamed)
         {
@@ -85,7 +93,7 @@ internal sealed class RecordFields<T>(T start)
         return key with { Value = renamed.Name };
     }
 
-    /// <summary>The records of a list; none where the key does not stand.</summary>
+    /// <summary>Reads the list of records under a key; empty if the key is absent.</summary>
     public ImmutableArray<T> ReadList(SectionNode root, string key, DiagnosticList diagnostics)
     {
         var items = ImmutableArray.CreateBuilder<T>();
@@ -114,8 +122,10 @@ internal sealed class RecordFields<T>(T start)
     }
 }
 
-/// <summary>Range of a number in a record; up to <see cref="long.MaxValue"/> for a time that may be "never".</summary>
-/// <param name="high">Upper end, inclusive.</param>
+/// <summary>
+/// The inclusive range of a numeric field. An upper bound of <see cref="long.MaxValue"/> marks a time that may be
+/// "never".
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class BetweenAttribute(long low, long high) : Attribute
 {
@@ -124,47 +134,67 @@ internal sealed class BetweenAttribute(long low, long high) : Attribute
     public long High { get; } = high;
 }
 
-/// <summary>A field of a record as text: its property says the key and what may stand there.</summary>
+/// <summary>The text form of one property of a record: its key and its allowed values.</summary>
 internal sealed class RecordField(PropertyInfo property)
 {
-    /// <summary>Longest time in µs where the property says nothing else.</summary>
-    private const long MostUs = 1_000_000_000;
+    /// <summary>Maximum time in µs for a property without its own range.</summary>
+    private const long DefaultMaxUs = 1_000_000_000;
 
     private const string NeverWord = "never";
-    private readonly BetweenAttribute? _range = property.GetCustomAttribute<BetweenAttribute>();
-    private readonly Dictionary<string, object>? _words = WordsOf(property.PropertyType);
 
-    /// <summary>Key in files: the name of the property in lower case with hyphens.</summary>
+    private readonly BetweenAttribute? _range = property.GetCustomAttribute<BetweenAttribute>();
+
+    /// <summary>The values by their words; null for a numeric property.</summary>
+    private readonly Dictionary<string, object>? _choices = GetChoices(property.PropertyType);
+
+    /// <summary>The key in files: the property's name in kebab case, without a leading "Is".</summary>
     public string Key { get; } = string.Concat(
         (property.Name.StartsWith("Is", StringComparison.Ordinal) ? property.Name[2..] : property.Name)
             .Select((letter, i) => (char.IsUpper(letter) && i > 0 ? "-" : "") + char.ToLowerInvariant(letter)));
 
-    /// <summary>What may stand there, for messages.</summary>
-    public string Allowed => _words is not null ? string.Join(", ", _words.Keys)
-        : IsSet ? "indices of replicas with blanks between them"
-        : property.PropertyType == typeof(ulong) ? $"a whole number from 0 to {ulong.MaxValue}"
-        : High == long.MaxValue ? $"a whole number of microseconds or {NeverWord}"
-        : string.Create(CultureInfo.InvariantCulture, $"a whole number from {_range?.Low ?? 0} to {High}");
+    /// <summary>A description of the allowed values, for error messages.</summary>
+    public string Allowed => this switch
+    {
+        { _choices: not null } => string.Join(", ", _choices.Keys),
+        { IsReplicaSet: true } => "indices of replicas with blanks between them",
+        _ when property.PropertyType == typeof(ulong) => $"a whole number from 0 to {ulong.MaxValue}",
+        { AllowsNever: true } => $"a whole number of microseconds or {NeverWord}",
+        _ => string.Create(CultureInfo.InvariantCulture, $"a whole number from {Low} to {High}"),
+    };
 
-    /// <summary>Whether a word is one of those to choose from.</summary>
-    public bool IsWord(string word) => _words is null || _words.ContainsKey(word);
+    /// <summary>Returns true if the word is one of the choices, or if the field has no choices.</summary>
+    public bool IsWord(string word) => _choices is null || _choices.ContainsKey(word);
 
-    private bool IsSet => property.Name == nameof(PartitionEpisode.Side);
+    /// <summary>True for a bit set of replicas, which is written as a list of indices.</summary>
+    private bool IsReplicaSet => property.Name == nameof(PartitionEpisode.Side);
 
-    private long High => _range?.High ?? MostUs;
+    private long Low => _range?.Low ?? 0;
 
+    private long High => _range?.High ?? DefaultMaxUs;
+
+    private bool AllowsNever => High == long.MaxValue;
+
+    /// <summary>Returns the field's value in a record as text.</summary>
     public string Get(object record)
     {
         var value = property.GetValue(record)!;
-        return _words?.First(word => word.Value.Equals(value)).Key
-            ?? (IsSet ? string.Join(' ', Enumerable.Range(0, 64).Where(index => ((ulong)value >> index & 1) != 0))
-                : value is long.MaxValue ? NeverWord
-                : Convert.ToString(value, CultureInfo.InvariantCulture)!);
+        if (_choices is not null)
+        {
+            return _choices.First(word => word.Value.Equals(value)).Key;
+        }
+
+        if (IsReplicaSet)
+        {
+            return string.Join(' ', Enumerable.Range(0, 64).Where(index => ((ulong)value >> index & 1) != 0));
+        }
+
+        return value is long.MaxValue ? NeverWord : Convert.ToString(value, CultureInfo.InvariantCulture)!;
     }
 
+    /// <summary>Sets the field in a record from text. Returns false if the text is invalid.</summary>
     public bool Set(object record, string text)
     {
-        var value = _words is not null ? _words.GetValueOrDefault(text) : IsSet ? ReadSet(text) : ReadNumber(text);
+        var value = Parse(text);
         if (value is not null)
         {
             property.SetValue(record, value);
@@ -173,14 +203,30 @@ internal sealed class RecordField(PropertyInfo property)
         return value is not null;
     }
 
-    private static Dictionary<string, object>? WordsOf(Type type) =>
-        type.IsEnum ? Enum.GetValues(type).Cast<object>().ToDictionary(value => value.ToString()!.ToLowerInvariant())
-        : type == typeof(bool) ? new() { ["true"] = true, ["false"] = false }
-        : type == typeof(string) ? SwarmGenerator.AllProtocols.ToDictionary(name => name, object (name) => name)
-        : type == typeof(MisbehaviourEntry) ? ReplicaTrouble.Kinds.ToDictionary(kind => kind.Name, object (kind) => kind)
-        : null;
+    private static Dictionary<string, object>? GetChoices(Type type) => type switch
+    {
+        { IsEnum: true } =>
+            Enum.GetValues(type).Cast<object>().ToDictionary(value => value.ToString()!.ToLowerInvariant()),
+        _ when type == typeof(bool) => new Dictionary<string, object> { ["true"] = true, ["false"] = false },
 
-    private static ulong? ReadSet(string text)
+        // The only string field is the protocol.
+        _ when type == typeof(string) => SwarmGenerator.AllProtocols.ToDictionary(name => name, object (name) => name),
+        _ when type == typeof(MisbehaviourEntry) =>
+            ReplicaTrouble.Kinds.ToDictionary(kind => kind.Name, object (kind) => kind),
+        _ => null,
+    };
+
+    private object? Parse(string text)
+    {
+        if (_choices is not null)
+        {
+            return _choices.GetValueOrDefault(text);
+        }
+
+        return IsReplicaSet ? ReadReplicaSet(text) : ReadNumber(text);
+    }
+
+    private static ulong? ReadReplicaSet(string text)
     {
         var set = 0UL;
         foreach (var word in text.Split(' ', StringSplitOptions.RemoveEmptyEntries))
@@ -203,10 +249,15 @@ internal sealed class RecordField(PropertyInfo property)
             return ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed : null;
         }
 
-        return High == long.MaxValue && text == NeverWord ? long.MaxValue
-            : long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-                && number >= (_range?.Low ?? 0) && number <= (High == long.MaxValue ? MostUs : High)
-                ? Convert.ChangeType(number, property.PropertyType, CultureInfo.InvariantCulture)
-            : null;
+        if (AllowsNever && text == NeverWord)
+        {
+            return long.MaxValue;
+        }
+
+        var maximum = AllowsNever ? DefaultMaxUs : High;
+        var isValid = long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            && number >= Low
+            && number <= maximum;
+        return isValid ? Convert.ChangeType(number, property.PropertyType, CultureInfo.InvariantCulture) : null;
     }
 }

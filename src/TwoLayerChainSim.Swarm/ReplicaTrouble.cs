@@ -2,50 +2,61 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>A replica with a fault.</summary>
+/// <summary>
+/// The fault of one replica in a campaign scenario. The attribute <c>Between</c> gives a field's allowed range in
+/// files.
+/// </summary>
 internal sealed record ReplicaTrouble([property: Between(0, 63)] int Replica, MisbehaviourEntry Kind)
 {
-    /// <summary>All that can be wrong with a replica.</summary>
+    /// <summary>The misbehaviours that apply to a single replica.</summary>
     public static ImmutableArray<MisbehaviourEntry> Kinds { get; } =
         [.. MisbehaviourCatalog.Entries.Where(entry => entry.Behaviour is not null)];
 
-    /// <summary>Beginning in µs. Default 0.</summary>
+    /// <summary>Start time in µs. Default 0.</summary>
     public long StartUs { get; init; }
 
-    /// <summary>End in µs; <see cref="PartitionEpisode.Never"/> for a fault that does not end. Default never.</summary>
+    /// <summary>End time in µs; <see cref="PartitionEpisode.Never"/> (the default) for a permanent fault.</summary>
     [Between(0, PartitionEpisode.Never)]
     public long StopUs { get; init; } = PartitionEpisode.Never;
 
-    /// <summary>How much later a late replica sends, in µs. Default 0.</summary>
+    /// <summary>Delay of a late replica's messages in µs. Default 0.</summary>
     public long DelayUs { get; init; }
 
     /// <summary>True for a crash in which messages and timers wait instead of being lost. Default false.</summary>
     public bool Pause { get; init; }
 
-    /// <summary>An outage begins after this many inputs (messages and timers) instead; 0 for an instant. Default 0.</summary>
+    /// <summary>
+    /// Number of inputs (messages and timers) after which an outage begins. With 0 (the default), it begins at the
+    /// start time.
+    /// </summary>
     [Between(0, int.MaxValue)]
     public int AfterInputs { get; init; }
 
-    /// <summary>A crash happens after this many messages to single receivers, also within a broadcast; 0 for not. Default 0.</summary>
+    /// <summary>
+    /// Number of sent messages after which a crash begins, counted per receiver, so that it can interrupt a broadcast.
+    /// Default 0: unused.
+    /// </summary>
     [Between(0, int.MaxValue)]
     public int AfterOutputs { get; init; }
 
-    /// <summary>Which of the ways to do it, from 0 to 7. Default 0.</summary>
+    /// <summary>The variant of the misbehaviour, from 0 to 7. Default 0.</summary>
     [Between(0, 7)]
     public int Variant { get; init; }
 
-    /// <summary>True when such a replica may do anything at all.</summary>
+    /// <summary>True for every fault except a crash.</summary>
     public bool IsByzantine => Kind != CrashedReplica.Entry;
 
-    /// <summary>True when such a replica may stop for good.</summary>
+    /// <summary>True for a permanent crash.</summary>
     public bool IsDownForGood => !IsByzantine && StopUs == PartitionEpisode.Never;
 
-    /// <summary>The fault in the terms of scenarios.</summary>
+    /// <summary>Returns the fault as the model's <see cref="FaultSpec"/>.</summary>
     public FaultSpec ToSpec() => new()
     {
         Kind = Kind,
-        Window = new(new(StartUs * 1000), StopUs == PartitionEpisode.Never ? FaultWindow.Never : new(StopUs * 1000)),
-        Delay = new(DelayUs * 1000),
+        Window = new FaultWindow(
+            Start: Microseconds.ToTime(StartUs),
+            End: StopUs == PartitionEpisode.Never ? FaultWindow.Never : Microseconds.ToTime(StopUs)),
+        Delay = Microseconds.ToDuration(DelayUs),
         Pauses = Pause,
         AfterInputs = AfterInputs,
         AfterOutputs = AfterOutputs,

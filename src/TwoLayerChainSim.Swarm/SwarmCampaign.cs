@@ -4,41 +4,56 @@ using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>What a campaign does.</summary>
+/// <summary>The options of a fault-injection campaign.</summary>
 internal sealed record CampaignOptions
 {
     public long Scenarios { get; init; } = 20_000;
 
-    /// <summary>Seed of the campaign; with the number of a scenario it gives the seed of its record. Default 1.</summary>
+    /// <summary>
+    /// Seed of the campaign. Each scenario's seed derives from it and the scenario's number. Default 1.
+    /// </summary>
     public ulong Seed { get; init; } = 1;
 
-    /// <summary>Protocols to draw from; the order matters. Default all of the catalogue.</summary>
+    /// <summary>The protocols to draw from; their order affects the draws. Default: all committee protocols.</summary>
     public IReadOnlyList<string> Protocols { get; init; } = SwarmGenerator.AllProtocols;
 
-    /// <summary>The only part of the scenarios that is run: every n-th. Default all.</summary>
+    /// <summary>
+    /// The part of a split campaign to run, i.e. every n-th scenario; null (the default) for all scenarios.
+    /// </summary>
     public StudyPart? Part { get; init; }
 
-    /// <summary>Scenarios at the same time; does not affect results. Default all processors.</summary>
+    /// <summary>
+    /// Number of scenarios run in parallel; it does not affect results. Default: the number of processors.
+    /// </summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 
-    /// <summary>One scenario of so many is run twice, and both runs must have the same events; 0 for none. Default 100.</summary>
+    /// <summary>
+    /// Interval of the determinism check: every n-th scenario runs twice and must give the same events. 0 disables it.
+    /// Default 100.
+    /// </summary>
     public int RepeatOneIn { get; init; } = 100;
 
-    /// <summary>A protocol that runs instead of those of the catalogue, e.g. one with a planted bug. Default none.</summary>
+    /// <summary>
+    /// A protocol that replaces those of the catalogue, e.g. one with a planted bug; null (the default) for none.
+    /// </summary>
     public CommitteeProtocol? Instead { get; init; }
 
-    /// <summary>Most failures that are kept; all are counted. Default 10.</summary>
+    /// <summary>Maximum number of failures to keep; all are counted. Default 10.</summary>
     public int FailuresMax { get; init; } = 10;
 }
 
-/// <summary>Many scenarios, drawn, run and judged on all processors. The report does not depend on the number of threads.</summary>
+/// <summary>
+/// A fault-injection campaign, which generates random consensus scenarios, runs them in parallel and checks them. Its
+/// report does not depend on the number of threads.
+/// </summary>
 internal sealed class SwarmCampaign(CampaignOptions options)
 {
     private readonly SwarmGenerator _generator = new(options.Protocols);
 
+    /// <summary>Generates the scenario with the given number.</summary>
     public SwarmRecord Record(long number) => _generator.Draw(StableHash.Combine(options.Seed, (ulong)number));
 
-    /// <summary>Runs the campaign; when it is cancelled, what is done is kept.</summary>
+    /// <summary>Runs the campaign. After a cancellation, the report covers the completed scenarios.</summary>
     public CampaignReport Run(IProgress<long>? progress = null, CancellationToken stop = default)
     {
         var total = new CampaignReport(options.FailuresMax);
@@ -49,7 +64,7 @@ internal sealed class SwarmCampaign(CampaignOptions options)
             {
                 if (options.Part is null || number % options.Part.Count == options.Part.Number - 1)
                 {
-                    chunk.Add(number, Judge(number, out var record), record);
+                    chunk.Add(number, RunScenario(number, out var record), record);
                 }
             }
 
@@ -63,36 +78,41 @@ internal sealed class SwarmCampaign(CampaignOptions options)
         return total;
     }
 
-    private SwarmResult Judge(long number, out SwarmRecord record)
+    /// <summary>Runs a scenario and, at the configured interval, checks that a second run is identical.</summary>
+    private SwarmResult RunScenario(long number, out SwarmRecord record)
     {
         record = Record(number);
-        var wanted = new SwarmRunOptions { Instead = options.Instead };
-        var result = SwarmRunner.Run(record, wanted);
+        var runOptions = new SwarmRunOptions { Instead = options.Instead };
+        var result = SwarmRunner.Run(record, runOptions);
         if (options.RepeatOneIn == 0 || number % options.RepeatOneIn != 0)
         {
             return result;
         }
 
-        var again = SwarmRunner.Run(record, wanted);
-        return again.TraceHash == result.TraceHash ? result : result with
+        var again = SwarmRunner.Run(record, runOptions);
+        if (again.TraceHash == result.TraceHash)
         {
-            Verdict = SwarmVerdict.Violation,
-            Violations =
-            [
-                .. result.Violations,
-                new("determinism", "two runs of one record differ", $"{result.TraceHash:x16} and {again.TraceHash:x16}"),
-            ],
-        };
+            return result;
+        }
+
+        var violation = new Violation(
+            "determinism", "two runs of one record differ", $"{result.TraceHash:x16} and {again.TraceHash:x16}");
+        return result with { Verdict = SwarmVerdict.Violation, Violations = [.. result.Violations, violation] };
     }
 }
 
-/// <summary>Work on all processors, some numbers at a time; when it is cancelled, what has begun is finished.</summary>
+/// <summary>
+/// A parallel loop over chunks of a range of numbers. After a cancellation, started chunks still finish.
+/// </summary>
 internal static class Chunks
 {
     private const int Size = 256;
 
+    /// <summary>Calls <paramref name="work"/> with the first number and the exclusive end of each chunk.</summary>
     public static void ForEach(long count, int threads, Action<long, long> work, CancellationToken stop) => Parallel.ForEach(
-        Partitioner.Create(0, count, Size), new() { MaxDegreeOfParallelism = threads }, (chunk, loop) =>
+        Partitioner.Create(0, count, Size),
+        new ParallelOptions { MaxDegreeOfParallelism = threads },
+        (chunk, loop) =>
         {
             if (stop.IsCancellationRequested)
             {

@@ -5,22 +5,41 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>Watches a run: the checkers, the hash of all events, the deadline, and the probes.</summary>
+/// <summary>
+/// The observer of one campaign scenario. It feeds the safety checkers, hashes all events, restarts the liveness
+/// deadline, and records probes: rare situations whose coverage the campaign counts.
+/// </summary>
+/// <param name="correct">The bit set of the replicas that are not Byzantine.</param>
+/// <param name="story">An additional observer, e.g. an event log; null for none.</param>
 internal sealed class SwarmMonitor(
     SwarmRecord record, ulong correct, ConsensusCheckers checkers, LivenessClock clock, SwarmNetwork network, SwarmProbes probes,
     ICommitteeObserver? story) : ICommitteeObserver
 {
-    private readonly Dictionary<(int From, MessageKind Kind, int Height, int View), Digest> _shown = [];
+    /// <summary>The first value that a Byzantine replica sent in each position, to detect equivocation.</summary>
+    private readonly Dictionary<(int From, MessageKind Kind, int Height, int View), Digest> _firstValues = [];
+
+    /// <summary>The first prepared value reported at each height.</summary>
     private readonly Dictionary<int, Digest> _prepared = [];
     private readonly (SimTime At, MessageKind Kind)[] _lastArrivals = new (SimTime, MessageKind)[record.Replicas];
     private readonly SimTime[] _lastTimers = new SimTime[record.Replicas];
     private readonly HashSet<(int Receiver, ulong Signature)> _votes = [];
     private readonly int[] _decidedViews = new int[record.Heights];
 
+    /// <summary>Each replica's crash fault; null if it has none.</summary>
     private readonly ReplicaTrouble?[] _outages = [.. Enumerable.Range(0, record.Replicas).Select(
-        replica => record.Faults.FirstOrDefault(trouble => trouble.Replica == replica && !trouble.IsByzantine))];
+        replica => record.Faults.FirstOrDefault(fault => fault.Replica == replica && !fault.IsByzantine))];
     private readonly int[] _outputs = new int[record.Replicas];
     private ConsensusMessage _lastSent;
+
+    /// <summary>The event types in the trace hash. Their numbers are part of the hash.</summary>
+    private enum EventKind
+    {
+        Sent = 1,
+        Delivered,
+        Dropped,
+        TimerExpired,
+        Committed,
+    }
 
     /// <summary>Hash over all events so far.</summary>
     public ulong TraceHash { get; private set; } = StableHash.Mix(record.Seed);
@@ -28,14 +47,14 @@ internal sealed class SwarmMonitor(
     /// <summary>Decisions of correct replicas so far.</summary>
     public int Decisions { get; private set; }
 
-    /// <summary>Messages sent, copies of the network included, that have neither arrived nor been lost.</summary>
+    /// <summary>Number of messages in flight, including duplicates made by the network.</summary>
     public long UnderWay => checkers.SentCount + network.Copies - checkers.DeliveredCount - checkers.DroppedCount;
 
     public void Sent(SimTime now, int receiver, in ConsensusMessage message)
     {
         checkers.Sent(now, receiver, message);
         story?.Sent(now, receiver, message);
-        Trace(now, 1, receiver, message);
+        AddToHash(now, EventKind.Sent, receiver, message);
         ProbeSent(now, message);
         ProbeCrash(receiver, message);
     }
@@ -44,7 +63,7 @@ internal sealed class SwarmMonitor(
     {
         checkers.Delivered(now, receiver, message);
         story?.Delivered(now, receiver, message);
-        Trace(now, 2, receiver, message);
+        AddToHash(now, EventKind.Delivered, receiver, message);
         _lastArrivals[receiver] = (now, message.Kind);
         if (network.Copies > 0 && IsCorrect(receiver) && message.Kind.Vote() is not null)
         {
@@ -56,7 +75,7 @@ internal sealed class SwarmMonitor(
     {
         checkers.Dropped(now, receiver, message);
         story?.Dropped(now, receiver, message);
-        Trace(now, 3, receiver, message);
+        AddToHash(now, EventKind.Dropped, receiver, message);
     }
 
     public void TimerExpired(SimTime now, int replica)
@@ -69,14 +88,15 @@ internal sealed class SwarmMonitor(
             _outages[replica] is { StopUs: < PartitionEpisode.Never, AfterInputs: 0 } outage
             && outage.ToSpec().Window.Contains(now));
 
-        Trace(now, 4, replica, default);
+        AddToHash(now, EventKind.TimerExpired, replica, message: default);
     }
 
     public void Committed(SimTime now, int replica, Decision decision)
     {
         checkers.Committed(now, replica, decision);
         story?.Committed(now, replica, decision);
-        Trace(now, 5, replica, new(MessageKind.Decision, decision.Height, decision.View, decision.Proposal.Value));
+        var message = new ConsensusMessage(MessageKind.Decision, decision.Height, decision.View, decision.Proposal.Value);
+        AddToHash(now, EventKind.Committed, replica, message);
         if (IsCorrect(replica))
         {
             Decisions++;
@@ -87,23 +107,25 @@ internal sealed class SwarmMonitor(
 
     private bool IsCorrect(int replica) => (correct >> replica & 1) != 0;
 
-    private void Trace(SimTime now, int what, int receiver, in ConsensusMessage message)
+    private void AddToHash(SimTime now, EventKind kind, int receiver, in ConsensusMessage message)
     {
-        var place = ((ulong)what << 56) ^ ((ulong)message.From << 48) ^ ((ulong)receiver << 40) ^ ((ulong)message.Kind << 32);
-        var number = unchecked(((ulong)(uint)message.Height << 32) | (uint)message.View);
-        var content = unchecked(place + (number * 0x9E3779B97F4A7C15UL) + message.Value.Prefix);
+        const ulong goldenRatioMultiplier = 0x9E3779B97F4A7C15UL;
+        var header = ((ulong)kind << 56) ^ ((ulong)message.From << 48) ^ ((ulong)receiver << 40) ^ ((ulong)message.Kind << 32);
+        var heightAndView = unchecked(((ulong)(uint)message.Height << 32) | (uint)message.View);
+        var content = unchecked(header + (heightAndView * goldenRatioMultiplier) + message.Value.Prefix);
         TraceHash = unchecked(StableHash.Mix(TraceHash ^ (ulong)now.Nanoseconds) + StableHash.Mix(content));
     }
 
-    /// <summary>A crash is within a broadcast when somebody has the message already and others never get it.</summary>
+    /// <summary>
+    /// Detects a crash within a broadcast: this is the sender's last output, an earlier receiver got the same message,
+    /// and a later one will not.
+    /// </summary>
     private void ProbeCrash(int receiver, in ConsensusMessage message)
     {
         var sender = message.From;
-        probes.Note(
-            SwarmProbe.CrashBetweenOutputs,
-            _outages[sender] is { AfterOutputs: > 0 } crash && ++_outputs[sender] == crash.AfterOutputs
-            && message == _lastSent && receiver < record.Replicas - (sender == record.Replicas - 1 ? 2 : 1));
-
+        var isLastOutput = _outages[sender] is { AfterOutputs: > 0 } crash && ++_outputs[sender] == crash.AfterOutputs;
+        var lastReceiver = record.Replicas - (sender == record.Replicas - 1 ? 2 : 1);
+        probes.Note(SwarmProbe.CrashBetweenOutputs, isLastOutput && message == _lastSent && receiver < lastReceiver);
         _lastSent = message;
     }
 
@@ -115,7 +137,7 @@ internal sealed class SwarmMonitor(
             probes.Note(
                 SwarmProbe.Equivocation,
                 message.Kind is not (MessageKind.Decision or MessageKind.Echo or MessageKind.Relay)
-                && !_shown.TryAdd(key, message.Value) && _shown[key] != message.Value);
+                && !_firstValues.TryAdd(key, message.Value) && _firstValues[key] != message.Value);
 
             return;
         }
@@ -130,6 +152,7 @@ internal sealed class SwarmMonitor(
         }
         else
         {
+            // A proposal body other than a plain Proposal can carry the justification from an earlier view.
             probes.Note(
                 SwarmProbe.PreparedValueCarried,
                 message.Body is IProposalBody and not Proposal && _prepared.TryGetValue(message.Height, out var prepared)
@@ -144,6 +167,7 @@ internal sealed class SwarmMonitor(
             SwarmProbe.ProposalRefused,
             at == now && _lastTimers[message.From] != now && kind is MessageKind.PrePrepare or MessageKind.NewView);
 
+        // A view change carries the sender's prepared value, if any.
         if (message.Value == default)
         {
             return;
@@ -159,8 +183,8 @@ internal sealed class SwarmMonitor(
     {
         var height = decision.Height;
         _decidedViews[height] = decision.View;
-        var before = height > 0 ? _decidedViews[height - 1] : 0;
-        probes.Note(SwarmProbe.TwoBadLeaders, decision.View >= before + 2);
+        var previousView = height > 0 ? _decidedViews[height - 1] : 0;
+        probes.Note(SwarmProbe.TwoBadLeaders, decision.View >= previousView + 2);
         probes.Note(SwarmProbe.DecisionInLateView, decision.View >= 3);
         probes.Note(
             SwarmProbe.DecisionLearnedByCatchUp,

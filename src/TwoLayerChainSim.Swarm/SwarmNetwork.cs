@@ -3,75 +3,80 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>
-/// The links of a record. What happens to a message depends on the seed, its link and its number there, never on other messages.
-/// </summary>
+/// <summary>The network of one campaign scenario (record), with its delays, partitions and message faults.</summary>
+/// <remarks>
+/// A message's random draws are hashes of the seed, its link and its sequence number on that link. They do not depend
+/// on other messages, which keeps shrinking stable.
+/// </remarks>
 internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
 {
+    // Tags that make the draws for one message independent.
     private const int DelayDraw = 1;
     private const int FateDraw = 2;
-    private const int LengthDraw = 3;
+    private const int ExtraDelayDraw = 3;
     private const int Permille = 1000;
 
     private readonly SwarmRecord _record;
-    private readonly ulong _root;
-    private readonly int[] _sent;
-    private readonly Dictionary<(int Link, int Number), MessageDecision>? _decisions;
+    private readonly ulong _seed;
+    private readonly int[] _sentCounts;
+    private readonly Dictionary<(int LinkIndex, int Number), MessageDecision>? _decisions;
     private readonly List<MessageDecision>? _log;
 
-    /// <param name="log">Takes every fate other than pass; null to forget them.</param>
+    /// <param name="log">The list that receives every message fault; null to record none.</param>
     public SwarmNetwork(SwarmRecord record, List<MessageDecision>? log)
     {
-        (_record, _log, _root) = (record, log, StableHash.Combine(record.Seed, StableHash.Of("network")));
-        _sent = new int[record.Replicas * record.Replicas];
+        _record = record;
+        _log = log;
+        _seed = StableHash.Combine(record.Seed, StableHash.Of("network"));
+        _sentCounts = new int[record.Replicas * record.Replicas];
         _decisions = record.Decisions.IsEmpty ? null : record.Decisions.ToDictionary(
-            decision => (Link(decision.From, decision.To), decision.Number));
+            decision => (GetLinkIndex(decision.From, decision.To), decision.Number));
     }
 
+    /// <summary>Number of duplicates made so far.</summary>
     public long Copies { get; private set; }
 
     public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now)
     {
-        var link = Link(from, receiver);
-        var number = _sent[link]++;
-        var isHealed = now.Nanoseconds / 1000 >= _record.HealUs;
+        var link = GetLinkIndex(from, receiver);
+        var number = _sentCounts[link]++;
+        var isHealed = Microseconds.FromTime(now) >= _record.HealUs;
         var decision = isHealed ? null : _decisions?.GetValueOrDefault((link, number));
-        var fate = decision?.Fate ?? FateOf(link, number, now);
+        var fate = decision?.Fate ?? DrawFate(link, number, now);
         if (fate == MessageFate.Pass)
         {
             return MessageVerdict.Pass;
         }
 
         var longestUs = fate == MessageFate.Hold ? _record.HoldMaxUs : _record.MaxDelayUs;
-        var delayUs = fate == MessageFate.Drop ? 0
-            : decision?.DelayUs ?? (long)(StableHash.ToUniform(Word(link, number, LengthDraw)) * longestUs);
-        _log?.Add(new(from, receiver, number, fate, delayUs));
+        var delayUs = fate == MessageFate.Drop
+            ? 0
+            : decision?.DelayUs ?? (long)(StableHash.ToUniform(DrawBits(link, number, ExtraDelayDraw)) * longestUs);
+        _log?.Add(new MessageDecision(from, receiver, number, fate, delayUs));
         Copies += fate == MessageFate.Duplicate ? 1 : 0;
-        return new(fate, Us(delayUs));
+        return new MessageVerdict(fate, Microseconds.ToDuration(delayUs));
     }
 
     public void Transmit(in Transmission transmission)
     {
         for (var i = 0; i < transmission.Receivers.Length; i++)
         {
-            // The rule has just numbered this message.
+            // The host calls Judge first, so this message has the link's latest sequence number.
             var receiver = transmission.Receivers[i];
-            var link = Link(transmission.From, receiver);
-            transmission.DeliverAfter(i, DelayOf(transmission.From, receiver, Word(link, _sent[link] - 1, DelayDraw)));
+            var link = GetLinkIndex(transmission.From, receiver);
+            transmission.DeliverAfter(i, ComputeDelay(transmission.From, receiver, DrawBits(link, _sentCounts[link] - 1, DelayDraw)));
         }
     }
 
-    private static SimDuration Us(long microseconds) => new(microseconds * 1000);
+    private int GetLinkIndex(int from, int receiver) => (from * _record.Replicas) + receiver;
 
-    private int Link(int from, int receiver) => (from * _record.Replicas) + receiver;
+    private ulong DrawBits(int link, int number, int draw) =>
+        StableHash.Combine(_seed ^ (uint)draw, ((ulong)link << 32) | (uint)number);
 
-    private ulong Word(int link, int number, int draw) =>
-        StableHash.Combine(_root ^ (uint)draw, ((ulong)link << 32) | (uint)number);
-
-    private MessageFate FateOf(int link, int number, SimTime now)
+    private MessageFate DrawFate(int link, int number, SimTime now)
     {
-        var nowUs = now.Nanoseconds / 1000;
-        var (from, receiver) = (link / _record.Replicas, link % _record.Replicas);
+        var nowUs = Microseconds.FromTime(now);
+        var (from, receiver) = Math.DivRem(link, _record.Replicas);
         foreach (var partition in _record.Partitions)
         {
             if (nowUs >= partition.StartUs && nowUs < partition.StopUs && partition.Cuts(from, receiver))
@@ -85,43 +90,53 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
             return MessageFate.Pass;
         }
 
-        var share = (int)(Word(link, number, FateDraw) % Permille);
-        return share < _record.LossPermille ? MessageFate.Drop
-            : (share -= _record.LossPermille) < _record.DuplicatePermille ? MessageFate.Duplicate
-            : share - _record.DuplicatePermille < _record.HoldPermille ? MessageFate.Hold
-            : MessageFate.Pass;
+        var permille = (int)(DrawBits(link, number, FateDraw) % Permille);
+        if (permille < _record.LossPermille)
+        {
+            return MessageFate.Drop;
+        }
+
+        permille -= _record.LossPermille;
+        if (permille < _record.DuplicatePermille)
+        {
+            return MessageFate.Duplicate;
+        }
+
+        permille -= _record.DuplicatePermille;
+        return permille < _record.HoldPermille ? MessageFate.Hold : MessageFate.Pass;
     }
 
-    private SimDuration DelayOf(int from, int receiver, ulong word)
+    private SimDuration ComputeDelay(int from, int receiver, ulong bits)
     {
-        var delay = Math.Min(_record.MaxDelayUs * 1000, (long)(_record.MeanDelayUs * 1000 * Multiple(_record.Delay, word)));
+        var drawnNs = (long)(_record.MeanDelayUs * Microseconds.NanosecondsEach * DrawMultipleOfMean(_record.Delay, bits));
+        var delayNs = Math.Min(_record.MaxDelayUs * Microseconds.NanosecondsEach, drawnNs);
         var isSlow = from == _record.SlowReplica || receiver == _record.SlowReplica;
-        var crosses = from < _record.ClusterSplit != receiver < _record.ClusterSplit;
-        delay *= (isSlow ? _record.SlowFactor : 1) * (receiver < from ? _record.BackFactor : 1);
-        return new(delay + (crosses ? _record.ClusterDelayUs * 1000 : 0));
+        delayNs *= (isSlow ? _record.SlowFactor : 1) * (receiver < from ? _record.BackFactor : 1);
+        var crossesClusters = (from < _record.ClusterSplit) != (receiver < _record.ClusterSplit);
+        return new SimDuration(delayNs) + Microseconds.ToDuration(crossesClusters ? _record.ClusterDelayUs : 0);
     }
 
-    /// <summary>A draw in multiples of the mean, by inversion.</summary>
-    private static double Multiple(DelayShape shape, ulong word)
+    /// <summary>Turns random bits into a delay in multiples of the mean delay.</summary>
+    private static double DrawMultipleOfMean(DelayShape shape, ulong bits)
     {
         if (shape == DelayShape.Constant)
         {
             return 1;
         }
 
-        var uniform = StableHash.ToUniform(word);
+        var uniform = StableHash.ToUniform(bits);
         return shape switch
         {
             DelayShape.Uniform => 2 * uniform,
             DelayShape.Exponential => -Math.Log(1 - uniform),
-            DelayShape.Normal => Math.Max(0, 1 + (0.5 * Normal(word))),
-            DelayShape.LogNormal => Math.Exp(Normal(word) - 0.5),
-            _ => Math.Pow(1 - uniform, -1 / 1.5) / 3,
+            DelayShape.Normal => Math.Max(0, 1 + (0.5 * DrawNormal(bits))),
+            DelayShape.LogNormal => Math.Exp(DrawNormal(bits) - 0.5),
+            _ => Math.Pow(1 - uniform, -1 / 1.5) / 3, // Pareto with index 1.5, whose mean is 3.
         };
     }
 
-    /// <summary>Standard normal (Box and Muller).</summary>
-    private static double Normal(ulong word) =>
-        Math.Sqrt(-2 * Math.Log(1 - StableHash.ToUniform(word)))
-        * Math.Cos(2 * Math.PI * StableHash.ToUniform(StableHash.Mix(word)));
+    /// <summary>Turns random bits into a standard normal number (Box-Muller transform).</summary>
+    private static double DrawNormal(ulong bits) =>
+        Math.Sqrt(-2 * Math.Log(1 - StableHash.ToUniform(bits)))
+        * Math.Cos(2 * Math.PI * StableHash.ToUniform(StableHash.Mix(bits)));
 }

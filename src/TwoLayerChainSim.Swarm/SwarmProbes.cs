@@ -1,9 +1,11 @@
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>Rare situations that a campaign must have been in, or it has not looked where bugs hide.</summary>
+/// <summary>
+/// A rare situation in which bugs are likely. A fault-injection campaign counts these probes to show its coverage.
+/// </summary>
 internal enum SwarmProbe
 {
-    /// <summary>A replica reports a prepared value when it gives up a view.</summary>
+    /// <summary>A replica reports a prepared value in a view change.</summary>
     PreparedValueReported,
 
     /// <summary>A later view is opened with the value that an earlier one had prepared.</summary>
@@ -18,16 +20,16 @@ internal enum SwarmProbe
     /// <summary>A decision in view 3 or later.</summary>
     DecisionInLateView,
 
-    /// <summary>No more correct replicas are up than a quorum has, and they decide.</summary>
+    /// <summary>The correct, running replicas are exactly a quorum, and they decide.</summary>
     QuorumOfExactlyQ,
 
-    /// <summary>A replica decides by a message that carries a decision.</summary>
+    /// <summary>A replica learns a decision from another replica's decision message.</summary>
     DecisionLearnedByCatchUp,
 
-    /// <summary>A replica that has fallen behind asks for decisions because others tell of a checkpoint.</summary>
+    /// <summary>A lagging replica fetches decisions after receiving checkpoints.</summary>
     CatchUpByCheckpoint,
 
-    /// <summary>A partition leaves no side with a quorum, and all decide after it.</summary>
+    /// <summary>A partition leaves no side with a quorum, and the run still decides.</summary>
     PartitionWithoutQuorum,
 
     /// <summary>A replica sends two different votes or proposals for one view.</summary>
@@ -36,19 +38,19 @@ internal enum SwarmProbe
     /// <summary>The network delivers a vote twice to a replica.</summary>
     DuplicateVote,
 
-    /// <summary>A correct replica gives up its view at the instant at which a proposal arrives.</summary>
+    /// <summary>A correct replica abandons its view immediately on receiving a proposal.</summary>
     ProposalRefused,
 
     /// <summary>A replica crashes within a broadcast.</summary>
     CrashBetweenOutputs,
 
-    /// <summary>A timer of a replica runs out while it is down, and it comes back.</summary>
+    /// <summary>A timer expires while its replica is down, and the replica recovers later.</summary>
     RestartWithPendingTimer,
 
     /// <summary>A quorum is missing from the beginning, and nothing is decided.</summary>
     StallWithoutQuorum,
 
-    /// <summary>More liars than tolerated, and a checker notices.</summary>
+    /// <summary>More replicas are Byzantine than tolerated, and a checker finds a violation.</summary>
     ViolationAboveBound,
 }
 
@@ -57,7 +59,7 @@ internal sealed class SwarmProbes
 {
     public static IReadOnlyList<SwarmProbe> All { get; } = Enum.GetValues<SwarmProbe>();
 
-    /// <summary>The probes hit so far, as bits.</summary>
+    /// <summary>The probes hit so far, as a bit set indexed by <see cref="SwarmProbe"/>.</summary>
     public ulong Hit { get; private set; }
 
     public void Note(SwarmProbe probe, bool isHit = true) => Hit |= isHit ? 1UL << (int)probe : 0;

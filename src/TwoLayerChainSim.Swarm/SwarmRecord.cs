@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>Shape of the delays of single messages, scaled to a mean.</summary>
+/// <summary>The distribution of message delays, scaled to a given mean.</summary>
 internal enum DelayShape
 {
     Constant,
@@ -10,29 +10,32 @@ internal enum DelayShape
     /// <summary>Uniform from 0 to twice the mean.</summary>
     Uniform,
 
-    /// <summary>Normal with half the mean as deviation, not below 0.</summary>
+    /// <summary>Normal with a standard deviation of half the mean, clipped at 0.</summary>
     Normal,
 
     Exponential,
 
-    /// <summary>Log-normal whose logarithm has deviation 1.</summary>
+    /// <summary>Log-normal whose logarithm has a standard deviation of 1.</summary>
     LogNormal,
 
-    /// <summary>Pareto with index 1.5: infinite variance before it is cut.</summary>
+    /// <summary>Pareto with index 1.5, which has infinite variance before the delay is capped.</summary>
     Pareto,
 }
 
 /// <summary>
-/// One scenario of the swarm, complete: the same record always gives the same run. Every random decision in it is a function of
-/// <see cref="Seed"/> and of what it is about (a link and the number of the message on it, or a replica), so that one part can be
-/// taken away without another part changing. Times are in whole microseconds.
+/// The complete description of one fault-injection scenario. The same record always gives the same run.
 /// </summary>
+/// <remarks>
+/// Every random draw is a function of <see cref="Seed"/> and of its subject (a replica, or a link and a message's
+/// sequence number), so removing one part of the record does not change the others. Times are in whole microseconds.
+/// The attribute <c>Between</c> gives a field's allowed range in files.
+/// </remarks>
 internal sealed record SwarmRecord
 {
-    /// <summary>Most replicas; with more, deadlines would not fit the clock.</summary>
+    /// <summary>Maximum number of replicas; with more, deadlines would overflow the clock.</summary>
     public const int ReplicasMax = 40;
 
-    /// <summary>Longest that a message may take in µs, all factors included: 1000 s.</summary>
+    /// <summary>Maximum allowed value of <see cref="LongestDelayUs"/>: 1000 s.</summary>
     public const long LongestDelayMaxUs = 1_000_000_000;
 
     public ulong Seed { get; init; }
@@ -54,29 +57,32 @@ internal sealed record SwarmRecord
     /// <summary>Mean delay of a message in µs, at least 0. Default 100 ms.</summary>
     public long MeanDelayUs { get; init; } = 100_000;
 
-    /// <summary>Longest delay in µs; longer draws are cut to it. Default 400 ms.</summary>
+    /// <summary>The cap in µs on a drawn delay, before slowdown factors apply. Default 400 ms.</summary>
     public long MaxDelayUs { get; init; } = 400_000;
 
     /// <summary>Index of a replica whose links are slower; -1 for none. Default none.</summary>
     [Between(-1, 1000)]
     public int SlowReplica { get; init; } = -1;
 
-    /// <summary>How many times slower, from 1 to 1000. Default 1.</summary>
+    /// <summary>The delay factor on the slow replica's links, from 1 to 1000. Default 1.</summary>
     [Between(1, 1000)]
     public int SlowFactor { get; init; } = 1;
 
-    /// <summary>The replicas below this index are one cluster, the others another; 0 for a single one. Default 0.</summary>
+    /// <summary>The index of the first replica of the second cluster; 0 (the default) for a single cluster.</summary>
     [Between(0, 1000)]
     public int ClusterSplit { get; init; }
 
     /// <summary>Additional delay between the two clusters in µs. Default 0.</summary>
     public long ClusterDelayUs { get; init; }
 
-    /// <summary>How many times slower messages to a lower index are: links differ by direction. From 1 to 1000. Default 1.</summary>
+    /// <summary>
+    /// The delay factor for messages to a replica with a lower index, which makes links asymmetric; from 1 to 1000.
+    /// Default 1.
+    /// </summary>
     [Between(1, 1000)]
     public int BackFactor { get; init; } = 1;
 
-    /// <summary>Timer of the first view in µs, at least 1. Default 3.5 s.</summary>
+    /// <summary>Timeout of the first view in µs, at least 1. Default 3.5 s.</summary>
     [Between(1, LongestDelayMaxUs)]
     public long BaseTimeoutUs { get; init; } = 3_500_000;
 
@@ -84,60 +90,65 @@ internal sealed record SwarmRecord
     [Between(0, 64)]
     public int CheckpointInterval { get; init; } = 16;
 
-    /// <summary>Time of the receiver's processor for each message in µs. Default 0.</summary>
+    /// <summary>Processing time per received message in µs. Default 0.</summary>
     public long ProcessingUs { get; init; }
 
-    /// <summary>Messages of a thousand that are lost before <see cref="HealUs"/>. Default 0.</summary>
+    /// <summary>Per mille of messages that are lost before <see cref="HealUs"/>. Default 0.</summary>
     [Between(0, 1000)]
     public int LossPermille { get; init; }
 
-    /// <summary>Messages of a thousand that arrive twice before <see cref="HealUs"/>. Default 0.</summary>
+    /// <summary>Per mille of messages that are duplicated before <see cref="HealUs"/>. Default 0.</summary>
     [Between(0, 1000)]
     public int DuplicatePermille { get; init; }
 
-    /// <summary>Messages of a thousand that are held back before <see cref="HealUs"/>. Default 0.</summary>
+    /// <summary>Per mille of messages that are held (delayed further) before <see cref="HealUs"/>. Default 0.</summary>
     [Between(0, 1000)]
     public int HoldPermille { get; init; }
 
-    /// <summary>Longest time for which a message is held back in µs. Default 0.</summary>
+    /// <summary>Maximum additional delay of a held message in µs. Default 0.</summary>
     public long HoldMaxUs { get; init; }
 
-    /// <summary>Instant in µs from which on the network loses, copies and holds nothing. Default 0.</summary>
+    /// <summary>
+    /// The time in µs from which the network no longer randomly loses, duplicates or holds messages. Default 0.
+    /// </summary>
     public long HealUs { get; init; }
 
     public ImmutableArray<PartitionEpisode> Partitions { get; init; } = [];
 
-    /// <summary>Faulty replicas, at most one fault a replica. Default none.</summary>
+    /// <summary>The replica faults, at most one per replica. Default none.</summary>
     public ImmutableArray<ReplicaTrouble> Faults { get; init; } = [];
 
     /// <summary>Longest delay of a message that is not held back, in µs, all factors included.</summary>
     public long LongestDelayUs => (MaxDelayUs * SlowFactor * BackFactor) + ClusterDelayUs;
 
-    /// <summary>What happens to single messages before <see cref="HealUs"/>, instead of what would have been drawn. Default none.</summary>
+    /// <summary>
+    /// Explicit fates of single messages sent before <see cref="HealUs"/>, which override the drawn ones. Default none.
+    /// </summary>
     public ImmutableArray<MessageDecision> Decisions { get; init; } = [];
 }
 
-/// <summary>A time in which two sides of the committee cannot talk; messages sent across are lost.</summary>
+/// <summary>A network partition: a period in which messages between two sides of the committee are lost.</summary>
 /// <param name="StopUs">End in µs; <see cref="Never"/> for a partition that does not heal.</param>
 /// <param name="IsOneWay">True when only the messages that leave the side are lost.</param>
-/// <param name="Side">Replicas of one side, as bits.</param>
+/// <param name="Side">The bit set of the replicas on one side.</param>
 internal sealed record PartitionEpisode(
     long StartUs, [property: Between(0, PartitionEpisode.Never)] long StopUs, bool IsOneWay, ulong Side)
 {
-    /// <summary>The end of what never ends.</summary>
+    /// <summary>The end time of a permanent fault.</summary>
     public const long Never = long.MaxValue;
 
-    /// <summary>True when a message from one replica to another is lost while the partition lasts.</summary>
+    /// <summary>Returns true if the partition drops messages from one replica to another while it is active.</summary>
     public bool Cuts(int from, int receiver)
     {
-        var (isFromInside, isToInside) = ((Side >> from & 1) != 0, (Side >> receiver & 1) != 0);
+        var isFromInside = (Side >> from & 1) != 0;
+        var isToInside = (Side >> receiver & 1) != 0;
         return IsOneWay ? isFromInside && !isToInside : isFromInside != isToInside;
     }
 }
 
-/// <summary>The fate of one message, which is known by its link and its number on it.</summary>
-/// <param name="Number">How many messages went over this link before.</param>
-/// <param name="DelayUs">By how much it is held or how long after it the copy arrives, in µs.</param>
+/// <summary>The fate of one message, identified by its link and its sequence number.</summary>
+/// <param name="Number">Number of earlier messages on the link.</param>
+/// <param name="DelayUs">The additional delay of a held message or of a duplicate, in µs.</param>
 internal sealed record MessageDecision(
     [property: Between(0, 63)] int From,
     [property: Between(0, 63)] int To,
@@ -145,16 +156,16 @@ internal sealed record MessageDecision(
     MessageFate Fate,
     long DelayUs = 0);
 
-/// <summary>What must hold between the fields of a record.</summary>
+/// <summary>The consistency rules between the fields of a record.</summary>
 internal static class SwarmRecordRules
 {
-    /// <summary>Everything that makes a record meaningless.</summary>
+    /// <summary>Returns a message for each rule that the record violates.</summary>
     public static IEnumerable<string> Problems(SwarmRecord record) =>
-        Rules(record, record.Replicas).Where(rule => rule.IsBroken).Select(rule => rule.Problem);
+        EvaluateRules(record, record.Replicas).Where(rule => rule.IsBroken).Select(rule => rule.Problem);
 
-    private static (bool IsBroken, string Problem)[] Rules(SwarmRecord record, int n)
+    private static (bool IsBroken, string Problem)[] EvaluateRules(SwarmRecord record, int n)
     {
-        var endless = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never).ToList();
+        var permanent = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never).ToList();
         var replicas = string.Create(CultureInfo.InvariantCulture, $"replicas are 0 to {n - 1}");
         return
         [
@@ -163,11 +174,11 @@ internal static class SwarmRecordRules
             (record.LongestDelayUs > SwarmRecord.LongestDelayMaxUs, string.Create(
                 CultureInfo.InvariantCulture,
                 $"a message may take {record.LongestDelayUs} us; at most {SwarmRecord.LongestDelayMaxUs} us")),
-            (record.Faults.Any(trouble => trouble.Replica >= n), $"a fault of a replica that does not exist; {replicas}"),
-            (record.Faults.DistinctBy(trouble => trouble.Replica).Count() < record.Faults.Length, "two faults of one replica"),
-            (record.Faults.Count(trouble => trouble.IsByzantine) >= n, "at least one replica must be correct"),
-            (record.Faults.Any(trouble =>
-                trouble is { IsByzantine: false, IsDownForGood: false } && trouble.StopUs < trouble.StartUs),
+            (record.Faults.Any(fault => fault.Replica >= n), $"a fault of a replica that does not exist; {replicas}"),
+            (record.Faults.DistinctBy(fault => fault.Replica).Count() < record.Faults.Length, "two faults of one replica"),
+            (record.Faults.Count(fault => fault.IsByzantine) >= n, "at least one replica must be correct"),
+            (record.Faults.Any(fault =>
+                fault is { IsByzantine: false, IsDownForGood: false } && fault.StopUs < fault.StartUs),
                 "an outage that ends before it begins"),
             (record.Decisions.Any(decision => decision.From >= n || decision.To >= n),
                 $"a message between replicas that do not exist; {replicas}"),
@@ -175,7 +186,7 @@ internal static class SwarmRecordRules
                 "two decisions about one message"),
             (record.Partitions.Any(partition => n < 64 && partition.Side >> n != 0),
                 $"a partition of replicas that do not exist; {replicas}"),
-            (endless.Count > 1 || endless.Exists(partition => partition.IsOneWay),
+            (permanent.Count > 1 || permanent.Exists(partition => partition.IsOneWay),
                 "at most one partition may last for ever, and it must cut both ways"),
         ];
     }

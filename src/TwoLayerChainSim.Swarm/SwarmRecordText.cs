@@ -7,17 +7,29 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>Records as YAML, for replays and for the regression set. What is not written has its default.</summary>
+/// <summary>
+/// The YAML format of fault-injection scenarios (records), used for replays and regression tests. Omitted fields have
+/// their defaults.
+/// </summary>
 internal static class SwarmRecordText
 {
     private const string PartitionsKey = "partitions";
     private const string FaultsKey = "faults";
     private const string DecisionsKey = "decisions";
-    private static readonly RecordFields<SwarmRecord> Fields = new(new());
-    private static readonly RecordFields<PartitionEpisode> Partitions = new(new(0, 0, false, 0));
-    private static readonly RecordFields<ReplicaTrouble> Faults = new(new(0, CrashedReplica.Entry));
-    private static readonly RecordFields<MessageDecision> Decisions = new(new(0, 0, 0, MessageFate.Pass));
 
+    // Each reader is given the default values of its record type.
+    private static readonly RecordFields<SwarmRecord> Fields = new(new SwarmRecord());
+
+    private static readonly RecordFields<PartitionEpisode> Partitions =
+        new(new PartitionEpisode(StartUs: 0, StopUs: 0, IsOneWay: false, Side: 0));
+
+    private static readonly RecordFields<ReplicaTrouble> Faults =
+        new(new ReplicaTrouble(Replica: 0, CrashedReplica.Entry));
+
+    private static readonly RecordFields<MessageDecision> Decisions =
+        new(new MessageDecision(From: 0, To: 0, Number: 0, MessageFate.Pass));
+
+    /// <summary>Returns a record as YAML, preceded by the remark as comment lines.</summary>
     public static string Write(SwarmRecord record, string remark = "")
     {
         var text = new StringBuilder();
@@ -26,7 +38,7 @@ internal static class SwarmRecordText
             text.Append("# ").Append(line).Append('\n');
         }
 
-        // The size and the seed are always written, so that no file is empty.
+        // The seed is always written, so that no file is empty.
         text.Append(CultureInfo.InvariantCulture, $"seed: {record.Seed}\n");
         text.AppendJoin("", Fields.Write(record).Where(line => !line.StartsWith("seed:", StringComparison.Ordinal))
             .Select(line => line + "\n"));
@@ -36,17 +48,21 @@ internal static class SwarmRecordText
         return text.ToString();
     }
 
-    /// <param name="remarks">What to tell the user of a record that can be read.</param>
-    /// <exception cref="InputException">It cannot be read; all that is wrong with it, a line each.</exception>
+    /// <summary>Reads a record from a file.</summary>
+    /// <param name="remarks">The warnings about a valid file.</param>
+    /// <exception cref="InputException">The file is unreadable or invalid; the message lists all errors.</exception>
     public static SwarmRecord ReadFile(string path, out IReadOnlyList<ScenarioDiagnostic> remarks)
     {
         var diagnostics = new DiagnosticList();
-        var record = ScenarioText.Load(path, diagnostics) is { } text ? Read(text, path, diagnostics) : throw Refusal(diagnostics);
+        var text = ScenarioText.Load(path, diagnostics) ?? throw ToException(diagnostics);
+        var record = Read(text, path, diagnostics);
         remarks = diagnostics.Sorted();
         return record;
     }
 
-    /// <exception cref="InputException">All that is wrong with it, a line each.</exception>
+    /// <summary>Reads a record from YAML text.</summary>
+    /// <param name="source">The name of the text in error messages.</param>
+    /// <exception cref="InputException">The text is invalid; the message lists all errors.</exception>
     public static SwarmRecord Read(string text, string source) => Read(text, source, new DiagnosticList());
 
     private static SwarmRecord Read(string text, string source, DiagnosticList diagnostics)
@@ -58,7 +74,7 @@ internal static class SwarmRecordText
                 record = Fields.Read(root, diagnostics, PartitionsKey, FaultsKey, DecisionsKey) with
                 {
                     Partitions = Partitions.ReadList(root, PartitionsKey, diagnostics),
-                    Faults = [.. Faults.ReadList(root, FaultsKey, diagnostics).Select(WithDelay)],
+                    Faults = [.. Faults.ReadList(root, FaultsKey, diagnostics).Select(UpgradeLegacyDelay)],
                     Decisions = Decisions.ReadList(root, DecisionsKey, diagnostics),
                 };
                 break;
@@ -75,15 +91,17 @@ internal static class SwarmRecordText
             diagnostics.Error(new(source), "", problem);
         }
 
-        return diagnostics.HasErrors ? throw Refusal(diagnostics) : record;
+        return diagnostics.HasErrors ? throw ToException(diagnostics) : record;
     }
 
-    /// <summary>The first records had the delay of a late replica, which never ended, in the field <c>stop-us</c>.</summary>
-    private static ReplicaTrouble WithDelay(ReplicaTrouble fault) =>
+    /// <summary>
+    /// Converts the older format, which stored the delay of a permanently late replica in <c>stop-us</c>.
+    /// </summary>
+    private static ReplicaTrouble UpgradeLegacyDelay(ReplicaTrouble fault) =>
         fault.Kind.Needs.Contains("delay") && fault is { DelayUs: 0, StopUs: < PartitionEpisode.Never }
             ? fault with { DelayUs = fault.StopUs, StopUs = PartitionEpisode.Never }
             : fault;
 
-    private static InputException Refusal(DiagnosticList diagnostics) =>
+    private static InputException ToException(DiagnosticList diagnostics) =>
         new(string.Join('\n', diagnostics.Sorted().Select(item => item.ToString())));
 }

@@ -5,13 +5,15 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>How a run of the swarm ended.</summary>
+/// <summary>The outcome of one fault-injection scenario, relative to the faults that the protocol tolerates.</summary>
 internal enum SwarmVerdict
 {
-    /// <summary>Nothing wrong, and all that were awaited have decided.</summary>
+    /// <summary>No violation occurred, and all awaited replicas decided.</summary>
     SafeLive,
 
-    /// <summary>Nothing wrong; no progress, and more replicas were faulty or cut off than are tolerated.</summary>
+    /// <summary>
+    /// No violation occurred but progress stopped, with more replicas faulty or partitioned than tolerated.
+    /// </summary>
     StalledAsExpected,
 
     /// <summary>A checker noticed a violation, and more replicas were Byzantine than are tolerated.</summary>
@@ -26,36 +28,36 @@ internal enum SwarmVerdict
     /// <summary>A limit on events or messages was reached.</summary>
     Limit,
 
-    /// <summary>The simulator or a correct replica threw.</summary>
+    /// <summary>The simulator or a replica threw an exception.</summary>
     Crash,
 
-    /// <summary>A stall was allowed but not certain and nobody decided: nothing was tested.</summary>
+    /// <summary>The run is inconclusive: a stall was allowed but not certain, and no replica decided.</summary>
     Unknown,
 }
 
-/// <summary>The judged run of a record.</summary>
+/// <summary>The result of running and checking one scenario (record).</summary>
 internal sealed record SwarmResult
 {
     public required SwarmVerdict Verdict { get; init; }
 
-    /// <summary>What the checkers noticed, in the order of noticing.</summary>
+    /// <summary>The violations that the checkers found, in order.</summary>
     public required ImmutableArray<Violation> Violations { get; init; }
 
-    /// <summary>What ended the run when it did not end well; empty otherwise.</summary>
+    /// <summary>The reason for a failed or stalled run; otherwise empty.</summary>
     public string Reason { get; init; } = "";
 
     public required long Events { get; init; }
 
-    /// <summary>Decisions of single replicas.</summary>
+    /// <summary>Number of decisions by correct replicas.</summary>
     public required int Decisions { get; init; }
 
     /// <summary>Hash over all events that an observer sees; equal records have equal hashes.</summary>
     public required ulong TraceHash { get; init; }
 
-    /// <summary>Probes hit, as bits by <see cref="SwarmProbe"/>.</summary>
+    /// <summary>The rare situations that occurred, as a bit set indexed by <see cref="SwarmProbe"/>.</summary>
     public required ulong Probes { get; init; }
 
-    /// <summary>Every fate other than pass, when it was asked for.</summary>
+    /// <summary>All dropped, held and duplicated messages; empty unless the run's options asked for them.</summary>
     public ImmutableArray<MessageDecision> Fates { get; init; } = [];
 
     /// <summary>True for a verdict that the record allows.</summary>
@@ -63,48 +65,59 @@ internal sealed record SwarmResult
         SwarmVerdict.SafeLive or SwarmVerdict.StalledAsExpected or SwarmVerdict.BrokenAsExpected or SwarmVerdict.Unknown;
 
     /// <summary>
-    /// What is wrong, without the numbers of the run: checker and clause of the first violation, else the verdict. Equal for a
-    /// failing record and for the smaller ones that show the same fault.
+    /// The identity of a failure, without run-specific numbers: the checker and rule of the first violation, or else
+    /// the verdict. Shrinking preserves it.
     /// </summary>
     public string Signature => Violations.IsEmpty ? $"{Verdict}" : $"{Violations[0].Checker}: {Violations[0].Clause}";
 }
 
-/// <summary>What a record promises, by counting its faults.</summary>
-/// <param name="MayBreak">More replicas lie than are tolerated: safety may be lost.</param>
-/// <param name="MayStall">More replicas lie, are faulty or cut off than are tolerated: progress may end.</param>
-/// <param name="MustStall">A quorum is missing from the beginning: nothing can be decided.</param>
-/// <param name="Awaited">The replicas that must decide, as bits.</param>
+/// <summary>The outcomes that a scenario allows, derived by counting its faults.</summary>
+/// <param name="MayBreak">True if more replicas are Byzantine than tolerated, so that safety may be lost.</param>
+/// <param name="MayStall">True if more replicas are faulty or cut off than tolerated, so that progress may stop.</param>
+/// <param name="MustStall">True if no quorum exists from the start, so that nothing can be decided.</param>
+/// <param name="Awaited">The bit set of the replicas that must decide.</param>
 internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustStall, ulong Awaited)
 {
     public static SwarmExpectation Of(SwarmRecord record, FaultModel model, CommitteeProtocol protocol)
     {
+        // All sets of replicas are bit sets.
         var all = ulong.MaxValue >> (64 - record.Replicas);
-        var (liars, down, silent) = (0UL, 0UL, 0UL);
-        foreach (var trouble in record.Faults)
+        var byzantine = 0UL;
+        var crashed = 0UL;
+        var silent = 0UL;
+        foreach (var fault in record.Faults)
         {
-            var bit = 1UL << trouble.Replica;
-            liars |= trouble.IsByzantine ? bit : 0;
-            down |= trouble.IsDownForGood ? bit : 0;
-            silent |= IsSilentFromTheStart(trouble) ? bit : 0;
+            var bit = 1UL << fault.Replica;
+            byzantine |= fault.IsByzantine ? bit : 0;
+            crashed |= fault.IsDownForGood ? bit : 0;
+            silent |= IsSilentFromTheStart(fault) ? bit : 0;
         }
 
-        var live = all & ~liars & ~down;
-        var cut = record.Partitions.FirstOrDefault(partition => partition.StopUs == PartitionEpisode.Never);
-        var (inside, outside) = cut is null ? (all, 0UL) : (cut.Side & all, all & ~cut.Side);
-        var core = BitOperations.PopCount(inside & live) > BitOperations.PopCount(outside & live) ? inside : outside;
-        var voters = cut is { StartUs: 0 }
-            ? Math.Max(BitOperations.PopCount(inside & ~silent), BitOperations.PopCount(outside & ~silent))
-            : BitOperations.PopCount(all & ~silent);
-        var (tolerated, quorum) = (protocol.Faults(record.Replicas), protocol.Quorum(record.Replicas));
-        var mayBreak = BitOperations.PopCount(liars) > (model == FaultModel.Byzantine ? tolerated : 0);
-        return new(
-            mayBreak,
-            mayBreak || record.Replicas - BitOperations.PopCount(core & live) > tolerated,
-            voters < quorum,
-            core & live);
+        // After a permanent partition, only the side with more live replicas must decide.
+        var live = all & ~byzantine & ~crashed;
+        var permanent = record.Partitions.FirstOrDefault(partition => partition.StopUs == PartitionEpisode.Never);
+        var inside = permanent is null ? all : permanent.Side & all;
+        var outside = all & ~inside;
+        var majoritySide = Count(inside & live) > Count(outside & live) ? inside : outside;
+        var awaited = majoritySide & live;
+
+        // The largest number of replicas that can ever vote together.
+        var voters = permanent is { StartUs: 0 }
+            ? Math.Max(Count(inside & ~silent), Count(outside & ~silent))
+            : Count(all & ~silent);
+
+        var tolerated = protocol.Faults(record.Replicas);
+        var mayBreak = Count(byzantine) > (model == FaultModel.Byzantine ? tolerated : 0);
+        return new SwarmExpectation(
+            MayBreak: mayBreak,
+            MayStall: mayBreak || record.Replicas - Count(awaited) > tolerated,
+            MustStall: voters < protocol.Quorum(record.Replicas),
+            Awaited: awaited);
+
+        static int Count(ulong replicas) => BitOperations.PopCount(replicas);
     }
 
-    private static bool IsSilentFromTheStart(ReplicaTrouble trouble) =>
-        trouble is { StartUs: 0, StopUs: PartitionEpisode.Never, AfterInputs: 0, AfterOutputs: 0 }
-        && (trouble.IsDownForGood || trouble.Kind == SilentReplica.Entry);
+    private static bool IsSilentFromTheStart(ReplicaTrouble fault) =>
+        fault is { StartUs: 0, StopUs: PartitionEpisode.Never, AfterInputs: 0, AfterOutputs: 0 }
+        && (fault.IsDownForGood || fault.Kind == SilentReplica.Entry);
 }

@@ -5,38 +5,40 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
-/// What a replica proposes in the swarm: a value of its own, so that disagreement shows. Others accept it because its content
-/// hashes to its digest.
+/// The content of a proposal in a fault-injection scenario. Each replica proposes its own value, so that disagreement
+/// is visible. A proposal is valid if its content holds the same digest as the proposal.
 /// </summary>
 internal sealed class SwarmValue
 {
+    private const long SizeBits = 8000;
+
     private readonly Digest _digest;
 
     private SwarmValue(Digest digest) => _digest = digest;
 
-    public static Proposal Of(int replica, int height) => Of(((ulong)replica << 32) | (uint)height);
+    public static Proposal Of(int replica, int height) => FromSeed(((ulong)replica << 32) | (uint)height);
 
-    /// <summary>Another value that is as sound.</summary>
-    public static Proposal Another(Proposal proposal) => Of(proposal.Value.Prefix);
+    /// <summary>Returns a different valid proposal, for an equivocating leader.</summary>
+    public static Proposal Another(Proposal proposal) => FromSeed(proposal.Value.Prefix);
 
-    /// <summary>True when a proposal is what it says to be.</summary>
+    /// <summary>Returns true if a proposal's content matches its digest.</summary>
     public static bool IsSound(Proposal proposal) => proposal.Content is SwarmValue value && value._digest == proposal.Value;
 
-    private static Proposal Of(ulong word)
+    private static Proposal FromSeed(ulong seed)
     {
         Span<byte> bytes = stackalloc byte[Digest.Bytes];
         for (var i = 0; i < Digest.Bytes; i += sizeof(ulong))
         {
-            word = StableHash.Combine(word, (ulong)i);
-            BinaryPrimitives.WriteUInt64BigEndian(bytes[i..], word);
+            seed = StableHash.Combine(seed, (ulong)i);
+            BinaryPrimitives.WriteUInt64BigEndian(bytes[i..], seed);
         }
 
         var digest = new Digest(bytes);
-        return new(digest, 8000, new SwarmValue(digest));
+        return new Proposal(digest, SizeBits, new SwarmValue(digest));
     }
 }
 
-/// <summary>Proposes values of its own and accepts every sound one.</summary>
+/// <summary>An application that proposes the replica's own values and accepts every valid proposal.</summary>
 internal sealed class SwarmApplication(int replica) : IReplicaApplication
 {
     public Proposal Propose(int height) => SwarmValue.Of(replica, height);

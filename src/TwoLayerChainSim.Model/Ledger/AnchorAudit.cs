@@ -1,19 +1,23 @@
 namespace TwoLayerChainSim.Model.Ledger;
 
-/// <summary>
-/// Follows the blocks of lower chains into an upper one: each is anchored at most once, in order, by its own digest, and one
-/// that is not anchored was reported lost.
-/// </summary>
-/// <param name="lower">The lower chains by the stable number of the node that relays their blocks.</param>
+/// <summary>The audit of how the blocks of lower chains are anchored in an upper chain.</summary>
+/// <remarks>
+/// An anchor is a transaction of the upper chain that holds a lower block's digest. Each lower block must be anchored
+/// at most once and in order, or else be reported lost.
+/// </remarks>
+/// <param name="lower">The lower chains, by the number of the node that relays their blocks.</param>
 internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
 {
-    private readonly Dictionary<int, long> _next = lower.Keys.ToDictionary(node => node, _ => 0L);
+    /// <summary>For each node, the height after that of its last anchored block.</summary>
+    private readonly Dictionary<int, long> _nextHeights = lower.Keys.ToDictionary(node => node, _ => 0L);
     private readonly HashSet<(int Node, long Height)> _lost = [];
 
-    /// <summary>Says that a lower block will not be anchored.</summary>
+    /// <summary>Records that a lower block will not be anchored.</summary>
     public void ReportLost(int node, long height) => _lost.Add((node, height));
 
-    /// <summary>What is wrong with the anchors of a block of the upper chain that was just appended, or null.</summary>
+    /// <summary>
+    /// Checks and records the anchors of a newly appended upper block. Returns the first violation, or null.
+    /// </summary>
     public string? Problem(Block block)
     {
         foreach (var anchor in block.Transactions.Where(entry => entry.Kind == TransactionKind.RelayedBlock))
@@ -23,7 +27,7 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
                 return $"node {anchor.Sender} anchors a block of no known chain";
             }
 
-            if (Problem(anchor, chain) is { } problem)
+            if (CheckAnchor(anchor, chain) is { } problem)
             {
                 return problem;
             }
@@ -34,9 +38,9 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
             .FirstOrDefault();
     }
 
-    private string? Problem(Transaction anchor, Blockchain chain)
+    private string? CheckAnchor(Transaction anchor, Blockchain chain)
     {
-        // Newest first: that is where the block is, unless something is wrong.
+        // Search from the newest block, which is normally the anchored one.
         for (var height = chain.Blocks.Count - 1; height >= 0; height--)
         {
             if (chain.Blocks[height].Header.ComputeDigest() != anchor.PayloadDigest)
@@ -44,23 +48,25 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
                 continue;
             }
 
-            if (height < _next[anchor.Sender])
+            if (height < _nextHeights[anchor.Sender])
             {
                 return $"block {height} of {chain.Name} is anchored again or out of order";
             }
 
             var isComplete = IsAccountedFor(anchor.Sender, height);
-            _next[anchor.Sender] = height + 1;
+            _nextHeights[anchor.Sender] = height + 1;
             return isComplete ? null : $"a block of {chain.Name} before {height} is neither anchored nor reported lost";
         }
 
         return $"an anchor of node {anchor.Sender} is no block of {chain.Name}";
     }
 
-    /// <summary>True when each block since the last anchor and below <paramref name="end"/> was reported lost.</summary>
+    /// <summary>
+    /// Returns true if all blocks after the last anchored one and below <paramref name="end"/> were reported lost.
+    /// </summary>
     private bool IsAccountedFor(int node, long end)
     {
-        for (var height = _next[node]; height < end; height++)
+        for (var height = _nextHeights[node]; height < end; height++)
         {
             if (!_lost.Contains((node, height)))
             {

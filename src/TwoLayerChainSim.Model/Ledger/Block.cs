@@ -3,8 +3,11 @@ using System.Text;
 
 namespace TwoLayerChainSim.Model.Ledger;
 
-/// <summary>What a block's digest covers; the transactions are covered through their Merkle root.</summary>
-/// <param name="Chain">Name of the chain, so that a block of one chain cannot stand in another; 1 to 64 ASCII characters.</param>
+/// <summary>
+/// The header of a block. A block's digest is that of its header, which covers the transactions through their Merkle
+/// root.
+/// </summary>
+/// <param name="Chain">Name of the chain, which binds the block to it; 1 to 64 ASCII characters.</param>
 /// <param name="Height">Position in the chain, from 0.</param>
 /// <param name="Previous">Digest of the previous block's header; all zero at height 0.</param>
 /// <param name="Proposer">Stable number of the proposing node.</param>
@@ -12,11 +15,15 @@ public sealed record BlockHeader(
     string Chain, long Height, Digest Previous, Digest MerkleRoot, int Proposer, SimTime Time)
 {
     internal const int LongestChainName = 64;
-    private const int FixedBytes = 1 + 8 + Digest.Bytes + Digest.Bytes + 4 + 8;
+
+    /// <summary>The encoded size without the name: name length, height, two digests, proposer and time.</summary>
+    private const int FixedBytes = 1 + sizeof(long) + Digest.Bytes + Digest.Bytes + sizeof(int) + sizeof(long);
 
     internal int EncodedBytes => FixedBytes + Chain.Length;
 
-    /// <summary>SHA-256 of the canonical encoding; what the next block and the certificate refer to.</summary>
+    /// <summary>
+    /// Computes the SHA-256 digest of the canonical encoding, which the next block and the certificate refer to.
+    /// </summary>
     public Digest ComputeDigest()
     {
         Span<byte> bytes = stackalloc byte[EncodedBytes];
@@ -24,56 +31,75 @@ public sealed record BlockHeader(
         return Digest.Of(bytes);
     }
 
+    /// <summary>Writes the canonical encoding; integers are big-endian.</summary>
     internal void CopyTo(Span<byte> destination)
     {
         Require.That(Chain.Length is > 0 and <= LongestChainName, $"chain name '{Chain}' has {Chain.Length} characters");
         destination[0] = (byte)Chain.Length;
-        var at = 1 + Encoding.ASCII.GetBytes(Chain, destination[1..]);
-        BinaryPrimitives.WriteInt64BigEndian(destination[at..], Height);
-        Previous.CopyTo(destination[(at + 8)..]);
-        MerkleRoot.CopyTo(destination[(at + 40)..]);
-        BinaryPrimitives.WriteInt32BigEndian(destination[(at + 72)..], Proposer);
-        BinaryPrimitives.WriteInt64BigEndian(destination[(at + 76)..], Time.Nanoseconds);
+        var rest = destination[(1 + Encoding.ASCII.GetBytes(Chain, destination[1..]))..];
+        BinaryPrimitives.WriteInt64BigEndian(rest, Height);
+        rest = rest[sizeof(long)..];
+        Previous.CopyTo(rest);
+        rest = rest[Digest.Bytes..];
+        MerkleRoot.CopyTo(rest);
+        rest = rest[Digest.Bytes..];
+        BinaryPrimitives.WriteInt32BigEndian(rest, Proposer);
+        BinaryPrimitives.WriteInt64BigEndian(rest[sizeof(int)..], Time.Nanoseconds);
     }
 }
 
 /// <summary>A block: header, transactions and, where a committee decides, the certificate of its quorum.</summary>
-/// <param name="Certificate">Signatures under the header's digest; null on chains without a committee (proof of work).</param>
+/// <param name="Certificate">Signatures of the header's digest; null on a chain without a committee.</param>
 public sealed record Block(
     BlockHeader Header, ImmutableArray<Transaction> Transactions, QuorumCertificate? Certificate = null)
 {
     /// <summary>Sum of the payload sizes in bits.</summary>
     public long PayloadBits => Transactions.Sum(transaction => transaction.PayloadBits);
 
-    /// <summary>The block that follows <paramref name="previous"/> on a chain, not yet certified.</summary>
-    /// <param name="previous">Last block of the chain; null for the first one.</param>
+    /// <summary>Creates the uncertified block that follows <paramref name="previous"/> on a chain.</summary>
+    /// <param name="previous">The last block of the chain; null for the first block.</param>
     public static Block Propose(
-        string chain, Block? previous, int proposer, SimTime time, ImmutableArray<Transaction> transactions) => new(
-        new(
-            chain,
-            previous is null ? 0 : previous.Header.Height + 1,
-            previous is null ? default : previous.Header.ComputeDigest(),
-            MerkleTree.Root(transactions),
-            proposer,
-            time),
-        transactions);
+        string chain, Block? previous, int proposer, SimTime time, ImmutableArray<Transaction> transactions)
+    {
+        var (height, previousDigest) = GetLinkAfter(previous);
+        var header = new BlockHeader(chain, height, previousDigest, MerkleTree.Root(transactions), proposer, time);
+        return new Block(header, transactions);
+    }
 
-    /// <summary>Why this block cannot follow <paramref name="previous"/>, or null when it can.</summary>
+    /// <summary>Returns the reason why this block cannot follow <paramref name="previous"/>; null if it can.</summary>
     public string? LinkProblem(string chain, Block? previous)
     {
-        var (height, digest) = previous is null
-            ? (0L, default)
-            : (previous.Header.Height + 1, previous.Header.ComputeDigest());
-        return Header.Chain != chain ? $"a block of chain '{Header.Chain}' on chain '{chain}'"
-            : Header.Height != height ? $"height {Header.Height} where {height} is due"
-            : Header.Previous != digest ? "the previous digest does not match the previous block"
-            : previous is not null && Header.Time < previous.Header.Time ? "the block is older than the previous one"
-            : Header.MerkleRoot != MerkleTree.Root(Transactions) ? "the Merkle root does not match the transactions"
-            : null;
+        var (height, previousDigest) = GetLinkAfter(previous);
+        if (Header.Chain != chain)
+        {
+            return $"a block of chain '{Header.Chain}' on chain '{chain}'";
+        }
+
+        if (Header.Height != height)
+        {
+            return $"height {Header.Height} where {height} is due";
+        }
+
+        if (Header.Previous != previousDigest)
+        {
+            return "the previous digest does not match the previous block";
+        }
+
+        if (previous is not null && Header.Time < previous.Header.Time)
+        {
+            return "the block is older than the previous one";
+        }
+
+        return Header.MerkleRoot == MerkleTree.Root(Transactions)
+            ? null
+            : "the Merkle root does not match the transactions";
     }
+
+    private static (long Height, Digest PreviousDigest) GetLinkAfter(Block? previous) =>
+        previous is null ? (0L, default) : (previous.Header.Height + 1, previous.Header.ComputeDigest());
 }
 
-/// <summary>A ledger in memory: blocks that can only be appended, each checked against its predecessor.</summary>
+/// <summary>An append-only ledger in memory, which checks each block against its predecessor.</summary>
 /// <param name="name">Name of the chain; 1 to 64 ASCII characters.</param>
 public sealed class Blockchain(string name)
 {
@@ -89,7 +115,7 @@ public sealed class Blockchain(string name)
     public Block? Head => _blocks.Count > 0 ? _blocks[^1] : null;
 
     /// <summary>Appends a block.</summary>
-    /// <exception cref="InvariantException">It does not follow the head, or its Merkle root is wrong.</exception>
+    /// <exception cref="InvariantException">The block does not follow the head, or has a wrong Merkle root.</exception>
     public void Append(Block block)
     {
         var problem = block.LinkProblem(Name, Head);

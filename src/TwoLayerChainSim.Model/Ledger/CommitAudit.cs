@@ -1,17 +1,20 @@
 namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>
-/// What must hold of a block at the instant at which it is appended, checked from the block alone: the certificate of its
-/// committee, the Merkle proof of an entry, and that it records what was relayed to it, each entry once.
+/// The checks on a block when it is appended: its committee's certificate, the Merkle proof of one entry, and that it
+/// records each entry relayed to the chain exactly once.
 /// </summary>
 internal static class CommitAudit
 {
-    /// <summary>What is wrong with a block that was just appended, or null.</summary>
-    /// <param name="committee">Who had to certify it; null where blocks carry no certificate.</param>
-    /// <param name="relayed">What was handed to the chain for this block; a refused update counts, its refusal is recorded.</param>
+    /// <summary>Returns the first violation in a newly appended block, or null.</summary>
+    /// <param name="committee">The committee that had to certify the block; null if blocks have no certificate.</param>
+    /// <param name="relayed">The entries submitted for this block, including rejected updates, whose rejection is recorded.</param>
     public static string? Problem(Block block, Committee? committee, KeyRing keys, IReadOnlyCollection<RelayedEntry> relayed) =>
-        CertificateProblem(block, committee, keys) ?? ProofProblem(block) ?? EntryProblem(block, relayed);
+        CertificateProblem(block, committee, keys) ?? CheckMerkleProof(block) ?? CheckEntries(block, relayed);
 
+    /// <summary>
+    /// Returns the reason why a block's certificate is invalid, missing or unexpected; otherwise null.
+    /// </summary>
     public static string? CertificateProblem(Block block, Committee? committee, KeyRing keys) => (committee, block.Certificate) switch
     {
         (null, null) => null,
@@ -20,8 +23,11 @@ internal static class CommitAudit
         var (members, certificate) => certificate.Problem(block.Header.ComputeDigest(), members, keys),
     };
 
-    /// <summary>One entry of each block, another one from block to block: all of them would take hashes by the square.</summary>
-    private static string? ProofProblem(Block block)
+    /// <summary>
+    /// Checks the Merkle proof of one entry, chosen by the block's height. Checking all entries would take quadratic
+    /// time.
+    /// </summary>
+    private static string? CheckMerkleProof(Block block)
     {
         if (block.Transactions.IsEmpty)
         {
@@ -35,9 +41,9 @@ internal static class CommitAudit
             : $"the Merkle proof of entry {index} does not lead to the root";
     }
 
-    private static string? EntryProblem(Block block, IReadOnlyCollection<RelayedEntry> relayed)
+    private static string? CheckEntries(Block block, IReadOnlyCollection<RelayedEntry> relayed)
     {
-        if (AreSame(block.Transactions, relayed))
+        if (AreSortedAndEqual(block.Transactions, relayed))
         {
             return null;
         }
@@ -50,7 +56,7 @@ internal static class CommitAudit
 
         foreach (var entry in block.Transactions.Where(entry => IsRelayed(entry)))
         {
-            if (!missing.Remove(new(entry.Sender, entry.PayloadDigest)))
+            if (!missing.Remove(new RelayedEntry(entry.Sender, entry.PayloadDigest)))
             {
                 return $"the entry of node {entry.Sender} was not relayed, or is recorded twice";
             }
@@ -59,11 +65,14 @@ internal static class CommitAudit
         return missing.Count == 0 ? null : $"the entry of node {missing.Min(entry => entry.Sender)} is lost";
     }
 
-    /// <summary>True where both are in order of nodes, and equal: nothing needs to be looked up among a million entries.</summary>
-    private static bool AreSame(ImmutableArray<Transaction> entries, IReadOnlyCollection<RelayedEntry> relayed)
+    /// <summary>
+    /// Returns true if the block's relayed entries equal the submitted ones and ascend by sender. This fast path avoids
+    /// a hash set for blocks with a million entries.
+    /// </summary>
+    private static bool AreSortedAndEqual(ImmutableArray<Transaction> entries, IReadOnlyCollection<RelayedEntry> relayed)
     {
-        using var next = relayed.GetEnumerator();
-        var before = int.MinValue;
+        using var expected = relayed.GetEnumerator();
+        var previousSender = int.MinValue;
         foreach (var entry in entries)
         {
             if (!IsRelayed(entry))
@@ -71,15 +80,15 @@ internal static class CommitAudit
                 continue;
             }
 
-            if (entry.Sender <= before || !next.MoveNext() || next.Current != new RelayedEntry(entry.Sender, entry.PayloadDigest))
+            if (entry.Sender <= previousSender || !expected.MoveNext() || expected.Current != new RelayedEntry(entry.Sender, entry.PayloadDigest))
             {
                 return false;
             }
 
-            before = entry.Sender;
+            previousSender = entry.Sender;
         }
 
-        return !next.MoveNext();
+        return !expected.MoveNext();
     }
 
     private static bool IsRelayed(in Transaction entry) =>

@@ -5,7 +5,9 @@ using System.Security.Cryptography;
 
 namespace TwoLayerChainSim.Model.Ledger;
 
-/// <summary>A SHA-256 digest (FIPS 180-4) held by value; comparing, copying and hashing allocate nothing.</summary>
+/// <summary>
+/// A 256-bit digest, normally SHA-256 (FIPS 180-4). It is a value type, so comparing and copying do not allocate.
+/// </summary>
 public readonly record struct Digest
 {
     /// <summary>Length in bytes.</summary>
@@ -26,26 +28,34 @@ public readonly record struct Digest
         _fourth = BinaryPrimitives.ReadUInt64BigEndian(bytes[24..]);
     }
 
-    /// <summary>A digest by its four parts, the first one first.</summary>
-    internal Digest(ulong first, ulong second, ulong third, ulong fourth) =>
-        (_first, _second, _third, _fourth) = (first, second, third, fourth);
+    /// <summary>Creates a digest from four 64-bit words, the most significant first.</summary>
+    internal Digest(ulong first, ulong second, ulong third, ulong fourth)
+    {
+        _first = first;
+        _second = second;
+        _third = third;
+        _fourth = fourth;
+    }
 
-    /// <summary>The first 64 bits, a well mixed number that identifies the content for all practical purposes.</summary>
+    /// <summary>The first 64 bits, which serve as a short hash of the content.</summary>
     public ulong Prefix => _first;
 
-    /// <summary>The digest of <paramref name="content"/>.</summary>
+    /// <summary>Computes the SHA-256 digest of <paramref name="content"/>.</summary>
     public static Digest Of(ReadOnlySpan<byte> content)
     {
         Span<byte> digest = stackalloc byte[Bytes];
         SHA256.HashData(content, digest);
-        return new(digest);
+        return new Digest(digest);
     }
 
-    /// <summary>Identifies a vector of parameters. Nobody forges one in a run, so the faster XxHash128 stands in for SHA-256.</summary>
+    /// <summary>
+    /// Computes the digest of a parameter vector with XxHash128, padded with zeros. It is faster than SHA-256, and no
+    /// simulated attacker searches for collisions.
+    /// </summary>
     internal static Digest OfParameters(ReadOnlySpan<float> parameters)
     {
         var hash = XxHash128.HashToUInt128(MemoryMarshal.AsBytes(parameters));
-        return new((ulong)(hash >> 64), (ulong)(hash & ulong.MaxValue), 0, 0);
+        return new Digest((ulong)(hash >> 64), (ulong)(hash & ulong.MaxValue), 0, 0);
     }
 
     /// <summary>Writes the 32 bytes.</summary>
@@ -61,6 +71,6 @@ public readonly record struct Digest
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)_first);
 
-    /// <summary>64 lower-case hexadecimal digits.</summary>
+    /// <summary>Returns the digest as 64 lower-case hexadecimal digits.</summary>
     public override string ToString() => $"{_first:x16}{_second:x16}{_third:x16}{_fourth:x16}";
 }

@@ -5,22 +5,26 @@ using System.Runtime.Intrinsics;
 namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>
-/// SHA-256 (FIPS 180-4) of many short messages of one length, sixteen at a time in the lanes of vectors. .NET hashes one
-/// message at a time, in 0.8 µs, nearly all of it around the hash, and a block of a million entries has two million hashes: with it
-/// a run of topologies/million.yaml with FLchain takes 1.9 times the processor time.
+/// A vectorized SHA-256 (FIPS 180-4) for many short messages of equal length. It hashes sixteen messages at a time, one
+/// per SIMD lane.
 /// </summary>
+/// <remarks>
+/// .NET's SHA-256 takes 0.8 µs per message, nearly all of it call overhead, and a block of a million entries needs two
+/// million hashes. With it, a run of topologies/million.yaml with FLchain takes 1.9 times the processor time.
+/// </remarks>
 internal static class DigestBatch
 {
     private const int Lanes = 16;
     private const int BlockBytes = 64;
     private const int LengthBytes = 8;
+    private const int MaxSequentialMessages = 10_000;
 
-    private static ReadOnlySpan<uint> Start =>
+    private static ReadOnlySpan<uint> InitialHash =>
     [
         0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19,
     ];
 
-    private static ReadOnlySpan<uint> Rounds =>
+    private static ReadOnlySpan<uint> RoundConstants =>
     [
         0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5,
         0xd807aa98, 0x12835b01, 0x243185be, 0x550c7dc3, 0x72be5d74, 0x80deb1fe, 0x9bdc06a7, 0xc19bf174,
@@ -32,72 +36,84 @@ internal static class DigestBatch
         0x748f82ee, 0x78a5636f, 0x84c87814, 0x8cc70208, 0x90befffa, 0xa4506ceb, 0xbef9a3f7, 0xc67178f2,
     ];
 
-    /// <summary>The digest of each message.</summary>
-    /// <param name="bytes">Length of a message in bytes.</param>
-    /// <param name="write">Writes a message, by its place; may run on any thread.</param>
+    /// <summary>Computes the digest of each of a number of messages.</summary>
+    /// <param name="bytes">Length of each message in bytes.</param>
+    /// <param name="write">Writes the message with a given index; may be called on any thread.</param>
     public static Digest[] Of(int messages, int bytes, SpanAction<byte, int> write)
     {
         var digests = new Digest[messages];
         ParallelLoop.For(
             (messages + Lanes - 1) / Lanes,
-            group => Hash(digests.AsSpan(group * Lanes, Math.Min(Lanes, messages - (group * Lanes))), group * Lanes, bytes, write),
-            threads: messages > 10_000 ? -1 : 1);
+            group =>
+            {
+                var first = group * Lanes;
+                Hash(digests.AsSpan(first, Math.Min(Lanes, messages - first)), first, bytes, write);
+            },
+            threads: messages > MaxSequentialMessages ? -1 : 1); // -1 uses all processors.
         return digests;
     }
 
+    /// <summary>Hashes up to sixteen consecutive messages, starting at the index <paramref name="first"/>.</summary>
     private static void Hash(Span<Digest> digests, int first, int bytes, SpanAction<byte, int> write)
     {
-        var padded = (bytes + 1 + LengthBytes + BlockBytes - 1) / BlockBytes * BlockBytes;
-        Span<byte> messages = stackalloc byte[Lanes * padded];
+        // Padding (section 5.1.1): a one bit, zeros, and the length in bits, filling whole blocks.
+        var paddedBytes = (bytes + 1 + LengthBytes + BlockBytes - 1) / BlockBytes * BlockBytes;
+        Span<byte> messages = stackalloc byte[Lanes * paddedBytes];
         messages.Clear();
         for (var lane = 0; lane < digests.Length; lane++)
         {
-            var message = messages.Slice(lane * padded, padded);
+            var message = messages.Slice(lane * paddedBytes, paddedBytes);
             write(message[..bytes], first + lane);
             message[bytes] = 0x80;
             BinaryPrimitives.WriteInt64BigEndian(message[^LengthBytes..], bytes * 8L);
         }
 
-        Span<Vector512<uint>> state = stackalloc Vector512<uint>[Start.Length];
+        Span<Vector512<uint>> state = stackalloc Vector512<uint>[InitialHash.Length];
         for (var i = 0; i < state.Length; i++)
         {
-            state[i] = Vector512.Create(Start[i]);
+            state[i] = Vector512.Create(InitialHash[i]);
         }
 
-        for (var block = 0; block < padded; block += BlockBytes)
+        for (var block = 0; block < paddedBytes; block += BlockBytes)
         {
-            Compress(state, messages[block..], padded);
+            Compress(state, messages[block..], paddedBytes);
         }
 
         for (var lane = 0; lane < digests.Length; lane++)
         {
-            digests[lane] = new(Pair(state, 0, lane), Pair(state, 2, lane), Pair(state, 4, lane), Pair(state, 6, lane));
+            digests[lane] = new Digest(
+                JoinWords(state, 0, lane), JoinWords(state, 2, lane), JoinWords(state, 4, lane), JoinWords(state, 6, lane));
         }
     }
 
-    private static ulong Pair(Span<Vector512<uint>> state, int word, int lane) => ((ulong)state[word][lane] << 32) | state[word + 1][lane];
+    private static ulong JoinWords(Span<Vector512<uint>> state, int word, int lane) => ((ulong)state[word][lane] << 32) | state[word + 1][lane];
 
-    /// <summary>Section 6.2.2 for one block of each message.</summary>
-    /// <param name="messages">The block of the first message; those of the others follow in steps of <paramref name="padded"/>.</param>
-    private static void Compress(Span<Vector512<uint>> state, ReadOnlySpan<byte> messages, int padded)
+    /// <summary>
+    /// Applies the compression function (section 6.2.2) to one block of each message. The variables a to h, t1 and t2
+    /// are those of the standard.
+    /// </summary>
+    /// <param name="messages">The first message's block, followed by the others at a stride of <paramref name="paddedBytes"/>.</param>
+    private static void Compress(Span<Vector512<uint>> state, ReadOnlySpan<byte> messages, int paddedBytes)
     {
         Span<Vector512<uint>> words = stackalloc Vector512<uint>[16];
-        Read(messages, padded, words);
+        Transpose(messages, paddedBytes, words);
         var (a, b, c, d) = (state[0], state[1], state[2], state[3]);
         var (e, f, g, h) = (state[4], state[5], state[6], state[7]);
-        for (var round = 0; round < Rounds.Length; round++)
+        for (var round = 0; round < RoundConstants.Length; round++)
         {
             if (round >= words.Length)
             {
-                var (early, late) = (words[(round + 1) % 16], words[(round + 14) % 16]);
+                // The message schedule is a ring of the last 16 words; these are W[t-15] and W[t-2].
+                var early = words[(round + 1) % 16];
+                var late = words[(round + 14) % 16];
                 words[round % 16] += words[(round + 9) % 16]
-                    + (Rotate(early, 7) ^ Rotate(early, 18) ^ (early >>> 3)) + (Rotate(late, 17) ^ Rotate(late, 19) ^ (late >>> 10));
+                    + (RotateRight(early, 7) ^ RotateRight(early, 18) ^ (early >>> 3)) + (RotateRight(late, 17) ^ RotateRight(late, 19) ^ (late >>> 10));
             }
 
-            var first = h + (Rotate(e, 6) ^ Rotate(e, 11) ^ Rotate(e, 25)) + ((e & f) ^ (~e & g))
-                + Vector512.Create(Rounds[round]) + words[round % 16];
-            var second = (Rotate(a, 2) ^ Rotate(a, 13) ^ Rotate(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
-            (h, g, f, e, d, c, b, a) = (g, f, e, d + first, c, b, a, first + second);
+            var t1 = h + (RotateRight(e, 6) ^ RotateRight(e, 11) ^ RotateRight(e, 25)) + ((e & f) ^ (~e & g))
+                + Vector512.Create(RoundConstants[round]) + words[round % 16];
+            var t2 = (RotateRight(a, 2) ^ RotateRight(a, 13) ^ RotateRight(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
+            (h, g, f, e, d, c, b, a) = (g, f, e, d + t1, c, b, a, t1 + t2);
         }
 
         ReadOnlySpan<Vector512<uint>> added = [a, b, c, d, e, f, g, h];
@@ -107,20 +123,20 @@ internal static class DigestBatch
         }
     }
 
-    /// <summary>Word i of each message goes to its lane of vector i.</summary>
-    private static void Read(ReadOnlySpan<byte> messages, int padded, Span<Vector512<uint>> words)
+    /// <summary>Loads word i of each message into that message's lane of vector i.</summary>
+    private static void Transpose(ReadOnlySpan<byte> messages, int paddedBytes, Span<Vector512<uint>> words)
     {
         Span<uint> lanes = stackalloc uint[Lanes];
         for (var word = 0; word < words.Length; word++)
         {
             for (var lane = 0; lane < Lanes; lane++)
             {
-                lanes[lane] = BinaryPrimitives.ReadUInt32BigEndian(messages[((lane * padded) + (word * 4))..]);
+                lanes[lane] = BinaryPrimitives.ReadUInt32BigEndian(messages[((lane * paddedBytes) + (word * 4))..]);
             }
 
             words[word] = Vector512.Create<uint>(lanes);
         }
     }
 
-    private static Vector512<uint> Rotate(Vector512<uint> word, int bits) => (word >>> bits) | (word << (32 - bits));
+    private static Vector512<uint> RotateRight(Vector512<uint> word, int bits) => (word >>> bits) | (word << (32 - bits));
 }

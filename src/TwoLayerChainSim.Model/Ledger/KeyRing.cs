@@ -3,49 +3,53 @@ using System.Buffers.Binary;
 namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>
-/// Simulated signatures: every node has a secret derived from one seed, and a signature is SHA-256(secret, digest). They
-/// are deterministic and cost nothing like real ones, but a changed bit, signer or content does not verify.
+/// The simulated signing keys of all nodes. Each node's secret derives from one seed, and a signature is
+/// SHA-256(secret, digest).
 /// </summary>
 /// <remarks>
-/// Whoever verifies holds the ring, so this stands for a public-key scheme only inside the simulation.
+/// Signatures are deterministic and much cheaper than real ones, but a changed signature, signer or content fails
+/// verification. Verifying requires the secrets, so this replaces a public-key scheme only inside the simulation.
 /// </remarks>
 public sealed class KeyRing(ulong seed)
 {
-    private const int SecretBytes = 8 + 4;
+    /// <summary>Size of the input from which a secret is hashed: the seed and the node number.</summary>
+    private const int SecretInputBytes = sizeof(ulong) + sizeof(int);
 
     /// <summary>Signs <paramref name="content"/> as <paramref name="node"/>.</summary>
     public Signature Sign(int node, in Digest content)
     {
         Span<byte> bytes = stackalloc byte[2 * Digest.Bytes];
-        Write(Secret(node), content, bytes);
-        return new(Digest.Of(bytes));
+        WriteSignatureInput(Secret(node), content, bytes);
+        return new Signature(Digest.Of(bytes));
     }
 
-    /// <summary>The values of the same signatures by many nodes.</summary>
+    /// <summary>Signs one content as each of the nodes, in a batch, and returns the signature values.</summary>
     public Digest[] SignAll(ImmutableArray<int> nodes, Digest content)
     {
-        var secrets = DigestBatch.Of(nodes.Length, SecretBytes, (bytes, i) => WriteSecretOf(nodes[i], bytes));
-        return DigestBatch.Of(nodes.Length, 2 * Digest.Bytes, (bytes, i) => Write(secrets[i], content, bytes));
+        var secrets = DigestBatch.Of(nodes.Length, SecretInputBytes, (bytes, i) => WriteSecretInput(nodes[i], bytes));
+        return DigestBatch.Of(nodes.Length, 2 * Digest.Bytes, (bytes, i) => WriteSignatureInput(secrets[i], content, bytes));
     }
 
-    /// <summary>True when <paramref name="signature"/> is what <paramref name="node"/> signs for <paramref name="content"/>.</summary>
+    /// <summary>
+    /// Returns true if <paramref name="signature"/> is the node's signature of <paramref name="content"/>.
+    /// </summary>
     public bool Verifies(int node, in Digest content, in Signature signature) => Sign(node, content) == signature;
 
-    /// <summary>The secret of a node; only for components that sign in its name.</summary>
+    /// <summary>Returns the secret of a node, for components that sign in its name.</summary>
     internal Digest Secret(int node)
     {
-        Span<byte> bytes = stackalloc byte[SecretBytes];
-        WriteSecretOf(node, bytes);
+        Span<byte> bytes = stackalloc byte[SecretInputBytes];
+        WriteSecretInput(node, bytes);
         return Digest.Of(bytes);
     }
 
-    private static void Write(in Digest secret, in Digest content, Span<byte> bytes)
+    private static void WriteSignatureInput(in Digest secret, in Digest content, Span<byte> bytes)
     {
         secret.CopyTo(bytes);
         content.CopyTo(bytes[Digest.Bytes..]);
     }
 
-    private void WriteSecretOf(int node, Span<byte> bytes)
+    private void WriteSecretInput(int node, Span<byte> bytes)
     {
         BinaryPrimitives.WriteUInt64BigEndian(bytes, seed);
         BinaryPrimitives.WriteInt32BigEndian(bytes[8..], node);
@@ -55,31 +59,33 @@ public sealed class KeyRing(ulong seed)
 /// <summary>A simulated signature.</summary>
 public readonly record struct Signature(Digest Value)
 {
-    /// <summary>What a signature takes on the wire: 64 bytes (as Ed25519 or ECDSA P-256), in bits.</summary>
+    /// <summary>The transmitted size of a signature in bits: 64 bytes, as in Ed25519 or ECDSA P-256.</summary>
     public const long WireBits = 64 * 8;
 }
 
-/// <summary>Who may certify blocks, and how many of them must.</summary>
+/// <summary>The nodes that may certify blocks, and the number of signatures required.</summary>
 /// <param name="Members">Stable numbers of the nodes, each once.</param>
 /// <param name="Quorum">Number of signatures required, at least 1.</param>
 public sealed record Committee(ImmutableArray<int> Members, int Quorum);
 
-/// <summary>Signatures of a quorum under one digest.</summary>
-/// <param name="Value">What was signed: the digest of a block header.</param>
+/// <summary>The signatures of a quorum on one digest.</summary>
+/// <param name="Value">The signed digest, that of a block header.</param>
 /// <param name="Signers">Stable numbers of the signers, strictly ascending.</param>
 public sealed record QuorumCertificate(Digest Value, ImmutableArray<int> Signers, ImmutableArray<Signature> Signatures)
 {
-    /// <summary>What the signatures take on the wire, in bits.</summary>
+    /// <summary>The transmitted size of the signatures in bits.</summary>
     public long WireBits => Signers.Length * Signature.WireBits;
 
-    /// <summary>The certificate of <paramref name="signers"/>, each signing with its key.</summary>
+    /// <summary>Creates a certificate with the signature of each of the <paramref name="signers"/>.</summary>
     public static QuorumCertificate Sign(KeyRing keys, Digest value, IEnumerable<int> signers)
     {
         ImmutableArray<int> ordered = [.. signers.Order()];
-        return new(value, ordered, [.. ordered.Select(signer => keys.Sign(signer, value))]);
+        return new QuorumCertificate(value, ordered, [.. ordered.Select(signer => keys.Sign(signer, value))]);
     }
 
-    /// <summary>Why the certificate does not certify <paramref name="value"/>, or null when it does.</summary>
+    /// <summary>
+    /// Returns the reason why the certificate is invalid for <paramref name="value"/>; null if it is valid.
+    /// </summary>
     public string? Problem(in Digest value, Committee committee, KeyRing keys)
     {
         if (Value != value)

@@ -4,54 +4,64 @@ using System.Text;
 namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>
-/// The canonical bytes of a ledger: its blocks one after the other, each as header, transactions, certificate and the
-/// digest of the header. Integers are big-endian; every value has exactly one encoding.
+/// The canonical binary format of a ledger: a sequence of blocks, each as header, transactions, certificate and the
+/// header's digest. Integers are big-endian, and every value has exactly one encoding.
 /// </summary>
 internal static class LedgerEncoding
 {
-    private const int SignerBytes = 4 + Digest.Bytes;
+    private const int SignerBytes = sizeof(int) + Digest.Bytes;
+
+    /// <summary>The signer count that marks a block without a certificate; an empty certificate has count 0.</summary>
+    private const int NoCertificate = -1;
 
     public static byte[] Encode(Blockchain chain) => Encode(chain.Blocks);
 
     public static byte[] Encode(Block block) => Encode([block]);
 
-    /// <summary>Reads the block at the start of <paramref name="source"/>.</summary>
-    /// <param name="storedDigest">The digest that stands behind the block.</param>
+    /// <summary>
+    /// Reads the block at the start of <paramref name="source"/>. Returns false if the bytes are malformed.
+    /// </summary>
+    /// <param name="storedDigest">The header digest stored after the block.</param>
+    /// <param name="length">Number of bytes read.</param>
     public static bool TryRead(ReadOnlySpan<byte> source, out Block? block, out Digest storedDigest, out int length)
     {
-        (block, storedDigest, length) = (null, default, 0);
+        block = null;
+        length = 0;
         var reader = new Reader(source);
-        var header = reader.Header();
-        var transactions = reader.Transactions();
-        var certificate = reader.Certificate();
-        storedDigest = reader.Digest();
-        if (!reader.IsSound)
+        var header = reader.ReadHeader();
+        var transactions = reader.ReadTransactions();
+        var certificate = reader.ReadCertificate();
+        storedDigest = reader.ReadDigest();
+        if (!reader.IsValid)
         {
             return false;
         }
 
-        block = new(header, transactions, certificate);
+        block = new Block(header, transactions, certificate);
         length = reader.Position;
         return true;
     }
 
     private static byte[] Encode(IReadOnlyList<Block> blocks)
     {
-        var bytes = new byte[blocks.Sum(Length)];
+        var bytes = new byte[blocks.Sum(GetEncodedLength)];
         var rest = bytes.AsSpan();
         foreach (var block in blocks)
         {
             Write(block, rest);
-            rest = rest[Length(block)..];
+            rest = rest[GetEncodedLength(block)..];
         }
 
         return bytes;
     }
 
-    private static int Length(Block block) => block.Header.EncodedBytes
-        + 4 + (block.Transactions.Length * Transaction.EncodedBytes)
-        + 4 + (block.Certificate is { } certificate ? Ledger.Digest.Bytes + (certificate.Signers.Length * SignerBytes) : 0)
-        + Ledger.Digest.Bytes;
+    private static int GetEncodedLength(Block block)
+    {
+        var transactionBytes = sizeof(int) + (block.Transactions.Length * Transaction.EncodedBytes);
+        var certificateBytes = sizeof(int)
+            + (block.Certificate is { } certificate ? Digest.Bytes + (certificate.Signers.Length * SignerBytes) : 0);
+        return block.Header.EncodedBytes + transactionBytes + certificateBytes + Digest.Bytes;
+    }
 
     private static void Write(Block block, Span<byte> rest)
     {
@@ -63,14 +73,14 @@ internal static class LedgerEncoding
             rest = rest[Transaction.EncodedBytes..];
         }
 
-        // A block without a certificate has -1 signers, one with an empty certificate 0.
-        rest = WriteInt32(block.Certificate?.Signers.Length ?? -1, rest);
+        rest = WriteInt32(block.Certificate?.Signers.Length ?? NoCertificate, rest);
         if (block.Certificate is { } certificate)
         {
             rest = WriteDigest(certificate.Value, rest);
             for (var i = 0; i < certificate.Signers.Length; i++)
             {
-                rest = WriteDigest(certificate.Signatures[i].Value, WriteInt32(certificate.Signers[i], rest));
+                rest = WriteInt32(certificate.Signers[i], rest);
+                rest = WriteDigest(certificate.Signatures[i].Value, rest);
             }
         }
 
@@ -80,35 +90,43 @@ internal static class LedgerEncoding
     private static Span<byte> WriteInt32(int value, Span<byte> rest)
     {
         BinaryPrimitives.WriteInt32BigEndian(rest, value);
-        return rest[4..];
+        return rest[sizeof(int)..];
     }
 
     private static Span<byte> WriteDigest(Digest value, Span<byte> rest)
     {
         value.CopyTo(rest);
-        return rest[Ledger.Digest.Bytes..];
+        return rest[Digest.Bytes..];
     }
 
-    /// <summary>Reads forward; once something does not fit, <see cref="IsSound"/> stays false and zeros are returned.</summary>
+    /// <summary>
+    /// A forward reader. After malformed or missing data, <see cref="IsValid"/> stays false and reads return zeros.
+    /// </summary>
     private ref struct Reader(ReadOnlySpan<byte> source)
     {
         private readonly ReadOnlySpan<byte> _source = source;
 
         public int Position { get; private set; }
 
-        public bool IsSound { get; private set; } = true;
+        public bool IsValid { get; private set; } = true;
 
-        public BlockHeader Header()
+        public BlockHeader ReadHeader()
         {
             var nameLength = Take(1) is [var first] ? first : (byte)0;
-            IsSound &= nameLength is > 0 and <= BlockHeader.LongestChainName;
+            IsValid &= nameLength is > 0 and <= BlockHeader.LongestChainName;
             var name = Encoding.ASCII.GetString(Take(nameLength));
-            return new(name, Int64(), Digest(), Digest(), Int32(), new(Int64()));
+            return new BlockHeader(
+                Chain: name,
+                Height: ReadInt64(),
+                Previous: ReadDigest(),
+                MerkleRoot: ReadDigest(),
+                Proposer: ReadInt32(),
+                Time: new SimTime(ReadInt64()));
         }
 
-        public ImmutableArray<Transaction> Transactions()
+        public ImmutableArray<Transaction> ReadTransactions()
         {
-            var count = Count(Transaction.EncodedBytes);
+            var count = ReadCount(Transaction.EncodedBytes);
             var transactions = ImmutableArray.CreateBuilder<Transaction>(count);
             for (var i = 0; i < count; i++)
             {
@@ -118,46 +136,48 @@ internal static class LedgerEncoding
             return transactions.MoveToImmutable();
         }
 
-        public QuorumCertificate? Certificate()
+        public QuorumCertificate? ReadCertificate()
         {
-            var probe = Position + 4 <= _source.Length ? BinaryPrimitives.ReadInt32BigEndian(_source[Position..]) : 0;
-            if (probe == -1)
+            var hasCount = Position + sizeof(int) <= _source.Length;
+            if (hasCount && BinaryPrimitives.ReadInt32BigEndian(_source[Position..]) == NoCertificate)
             {
-                Take(4);
+                Take(sizeof(int));
                 return null;
             }
 
-            var count = Count(SignerBytes);
-            var value = Digest();
+            var count = ReadCount(SignerBytes);
+            var value = ReadDigest();
             var signers = ImmutableArray.CreateBuilder<int>(count);
             var signatures = ImmutableArray.CreateBuilder<Signature>(count);
             for (var i = 0; i < count; i++)
             {
-                signers.Add(Int32());
-                signatures.Add(new(Digest()));
+                signers.Add(ReadInt32());
+                signatures.Add(new Signature(ReadDigest()));
             }
 
-            return new(value, signers.MoveToImmutable(), signatures.MoveToImmutable());
+            return new QuorumCertificate(value, signers.MoveToImmutable(), signatures.MoveToImmutable());
         }
 
-        public Digest Digest() => Take(Ledger.Digest.Bytes) is { IsEmpty: false } bytes ? new(bytes) : default;
+        public Digest ReadDigest() => Take(Digest.Bytes) is { IsEmpty: false } bytes ? new Digest(bytes) : default;
 
-        /// <summary>A count of items, refused before anything is allocated when the rest cannot hold them.</summary>
-        private int Count(int itemBytes)
+        /// <summary>Reads an item count. Rejects a count beyond the remaining bytes before any allocation.</summary>
+        private int ReadCount(int itemBytes)
         {
-            var count = Int32();
-            IsSound &= count >= 0 && count <= (_source.Length - Position) / itemBytes;
-            return IsSound ? count : 0;
+            var count = ReadInt32();
+            IsValid &= count >= 0 && count <= (_source.Length - Position) / itemBytes;
+            return IsValid ? count : 0;
         }
 
-        private int Int32() => Take(4) is { IsEmpty: false } bytes ? BinaryPrimitives.ReadInt32BigEndian(bytes) : 0;
+        private int ReadInt32() =>
+            Take(sizeof(int)) is { IsEmpty: false } bytes ? BinaryPrimitives.ReadInt32BigEndian(bytes) : 0;
 
-        private long Int64() => Take(8) is { IsEmpty: false } bytes ? BinaryPrimitives.ReadInt64BigEndian(bytes) : 0;
+        private long ReadInt64() =>
+            Take(sizeof(long)) is { IsEmpty: false } bytes ? BinaryPrimitives.ReadInt64BigEndian(bytes) : 0;
 
         private ReadOnlySpan<byte> Take(int count)
         {
-            IsSound &= count <= _source.Length - Position;
-            if (!IsSound)
+            IsValid &= count <= _source.Length - Position;
+            if (!IsValid)
             {
                 return [];
             }

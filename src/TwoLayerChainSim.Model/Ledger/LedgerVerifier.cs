@@ -1,19 +1,20 @@
 namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>Result of verifying a ledger.</summary>
-/// <param name="Blocks">Number of blocks found in order before the first bad one, or all of them.</param>
-/// <param name="FirstBadBlock">Position of the first block that does not verify; null when all do.</param>
-/// <param name="Reason">What is wrong with it; empty when nothing is.</param>
+/// <param name="Blocks">Number of valid blocks before the first invalid one, or of all blocks.</param>
+/// <param name="FirstBadBlock">Index of the first invalid block; null if all are valid.</param>
+/// <param name="Reason">The reason why that block is invalid; empty if all are valid.</param>
 internal sealed record LedgerVerdict(int Blocks, int? FirstBadBlock, string Reason)
 {
     public bool IsValid => FirstBadBlock is null;
 }
 
 /// <summary>
-/// Verifies a finished ledger from its bytes alone: form, links, Merkle roots, digests and certificates. A changed byte
-/// anywhere is found in the block that holds it.
+/// The verifier of a finished ledger from its bytes alone. It checks format, links, Merkle roots, digests and
+/// certificates, and locates any changed byte in the block that holds it.
 /// </summary>
-/// <param name="committeeOf">The committee that had to certify a block, or null where none is needed.</param>
+/// <param name="chain">The expected name of the chain.</param>
+/// <param name="committeeOf">Returns the committee that had to certify a block; null if none had to.</param>
 internal sealed class LedgerVerifier(string chain, KeyRing keys, Func<BlockHeader, Committee?> committeeOf)
 {
     public LedgerVerdict Verify(ReadOnlySpan<byte> encoded)
@@ -24,24 +25,25 @@ internal sealed class LedgerVerifier(string chain, KeyRing keys, Func<BlockHeade
         {
             if (!LedgerEncoding.TryRead(encoded, out var block, out var storedDigest, out var length))
             {
-                return new(index, index, "the bytes do not have the form of a block");
+                return new LedgerVerdict(Blocks: index, FirstBadBlock: index, "the bytes do not have the form of a block");
             }
 
-            if (Problem(encoded[..length], block!, storedDigest, previous) is { } problem)
+            if (CheckBlock(encoded[..length], block!, storedDigest, previous) is { } problem)
             {
-                return new(index, index, problem);
+                return new LedgerVerdict(Blocks: index, FirstBadBlock: index, problem);
             }
 
             previous = block;
             encoded = encoded[length..];
         }
 
-        return new(index, null, "");
+        return new LedgerVerdict(Blocks: index, FirstBadBlock: null, Reason: "");
     }
 
     public LedgerVerdict Verify(Blockchain blockchain) => Verify(LedgerEncoding.Encode(blockchain));
 
-    private string? Problem(ReadOnlySpan<byte> bytes, Block block, in Digest storedDigest, Block? previous) =>
+    /// <summary>Returns the first reason why a block is invalid, or null.</summary>
+    private string? CheckBlock(ReadOnlySpan<byte> bytes, Block block, in Digest storedDigest, Block? previous) =>
         (block.Header.ComputeDigest() == storedDigest ? null : "the header does not match its digest")
         ?? block.LinkProblem(chain, previous)
         ?? CommitAudit.CertificateProblem(block, committeeOf(block.Header), keys)

@@ -1,28 +1,29 @@
 namespace TwoLayerChainSim.Model.Ledger;
 
-/// <summary>
-/// Merkle tree over transactions in the form of RFC 6962, section 2.1: leaves and nodes are hashed with different prefixes,
-/// and a node without a sibling moves up unchanged, so no two different lists have the same root.
-/// </summary>
+/// <summary>The Merkle tree of a block's transactions, as in RFC 6962, section 2.1.</summary>
+/// <remarks>
+/// HashLeaves and inner nodes are hashed with different prefixes, and a node without a sibling moves up unchanged, so
+/// different lists have different roots. Large trees are hashed as subtrees in parallel.
+/// </remarks>
 internal static class MerkleTree
 {
     private const int LeafBytes = 1 + Transaction.EncodedBytes;
     private const int NodeBytes = 1 + (2 * Digest.Bytes);
 
-    /// <summary>Leaves of a subtree that one core hashes in its cache.</summary>
-    private const int Part = 1024;
+    /// <summary>Number of leaves of a subtree, small enough for one core's cache.</summary>
+    private const int SubtreeLeaves = 1024;
 
-    /// <summary>Root over <paramref name="transactions"/>; the digest of nothing when there are none.</summary>
+    /// <summary>Computes the root digest; for no transactions, the digest of empty input.</summary>
     public static Digest Root(ImmutableArray<Transaction> transactions) =>
-        transactions.IsEmpty ? Digest.Of([]) : Climb(Parts(transactions));
+        transactions.IsEmpty ? Digest.Of([]) : ReduceToRoot(HashSubtrees(transactions));
 
-    /// <summary>Proof that entry <paramref name="index"/> is in the list.</summary>
+    /// <summary>Creates the proof that the transaction at <paramref name="index"/> is in the list.</summary>
     public static MerkleProof Prove(ImmutableArray<Transaction> transactions, int index)
     {
         var siblings = ImmutableArray.CreateBuilder<Digest>();
-        Climb(Leaves(transactions, index / Part), index % Part, siblings);
-        Climb(Parts(transactions), index / Part, siblings);
-        return new(index, transactions.Length, siblings.ToImmutable());
+        ReduceToRoot(HashLeaves(transactions, index / SubtreeLeaves), index % SubtreeLeaves, siblings);
+        ReduceToRoot(HashSubtrees(transactions), index / SubtreeLeaves, siblings);
+        return new MerkleProof(index, transactions.Length, siblings.ToImmutable());
     }
 
     internal static Digest Leaf(in Transaction transaction)
@@ -39,24 +40,26 @@ internal static class MerkleTree
         return Digest.Of(bytes);
     }
 
-    /// <summary>The roots of all subtrees, which are a level of the tree.</summary>
-    private static Digest[] Parts(ImmutableArray<Transaction> transactions) => ParallelLoop.Array(
-        (transactions.Length + Part - 1) / Part, part => Climb(Leaves(transactions, part)), small: 10);
+    /// <summary>Computes the roots of all subtrees, which form one level of the tree.</summary>
+    private static Digest[] HashSubtrees(ImmutableArray<Transaction> transactions) => ParallelLoop.Array(
+        (transactions.Length + SubtreeLeaves - 1) / SubtreeLeaves, subtree => ReduceToRoot(HashLeaves(transactions, subtree)), small: 10);
 
-    /// <summary>The leaves of a subtree.</summary>
-    private static Digest[] Leaves(ImmutableArray<Transaction> transactions, int part)
+    /// <summary>Computes the leaf digests of one subtree.</summary>
+    private static Digest[] HashLeaves(ImmutableArray<Transaction> transactions, int subtree)
     {
-        var first = part * Part;
+        var first = subtree * SubtreeLeaves;
         return DigestBatch.Of(
-            Math.Min(Part, transactions.Length - first), LeafBytes, (bytes, i) => WriteLeaf(transactions[first + i], bytes));
+            Math.Min(SubtreeLeaves, transactions.Length - first), LeafBytes, (bytes, i) => WriteLeaf(transactions[first + i], bytes));
     }
 
-    /// <summary>The one digest above a level.</summary>
-    /// <param name="position">Place of a digest in the level, on the way of which <paramref name="siblings"/> are gathered.</param>
-    private static Digest Climb(Digest[] level, int position = 0, ImmutableArray<Digest>.Builder? siblings = null)
+    /// <summary>Computes the root above a level of the tree.</summary>
+    /// <param name="position">The index in the level at which a proof's path starts.</param>
+    /// <param name="siblings">The list that receives the siblings along that path; null if no proof is needed.</param>
+    private static Digest ReduceToRoot(Digest[] level, int position = 0, ImmutableArray<Digest>.Builder? siblings = null)
     {
-        for (; level.Length > 1; level = Above(level), position /= 2)
+        for (; level.Length > 1; level = HashNextLevel(level), position /= 2)
         {
+            // Flipping the lowest bit of an index gives its sibling.
             if ((position ^ 1) < level.Length)
             {
                 siblings?.Add(level[position ^ 1]);
@@ -66,8 +69,8 @@ internal static class MerkleTree
         return level[0];
     }
 
-    /// <summary>The next level towards the root.</summary>
-    private static Digest[] Above(Digest[] level)
+    /// <summary>Computes the next level towards the root.</summary>
+    private static Digest[] HashNextLevel(Digest[] level)
     {
         var nodes = DigestBatch.Of(level.Length / 2, NodeBytes, (bytes, i) => WriteNode(level[2 * i], level[(2 * i) + 1], bytes));
         return level.Length % 2 == 0 ? nodes : [.. nodes, level[^1]];
@@ -89,10 +92,13 @@ internal static class MerkleTree
 
 /// <summary>Proof that one transaction is in a block, checked against the block's Merkle root alone.</summary>
 /// <param name="Index">Position of the transaction, from 0.</param>
-/// <param name="Siblings">Hashes beside the path from the leaf to the root.</param>
+/// <param name="Count">Number of transactions in the block.</param>
+/// <param name="Siblings">The siblings of the nodes on the path from the leaf to the root.</param>
 internal sealed record MerkleProof(int Index, int Count, ImmutableArray<Digest> Siblings)
 {
-    /// <summary>True when <paramref name="transaction"/> at <see cref="Index"/> leads to <paramref name="root"/>.</summary>
+    /// <summary>
+    /// Returns true if the proof leads from the transaction at <see cref="Index"/> to <paramref name="root"/>.
+    /// </summary>
     public bool Verifies(in Transaction transaction, in Digest root)
     {
         if (Index < 0 || Index >= Count)
@@ -100,11 +106,14 @@ internal sealed record MerkleProof(int Index, int Count, ImmutableArray<Digest> 
             return false;
         }
 
-        var (hash, position, used) = (MerkleTree.Leaf(transaction), Index, 0);
+        var hash = MerkleTree.Leaf(transaction);
+        var position = Index;
+        var used = 0;
         for (var count = Count; count > 1; count = (count + 1) / 2, position /= 2)
         {
             if ((position ^ 1) >= count)
             {
+                // The last node of an odd level has no sibling and moves up unchanged.
                 continue;
             }
 

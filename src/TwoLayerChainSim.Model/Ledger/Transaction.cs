@@ -2,10 +2,10 @@ using System.Buffers.Binary;
 
 namespace TwoLayerChainSim.Model.Ledger;
 
-/// <summary>What a transaction is about.</summary>
+/// <summary>The kind of a transaction's payload.</summary>
 public enum TransactionKind : byte
 {
-    /// <summary>A task publisher names model, data and resource needs, budget and stop rule.</summary>
+    /// <summary>The publication of a task: its model, data and resource needs, budget and stop rule.</summary>
     TaskPublished = 1,
 
     /// <summary>A device's local model update.</summary>
@@ -23,18 +23,21 @@ public enum TransactionKind : byte
     /// <summary>A payment for a contribution.</summary>
     Payment = 6,
 
-    /// <summary>A device signs that it takes part in a task.</summary>
+    /// <summary>A device's signed registration for a task.</summary>
     Registration = 7,
 }
 
-/// <summary>An entry of a block: an opaque payload known by size and digest.</summary>
+/// <summary>An entry of a block. Its payload is represented only by its size and digest.</summary>
+/// <param name="Sender">The number of the node that submitted it.</param>
 /// <param name="PayloadBits">Size of the payload in bits, at least 0.</param>
 public readonly record struct Transaction(TransactionKind Kind, int Sender, long PayloadBits, Digest PayloadDigest)
 {
     /// <summary>Length of the canonical encoding in bytes.</summary>
     public const int EncodedBytes = 1 + 4 + 8 + Digest.Bytes;
 
-    /// <summary>Payload of a short entry in bit: a digest, a payment, an opinion on a device.</summary>
+    /// <summary>
+    /// The payload size in bits of a short entry, such as a digest, a payment or a reputation opinion.
+    /// </summary>
     public const int RecordBits = Digest.Bytes * 8;
 
     /// <summary>Writes the canonical encoding: kind, sender, size, digest; integers big-endian.</summary>
@@ -50,11 +53,11 @@ public readonly record struct Transaction(TransactionKind Kind, int Sender, long
     /// <summary>Reads the canonical encoding.</summary>
     /// <param name="source">At least <see cref="EncodedBytes"/> bytes.</param>
     public static Transaction Read(ReadOnlySpan<byte> source) => new(
-        (TransactionKind)source[0],
-        BinaryPrimitives.ReadInt32BigEndian(source[1..]),
-        BinaryPrimitives.ReadInt64BigEndian(source[5..]),
-        new(source[13..]));
+        Kind: (TransactionKind)source[0],
+        Sender: BinaryPrimitives.ReadInt32BigEndian(source[1..]),
+        PayloadBits: BinaryPrimitives.ReadInt64BigEndian(source[5..]),
+        PayloadDigest: new Digest(source[13..]));
 }
 
-/// <summary>Something that was handed to a chain to be recorded: an update, or a block of a lower layer.</summary>
+/// <summary>An entry submitted to a chain for recording: an update, or a block of a lower layer.</summary>
 internal readonly record struct RelayedEntry(int Sender, Digest Digest);

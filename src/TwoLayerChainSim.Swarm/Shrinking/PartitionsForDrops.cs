@@ -4,70 +4,93 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
 /// <summary>
-/// Records in which one partition stands in the place of several messages that are lost one by one: it may cut off more, but it
-/// is a single decision of the adversary.
+/// A shrinking step for failing scenarios that replaces several individually dropped messages with one network
+/// partition.
 /// </summary>
+/// <remarks>
+/// The partition may drop more messages, but it is a single fault and thus easier to understand. A side of a partition
+/// is a bit set of replicas.
+/// </remarks>
 internal static class PartitionsForDrops
 {
-    /// <summary>With more replicas, one side is always a single replica.</summary>
+    /// <summary>
+    /// Maximum committee size for which all partitions are tried. In larger committees, one side is a single replica.
+    /// </summary>
     private const int AllSidesUpTo = 4;
 
-    /// <summary>The records, those with the fewest decisions first.</summary>
+    /// <summary>
+    /// Returns the candidate records, ordered so that the partition that replaces the most drops comes first.
+    /// </summary>
     public static IEnumerable<SwarmRecord> Of(SwarmRecord record, SendTimes times) =>
-        from cut in Cuts(record, times).OrderByDescending(cut => cut.Lost.Count)
+        from cut in FindPartitions(record, times).OrderByDescending(cut => cut.Lost.Count)
         select record with
         {
             Partitions = record.Partitions.Add(cut.Episode),
             Decisions = record.Decisions.RemoveRange(cut.Lost),
         };
 
-    private static IEnumerable<(PartitionEpisode Episode, List<MessageDecision> Lost)> Cuts(SwarmRecord record, SendTimes times)
+    /// <summary>Returns each partition, with each time span, that covers at least two of the record's drops.</summary>
+    private static IEnumerable<(PartitionEpisode Episode, List<MessageDecision> Lost)> FindPartitions(
+        SwarmRecord record, SendTimes times)
     {
-        var drops = record.Decisions.Where(decision => decision.Fate == MessageFate.Drop)
-            .Select(decision => (Decision: decision, At: times.Of(decision))).Where(drop => drop.At is not null).ToList();
-        foreach (var (side, isOneWay) in Sides(record.Replicas))
+        var drops = record.Decisions
+            .Where(decision => decision.Fate == MessageFate.Drop)
+            .Select(decision => (Decision: decision, At: times.Of(decision)))
+            .Where(drop => drop.At is not null)
+            .ToList();
+        foreach (var (side, isOneWay) in EnumerateSides(record.Replicas))
         {
-            var lost = drops.Where(drop => new PartitionEpisode(0, 0, isOneWay, side).Cuts(drop.Decision.From, drop.Decision.To)).ToList();
+            var partition = new PartitionEpisode(StartUs: 0, StopUs: 0, isOneWay, side);
+            var lost = drops.Where(drop => partition.Cuts(drop.Decision.From, drop.Decision.To)).ToList();
             ImmutableArray<long> instants = [.. lost.Select(drop => drop.At!.Value).Distinct().Order()];
             for (var first = 0; first < instants.Length; first++)
             {
                 for (var last = first; last < instants.Length; last++)
                 {
-                    var (start, stop) = (instants[first], instants[last] + 1);
+                    var start = instants[first];
+                    var stop = instants[last] + 1;
                     var within = lost.Where(drop => drop.At >= start && drop.At < stop).Select(drop => drop.Decision).ToList();
                     if (within.Count > 1)
                     {
-                        yield return (new(start, stop, isOneWay, side), within);
+                        yield return (partition with { StartUs = start, StopUs = stop }, within);
                     }
                 }
             }
         }
     }
 
-    /// <summary>Both ways a side and the rest are the same; one way, only what leaves the side is lost.</summary>
-    private static IEnumerable<(ulong Side, bool IsOneWay)> Sides(int replicas)
+    /// <summary>
+    /// Returns the partitions to try. A two-way partition equals its complement, so only the side with replica 0
+    /// represents it.
+    /// </summary>
+    private static IEnumerable<(ulong Side, bool IsOneWay)> EnumerateSides(int replicas)
     {
         var all = (1UL << replicas) - 1;
-        var alone = Enumerable.Range(0, replicas).Select(replica => 1UL << replica);
+        var singles = Enumerable.Range(0, replicas).Select(replica => 1UL << replica);
         var sides = replicas <= AllSidesUpTo
             ? Enumerable.Range(1, (int)all - 1).Select(side => (ulong)side)
-            : alone.Concat(alone.Select(one => all & ~one));
+            : singles.Concat(singles.Select(single => all & ~single));
         return sides.SelectMany(side => (side & 1) != 0
             ? new[] { (side, false), (side, true) }
             : [(side, true)]);
     }
 }
 
-/// <summary>When the messages of a run were sent.</summary>
+/// <summary>An observer that records the send time of each message, by link and sequence number.</summary>
 internal sealed class SendTimes(int replicas) : ICommitteeObserver
 {
     private readonly Dictionary<(int From, int To, int Number), long> _times = [];
     private readonly int[] _sent = new int[replicas * replicas];
 
-    /// <summary>When the message of a decision was sent, in µs; null when it never was.</summary>
+    /// <summary>
+    /// Returns the send time in µs of the message that a decision concerns; null if it was never sent.
+    /// </summary>
     public long? Of(MessageDecision decision) =>
         _times.TryGetValue((decision.From, decision.To, decision.Number), out var time) ? time : null;
 
-    public void Sent(SimTime now, int receiver, in ConsensusMessage message) =>
-        _times[(message.From, receiver, _sent[(message.From * replicas) + receiver]++)] = now.Nanoseconds / 1000;
+    public void Sent(SimTime now, int receiver, in ConsensusMessage message)
+    {
+        var number = _sent[(message.From * replicas) + receiver]++;
+        _times[(message.From, receiver, number)] = Microseconds.FromTime(now);
+    }
 }

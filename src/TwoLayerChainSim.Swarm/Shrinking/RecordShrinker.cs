@@ -2,21 +2,24 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
-/// <summary>
-/// Makes a failing record small: fewer replicas, heights, faults and partitions, plainer links and numbers; then the fates of
-/// messages are written down instead of drawn, and taken away one by one as far as possible (ddmin: Zeller and Hildebrandt,
-/// IEEE TSE 28(2), 2002), or many of them replaced by one partition. Only records that fail with the same signature are kept.
-/// </summary>
-/// <param name="optionsOf">What else is wanted of the run of a record, e.g. another protocol. Default nothing.</param>
-/// <param name="runsMax">Most runs, at least 1. Default 10,000.</param>
+/// <summary>The minimizer of a failing record (a fault-injection scenario).</summary>
+/// <remarks>
+/// It first removes replicas, heights, faults and partitions, and simplifies links and numbers. It then lists the
+/// randomly drawn message faults explicitly and removes as many as possible (ddmin: Zeller and Hildebrandt, IEEE TSE
+/// 28(2), 2002), or replaces several with one partition. A candidate is kept only if it fails with the same signature,
+/// i.e. violates the same rule.
+/// </remarks>
+/// <param name="optionsOf">Returns the run options for a record, e.g. another protocol; null for the defaults.</param>
+/// <param name="runsMax">Maximum number of runs, at least 1.</param>
 internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? optionsOf = null, int runsMax = 10_000)
 {
-    /// <summary>About a minute.</summary>
+    /// <summary>Maximum number of simulated events in a search, which take about a minute.</summary>
     private const long EventsMax = 150_000_000;
 
     private readonly int _runsMax = runsMax;
 
-    /// <exception cref="ArgumentException">It does not.</exception>
+    /// <summary>Returns the smallest record found that fails in the same way.</summary>
+    /// <exception cref="ArgumentException">The record does not fail.</exception>
     public ShrunkRecord Shrink(SwarmRecord record)
     {
         var result = Run(record, keepsFates: true);
@@ -26,14 +29,17 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
         }
 
         var search = new Search(this, record, result);
-        search.TakeAway();
+        search.Simplify();
         search.Freeze();
-        search.TakeAway();
-        return new(search.Best, search.Result, search.Runs);
+        search.Simplify();
+        return new ShrunkRecord(search.Best, search.Result, search.Runs);
     }
 
-    private SwarmResult Run(SwarmRecord record, bool keepsFates, ICommitteeObserver? story = null) =>
-        SwarmRunner.Run(record, (optionsOf?.Invoke(record) ?? new()) with { KeepFates = keepsFates, Story = story });
+    private SwarmResult Run(SwarmRecord record, bool keepsFates, ICommitteeObserver? observer = null)
+    {
+        var options = optionsOf?.Invoke(record) ?? new SwarmRunOptions();
+        return SwarmRunner.Run(record, options with { KeepFates = keepsFates, Story = observer });
+    }
 
     private sealed class Search(RecordShrinker shrinker, SwarmRecord record, SwarmResult result)
     {
@@ -47,36 +53,37 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
 
         public int Runs { get; private set; } = 1;
 
-        private bool IsOver => Runs >= _runsMax || _events >= EventsMax;
+        private bool IsBudgetSpent => Runs >= _runsMax || _events >= EventsMax;
 
-        /// <summary>Takes away and simplifies until nothing more works.</summary>
-        public void TakeAway()
+        /// <summary>Applies all shrinking steps until none succeeds or the budget is spent.</summary>
+        public void Simplify()
         {
             SwarmRecord before;
             do
             {
                 before = Best;
-                FirstOf(SmallerRecords.Of);
-                Minimise(Best.Partitions, (one, items) => one with { Partitions = items });
-                Minimise(Best.Faults, (one, items) => one with { Faults = items });
-                Minimise(Best.Decisions, (one, items) => one with { Decisions = items });
-                FirstOf(WithCuts);
-                FirstOf(PlainerRecords.Of);
+                ApplyGreedily(SmallerRecords.Of);
+                Minimise(Best.Partitions, (best, items) => best with { Partitions = items });
+                Minimise(Best.Faults, (best, items) => best with { Faults = items });
+                Minimise(Best.Decisions, (best, items) => best with { Decisions = items });
+                ApplyGreedily(ReplaceDropsWithPartitions);
+                ApplyGreedily(PlainerRecords.Of);
             }
-            while (Best != before && !IsOver);
+            while (Best != before && !IsBudgetSpent);
         }
 
-        /// <summary>Writes down the fates of messages.</summary>
+        /// <summary>Replaces the random message faults with an explicit list of those that were drawn.</summary>
         public void Freeze()
         {
             var drawn = shrinker.Run(Best, keepsFates: true);
             Runs++;
-            Try(SwarmRunner.Freeze(Best, drawn));
+            TryAccept(SwarmRunner.Freeze(Best, drawn));
         }
 
-        private bool Try(SwarmRecord candidate)
+        /// <summary>Runs a candidate, and keeps it as the best record if it fails with the same signature.</summary>
+        private bool TryAccept(SwarmRecord candidate)
         {
-            if (IsOver || candidate == Best || SwarmRecordRules.Problems(candidate).Any())
+            if (IsBudgetSpent || candidate == Best || SwarmRecordRules.Problems(candidate).Any())
             {
                 return false;
             }
@@ -89,11 +96,12 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
                 return false;
             }
 
-            (Best, Result) = (candidate, tried);
+            Best = candidate;
+            Result = tried;
             return true;
         }
 
-        private IEnumerable<SwarmRecord> WithCuts(SwarmRecord record)
+        private IEnumerable<SwarmRecord> ReplaceDropsWithPartitions(SwarmRecord record)
         {
             if (record.Decisions.Length < 2)
             {
@@ -106,16 +114,19 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             return PartitionsForDrops.Of(record, times);
         }
 
-        /// <summary>Takes the first candidate that fails alike, and again from there.</summary>
-        private void FirstOf(Func<SwarmRecord, IEnumerable<SwarmRecord>> candidates)
+        /// <summary>
+        /// Accepts the first candidate that fails in the same way, and repeats from it until none does.
+        /// </summary>
+        private void ApplyGreedily(Func<SwarmRecord, IEnumerable<SwarmRecord>> candidates)
         {
-            while (candidates(Best).Any(Try))
+            while (candidates(Best).Any(TryAccept))
             {
+                // Each successful attempt has replaced Best.
             }
         }
 
-        /// <summary>Takes away parts of a list, first large ones, in the end single items.</summary>
-        private void Minimise<T>(ImmutableArray<T> items, Func<SwarmRecord, ImmutableArray<T>, SwarmRecord> with)
+        /// <summary>Removes chunks from a list, halving the chunk size down to single items.</summary>
+        private void Minimise<T>(ImmutableArray<T> items, Func<SwarmRecord, ImmutableArray<T>, SwarmRecord> replace)
         {
             for (var size = items.Length; size > 0; size /= 2)
             {
@@ -123,7 +134,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
                 {
                     var from = Math.Max(0, start);
                     var fewer = items.RemoveRange(from, Math.Min(size, items.Length - from));
-                    if (fewer.Length < items.Length && Try(with(Best, fewer)))
+                    if (fewer.Length < items.Length && TryAccept(replace(Best, fewer)))
                     {
                         items = fewer;
                     }
@@ -133,10 +144,12 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
     }
 }
 
-/// <summary>A small record that fails like the one that it was made of.</summary>
-/// <param name="Runs">Runs that it took to find it.</param>
+/// <summary>A minimized record that fails in the same way as the original.</summary>
+/// <param name="Runs">Number of runs that the search took.</param>
 internal sealed record ShrunkRecord(SwarmRecord Record, SwarmResult Result, int Runs)
 {
-    /// <summary>What the adversary does: faulty replicas, partitions, and messages that it drops, holds or copies.</summary>
+    /// <summary>
+    /// Number of the adversary's actions: faulty replicas, partitions, and dropped, held or duplicated messages.
+    /// </summary>
     public int Decisions => Record.Faults.Length + Record.Partitions.Length + Record.Decisions.Length;
 }

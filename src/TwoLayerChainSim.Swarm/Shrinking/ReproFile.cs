@@ -1,12 +1,18 @@
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
-/// <summary>A failing record as a file with its story, which one command runs again.</summary>
+/// <summary>
+/// The reproduction file of a minimized failing scenario: its record as YAML, with the failure and a short event log as
+/// comments. The command <c>campaign replay</c> runs it again.
+/// </summary>
 internal static class ReproFile
 {
-    /// <summary>Name of the folder of such files within that of a campaign.</summary>
+    /// <summary>Name of the campaign's subfolder for these files.</summary>
     public const string Folder = "repro";
 
-    /// <summary>Writes a record to repro/checker-hash.yaml; equal records have equal names.</summary>
+    /// <summary>
+    /// Writes the file <c>repro/CHECKER-HASH.yaml</c> and returns its path. Equal records get equal names.
+    /// </summary>
+    /// <param name="campaign">The campaign's output folder.</param>
     public static string Write(string campaign, ShrunkRecord shrunk, SwarmRunOptions? options = null)
     {
         var path = Path.Combine(campaign, Folder, NameOf(shrunk));
@@ -22,10 +28,11 @@ internal static class ReproFile
         return string.Create(CultureInfo.InvariantCulture, $"{checker}-{hash:x8}.yaml");
     }
 
+    /// <summary>Runs the record again to get its event log, and returns the content of the file.</summary>
     public static string Text(ShrunkRecord shrunk, SwarmRunOptions? options = null)
     {
         var story = new ShortStory();
-        SwarmRunner.Run(shrunk.Record, (options ?? new()) with { Story = story });
+        SwarmRunner.Run(shrunk.Record, (options ?? new SwarmRunOptions()) with { Story = story });
         var remark = $"{shrunk.Result.Signature} {shrunk.Result.Reason}".TrimEnd() + '\n'
             + string.Concat(shrunk.Result.Violations.Take(1).Select(violation => $"{violation.Details}\n"))
             + "run it again with: twolayerchain campaign replay FILE\n"

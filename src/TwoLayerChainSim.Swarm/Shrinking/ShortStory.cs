@@ -3,20 +3,29 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
-/// <summary>Tells a run in a few lines: one for what a replica sends at one instant to some others, and what gets lost.</summary>
+/// <summary>
+/// An observer that summarizes a run as a short log of sends, losses, timeouts and decisions. All receivers of one
+/// message share a line.
+/// </summary>
 internal sealed class ShortStory : ICommitteeObserver
 {
     public const int LinesMax = 30;
 
+    /// <summary>Number of leading lines that are always kept.</summary>
     private const int FirstLines = 9;
     private const string DecidesWord = "DECIDES";
 
     private readonly List<string> _lines = [];
+
+    // The message whose line is still collecting receivers.
     private readonly List<int> _receivers = [];
     private ConsensusMessage _message;
     private SimTime _now;
 
-    /// <summary>The story so far; of one that is too long, the middle is left out except for the decisions.</summary>
+    /// <summary>
+    /// The log so far. If it is too long, lines after the leading ones are omitted, starting with those that are not
+    /// decisions.
+    /// </summary>
     public IReadOnlyList<string> Lines
     {
         get
@@ -27,9 +36,9 @@ internal sealed class ShortStory : ICommitteeObserver
                 return _lines;
             }
 
-            var left = _lines.Count - LinesMax + 1;
+            var excess = _lines.Count - LinesMax + 1;
             var middle = _lines.Skip(FirstLines).ToList();
-            for (var i = 0; i < middle.Count && left > 0;)
+            for (var i = 0; i < middle.Count && excess > 0;)
             {
                 if (middle[i].Contains(DecidesWord, StringComparison.Ordinal))
                 {
@@ -38,7 +47,7 @@ internal sealed class ShortStory : ICommitteeObserver
                 else
                 {
                     middle.RemoveAt(i);
-                    left--;
+                    excess--;
                 }
             }
 
@@ -53,31 +62,32 @@ internal sealed class ShortStory : ICommitteeObserver
             Flush();
         }
 
-        (_now, _message) = (now, message);
+        _now = now;
+        _message = message;
         _receivers.Add(receiver);
     }
 
     public void Dropped(SimTime now, int receiver, in ConsensusMessage message) =>
-        Add(now, $"{receiver} never gets {Text(message)} of {message.From}");
+        Add(now, $"{receiver} never gets {Describe(message)} of {message.From}");
 
     public void TimerExpired(SimTime now, int replica) => Add(now, $"{replica} waits no longer");
 
     public void Committed(SimTime now, int replica, Decision decision) => Add(
         now,
-        $"{replica} {DecidesWord} {Short(decision.Proposal.Value.ToString())} at height {decision.Height} in view {decision.View} "
+        $"{replica} {DecidesWord} {Abbreviate(decision.Proposal.Value.ToString())} at height {decision.Height} in view {decision.View} "
         + $"with the votes of {string.Join(',', decision.Certificate.Signers)}");
 
-    private static string Text(in ConsensusMessage message) =>
-        $"{message.Kind} {(message.Value == default ? "-" : Short(message.Value.ToString()))} "
+    private static string Describe(in ConsensusMessage message) =>
+        $"{message.Kind} {(message.Value == default ? "-" : Abbreviate(message.Value.ToString()))} "
         + $"(height {message.Height}, view {message.View})";
 
-    private static string Short(string digest) => digest[..6];
+    private static string Abbreviate(string digest) => digest[..6];
 
     private void Flush()
     {
         if (_receivers.Count > 0)
         {
-            var text = $"{_message.From} to {string.Join(',', _receivers)}: {Text(_message)}";
+            var text = $"{_message.From} to {string.Join(',', _receivers)}: {Describe(_message)}";
             _receivers.Clear();
             Write(_now, text);
         }

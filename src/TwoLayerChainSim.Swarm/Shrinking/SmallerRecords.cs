@@ -4,15 +4,19 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
-/// <summary>Records with fewer replicas or heights than a given one, the smallest first.</summary>
+/// <summary>
+/// A shrinking step for failing scenarios that generates records with fewer replicas or heights (decisions).
+/// </summary>
 internal static class SmallerRecords
 {
-    /// <summary>Committees up to this size are tried before single replicas are taken away.</summary>
+    /// <summary>Maximum size of the small committees that are tried before single replicas are removed.</summary>
     private const int SmallReplicas = 4;
 
+    /// <summary>Maximum committee size for which all subsets of replicas are tried.</summary>
     private const int AllChoicesUpTo = 7;
-    private const ulong Seeds = 16;
+    private const ulong SeedsToTry = 16;
 
+    /// <summary>Returns the candidates, smallest first.</summary>
     public static IEnumerable<SwarmRecord> Of(SwarmRecord record)
     {
         for (var heights = 1; heights < record.Heights; heights++)
@@ -22,65 +26,78 @@ internal static class SmallerRecords
 
         for (var size = 1; size <= Math.Min(SmallReplicas, record.Replicas - 1); size++)
         {
-            foreach (var kept in Choices(record.Replicas, size))
+            foreach (var kept in EnumerateSubsets(record.Replicas, size))
             {
-                // Fewer replicas have other links, and with them other draws: so a few more seeds are tried.
+                // Renumbered links get other random draws, so other seeds are tried too.
                 var smaller = Keeping(record, kept);
                 yield return smaller;
-                for (var seed = 0UL; seed < Seeds; seed++)
+                for (var seed = 0UL; seed < SeedsToTry; seed++)
                 {
                     yield return smaller with { Seed = seed };
                 }
             }
         }
 
-        for (var gone = 0; gone < record.Replicas && record.Replicas > 1; gone++)
+        for (var removed = 0; removed < record.Replicas && record.Replicas > 1; removed++)
         {
-            yield return Keeping(record, [.. Enumerable.Range(0, record.Replicas).Where(replica => replica != gone)]);
+            yield return Keeping(record, [.. Enumerable.Range(0, record.Replicas).Where(replica => replica != removed)]);
         }
     }
 
-    /// <summary>The record with some of its replicas only, numbered anew.</summary>
+    /// <summary>Returns the record restricted to the given replicas, renumbered from 0.</summary>
     public static SwarmRecord Keeping(SwarmRecord record, int[] kept)
     {
-        int Place(int replica) => Array.IndexOf(kept, replica);
+        // A removed replica gets the index -1.
+        int Renumber(int replica) => Array.IndexOf(kept, replica);
         return record with
         {
             Replicas = kept.Length,
-            FirstLeader = Math.Max(0, Place(record.FirstLeader)),
-            SlowReplica = Place(record.SlowReplica),
+            FirstLeader = Math.Max(0, Renumber(record.FirstLeader)),
+            SlowReplica = Renumber(record.SlowReplica),
             ClusterSplit = Math.Min(kept.Count(replica => replica < record.ClusterSplit), kept.Length - 1),
-            Faults = [.. record.Faults.Where(fault => Place(fault.Replica) >= 0)
-                .Select(fault => fault with { Replica = Place(fault.Replica) })],
-            Partitions = [.. record.Partitions.Select(partition => partition with { Side = Bits(partition.Side, kept) })],
-            Decisions = [.. record.Decisions.Where(decision => Place(decision.From) >= 0 && Place(decision.To) >= 0)
-                .Select(decision => decision with { From = Place(decision.From), To = Place(decision.To) })],
+            Faults = [.. record.Faults.Where(fault => Renumber(fault.Replica) >= 0)
+                .Select(fault => fault with { Replica = Renumber(fault.Replica) })],
+            Partitions = [.. record.Partitions.Select(partition => partition with { Side = RenumberSide(partition.Side, kept) })],
+            Decisions = [.. record.Decisions.Where(decision => Renumber(decision.From) >= 0 && Renumber(decision.To) >= 0)
+                .Select(decision => decision with { From = Renumber(decision.From), To = Renumber(decision.To) })],
         };
     }
 
-    /// <summary>The choices of some replicas of all, ascending: all of them, or only neighbours where these would be too many.</summary>
-    private static IEnumerable<int[]> Choices(int replicas, int size) => replicas > AllChoicesUpTo
-        ? Enumerable.Range(0, replicas).Select(
-            first => Enumerable.Range(0, size).Select(i => (first + i) % replicas).Order().ToArray())
-        : Enumerable.Range(0, 1 << replicas).Where(bits => BitOperations.PopCount((uint)bits) == size)
-            .Select(bits => Enumerable.Range(0, replicas).Where(replica => (bits >> replica & 1) != 0).ToArray());
+    /// <summary>
+    /// Returns sorted subsets of the replicas: all subsets of the size or, in a large committee, only cyclic ranges.
+    /// </summary>
+    private static IEnumerable<int[]> EnumerateSubsets(int replicas, int size)
+    {
+        var all = Enumerable.Range(0, replicas);
+        if (replicas > AllChoicesUpTo)
+        {
+            return all.Select(first => Enumerable.Range(0, size).Select(i => (first + i) % replicas).Order().ToArray());
+        }
 
-    private static ulong Bits(ulong side, int[] kept)
+        return Enumerable.Range(0, 1 << replicas)
+            .Where(bits => BitOperations.PopCount((uint)bits) == size)
+            .Select(bits => all.Where(replica => (bits >> replica & 1) != 0).ToArray());
+    }
+
+    /// <summary>Maps a partition's side, a bit set of replicas, to the new indices.</summary>
+    private static ulong RenumberSide(ulong side, int[] kept)
     {
         var bits = 0UL;
-        for (var place = 0; place < kept.Length; place++)
+        for (var newIndex = 0; newIndex < kept.Length; newIndex++)
         {
-            bits |= (side >> kept[place] & 1) << place;
+            bits |= (side >> kept[newIndex] & 1) << newIndex;
         }
 
         return bits;
     }
 }
 
-/// <summary>Records that are easier to understand than a given one: equal delays, nothing drawn, small round numbers.</summary>
+/// <summary>
+/// A shrinking step that generates simpler records: default delays, no random faults, and small round numbers.
+/// </summary>
 internal static class PlainerRecords
 {
-    private static readonly SwarmRecord Plain = new();
+    private static readonly SwarmRecord Defaults = new();
 
     private static readonly ImmutableArray<Func<SwarmRecord, SwarmRecord>> Steps =
     [
@@ -90,58 +107,70 @@ internal static class PlainerRecords
         record => record with { HoldPermille = 0 },
         record => record with
         {
-            Delay = Plain.Delay, MeanDelayUs = Plain.MeanDelayUs, MaxDelayUs = Plain.MaxDelayUs, BaseTimeoutUs = Plain.BaseTimeoutUs,
+            Delay = Defaults.Delay, MeanDelayUs = Defaults.MeanDelayUs, MaxDelayUs = Defaults.MaxDelayUs, BaseTimeoutUs = Defaults.BaseTimeoutUs,
         },
-        record => record with { Delay = Plain.Delay, MeanDelayUs = Plain.MeanDelayUs, MaxDelayUs = Plain.MaxDelayUs },
-        record => record with { Delay = Plain.Delay },
-        record => record with { BaseTimeoutUs = Plain.BaseTimeoutUs },
-        record => record with { SlowReplica = Plain.SlowReplica, SlowFactor = Plain.SlowFactor },
-        record => record with { ClusterSplit = Plain.ClusterSplit, ClusterDelayUs = Plain.ClusterDelayUs },
-        record => record with { BackFactor = Plain.BackFactor },
-        record => record with { ProcessingUs = Plain.ProcessingUs },
-        record => record with { CheckpointInterval = Plain.CheckpointInterval },
-        record => record with { FirstLeader = Plain.FirstLeader },
-        record => record with { HoldMaxUs = LongestHoldUs(record) },
+        record => record with { Delay = Defaults.Delay, MeanDelayUs = Defaults.MeanDelayUs, MaxDelayUs = Defaults.MaxDelayUs },
+        record => record with { Delay = Defaults.Delay },
+        record => record with { BaseTimeoutUs = Defaults.BaseTimeoutUs },
+        record => record with { SlowReplica = Defaults.SlowReplica, SlowFactor = Defaults.SlowFactor },
+        record => record with { ClusterSplit = Defaults.ClusterSplit, ClusterDelayUs = Defaults.ClusterDelayUs },
+        record => record with { BackFactor = Defaults.BackFactor },
+        record => record with { ProcessingUs = Defaults.ProcessingUs },
+        record => record with { CheckpointInterval = Defaults.CheckpointInterval },
+        record => record with { FirstLeader = Defaults.FirstLeader },
+        record => record with { HoldMaxUs = GetLongestHoldUs(record) },
         record => record with { HealUs = 0 },
     ];
 
-    /// <summary>The records, the plainest first.</summary>
+    /// <summary>Returns the candidates, with the largest simplifications first.</summary>
     public static IEnumerable<SwarmRecord> Of(SwarmRecord record)
     {
         var steps = Steps.Select(step => step(record));
         var seeds = Enumerable.Range(0, 4).Where(seed => (ulong)seed < record.Seed).Select(seed => record with { Seed = (ulong)seed });
-        var healed = Smaller(record.HealUs).Select(heal => record with { HealUs = heal });
-        var faults = Replaced(record.Faults, Plainer, (faults, one) => one with { Faults = faults }, record);
-        var partitions = Replaced(record.Partitions, Plainer, (cuts, one) => one with { Partitions = cuts }, record);
-        var decisions = Replaced(record.Decisions, Plainer, (fates, one) => one with { Decisions = fates }, record);
+        var healed = RoundDown(record.HealUs).Select(heal => record with { HealUs = heal });
+        var faults = ReplaceEach(record.Faults, Simplify, items => record with { Faults = items });
+        var partitions = ReplaceEach(record.Partitions, Simplify, items => record with { Partitions = items });
+        var decisions = ReplaceEach(record.Decisions, Simplify, items => record with { Decisions = items });
         return steps.Concat(seeds).Concat(healed).Concat(faults).Concat(partitions).Concat(decisions)
             .Where(candidate => candidate != record);
     }
 
-    /// <summary>A hold that is longer than the record says would be no fault of the protocol.</summary>
-    private static long LongestHoldUs(SwarmRecord record) => record.HoldPermille > 0 ? record.HoldMaxUs
-        : record.Decisions.Where(decision => decision.Fate == MessageFate.Hold).Select(decision => decision.DelayUs).DefaultIfEmpty().Max();
+    /// <summary>
+    /// Returns the lowest hold limit that covers the record's held messages. With a lower one, a missed deadline would
+    /// wrongly count against the protocol.
+    /// </summary>
+    private static long GetLongestHoldUs(SwarmRecord record) => record.HoldPermille > 0
+        ? record.HoldMaxUs
+        : record.Decisions
+            .Where(decision => decision.Fate == MessageFate.Hold)
+            .Select(decision => decision.DelayUs)
+            .DefaultIfEmpty()
+            .Max();
 
-    private static IEnumerable<ReplicaTrouble> Plainer(ReplicaTrouble fault) =>
+    /// <summary>Returns simpler faults: silence or a permanent crash first, then smaller parameters.</summary>
+    private static IEnumerable<ReplicaTrouble> Simplify(ReplicaTrouble fault) =>
         new ReplicaTrouble[] { new(fault.Replica, SilentReplica.Entry), new(fault.Replica, CrashedReplica.Entry) }
             .Where(_ => fault.Kind != SilentReplica.Entry && !fault.IsDownForGood)
             .Concat(Enumerable.Range(0, fault.Variant).Select(variant => fault with { Variant = variant }))
-            .Concat(Smaller(fault.AfterInputs).Select(inputs => fault with { AfterInputs = (int)inputs }))
-            .Concat(Smaller(fault.AfterOutputs).Select(outputs => fault with { AfterOutputs = (int)outputs }))
-            .Concat(Smaller(fault.DelayUs).Select(delay => fault with { DelayUs = delay }))
-            .Concat(Smaller(fault.StartUs).Select(start => fault with { StartUs = start }))
-            .Concat(Smaller(fault.StopUs).Select(stop => fault with { StopUs = stop }));
+            .Concat(RoundDown(fault.AfterInputs).Select(inputs => fault with { AfterInputs = (int)inputs }))
+            .Concat(RoundDown(fault.AfterOutputs).Select(outputs => fault with { AfterOutputs = (int)outputs }))
+            .Concat(RoundDown(fault.DelayUs).Select(delay => fault with { DelayUs = delay }))
+            .Concat(RoundDown(fault.StartUs).Select(start => fault with { StartUs = start }))
+            .Concat(RoundDown(fault.StopUs).Select(stop => fault with { StopUs = stop }));
 
-    private static IEnumerable<PartitionEpisode> Plainer(PartitionEpisode partition) =>
-        Smaller(partition.StartUs).Select(start => partition with { StartUs = start })
-            .Concat(Smaller(partition.StopUs).Select(stop => partition with { StopUs = stop }));
+    private static IEnumerable<PartitionEpisode> Simplify(PartitionEpisode partition) =>
+        RoundDown(partition.StartUs).Select(start => partition with { StartUs = start })
+            .Concat(RoundDown(partition.StopUs).Select(stop => partition with { StopUs = stop }));
 
-    private static IEnumerable<MessageDecision> Plainer(MessageDecision decision) =>
+    private static IEnumerable<MessageDecision> Simplify(MessageDecision decision) =>
         new[] { decision with { Fate = MessageFate.Drop, DelayUs = 0 } }.Where(_ => decision.Fate != MessageFate.Drop)
-            .Concat(Smaller(decision.DelayUs).Select(delay => decision with { DelayUs = delay }));
+            .Concat(RoundDown(decision.DelayUs).Select(delay => decision with { DelayUs = delay }));
 
-    /// <summary>0, then the number rounded down to fewer and fewer digits less.</summary>
-    private static IEnumerable<long> Smaller(long number)
+    /// <summary>
+    /// Returns smaller values to try: 0, the number rounded down to one, two or more significant digits, and, up to
+    /// 100, its predecessor. Returns none for 0 and "never".
+    /// </summary>
+    private static IEnumerable<long> RoundDown(long number)
     {
         if (number is > 0 and < PartitionEpisode.Never)
         {
@@ -167,10 +196,10 @@ internal static class PlainerRecords
         }
     }
 
-    private static IEnumerable<SwarmRecord> Replaced<T>(
-        ImmutableArray<T> items, Func<T, IEnumerable<T>> plainer, Func<ImmutableArray<T>, SwarmRecord, SwarmRecord> with,
-        SwarmRecord record) =>
+    /// <summary>Returns one record for each simplification of each item of a list.</summary>
+    private static IEnumerable<SwarmRecord> ReplaceEach<T>(
+        ImmutableArray<T> items, Func<T, IEnumerable<T>> simplify, Func<ImmutableArray<T>, SwarmRecord> createRecord) =>
         from i in Enumerable.Range(0, items.Length)
-        from item in plainer(items[i])
-        select with(items.SetItem(i, item), record);
+        from item in simplify(items[i])
+        select createRecord(items.SetItem(i, item));
 }

@@ -2,31 +2,35 @@ using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Swarm.Twins;
 
-/// <summary>What the schedules of twins gave.</summary>
-/// <param name="AllDecided">Schedules in which all three correct replicas decided.</param>
-/// <param name="Broken">Schedules in which a checker noticed a violation.</param>
-/// <param name="FirstBroken">The first of them in the order of enumeration, with what was noticed; null when there is none.</param>
+/// <summary>The totals of a Twins campaign.</summary>
+/// <param name="AllDecided">Number of schedules in which all three correct replicas decided.</param>
+/// <param name="SomeDecided">Number of schedules in which only one or two of them decided.</param>
+/// <param name="Broken">Number of schedules in which a checker found a violation.</param>
+/// <param name="FirstBroken">The lowest-numbered schedule with a violation, and its result; null if there is none.</param>
 internal sealed record TwinsReport(
     long Schedules, long Events, long AllDecided, long SomeDecided, long Broken, (int Schedule, TwinsResult Result)? FirstBroken);
 
-/// <summary>Runs all schedules of twins, or every so-manieth of them, on all processors.</summary>
-/// <param name="judge">By whose quorums it is judged; the protocol itself unless a bug is planted.</param>
+/// <summary>
+/// An exhaustive Twins test of a protocol (Bano et al., OPODIS 2021), in which one of four replicas runs as two nodes
+/// with one identity. It runs all schedules of leaders and partitions, or every n-th one, in parallel.
+/// </summary>
+/// <param name="judge">The protocol whose quorum size the checkers use, if a bug was planted; otherwise null.</param>
 internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtocol? judge = null)
 {
-    /// <summary>Runs the schedules; when it is cancelled, what is done is kept.</summary>
+    /// <summary>Runs the schedules. After a cancellation, the report covers the completed ones.</summary>
     /// <param name="views">Number of views, from 1 to 4.</param>
-    /// <param name="every">One schedule of so many is run.</param>
-    /// <param name="threads">Schedules at the same time; does not affect results.</param>
+    /// <param name="every">The sampling interval; 1 runs every schedule.</param>
+    /// <param name="threads">Number of schedules run in parallel; it does not affect results.</param>
     public TwinsReport Run(
         int views, int every, int threads, IProgress<long>? progress = null, CancellationToken stop = default)
     {
         ImmutableArray<int> schedules = [.. TwinsSpace.Schedules(views).Where((_, i) => i % every == 0)];
-        var total = new TwinsReport(0, 0, 0, 0, 0, null);
-        var sum = new Lock();
+        var total = new TwinsReport(Schedules: 0, Events: 0, AllDecided: 0, SomeDecided: 0, Broken: 0, FirstBroken: null);
+        var totalLock = new Lock();
         Chunks.ForEach(schedules.Length, threads, (first, end) =>
         {
-            var chunk = schedules[(int)first..(int)end].Select(schedule => Report(schedule, views)).Aggregate(Sum);
-            lock (sum)
+            var chunk = schedules[(int)first..(int)end].Select(schedule => RunSchedule(schedule, views)).Aggregate(Sum);
+            lock (totalLock)
             {
                 total = Sum(total, chunk);
             }
@@ -36,14 +40,17 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
         return total;
     }
 
-    private TwinsReport Report(int schedule, int views)
+    private TwinsReport RunSchedule(int schedule, int views)
     {
         var result = new TwinsRun(schedule, views).Run(protocol, judge);
-        return new(
-            1, result.Events, result.Decisions == TwinsSpace.Identities - 1 ? 1 : 0,
-            result.Decisions is > 0 and < TwinsSpace.Identities - 1 ? 1 : 0,
-            result.Violations.IsEmpty ? 0 : 1,
-            result.Violations.IsEmpty ? null : (schedule, result));
+        const int correctReplicas = TwinsSpace.Identities - 1;
+        return new TwinsReport(
+            Schedules: 1,
+            Events: result.Events,
+            AllDecided: result.Decisions == correctReplicas ? 1 : 0,
+            SomeDecided: result.Decisions is > 0 and < correctReplicas ? 1 : 0,
+            Broken: result.Violations.IsEmpty ? 0 : 1,
+            FirstBroken: result.Violations.IsEmpty ? null : (schedule, result));
     }
 
     private static TwinsReport Sum(TwinsReport a, TwinsReport b) => new(

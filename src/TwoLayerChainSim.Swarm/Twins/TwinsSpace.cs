@@ -1,10 +1,15 @@
 namespace TwoLayerChainSim.Swarm.Twins;
 
 /// <summary>
-/// All schedules of four replicas of which one has a twin (Bano et al., "Twins: BFT systems made robust", OPODIS 2021): for each
-/// of some views the identity that leads and a partition of the five nodes into at most two sets. Schedules that differ only by
-/// the names of the three correct replicas, or of the two twins, are one.
+/// The enumeration of all Twins schedules for four replicas, one of which runs as two nodes (Bano et al., "Twins: BFT
+/// systems made robust", OPODIS 2021).
 /// </summary>
+/// <remarks>
+/// A schedule gives each view a configuration: the leading identity and a partition of the five nodes into at most two
+/// sets. A configuration has 6 bits: the low 4 give the sets of nodes 1 to 4, the high 2 the leader. A schedule
+/// concatenates them, view 0 lowest. Schedules that differ only by a renaming of the three correct replicas or of the
+/// two twins are equivalent.
+/// </remarks>
 internal static class TwinsSpace
 {
     /// <summary>Nodes: 0 and 1 are the twins, which share the identity 0; 2, 3 and 4 are the identities 1, 2 and 3.</summary>
@@ -18,31 +23,34 @@ internal static class TwinsSpace
     private const int PartitionBits = Nodes - 1;
     private const int BitsPerView = 6;
 
-    /// <summary>What each renaming makes of each configuration; the first renames nothing.</summary>
-    private static readonly int[][] Renamings = [.. AllRenamings()];
+    /// <summary>For each renaming, the image of each configuration. The first renaming is the identity.</summary>
+    private static readonly int[][] Renamings = [.. EnumerateRenamings()];
 
-    /// <summary>One schedule for each class, the least of the class in the order of its configurations.</summary>
-    /// <returns>Schedules; <see cref="ConfigurationOf"/> takes them apart.</returns>
+    /// <summary>
+    /// Returns one schedule per equivalence class: the lexicographically smallest by its configurations.
+    /// </summary>
     public static List<int> Schedules(int views)
     {
         var schedules = new List<int>();
-        Extend(0, 0, views, (1 << Renamings.Length) - 1, schedules);
+        Extend(schedule: 0, view: 0, views, stabiliser: (1 << Renamings.Length) - 1, schedules);
         return schedules;
     }
 
-    /// <summary>The configuration of a view in a schedule.</summary>
+    /// <summary>Returns the configuration of a view in a schedule.</summary>
     public static int ConfigurationOf(int schedule, int view) => (schedule >> (BitsPerView * view)) & (Configurations - 1);
 
-    /// <summary>The identity that leads in a configuration.</summary>
+    /// <summary>Returns the identity that leads in a configuration.</summary>
     public static int LeaderOf(int configuration) => configuration >> PartitionBits;
 
-    /// <summary>True when two nodes are in one set of a configuration.</summary>
-    public static bool AreTogether(int configuration, int node, int other) => SideOf(configuration, node) == SideOf(configuration, other);
+    /// <summary>Returns true if two nodes are in the same set of a configuration.</summary>
+    public static bool AreTogether(int configuration, int node, int other) => GetSide(configuration, node) == GetSide(configuration, other);
 
     /// <summary>
-    /// Adds a view to the schedules that begin alike. A beginning is the least of its class when no renaming makes it less; those
-    /// that leave it as it is (the bits) must not make the next configuration less.
+    /// Appends to a schedule's prefix each configuration that keeps it the smallest of its class, recursively.
     /// </summary>
+    /// <param name="stabiliser">
+    /// The bit set of the renamings that leave the prefix unchanged. Only these can make an extension smaller.
+    /// </param>
     private static void Extend(int schedule, int view, int views, int stabiliser, List<int> schedules)
     {
         if (view == views)
@@ -53,28 +61,29 @@ internal static class TwinsSpace
 
         for (var configuration = 0; configuration < Configurations; configuration++)
         {
-            var (isLeast, fixing) = (true, 0);
-            for (var renaming = 0; renaming < Renamings.Length && isLeast; renaming++)
+            var isSmallest = true;
+            var nextStabiliser = 0;
+            for (var renaming = 0; renaming < Renamings.Length && isSmallest; renaming++)
             {
                 if ((stabiliser >> renaming & 1) != 0)
                 {
                     var renamed = Renamings[renaming][configuration];
-                    isLeast = renamed >= configuration;
-                    fixing |= renamed == configuration ? 1 << renaming : 0;
+                    isSmallest = renamed >= configuration;
+                    nextStabiliser |= renamed == configuration ? 1 << renaming : 0;
                 }
             }
 
-            if (isLeast)
+            if (isSmallest)
             {
-                Extend(schedule | (configuration << (BitsPerView * view)), view + 1, views, fixing, schedules);
+                Extend(schedule | (configuration << (BitsPerView * view)), view + 1, views, nextStabiliser, schedules);
             }
         }
     }
 
-    /// <summary>0 for the set of node 0, 1 for the other one.</summary>
-    private static int SideOf(int configuration, int node) => node == 0 ? 0 : configuration >> (node - 1) & 1;
+    /// <summary>Returns 0 for a node in the set of node 0, and 1 for a node in the other set.</summary>
+    private static int GetSide(int configuration, int node) => node == 0 ? 0 : configuration >> (node - 1) & 1;
 
-    private static IEnumerable<int[]> AllRenamings()
+    private static IEnumerable<int[]> EnumerateRenamings()
     {
         int[][] orders = [[2, 3, 4], [2, 4, 3], [3, 2, 4], [3, 4, 2], [4, 2, 3], [4, 3, 2]];
         foreach (var swap in (bool[])[false, true])
@@ -82,22 +91,24 @@ internal static class TwinsSpace
             foreach (var order in orders)
             {
                 int[] names = [swap ? 1 : 0, swap ? 0 : 1, .. order];
-                yield return [.. Enumerable.Range(0, Configurations).Select(configuration => Renamed(configuration, names))];
+                yield return [.. Enumerable.Range(0, Configurations).Select(configuration => Rename(configuration, names))];
             }
         }
     }
 
-    private static int Renamed(int configuration, int[] names)
+    /// <summary>Returns a configuration after each node is renamed to its entry in <paramref name="names"/>.</summary>
+    private static int Rename(int configuration, int[] names)
     {
         var sides = 0;
         for (var node = 0; node < Nodes; node++)
         {
-            sides |= SideOf(configuration, node) << names[node];
+            sides |= GetSide(configuration, node) << names[node];
         }
 
-        // The set of node 0 is called 0.
+        // Normalize so that node 0 is in set 0.
         sides = (sides & 1) == 0 ? sides : ~sides & ((1 << Nodes) - 1);
         var leader = LeaderOf(configuration);
-        return ((leader == 0 ? 0 : names[leader + 1] - 1) << PartitionBits) | (sides >> 1);
+        var renamedLeader = leader == 0 ? 0 : names[leader + 1] - 1;
+        return (renamedLeader << PartitionBits) | (sides >> 1);
     }
 }
