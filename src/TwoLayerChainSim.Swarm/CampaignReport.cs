@@ -35,7 +35,8 @@ internal sealed class CampaignReport(int failuresMax)
     /// <summary>
     /// For each probe, the number of scenarios that hit it and the index of the first one (-1 for none).
     /// </summary>
-    public (SwarmProbe Probe, long Count, long First)[] Probes { get; } = [.. SwarmProbes.All.Select(probe => (probe, 0L, -1L))];
+    public (SwarmProbe Probe, long Count, long First)[] Probes { get; } =
+        [.. SwarmProbes.All.Select(probe => (probe, 0L, -1L))];
 
     /// <summary>The first scenarios whose verdict is not allowed.</summary>
     public ImmutableArray<CampaignFailure> Failures { get; private set; } = [];

@@ -33,7 +33,8 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
     public SimTime Deadline { get; private set; }
 
     /// <summary>Wraps a replica's context so that this clock sees its timeouts.</summary>
-    public IReplicaContext Watch(IReplicaContext context, int replica) => new TimerRecordingContext(this, context, replica);
+    public IReplicaContext Watch(IReplicaContext context, int replica) =>
+        new TimerRecordingContext(this, context, replica);
 
     /// <summary>Recomputes the deadline after the network has healed or a replica has decided.</summary>
     /// <param name="messagesInFlight">Number of messages sent but not yet delivered or lost.</param>
@@ -64,7 +65,8 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
         return partitionEnds.Concat(recoveries).Concat(permanentPartitionStarts).Append(record.HealUs).Max();
     }
 
-    private sealed class TimerRecordingContext(LivenessClock clock, IReplicaContext inner, int replica) : ReplicaContextDecorator(inner)
+    private sealed class TimerRecordingContext(LivenessClock clock, IReplicaContext inner, int replica)
+        : ReplicaContextDecorator(inner)
     {
         public override void SetTimer(int timer, SimDuration delay)
         {

@@ -15,7 +15,8 @@ internal sealed class RecordFields<T>(T defaults)
     where T : class
 {
     private static readonly ImmutableArray<RecordField> Fields = [.. typeof(T).GetProperties()
-        .Where(property => property.CanWrite && !property.PropertyType.Name.StartsWith("ImmutableArray", StringComparison.Ordinal))
+        .Where(property =>
+            property.CanWrite && !property.PropertyType.Name.StartsWith("ImmutableArray", StringComparison.Ordinal))
         .Select(property => new RecordField(property))];
 
     /// <summary>The compiler-generated clone method of the record type.</summary>
@@ -44,7 +45,8 @@ internal sealed class RecordFields<T>(T defaults)
         var seen = new HashSet<string>();
         foreach (var (written, value) in section.Entries)
         {
-            var key = ResolveRenamedKey(written, name => otherKeys.Contains(name) || Find(name) is not null, diagnostics);
+            var key =
+                ResolveRenamedKey(written, name => otherKeys.Contains(name) || Find(name) is not null, diagnostics);
             var field = Find(key.Value);
             if (!seen.Add(key.Value))
             {

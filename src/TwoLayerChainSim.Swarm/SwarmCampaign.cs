@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
 namespace TwoLayerChainSim.Swarm;
 
@@ -109,18 +110,19 @@ internal static class Chunks
     private const int Size = 256;
 
     /// <summary>Calls <paramref name="work"/> with the first number and the exclusive end of each chunk.</summary>
-    public static void ForEach(long count, int threads, Action<long, long> work, CancellationToken stop) => Parallel.ForEach(
-        Partitioner.Create(0, count, Size),
-        new ParallelOptions { MaxDegreeOfParallelism = threads },
-        (chunk, loop) =>
-        {
-            if (stop.IsCancellationRequested)
+    public static void ForEach(long count, int threads, Action<long, long> work, CancellationToken stop) =>
+        Parallel.ForEach(
+            Partitioner.Create(0, count, Size),
+            new ParallelOptions { MaxDegreeOfParallelism = threads },
+            (chunk, loop) =>
             {
-                loop.Stop();
-            }
-            else
-            {
-                work(chunk.Item1, chunk.Item2);
-            }
-        });
+                if (stop.IsCancellationRequested)
+                {
+                    loop.Stop();
+                }
+                else
+                {
+                    work(chunk.Item1, chunk.Item2);
+                }
+            });
 }

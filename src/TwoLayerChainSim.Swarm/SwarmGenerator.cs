@@ -28,7 +28,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     private const int MaxWork = 300;
 
     /// <summary>All replica faults except the crash.</summary>
-    private static readonly MisbehaviourEntry[] ByzantineKinds = [.. ReplicaTrouble.Kinds.Where(kind => kind != CrashedReplica.Entry)];
+    private static readonly MisbehaviourEntry[] ByzantineKinds =
+        [.. ReplicaTrouble.Kinds.Where(kind => kind != CrashedReplica.Entry)];
 
     /// <summary>The protocols of the catalogue that decide by a committee.</summary>
     public static IReadOnlyList<string> AllProtocols { get; } =
@@ -99,7 +100,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         {
             // One permanent partition.
             var start = draws.IsOn() ? 0 : draws.Long(0, horizon);
-            episodes.Add(new PartitionEpisode(start, PartitionEpisode.Never, IsOneWay: false, draws.Bits(record.Replicas)));
+            episodes.Add(
+                new PartitionEpisode(start, PartitionEpisode.Never, IsOneWay: false, draws.Bits(record.Replicas)));
         }
 
         return episodes.DrainToImmutable();
@@ -114,7 +116,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         // Fault counts usually stay within the protocol's bound and rarely exceed it. One replica is always spared.
         var maxFaulty = record.Replicas - 1;
         var byzantineTolerated = entry.FaultModel == FaultModel.Byzantine ? tolerated : 0;
-        var byzantine = draws.IsRare() ? draws.Whole(byzantineTolerated + 1, maxFaulty) : draws.Whole(0, byzantineTolerated);
+        var byzantine =
+            draws.IsRare() ? draws.Whole(byzantineTolerated + 1, maxFaulty) : draws.Whole(0, byzantineTolerated);
         byzantine = Math.Min(byzantine, maxFaulty);
         var crashed = 0;
         if (draws.IsRare())
@@ -133,7 +136,9 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         var faults = ImmutableArray.CreateBuilder<ReplicaTrouble>();
         foreach (var replica in order.Take(byzantine))
         {
-            faults.Add(sharedFault is null ? DrawByzantineFault(replica, record, draws, horizon) : sharedFault with { Replica = replica });
+            faults.Add(sharedFault is null
+                ? DrawByzantineFault(replica, record, draws, horizon)
+                : sharedFault with { Replica = replica });
         }
 
         foreach (var replica in order.Skip(byzantine).Take(crashed))

@@ -12,8 +12,8 @@ namespace TwoLayerChainSim.Swarm;
 /// <param name="correct">The bit set of the replicas that are not Byzantine.</param>
 /// <param name="story">An additional observer, e.g. an event log; null for none.</param>
 internal sealed class SwarmMonitor(
-    SwarmRecord record, ulong correct, ConsensusCheckers checkers, LivenessClock clock, SwarmNetwork network, SwarmProbes probes,
-    ICommitteeObserver? story) : ICommitteeObserver
+    SwarmRecord record, ulong correct, ConsensusCheckers checkers, LivenessClock clock, SwarmNetwork network,
+    SwarmProbes probes, ICommitteeObserver? story) : ICommitteeObserver
 {
     /// <summary>The first value that a Byzantine replica sent in each position, to detect equivocation.</summary>
     private readonly Dictionary<(int From, MessageKind Kind, int Height, int View), Digest> _firstValues = [];
@@ -95,7 +95,8 @@ internal sealed class SwarmMonitor(
     {
         checkers.Committed(now, replica, decision);
         story?.Committed(now, replica, decision);
-        var message = new ConsensusMessage(MessageKind.Decision, decision.Height, decision.View, decision.Proposal.Value);
+        var message =
+            new ConsensusMessage(MessageKind.Decision, decision.Height, decision.View, decision.Proposal.Value);
         AddToHash(now, EventKind.Committed, replica, message);
         if (IsCorrect(replica))
         {
@@ -110,7 +111,8 @@ internal sealed class SwarmMonitor(
     private void AddToHash(SimTime now, EventKind kind, int receiver, in ConsensusMessage message)
     {
         const ulong goldenRatioMultiplier = 0x9E3779B97F4A7C15UL;
-        var header = ((ulong)kind << 56) ^ ((ulong)message.From << 48) ^ ((ulong)receiver << 40) ^ ((ulong)message.Kind << 32);
+        var header =
+            ((ulong)kind << 56) ^ ((ulong)message.From << 48) ^ ((ulong)receiver << 40) ^ ((ulong)message.Kind << 32);
         var heightAndView = unchecked(((ulong)(uint)message.Height << 32) | (uint)message.View);
         var content = unchecked(header + (heightAndView * goldenRatioMultiplier) + message.Value.Prefix);
         TraceHash = unchecked(StableHash.Mix(TraceHash ^ (ulong)now.Nanoseconds) + StableHash.Mix(content));
@@ -155,7 +157,8 @@ internal sealed class SwarmMonitor(
             // A proposal body other than a plain Proposal can carry the justification from an earlier view.
             probes.Note(
                 SwarmProbe.PreparedValueCarried,
-                message.Body is IProposalBody and not Proposal && _prepared.TryGetValue(message.Height, out var prepared)
+                message.Body is IProposalBody and not Proposal
+                    && _prepared.TryGetValue(message.Height, out var prepared)
                 && prepared == message.Value);
         }
     }

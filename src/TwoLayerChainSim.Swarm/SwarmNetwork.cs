@@ -64,7 +64,8 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
             // The host calls Judge first, so this message has the link's latest sequence number.
             var receiver = transmission.Receivers[i];
             var link = GetLinkIndex(transmission.From, receiver);
-            transmission.DeliverAfter(i, ComputeDelay(transmission.From, receiver, DrawBits(link, _sentCounts[link] - 1, DelayDraw)));
+            transmission.DeliverAfter(
+                i, ComputeDelay(transmission.From, receiver, DrawBits(link, _sentCounts[link] - 1, DelayDraw)));
         }
     }
 
@@ -108,7 +109,8 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
 
     private SimDuration ComputeDelay(int from, int receiver, ulong bits)
     {
-        var drawnNs = (long)(_record.MeanDelayUs * Microseconds.NanosecondsEach * DrawMultipleOfMean(_record.Delay, bits));
+        var drawnNs =
+            (long)(_record.MeanDelayUs * Microseconds.NanosecondsEach * DrawMultipleOfMean(_record.Delay, bits));
         var delayNs = Math.Min(_record.MaxDelayUs * Microseconds.NanosecondsEach, drawnNs);
         var isSlow = from == _record.SlowReplica || receiver == _record.SlowReplica;
         delayNs *= (isSlow ? _record.SlowFactor : 1) * (receiver < from ? _record.BackFactor : 1);

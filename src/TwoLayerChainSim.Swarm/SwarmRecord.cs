@@ -86,7 +86,9 @@ internal sealed record SwarmRecord
     [Between(1, LongestDelayMaxUs)]
     public long BaseTimeoutUs { get; init; } = 3_500_000;
 
-    /// <summary>Heights from one checkpoint to the next in protocols that have them, from 0 for none to 64. Default 16.</summary>
+    /// <summary>
+    /// Heights from one checkpoint to the next in protocols that have them, from 0 for none to 64. Default 16.
+    /// </summary>
     [Between(0, 64)]
     public int CheckpointInterval { get; init; } = 16;
 
@@ -166,24 +168,27 @@ internal static class SwarmRecordRules
     private static (bool IsBroken, string Problem)[] EvaluateRules(SwarmRecord record, int n)
     {
         var permanent = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never).ToList();
+        var decidedMessages = record.Decisions.DistinctBy(decision => (decision.From, decision.To, decision.Number));
         var replicas = string.Create(CultureInfo.InvariantCulture, $"replicas are 0 to {n - 1}");
         return
         [
             (record.FirstLeader >= n || record.SlowReplica >= n || record.ClusterSplit >= n,
-                string.Create(CultureInfo.InvariantCulture, $"first-leader, slow-replica and cluster-split must be below replicas ({n})")),
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"first-leader, slow-replica and cluster-split must be below replicas ({n})")),
             (record.LongestDelayUs > SwarmRecord.LongestDelayMaxUs, string.Create(
                 CultureInfo.InvariantCulture,
                 $"a message may take {record.LongestDelayUs} us; at most {SwarmRecord.LongestDelayMaxUs} us")),
             (record.Faults.Any(fault => fault.Replica >= n), $"a fault of a replica that does not exist; {replicas}"),
-            (record.Faults.DistinctBy(fault => fault.Replica).Count() < record.Faults.Length, "two faults of one replica"),
+            (record.Faults.DistinctBy(fault => fault.Replica).Count() < record.Faults.Length,
+                "two faults of one replica"),
             (record.Faults.Count(fault => fault.IsByzantine) >= n, "at least one replica must be correct"),
             (record.Faults.Any(fault =>
                 fault is { IsByzantine: false, IsDownForGood: false } && fault.StopUs < fault.StartUs),
                 "an outage that ends before it begins"),
             (record.Decisions.Any(decision => decision.From >= n || decision.To >= n),
                 $"a message between replicas that do not exist; {replicas}"),
-            (record.Decisions.DistinctBy(decision => (decision.From, decision.To, decision.Number)).Count() < record.Decisions.Length,
-                "two decisions about one message"),
+            (decidedMessages.Count() < record.Decisions.Length, "two decisions about one message"),
             (record.Partitions.Any(partition => n < 64 && partition.Side >> n != 0),
                 $"a partition of replicas that do not exist; {replicas}"),
             (permanent.Count > 1 || permanent.Exists(partition => partition.IsOneWay),

@@ -62,7 +62,8 @@ internal sealed record SwarmResult
 
     /// <summary>True for a verdict that the record allows.</summary>
     public bool IsAsExpected => Verdict is
-        SwarmVerdict.SafeLive or SwarmVerdict.StalledAsExpected or SwarmVerdict.BrokenAsExpected or SwarmVerdict.Unknown;
+        SwarmVerdict.SafeLive or SwarmVerdict.StalledAsExpected or SwarmVerdict.BrokenAsExpected
+            or SwarmVerdict.Unknown;
 
     /// <summary>
     /// The identity of a failure, without run-specific numbers: the checker and rule of the first violation, or else
@@ -73,7 +74,9 @@ internal sealed record SwarmResult
 
 /// <summary>The outcomes that a scenario allows, derived by counting its faults.</summary>
 /// <param name="MayBreak">True if more replicas are Byzantine than tolerated, so that safety may be lost.</param>
-/// <param name="MayStall">True if more replicas are faulty or cut off than tolerated, so that progress may stop.</param>
+/// <param name="MayStall">
+/// True if more replicas are faulty or cut off than tolerated, so that progress may stop.
+/// </param>
 /// <param name="MustStall">True if no quorum exists from the start, so that nothing can be decided.</param>
 /// <param name="Awaited">The bit set of the replicas that must decide.</param>
 internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustStall, ulong Awaited)

@@ -10,17 +10,21 @@ internal sealed class SwarmStory(TextWriter writer) : ICommitteeObserver
 {
     private const int DigestDigits = 8;
 
-    public void Sent(SimTime now, int receiver, in ConsensusMessage message) => WriteLine(now, Describe("sends", receiver, message));
+    public void Sent(SimTime now, int receiver, in ConsensusMessage message) =>
+        WriteLine(now, Describe("sends", receiver, message));
 
-    public void Delivered(SimTime now, int receiver, in ConsensusMessage message) => WriteLine(now, Describe("reaches", receiver, message));
+    public void Delivered(SimTime now, int receiver, in ConsensusMessage message) =>
+        WriteLine(now, Describe("reaches", receiver, message));
 
-    public void Dropped(SimTime now, int receiver, in ConsensusMessage message) => WriteLine(now, Describe("loses", receiver, message));
+    public void Dropped(SimTime now, int receiver, in ConsensusMessage message) =>
+        WriteLine(now, Describe("loses", receiver, message));
 
     public void TimerExpired(SimTime now, int replica) => WriteLine(now, $"{replica}: a timer runs out");
 
     public void Committed(SimTime now, int replica, Decision decision) => WriteLine(
         now,
-        $"{replica} DECIDES height {decision.Height} in view {decision.View}: {Abbreviate(decision.Proposal.Value.ToString())} "
+        $"{replica} DECIDES height {decision.Height} in view {decision.View}: "
+        + $"{Abbreviate(decision.Proposal.Value.ToString())} "
         + $"with votes of {string.Join(',', decision.Certificate.Signers)}");
 
     private static string Describe(string verb, int receiver, in ConsensusMessage message) =>

@@ -22,7 +22,8 @@ internal sealed class SwarmValue
     public static Proposal Another(Proposal proposal) => FromSeed(proposal.Value.Prefix);
 
     /// <summary>Returns true if a proposal's content matches its digest.</summary>
-    public static bool IsSound(Proposal proposal) => proposal.Content is SwarmValue value && value._digest == proposal.Value;
+    public static bool IsSound(Proposal proposal) =>
+        proposal.Content is SwarmValue value && value._digest == proposal.Value;
 
     private static Proposal FromSeed(ulong seed)
     {

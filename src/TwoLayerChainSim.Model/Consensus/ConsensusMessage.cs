@@ -125,7 +125,9 @@ public enum MessageKind
     /// <summary>A replica announces the digest of its decisions up to a height.</summary>
     Checkpoint,
 
-    /// <summary>A block of a DAG protocol, with its author's vote. A leader's block is a <see cref="PrePrepare"/>.</summary>
+    /// <summary>
+    /// A block of a DAG protocol, with its author's vote. A leader's block is a <see cref="PrePrepare"/>.
+    /// </summary>
     Block,
 
     /// <summary>A replica vouches for a block of a certified DAG.</summary>

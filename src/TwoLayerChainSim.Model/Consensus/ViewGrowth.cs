@@ -46,8 +46,9 @@ public static class ViewTimers
         var multiple = growth switch
         {
             ViewGrowth.Linear => (failedViews + 1.0) * (1 + (LinearStep * failedViews / 2)),
-            ViewGrowth.Capped => ((Math.Pow(CappedFactor, Math.Min(failedViews, CappedViews) + 1) - 1) / (CappedFactor - 1))
-                + (Math.Max(0, failedViews - CappedViews) * Math.Pow(CappedFactor, CappedViews)),
+            ViewGrowth.Capped =>
+                ((Math.Pow(CappedFactor, Math.Min(failedViews, CappedViews) + 1) - 1) / (CappedFactor - 1))
+                    + (Math.Max(0, failedViews - CappedViews) * Math.Pow(CappedFactor, CappedViews)),
             _ => Math.Pow(2, failedViews + 1.0) - 1,
         };
         const long maxNanoseconds = long.MaxValue / 2;

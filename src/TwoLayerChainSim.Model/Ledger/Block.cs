@@ -34,7 +34,8 @@ public sealed record BlockHeader(
     /// <summary>Writes the canonical encoding; integers are big-endian.</summary>
     internal void CopyTo(Span<byte> destination)
     {
-        Require.That(Chain.Length is > 0 and <= LongestChainName, $"chain name '{Chain}' has {Chain.Length} characters");
+        Require.That(
+            Chain.Length is > 0 and <= LongestChainName, $"chain name '{Chain}' has {Chain.Length} characters");
         destination[0] = (byte)Chain.Length;
         var rest = destination[(1 + Encoding.ASCII.GetBytes(Chain, destination[1..]))..];
         BinaryPrimitives.WriteInt64BigEndian(rest, Height);

@@ -8,20 +8,24 @@ internal static class CommitAudit
 {
     /// <summary>Returns the first violation in a newly appended block, or null.</summary>
     /// <param name="committee">The committee that had to certify the block; null if blocks have no certificate.</param>
-    /// <param name="relayed">The entries submitted for this block, including rejected updates, whose rejection is recorded.</param>
-    public static string? Problem(Block block, Committee? committee, KeyRing keys, IReadOnlyCollection<RelayedEntry> relayed) =>
-        CertificateProblem(block, committee, keys) ?? CheckMerkleProof(block) ?? CheckEntries(block, relayed);
+    /// <param name="relayed">
+    /// The entries submitted for this block, including rejected updates, whose rejection is recorded.
+    /// </param>
+    public static string? Problem(
+        Block block, Committee? committee, KeyRing keys, IReadOnlyCollection<RelayedEntry> relayed) =>
+            CertificateProblem(block, committee, keys) ?? CheckMerkleProof(block) ?? CheckEntries(block, relayed);
 
     /// <summary>
     /// Returns the reason why a block's certificate is invalid, missing or unexpected; otherwise null.
     /// </summary>
-    public static string? CertificateProblem(Block block, Committee? committee, KeyRing keys) => (committee, block.Certificate) switch
-    {
-        (null, null) => null,
-        (null, _) => "a certificate where none is due",
-        (_, null) => "the certificate is missing",
-        var (members, certificate) => certificate.Problem(block.Header.ComputeDigest(), members, keys),
-    };
+    public static string? CertificateProblem(Block block, Committee? committee, KeyRing keys) =>
+        (committee, block.Certificate) switch
+        {
+            (null, null) => null,
+            (null, _) => "a certificate where none is due",
+            (_, null) => "the certificate is missing",
+            var (members, certificate) => certificate.Problem(block.Header.ComputeDigest(), members, keys),
+        };
 
     /// <summary>
     /// Checks the Merkle proof of one entry, chosen by the block's height. Checking all entries would take quadratic
@@ -69,7 +73,8 @@ internal static class CommitAudit
     /// Returns true if the block's relayed entries equal the submitted ones and ascend by sender. This fast path avoids
     /// a hash set for blocks with a million entries.
     /// </summary>
-    private static bool AreSortedAndEqual(ImmutableArray<Transaction> entries, IReadOnlyCollection<RelayedEntry> relayed)
+    private static bool AreSortedAndEqual(
+        ImmutableArray<Transaction> entries, IReadOnlyCollection<RelayedEntry> relayed)
     {
         using var expected = relayed.GetEnumerator();
         var previousSender = int.MinValue;
@@ -80,7 +85,8 @@ internal static class CommitAudit
                 continue;
             }
 
-            if (entry.Sender <= previousSender || !expected.MoveNext() || expected.Current != new RelayedEntry(entry.Sender, entry.PayloadDigest))
+            if (entry.Sender <= previousSender || !expected.MoveNext()
+                || expected.Current != new RelayedEntry(entry.Sender, entry.PayloadDigest))
             {
                 return false;
             }

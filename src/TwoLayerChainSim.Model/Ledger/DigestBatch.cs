@@ -82,17 +82,21 @@ internal static class DigestBatch
         for (var lane = 0; lane < digests.Length; lane++)
         {
             digests[lane] = new Digest(
-                JoinWords(state, 0, lane), JoinWords(state, 2, lane), JoinWords(state, 4, lane), JoinWords(state, 6, lane));
+                JoinWords(state, 0, lane), JoinWords(state, 2, lane), JoinWords(state, 4, lane),
+                JoinWords(state, 6, lane));
         }
     }
 
-    private static ulong JoinWords(Span<Vector512<uint>> state, int word, int lane) => ((ulong)state[word][lane] << 32) | state[word + 1][lane];
+    private static ulong JoinWords(Span<Vector512<uint>> state, int word, int lane) =>
+        ((ulong)state[word][lane] << 32) | state[word + 1][lane];
 
     /// <summary>
     /// Applies the compression function (section 6.2.2) to one block of each message. The variables a to h, t1 and t2
     /// are those of the standard.
     /// </summary>
-    /// <param name="messages">The first message's block, followed by the others at a stride of <paramref name="paddedBytes"/>.</param>
+    /// <param name="messages">
+    /// The first message's block, followed by the others at a stride of <paramref name="paddedBytes"/>.
+    /// </param>
     private static void Compress(Span<Vector512<uint>> state, ReadOnlySpan<byte> messages, int paddedBytes)
     {
         Span<Vector512<uint>> words = stackalloc Vector512<uint>[16];
@@ -107,7 +111,8 @@ internal static class DigestBatch
                 var early = words[(round + 1) % 16];
                 var late = words[(round + 14) % 16];
                 words[round % 16] += words[(round + 9) % 16]
-                    + (RotateRight(early, 7) ^ RotateRight(early, 18) ^ (early >>> 3)) + (RotateRight(late, 17) ^ RotateRight(late, 19) ^ (late >>> 10));
+                    + (RotateRight(early, 7) ^ RotateRight(early, 18) ^ (early >>> 3))
+                    + (RotateRight(late, 17) ^ RotateRight(late, 19) ^ (late >>> 10));
             }
 
             var t1 = h + (RotateRight(e, 6) ^ RotateRight(e, 11) ^ RotateRight(e, 25)) + ((e & f) ^ (~e & g))
@@ -138,5 +143,6 @@ internal static class DigestBatch
         }
     }
 
-    private static Vector512<uint> RotateRight(Vector512<uint> word, int bits) => (word >>> bits) | (word << (32 - bits));
+    private static Vector512<uint> RotateRight(Vector512<uint> word, int bits) =>
+        (word >>> bits) | (word << (32 - bits));
 }

@@ -27,7 +27,8 @@ public sealed class KeyRing(ulong seed)
     public Digest[] SignAll(ImmutableArray<int> nodes, Digest content)
     {
         var secrets = DigestBatch.Of(nodes.Length, SecretInputBytes, (bytes, i) => WriteSecretInput(nodes[i], bytes));
-        return DigestBatch.Of(nodes.Length, 2 * Digest.Bytes, (bytes, i) => WriteSignatureInput(secrets[i], content, bytes));
+        return DigestBatch.Of(
+            nodes.Length, 2 * Digest.Bytes, (bytes, i) => WriteSignatureInput(secrets[i], content, bytes));
     }
 
     /// <summary>

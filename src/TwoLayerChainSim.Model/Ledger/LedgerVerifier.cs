@@ -25,7 +25,8 @@ internal sealed class LedgerVerifier(string chain, KeyRing keys, Func<BlockHeade
         {
             if (!LedgerEncoding.TryRead(encoded, out var block, out var storedDigest, out var length))
             {
-                return new LedgerVerdict(Blocks: index, FirstBadBlock: index, "the bytes do not have the form of a block");
+                return new LedgerVerdict(
+                    Blocks: index, FirstBadBlock: index, "the bytes do not have the form of a block");
             }
 
             if (CheckBlock(encoded[..length], block!, storedDigest, previous) is { } problem)

@@ -42,20 +42,23 @@ internal static class MerkleTree
 
     /// <summary>Computes the roots of all subtrees, which form one level of the tree.</summary>
     private static Digest[] HashSubtrees(ImmutableArray<Transaction> transactions) => ParallelLoop.Array(
-        (transactions.Length + SubtreeLeaves - 1) / SubtreeLeaves, subtree => ReduceToRoot(HashLeaves(transactions, subtree)), small: 10);
+        (transactions.Length + SubtreeLeaves - 1) / SubtreeLeaves,
+        subtree => ReduceToRoot(HashLeaves(transactions, subtree)), small: 10);
 
     /// <summary>Computes the leaf digests of one subtree.</summary>
     private static Digest[] HashLeaves(ImmutableArray<Transaction> transactions, int subtree)
     {
         var first = subtree * SubtreeLeaves;
         return DigestBatch.Of(
-            Math.Min(SubtreeLeaves, transactions.Length - first), LeafBytes, (bytes, i) => WriteLeaf(transactions[first + i], bytes));
+            Math.Min(SubtreeLeaves, transactions.Length - first), LeafBytes,
+            (bytes, i) => WriteLeaf(transactions[first + i], bytes));
     }
 
     /// <summary>Computes the root above a level of the tree.</summary>
     /// <param name="position">The index in the level at which a proof's path starts.</param>
     /// <param name="siblings">The list that receives the siblings along that path; null if no proof is needed.</param>
-    private static Digest ReduceToRoot(Digest[] level, int position = 0, ImmutableArray<Digest>.Builder? siblings = null)
+    private static Digest ReduceToRoot(
+        Digest[] level, int position = 0, ImmutableArray<Digest>.Builder? siblings = null)
     {
         for (; level.Length > 1; level = HashNextLevel(level), position /= 2)
         {
@@ -72,7 +75,8 @@ internal static class MerkleTree
     /// <summary>Computes the next level towards the root.</summary>
     private static Digest[] HashNextLevel(Digest[] level)
     {
-        var nodes = DigestBatch.Of(level.Length / 2, NodeBytes, (bytes, i) => WriteNode(level[2 * i], level[(2 * i) + 1], bytes));
+        var nodes = DigestBatch.Of(
+            level.Length / 2, NodeBytes, (bytes, i) => WriteNode(level[2 * i], level[(2 * i) + 1], bytes));
         return level.Length % 2 == 0 ? nodes : [.. nodes, level[^1]];
     }
 

@@ -49,7 +49,8 @@ internal static class PartitionsForDrops
                 {
                     var start = instants[first];
                     var stop = instants[last] + 1;
-                    var within = lost.Where(drop => drop.At >= start && drop.At < stop).Select(drop => drop.Decision).ToList();
+                    var within =
+                        lost.Where(drop => drop.At >= start && drop.At < stop).Select(drop => drop.Decision).ToList();
                     if (within.Count > 1)
                     {
                         yield return (partition with { StartUs = start, StopUs = stop }, within);

@@ -74,8 +74,8 @@ internal sealed class ShortStory : ICommitteeObserver
 
     public void Committed(SimTime now, int replica, Decision decision) => Add(
         now,
-        $"{replica} {DecidesWord} {Abbreviate(decision.Proposal.Value.ToString())} at height {decision.Height} in view {decision.View} "
-        + $"with the votes of {string.Join(',', decision.Certificate.Signers)}");
+        $"{replica} {DecidesWord} {Abbreviate(decision.Proposal.Value.ToString())} at height {decision.Height} "
+        + $"in view {decision.View} with the votes of {string.Join(',', decision.Certificate.Signers)}");
 
     private static string Describe(in ConsensusMessage message) =>
         $"{message.Kind} {(message.Value == default ? "-" : Abbreviate(message.Value.ToString()))} "

@@ -40,7 +40,8 @@ internal static class SmallerRecords
 
         for (var removed = 0; removed < record.Replicas && record.Replicas > 1; removed++)
         {
-            yield return Keeping(record, [.. Enumerable.Range(0, record.Replicas).Where(replica => replica != removed)]);
+            yield return Keeping(
+                record, [.. Enumerable.Range(0, record.Replicas).Where(replica => replica != removed)]);
         }
     }
 
@@ -57,9 +58,13 @@ internal static class SmallerRecords
             ClusterSplit = Math.Min(kept.Count(replica => replica < record.ClusterSplit), kept.Length - 1),
             Faults = [.. record.Faults.Where(fault => Renumber(fault.Replica) >= 0)
                 .Select(fault => fault with { Replica = Renumber(fault.Replica) })],
-            Partitions = [.. record.Partitions.Select(partition => partition with { Side = RenumberSide(partition.Side, kept) })],
-            Decisions = [.. record.Decisions.Where(decision => Renumber(decision.From) >= 0 && Renumber(decision.To) >= 0)
-                .Select(decision => decision with { From = Renumber(decision.From), To = Renumber(decision.To) })],
+            Partitions =
+            [
+                .. record.Partitions.Select(partition => partition with { Side = RenumberSide(partition.Side, kept) }),
+            ],
+            Decisions =
+                [.. record.Decisions.Where(decision => Renumber(decision.From) >= 0 && Renumber(decision.To) >= 0)
+                    .Select(decision => decision with { From = Renumber(decision.From), To = Renumber(decision.To) })],
         };
     }
 
@@ -107,9 +112,15 @@ internal static class PlainerRecords
         record => record with { HoldPermille = 0 },
         record => record with
         {
-            Delay = Defaults.Delay, MeanDelayUs = Defaults.MeanDelayUs, MaxDelayUs = Defaults.MaxDelayUs, BaseTimeoutUs = Defaults.BaseTimeoutUs,
+            Delay = Defaults.Delay, MeanDelayUs = Defaults.MeanDelayUs, MaxDelayUs = Defaults.MaxDelayUs,
+            BaseTimeoutUs = Defaults.BaseTimeoutUs,
         },
-        record => record with { Delay = Defaults.Delay, MeanDelayUs = Defaults.MeanDelayUs, MaxDelayUs = Defaults.MaxDelayUs },
+        record => record with
+        {
+            Delay = Defaults.Delay,
+            MeanDelayUs = Defaults.MeanDelayUs,
+            MaxDelayUs = Defaults.MaxDelayUs,
+        },
         record => record with { Delay = Defaults.Delay },
         record => record with { BaseTimeoutUs = Defaults.BaseTimeoutUs },
         record => record with { SlowReplica = Defaults.SlowReplica, SlowFactor = Defaults.SlowFactor },
@@ -126,7 +137,8 @@ internal static class PlainerRecords
     public static IEnumerable<SwarmRecord> Of(SwarmRecord record)
     {
         var steps = Steps.Select(step => step(record));
-        var seeds = Enumerable.Range(0, 4).Where(seed => (ulong)seed < record.Seed).Select(seed => record with { Seed = (ulong)seed });
+        var seeds = Enumerable.Range(0, 4).Where(seed => (ulong)seed < record.Seed)
+            .Select(seed => record with { Seed = (ulong)seed });
         var healed = RoundDown(record.HealUs).Select(heal => record with { HealUs = heal });
         var faults = ReplaceEach(record.Faults, Simplify, items => record with { Faults = items });
         var partitions = ReplaceEach(record.Partitions, Simplify, items => record with { Partitions = items });

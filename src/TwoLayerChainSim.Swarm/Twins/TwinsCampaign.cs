@@ -6,9 +6,12 @@ namespace TwoLayerChainSim.Swarm.Twins;
 /// <param name="AllDecided">Number of schedules in which all three correct replicas decided.</param>
 /// <param name="SomeDecided">Number of schedules in which only one or two of them decided.</param>
 /// <param name="Broken">Number of schedules in which a checker found a violation.</param>
-/// <param name="FirstBroken">The lowest-numbered schedule with a violation, and its result; null if there is none.</param>
+/// <param name="FirstBroken">
+/// The lowest-numbered schedule with a violation, and its result; null if there is none.
+/// </param>
 internal sealed record TwinsReport(
-    long Schedules, long Events, long AllDecided, long SomeDecided, long Broken, (int Schedule, TwinsResult Result)? FirstBroken);
+    long Schedules, long Events, long AllDecided, long SomeDecided, long Broken,
+    (int Schedule, TwinsResult Result)? FirstBroken);
 
 /// <summary>
 /// An exhaustive Twins test of a protocol (Bano et al., OPODIS 2021), in which one of four replicas runs as two nodes
@@ -25,7 +28,8 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
         int views, int every, int threads, IProgress<long>? progress = null, CancellationToken stop = default)
     {
         ImmutableArray<int> schedules = [.. TwinsSpace.Schedules(views).Where((_, i) => i % every == 0)];
-        var total = new TwinsReport(Schedules: 0, Events: 0, AllDecided: 0, SomeDecided: 0, Broken: 0, FirstBroken: null);
+        var total =
+            new TwinsReport(Schedules: 0, Events: 0, AllDecided: 0, SomeDecided: 0, Broken: 0, FirstBroken: null);
         var totalLock = new Lock();
         Chunks.ForEach(schedules.Length, threads, (first, end) =>
         {

@@ -12,7 +12,9 @@ namespace TwoLayerChainSim.Swarm.Twins;
 /// </remarks>
 internal static class TwinsSpace
 {
-    /// <summary>Nodes: 0 and 1 are the twins, which share the identity 0; 2, 3 and 4 are the identities 1, 2 and 3.</summary>
+    /// <summary>
+    /// Nodes: 0 and 1 are the twins, which share the identity 0; 2, 3 and 4 are the identities 1, 2 and 3.
+    /// </summary>
     public const int Nodes = 5;
 
     public const int Identities = 4;
@@ -37,13 +39,15 @@ internal static class TwinsSpace
     }
 
     /// <summary>Returns the configuration of a view in a schedule.</summary>
-    public static int ConfigurationOf(int schedule, int view) => (schedule >> (BitsPerView * view)) & (Configurations - 1);
+    public static int ConfigurationOf(int schedule, int view) =>
+        (schedule >> (BitsPerView * view)) & (Configurations - 1);
 
     /// <summary>Returns the identity that leads in a configuration.</summary>
     public static int LeaderOf(int configuration) => configuration >> PartitionBits;
 
     /// <summary>Returns true if two nodes are in the same set of a configuration.</summary>
-    public static bool AreTogether(int configuration, int node, int other) => GetSide(configuration, node) == GetSide(configuration, other);
+    public static bool AreTogether(int configuration, int node, int other) =>
+        GetSide(configuration, node) == GetSide(configuration, other);
 
     /// <summary>
     /// Appends to a schedule's prefix each configuration that keeps it the smallest of its class, recursively.
@@ -91,7 +95,10 @@ internal static class TwinsSpace
             foreach (var order in orders)
             {
                 int[] names = [swap ? 1 : 0, swap ? 0 : 1, .. order];
-                yield return [.. Enumerable.Range(0, Configurations).Select(configuration => Rename(configuration, names))];
+                yield return
+                [
+                    .. Enumerable.Range(0, Configurations).Select(configuration => Rename(configuration, names)),
+                ];
             }
         }
     }

@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// <param name="Members">The replicas by index, at least 1.</param>
 /// <param name="Transport">The network that carries their messages.</param>
 /// <param name="Keys">The signing keys of the nodes.</param>
-public sealed record CommitteeWiring(IReadOnlyList<CommitteeMember> Members, ICommitteeTransport Transport, KeyRing Keys)
+public sealed record CommitteeWiring(
+    IReadOnlyList<CommitteeMember> Members, ICommitteeTransport Transport, KeyRing Keys)
 {
     /// <summary>Network faults, applied in order; the first verdict other than pass wins. Default none.</summary>
     public IReadOnlyList<IMessageRule> Rules { get; init; } = [];
@@ -14,7 +15,9 @@ public sealed record CommitteeWiring(IReadOnlyList<CommitteeMember> Members, ICo
     /// <summary>The observer of the run, which cannot affect it; null (the default) for none.</summary>
     public ICommitteeObserver? Observer { get; init; }
 
-    /// <summary>A protocol that is not in the catalogue, used instead of <see cref="CommitteeOptions.Protocol"/>. Default none.</summary>
+    /// <summary>
+    /// A protocol that is not in the catalogue, used instead of <see cref="CommitteeOptions.Protocol"/>. Default none.
+    /// </summary>
     public CommitteeProtocol? Protocol { get; init; }
 
     /// <summary>Returns the replica indices in descending order of merit. Ties go to the lower index.</summary>
@@ -25,7 +28,9 @@ public sealed record CommitteeWiring(IReadOnlyList<CommitteeMember> Members, ICo
 
 /// <summary>A replica of a committee.</summary>
 /// <param name="Node">Stable node number, e.g. of a device; it identifies the node's keys and random streams.</param>
-/// <param name="Application">The logic that creates and validates proposals; it differs on a malfunctioning node.</param>
+/// <param name="Application">
+/// The logic that creates and validates proposals; it differs on a malfunctioning node.
+/// </param>
 /// <param name="Fault">The replica's misbehaviour; null for a correct replica.</param>
 public sealed record CommitteeMember(int Node, IReplicaApplication Application, IReplicaFault? Fault = null)
 {

@@ -45,7 +45,8 @@ public static class PbftRound
     {
         var proposal = new Proposal(Digest.Of([1]), request.ProposalBits - request.VoteBits);
         var application = new Application(proposal);
-        var members = Enumerable.Range(0, request.Replicas).Select(replica => new CommitteeMember(replica, application));
+        var members =
+            Enumerable.Range(0, request.Replicas).Select(replica => new CommitteeMember(replica, application));
         var wiring = new CommitteeWiring([.. members], new DelayTransport(request.Delays), new KeyRing(0))
         {
             Protocol = new CommitteeProtocol(

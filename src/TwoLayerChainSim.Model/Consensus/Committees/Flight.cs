@@ -17,7 +17,9 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     private const int ReceiverBits = 14;
     private const long MaxDelayNanoseconds = long.MaxValue >> ReceiverBits;
 
-    /// <summary>Arrivals packed for sorting: the delay in nanoseconds in the high bits, the receiver in the low.</summary>
+    /// <summary>
+    /// Arrivals packed for sorting: the delay in nanoseconds in the high bits, the receiver in the low.
+    /// </summary>
     private readonly long[] _arrivals = new long[host.Replicas + 1];
     private ConsensusMessage _message;
     private MessageVerdict[]? _verdicts;
@@ -99,7 +101,8 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         return message;
     }
 
-    private Cause CreateTravelCause(int receiver) => ReplicaCauses.Travel(host.NodeOf(_message.From), host.NodeOf(receiver));
+    private Cause CreateTravelCause(int receiver) =>
+        ReplicaCauses.Travel(host.NodeOf(_message.From), host.NodeOf(receiver));
 
     private void Arrive(long token)
     {

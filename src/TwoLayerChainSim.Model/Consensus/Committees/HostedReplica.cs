@@ -27,8 +27,8 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
     private readonly ReplicaCauses? _causes;
 
     public HostedReplica(
-        MessageHost host, Simulator simulator, ReplicaSettings settings, CommitteeMember member, CommitteeProtocol protocol,
-        SimDuration processingTime)
+        MessageHost host, Simulator simulator, ReplicaSettings settings, CommitteeMember member,
+        CommitteeProtocol protocol, SimDuration processingTime)
     {
         _host = host;
         _simulator = simulator;
@@ -118,7 +118,8 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
     public void Commit(Decision decision) => _host.Commit(_index, decision);
 
     /// <summary>Delays a proposal while its entries are validated. Other messages may overtake it.</summary>
-    private void ReceiveAfter(SimDuration validationTime, Flight flight) => _simulator.After(validationTime, () => Receive(flight));
+    private void ReceiveAfter(SimDuration validationTime, Flight flight) =>
+        _simulator.After(validationTime, () => Receive(flight));
 
     private void Receive(Flight flight)
     {

@@ -9,12 +9,14 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
     /// <summary>The node number that represents the client.</summary>
     public const int Client = -2;
 
-    private static readonly string[] ReceiptTexts = [.. Enum.GetNames<MessageKind>().Select(kind => $"{kind} of {{n0}}")];
+    private static readonly string[] ReceiptTexts =
+        [.. Enum.GetNames<MessageKind>().Select(kind => $"{kind} of {{n0}}")];
     private readonly Cause _processing = Processing(node);
     private readonly (Cause Cause, SimTime At)[] _lastReceipts = new (Cause, SimTime)[ReceiptTexts.Length];
 
     /// <summary>Returns the cause for message processing at a node.</summary>
-    public static Cause Processing(int node) => new("{n0} processed messages", node, With: "the message processor of {n0}");
+    public static Cause Processing(int node) =>
+        new("{n0} processed messages", node, With: "the message processor of {n0}");
 
     /// <summary>Returns the cause for a message in transit between two nodes.</summary>
     public static Cause Travel(int from, int to) =>

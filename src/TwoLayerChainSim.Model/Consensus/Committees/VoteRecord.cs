@@ -68,7 +68,8 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
             _proposed ??= now;
             _supporters.Add(message.From);
         }
-        else if (message.Kind == MessageKind.AppendEntries || (message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value)))
+        else if (message.Kind == MessageKind.AppendEntries
+            || (message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value)))
         {
             _supporters.Add(message.From);
         }

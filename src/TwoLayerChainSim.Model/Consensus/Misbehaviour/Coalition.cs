@@ -43,5 +43,6 @@ public sealed class Coalition
     public void Remember(in Digest first, in Digest second) => _pairs[first] = _pairs[second] = (first, second);
 
     /// <summary>Returns the recorded pair that contains the value; null if both halves got the same value.</summary>
-    public (Digest First, Digest Second)? Halves(in Digest value) => _pairs.TryGetValue(value, out var pair) ? pair : null;
+    public (Digest First, Digest Second)? Halves(in Digest value) =>
+        _pairs.TryGetValue(value, out var pair) ? pair : null;
 }

@@ -8,8 +8,8 @@ internal static class Collusion
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "collude",
-        "Proposes and accepts only the coalition's poison: the aggregate times minus strength, or a block of malicious updates; "
-        + "captures any committee in which it holds a quorum",
+        "Proposes and accepts only the coalition's poison: the aggregate times minus strength, or a block of "
+            + "malicious updates; captures any committee in which it holds a quorum",
         "[P] committee capture")
     {
         Apply = ApplyFault,

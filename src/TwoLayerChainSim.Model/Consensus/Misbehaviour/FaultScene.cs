@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <param name="coalition">The Byzantine replicas of the committee, shared by all its faults.</param>
 /// <param name="wiring">The committee before the fault is applied.</param>
 public sealed class FaultScene(
-    FaultSpec fault, ImmutableArray<int> replicas, CommitteeScene committee, Coalition coalition, CommitteeWiring wiring,
-    RandomStreams streams)
+    FaultSpec fault, ImmutableArray<int> replicas, CommitteeScene committee, Coalition coalition,
+    CommitteeWiring wiring, RandomStreams streams)
 {
     private readonly CommitteeMember[] _members = [.. wiring.Members];
     private readonly List<IMessageRule> _rules = [.. wiring.Rules];
@@ -113,7 +113,8 @@ public sealed class FaultScene(
     private LinkDraws CreateDraws(string purpose, int part) =>
         new(streams, $"{purpose}{Fault.Name}:{Committee.Ledger}", [.. _members.Select(member => member.Node)], part);
 
-    private sealed class Rule(FaultWindow window, Func<int, int, bool> affects, Func<int, int, MessageVerdict> judge) : IMessageRule
+    private sealed class Rule(FaultWindow window, Func<int, int, bool> affects, Func<int, int, MessageVerdict> judge)
+        : IMessageRule
     {
         public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now) =>
             window.Contains(now) && affects(from, receiver) ? judge(from, receiver) : MessageVerdict.Pass;
@@ -151,7 +152,9 @@ public sealed record CommitteeScene(
 
 /// <summary>The random draws of a network fault: every ordered pair of nodes has its own stream.</summary>
 /// <param name="purpose">Name of the streams; each fault of a scenario has another one.</param>
-/// <param name="nodes">Stable numbers of the nodes by replica index; a client, which is not among them, has number -1.</param>
+/// <param name="nodes">
+/// Stable numbers of the nodes by replica index; a client, which is not among them, has number -1.
+/// </param>
 /// <param name="part">Number of the run, e.g. the episode, so that each run has its own draws.</param>
 public sealed class LinkDraws(RandomStreams streams, string purpose, IReadOnlyList<int> nodes, long part = 0)
 {

@@ -12,7 +12,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     private readonly ImmutableArray<bool[]> _chosen =
         [.. plan.Faults.Select(fault => fault.On switch
         {
-            FaultTarget.Devices => fault.Select.Choose(deviceIds.Count, device => deviceIds[device], CreateDraw(streams, fault)),
+            FaultTarget.Devices =>
+                fault.Select.Choose(deviceIds.Count, device => deviceIds[device], CreateDraw(streams, fault)),
             FaultTarget.MecNodes => fault.Select.Choose(mecNodes, mec => -1 - mec, CreateDraw(streams, fault)),
             _ => [],
         })];
@@ -22,10 +23,12 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>Returns the factor by which a device computes more slowly in an episode; 1 without a fault.</summary>
     public double Slowness(int device, int episode, SimTime start) => !_slowsDevices
         ? 1
-        : GetActiveFaults(SlowDevice.Entry, device, episode, start).Aggregate(1.0, (slowness, fault) => slowness * fault.Factor);
+        : GetActiveFaults(SlowDevice.Entry, device, episode, start)
+            .Aggregate(1.0, (slowness, fault) => slowness * fault.Factor);
 
     /// <summary>Returns true if a MEC node is down in an episode.</summary>
-    public bool IsDown(int mec, int episode, SimTime start) => GetActiveFaults(MecOutage.Entry, mec, episode, start).Any();
+    public bool IsDown(int mec, int episode, SimTime start) =>
+        GetActiveFaults(MecOutage.Entry, mec, episode, start).Any();
 
     /// <summary>Returns the committee with all applicable faults; the same instance if none applies.</summary>
     public CommitteeWiring Apply(CommitteeWiring wiring, CommitteeScene scene)
@@ -53,8 +56,9 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     }
 
     /// <summary>Returns the episode-long faults of one kind that affect a device or MEC node in an episode.</summary>
-    private IEnumerable<FaultSpec> GetActiveFaults(MisbehaviourEntry kind, int index, int episode, SimTime start) => plan.Faults.Where(
-        (fault, i) => fault.Kind == kind && fault.MayBeOn(episode, start, start) && _chosen[i][index]);
+    private IEnumerable<FaultSpec> GetActiveFaults(MisbehaviourEntry kind, int index, int episode, SimTime start) =>
+        plan.Faults.Where(
+            (fault, i) => fault.Kind == kind && fault.MayBeOn(episode, start, start) && _chosen[i][index]);
 
     /// <summary>
     /// Returns a function from a candidate's id to its random draw, independent of the other candidates.
@@ -63,19 +67,22 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         id => streams.Stream("fault-choice:" + fault.Name, id, part).NextDouble();
 
     /// <summary>Returns the indices of the replicas that a fault affects.</summary>
-    private ImmutableArray<int> ChooseVictims(FaultSpec fault, bool[] chosen, CommitteeWiring wiring, CommitteeScene scene)
+    private ImmutableArray<int> ChooseVictims(
+        FaultSpec fault, bool[] chosen, CommitteeWiring wiring, CommitteeScene scene)
     {
         var members = wiring.Members;
         var ledgerKey = (long)(StableHash.Of(scene.Ledger) >> 1);
         var isVictim = fault.On switch
         {
             FaultTarget.MecNodes => [.. members.Select(member => member.Node < mecNodes && chosen[member.Node])],
-            FaultTarget.Devices => [.. members.Select(member => member.Node >= mecNodes && chosen[member.Node - mecNodes])],
+            FaultTarget.Devices =>
+                [.. members.Select(member => member.Node >= mecNodes && chosen[member.Node - mecNodes])],
             FaultTarget.Validators => fault.Select.Choose(
                 members.Count, replica => GetStableId(members[replica].Node), CreateDraw(streams, fault, ledgerKey)),
 
             // These two targets choose by rank instead of at random: by reputation, or in leader order.
-            FaultTarget.BestReputed => fault.Select.Choose(members.Count, replica => replica, replica => -members[(int)replica].Reputation),
+            FaultTarget.BestReputed =>
+                fault.Select.Choose(members.Count, replica => replica, replica => -members[(int)replica].Reputation),
             FaultTarget.Leaders => fault.Select.Choose(members.Count, GetLeaderTurn, _ => 0),
             FaultTarget.MaliciousDevices => ChooseMisbehaving(member => member.Node >= mecNodes),
             FaultTarget.MalfunctioningMecNodes => ChooseMisbehaving(member => member.Node < mecNodes),
@@ -90,7 +97,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             int[] candidates = [.. Enumerable.Range(0, members.Count)
                 .Where(replica => isOfKind(members[replica]) && scene.Misbehaves(members[replica].Node))];
             var taken = fault.Select.Choose(
-                candidates.Length, candidate => GetStableId(members[candidates[candidate]].Node), CreateDraw(streams, fault));
+                candidates.Length, candidate => GetStableId(members[candidates[candidate]].Node),
+                CreateDraw(streams, fault));
             return [.. Enumerable.Range(0, members.Count).Select(
                 replica => Array.IndexOf(candidates, replica) is >= 0 and var candidate && taken[candidate])];
         }

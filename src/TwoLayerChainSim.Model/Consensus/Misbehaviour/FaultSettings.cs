@@ -36,7 +36,8 @@ public sealed record FaultSpec
     [Setting("Probability that a message is hit", "[P]", 0, 1)]
     public double Probability { get; init; } = 1;
 
-    [Setting("Delay of a proposal or message; the maximum for reordered and duplicated messages", "[P]", "0 t", "1000000 t")]
+    [Setting(
+        "Delay of a proposal or message; the maximum for reordered and duplicated messages", "[P]", "0 t", "1000000 t")]
     public SimDuration Delay { get; init; }
 
     [Setting("How many times slower a device is", "[P]", 1, 1_000_000)]
@@ -67,7 +68,8 @@ public sealed record FaultSpec
     public int AfterOutputs { get; init; }
 
     /// <summary>True if the fault has no effect, because it has no victims, no duration or zero strength.</summary>
-    public bool IsNothing => Select.IsEmpty || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
+    public bool IsNothing =>
+        Select.IsEmpty || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
 
     /// <summary>Returns true if the fault may be active in an episode at some time between two instants.</summary>
     public bool MayBeOn(int episode, SimTime first, SimTime last) =>
@@ -108,7 +110,9 @@ public enum FaultTarget
 /// </remarks>
 public sealed record FaultSelection
 {
-    [Setting("Number of random victims; a larger count includes those of a smaller one. Give one of count, fraction and nodes",
+    [Setting(
+        "Number of random victims; a larger count includes those of a smaller one. Give one of count, "
+            + "fraction and nodes",
         "[P]", 0, 1_000_000)]
     public int Count { get; init; }
 
@@ -146,7 +150,8 @@ public sealed record FaultSelection
 /// <summary>The period in which a fault is active.</summary>
 /// <param name="End">The exclusive end; <see cref="Never"/> for a permanent fault.</param>
 public sealed record FaultWindow(
-    [property: Setting("When it begins, counted from the start of the run", "[P]", "0 s", "1000000 h", Unit = "s")] SimTime Start,
+    [property: Setting(
+        "When it begins, counted from the start of the run", "[P]", "0 s", "1000000 h", Unit = "s")] SimTime Start,
     [property: Setting("When it ends", "[P]", "0 s", "1000000 h", Name = "stop")] SimTime End)
 {
     /// <summary>The end time of a permanent fault: a million hours, which no run reaches.</summary>

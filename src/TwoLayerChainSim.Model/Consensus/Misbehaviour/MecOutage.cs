@@ -6,7 +6,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class MecOutage
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "mec-down", "A MEC node is down for whole episodes; its devices attach to the neighbouring cell with the best path, or sit out",
+        "mec-down",
+        "A MEC node is down for whole episodes; its devices attach to the neighbouring cell with the best "
+            + "path, or sit out",
         "[P] outage of an edge site")
     {
         Apply = ApplyFault,

@@ -8,7 +8,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// </summary>
 /// <param name="Meaning">A one-sentence description for users.</param>
 /// <param name="Source">The publication that describes it; "[P]" marks a choice of this project.</param>
-/// <param name="Behaviour">Creates the victims' behaviour; null if the fault does not change their messages this way.</param>
+/// <param name="Behaviour">
+/// Creates the victims' behaviour; null if the fault does not change their messages this way.
+/// </param>
 public sealed record MisbehaviourEntry(
     string Name, string Meaning, string Source, Func<FaultScene, IReplicaFault>? Behaviour = null)
 {
@@ -60,7 +62,8 @@ public sealed record MisbehaviourEntry(
     /// <param name="needs">Names of the required parameters.</param>
     /// <param name="judge">Returns the verdict for a message, given the random stream of its link.</param>
     internal static MisbehaviourEntry OfLinks(
-        string name, string meaning, ImmutableArray<string> needs, Func<FaultSpec, RandomStream, MessageVerdict> judge) =>
+        string name, string meaning, ImmutableArray<string> needs,
+        Func<FaultSpec, RandomStream, MessageVerdict> judge) =>
         new(name, meaning, "[P] unreliable channels of the asynchronous model")
         {
             Apply = scene =>

@@ -2,14 +2,18 @@ namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
 /// <summary>The miners of a proof-of-work chain.</summary>
 /// <param name="RatesHz">Each miner's rate in blocks per second; none is negative and at least one positive.</param>
-/// <param name="Propagation">Time that a block takes from its finder (first argument) to another miner (second).</param>
+/// <param name="Propagation">
+/// Time that a block takes from its finder (first argument) to another miner (second).
+/// </param>
 /// <param name="Streams">One stream of random numbers for each miner.</param>
 internal sealed record PowMiners(
     IReadOnlyList<double> RatesHz, Func<int, int, SimDuration> Propagation, IReadOnlyList<RandomStream> Streams);
 
 /// <summary>Result of one race for a block.</summary>
 /// <param name="Winner">The miner that found its block first.</param>
-/// <param name="Forks">Miners that found a block of their own before the winner's reached them, in order of time.</param>
+/// <param name="Forks">
+/// Miners that found a block of their own before the winner's reached them, in order of time.
+/// </param>
 /// <param name="Propagated">The time at which the winner's block had reached all miners, revealing any fork.</param>
 internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int> Forks, SimTime Propagated)
 {
@@ -18,8 +22,9 @@ internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int>
 }
 
 /// <summary>
-/// One race for a block: every miner starts when it is ready and finds a block after an exponential time; the first block is
-/// sent to the others, and a miner that finds its own before it arrives makes a fork (Kim et al. 2020, steps 4 and 5).
+/// One race for a block: every miner starts when it is ready and finds a block after an exponential time; the first
+/// block is sent to the others, and a miner that finds its own before it arrives makes a fork (Kim et al. 2020, steps 4
+/// and 5).
 /// </summary>
 internal sealed class PowRace(Simulator simulator, PowMiners miners)
 {

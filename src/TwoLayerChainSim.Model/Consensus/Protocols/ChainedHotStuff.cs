@@ -126,7 +126,8 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             return;
         }
 
-        var isExtension = block.Parent is null || (block.IsAbove(block.Parent.Block) && block.Parent.IsProved(_settings));
+        var isExtension =
+            block.Parent is null || (block.IsAbove(block.Parent.Block) && block.Parent.IsProved(_settings));
         if (isExtension && block.Parent is not null)
         {
             // The parent's certificate is valid even if the block itself is rejected.
@@ -172,7 +173,9 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     /// are in one view; otherwise null.
     /// </summary>
     protected virtual CertifiedBlock? DecidedBy(CertifiedBlock certified) =>
-        certified.Block.Parent?.Block.Parent is { } grandparent && grandparent.Block.View == certified.Block.View ? grandparent : null;
+        certified.Block.Parent?.Block.Parent is { } grandparent && grandparent.Block.View == certified.Block.View
+            ? grandparent
+            : null;
 
     private bool IsValid(ChainBlock block) => block.Height < _settings.Heights
         ? _application.IsValid(block.Height, block.Proposal)

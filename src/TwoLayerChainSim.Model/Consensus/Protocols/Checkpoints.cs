@@ -90,7 +90,8 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
                     .Where(voter => _latest[voter].Height == height && _latest[voter].State == state),
             ];
             Stable = new VoteCertificate(
-                VotePhase.Checkpoint, height, 0, state, [.. voters], [.. voters.Select(voter => _latest[voter].Signature)]);
+                VotePhase.Checkpoint, height, 0, state, [.. voters],
+                [.. voters.Select(voter => _latest[voter].Signature)]);
         }
 
         return votes;

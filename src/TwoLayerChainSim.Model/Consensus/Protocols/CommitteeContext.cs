@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </summary>
 /// <param name="settings">The replica's settings; <see cref="ReplicaSettings.Leaders"/> is the committee.</param>
 /// <param name="getLeaderTurn">Returns the position in the leader rotation at which a decision was made.</param>
-internal sealed class CommitteeContext(IReplicaContext inner, ReplicaSettings settings, Func<Decision, long> getLeaderTurn)
+internal sealed class CommitteeContext(
+    IReplicaContext inner, ReplicaSettings settings, Func<Decision, long> getLeaderTurn)
     : ReplicaContextDecorator(inner), IReplicaContext
 {
     private readonly int[] _otherMembers =
@@ -16,7 +17,8 @@ internal sealed class CommitteeContext(IReplicaContext inner, ReplicaSettings se
 
     public override void Broadcast(in ConsensusMessage message) => Multicast(_otherMembers, message);
 
-    public void Multicast(ReadOnlySpan<int> receivers, in ConsensusMessage message) => Decorated.Multicast(receivers, message);
+    public void Multicast(ReadOnlySpan<int> receivers, in ConsensusMessage message) =>
+        Decorated.Multicast(receivers, message);
 
     public override void Commit(Decision decision)
     {

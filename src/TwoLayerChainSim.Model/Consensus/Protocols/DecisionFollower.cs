@@ -40,7 +40,8 @@ internal class DecisionFollower : IConsensusProtocol
     {
         // The message's view field carries the number of the attempt.
         _fetchAttempts++;
-        _context.Multicast(_committee, new ConsensusMessage(MessageKind.Fetch, _decisions.Height, _fetchAttempts, default));
+        _context.Multicast(
+            _committee, new ConsensusMessage(MessageKind.Fetch, _decisions.Height, _fetchAttempts, default));
         UpdateTimer();
     }
 

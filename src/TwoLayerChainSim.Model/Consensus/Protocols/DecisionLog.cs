@@ -23,7 +23,8 @@ public sealed class DecisionLog(ReplicaSettings settings, IReplicaContext contex
         _decisions.Add(decision);
         if (settings.HasClient)
         {
-            var reply = new ConsensusMessage(MessageKind.Reply, decision.Height, decision.View, decision.Proposal.Value);
+            var reply =
+                new ConsensusMessage(MessageKind.Reply, decision.Height, decision.View, decision.Proposal.Value);
             context.Send(receiver: settings.Replicas, reply); // The client's index follows those of the replicas.
         }
 

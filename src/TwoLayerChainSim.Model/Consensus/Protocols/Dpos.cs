@@ -26,11 +26,15 @@ internal static class Dpos
         return (((2 * delegates) + 1) * (delegates - 1)) + (replicas - delegates);
     }
 
-    public static IConsensusProtocol Create(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
+    public static IConsensusProtocol Create(
+        ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
         var committeeSettings = settings.ForCommittee(Delegates(settings.Replicas));
         return committeeSettings.Leaders.Contains(settings.Index)
-            ? new Ibft(committeeSettings, new CommitteeContext(context, committeeSettings, decision => (long)decision.Height + decision.View), application)
+            ? new Ibft(
+                committeeSettings,
+                new CommitteeContext(context, committeeSettings, decision => (long)decision.Height + decision.View),
+                application)
             : new DecisionFollower(committeeSettings, context);
     }
 }

@@ -34,7 +34,8 @@ internal class Pbft : ViewReplica
     /// Returns the value that a new view must propose because it may be decided: the one prepared in the highest view.
     /// Returns null if the leader may propose any value. Leader and backups apply the same rule.
     /// </summary>
-    protected virtual PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) => ViewChange.Highest(viewChanges);
+    protected virtual PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) =>
+        ViewChange.Highest(viewChanges);
 
     protected override bool RepeatsViewChange => true;
 
@@ -174,7 +175,8 @@ internal class Pbft : ViewReplica
 
     private void OnPrepare(in ConsensusMessage message)
     {
-        var isCountable = !_isPrepared && (LeaderPrepares || message.From != LeaderOf(View)) && IsSigned(VotePhase.Prepare, message);
+        var isCountable =
+            !_isPrepared && (LeaderPrepares || message.From != LeaderOf(View)) && IsSigned(VotePhase.Prepare, message);
         if (isCountable && _prepares.Add(message.From, message.Value, message.Signature))
         {
             CheckPrepared();

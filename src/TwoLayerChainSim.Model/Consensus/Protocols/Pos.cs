@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// Proof of stake with immediate finality, in the manner of Tendermint (Buchman, Kwon and Milosevic, "The latest gossip on BFT
-/// consensus", arXiv 1807.04938, 2018): <see cref="Ibft"/> whose proposers are chosen in proportion to their stakes.
+/// Proof of stake with immediate finality, in the manner of Tendermint (Buchman, Kwon and Milosevic, "The latest gossip
+/// on BFT consensus", arXiv 1807.04938, 2018): <see cref="Ibft"/> whose proposers are chosen in proportion to their
+/// stakes.
 /// </summary>
 /// <remarks>
 /// The paper chooses proposers by weighted round-robin. Here each is drawn by a hash that every replica can compute, so

@@ -157,13 +157,15 @@ internal partial class Raft : IConsensusProtocol
     {
         if (!_log.Matches(body.PreviousIndex, body.PreviousTerm))
         {
-            if (_followsLog && body.PreviousIndex > _log.LastIndex && !body.IsHeartbeat && _outOfOrder.Count < MaxOutOfOrder)
+            if (_followsLog && body.PreviousIndex > _log.LastIndex && !body.IsHeartbeat
+                && _outOfOrder.Count < MaxOutOfOrder)
             {
                 _outOfOrder.Add(message);
             }
             else
             {
-                SendAppendReply(message.From, Math.Min(_log.LastIndex, body.PreviousIndex - 1), fits: false, message.Height);
+                SendAppendReply(
+                    message.From, Math.Min(_log.LastIndex, body.PreviousIndex - 1), fits: false, message.Height);
             }
 
             return;

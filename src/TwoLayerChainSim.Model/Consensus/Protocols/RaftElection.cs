@@ -54,7 +54,9 @@ internal partial class Raft
     /// Sets the election timer to between one and two timeouts. The value is a hash of replica, height and term, which
     /// makes split votes rare without random numbers.
     /// </summary>
-    /// <param name="isShortened">True to wait at most half a timeout; ignored if the timer is already shortened.</param>
+    /// <param name="isShortened">
+    /// True to wait at most half a timeout; ignored if the timer is already shortened.
+    /// </param>
     private void ResetElectionTimer(bool isShortened = false)
     {
         if (_decisions.IsDone || (isShortened && _isTimerShortened))

@@ -65,7 +65,9 @@ internal sealed class RaftLog
 /// <summary>An entry of the replicated log.</summary>
 /// <param name="Term">Term of the leader that made it.</param>
 /// <param name="Height">The height that its leader was about to decide.</param>
-/// <param name="Proposal">The value; null for the no-op entry with which a new leader commits inherited entries.</param>
+/// <param name="Proposal">
+/// The value; null for the no-op entry with which a new leader commits inherited entries.
+/// </param>
 internal sealed record LogEntry(int Term, int Height, Proposal? Proposal);
 
 /// <summary>A leader's message with log entries and its last decision; it may be an empty heartbeat.</summary>
@@ -76,7 +78,8 @@ internal sealed record LogEntry(int Term, int Height, Proposal? Proposal);
 /// </param>
 /// <param name="IsHeartbeat">True for a periodic message, which is answered even if it has no new entries.</param>
 internal sealed record AppendEntries(
-    int PreviousIndex, int PreviousTerm, ImmutableArray<LogEntry> Entries, Decision? Decided, bool IsHeartbeat) : IMessageBody
+    int PreviousIndex, int PreviousTerm, ImmutableArray<LogEntry> Entries, Decision? Decided,
+    bool IsHeartbeat) : IMessageBody
 {
     public long SizeBits => Entries.Sum(entry => entry.Proposal?.SizeBits ?? 0) + (Decided?.Certificate.SizeBits ?? 0);
 

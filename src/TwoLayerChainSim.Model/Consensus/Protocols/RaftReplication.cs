@@ -30,7 +30,8 @@ internal partial class Raft
     /// True if the next value can be proposed. After term 0 no client request is needed, because the client would have
     /// repeated it by then.
     /// </summary>
-    private bool MayPropose => (_hasRequest || Term > 0) && !_decisions.IsDone && FindPendingValue(_log.LastIndex) is null;
+    private bool MayPropose =>
+        (_hasRequest || Term > 0) && !_decisions.IsDone && FindPendingValue(_log.LastIndex) is null;
 
     /// <summary>
     /// Returns true if an entry is committed once a majority has it. Only entries of the leader's own term are; earlier
@@ -130,7 +131,8 @@ internal partial class Raft
         }
         else
         {
-            Array.ForEach(_others, replica => _context.Send(replica, CreateAppendEntries(previousIndices[replica], isHeartbeat)));
+            Array.ForEach(
+                _others, replica => _context.Send(replica, CreateAppendEntries(previousIndices[replica], isHeartbeat)));
         }
 
         Array.Fill(_sentIndex, _log.LastIndex);

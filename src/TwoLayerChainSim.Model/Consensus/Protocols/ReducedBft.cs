@@ -23,11 +23,14 @@ internal static class ReducedBft
         return (2 * members * (members - 1)) + (replicas - members);
     }
 
-    public static IConsensusProtocol Create(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
+    public static IConsensusProtocol Create(
+        ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
         var committeeSettings = settings.ForCommittee(CommitteeSize(settings.Replicas));
         return committeeSettings.Leaders.Contains(settings.Index)
-            ? new Pbft(committeeSettings, new CommitteeContext(context, committeeSettings, decision => decision.View), application)
+            ? new Pbft(
+                committeeSettings, new CommitteeContext(context, committeeSettings, decision => decision.View),
+                application)
             : new DecisionFollower(committeeSettings, context);
     }
 }

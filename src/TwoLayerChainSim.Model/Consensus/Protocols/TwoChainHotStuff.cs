@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// know this block. In the paper, the leader instead proves which certificate is the highest that it has received. Here
 /// the rejecting replicas broadcast the certificate in their view-change messages.
 /// </remarks>
-internal sealed class TwoChainHotStuff(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
+internal sealed class TwoChainHotStuff(
+    ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     : ChainedHotStuff(settings, context, application)
 {
     /// <inheritdoc/>

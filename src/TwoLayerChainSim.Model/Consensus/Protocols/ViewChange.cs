@@ -22,7 +22,8 @@ public sealed record PreparedValue(VoteCertificate Certificate, Proposal Proposa
 /// when the new leader proposes it.
 /// </remarks>
 /// <param name="Prepared">The value that the sender prepared in the highest view; null if there is none.</param>
-public sealed record ViewChange(int Sender, int Height, int View, PreparedValue? Prepared, ulong Signature) : IMessageBody
+public sealed record ViewChange(int Sender, int Height, int View, PreparedValue? Prepared, ulong Signature)
+    : IMessageBody
 {
     /// <inheritdoc/>
     public long SizeBits => Prepared?.Certificate.SizeBits ?? 0;
@@ -136,7 +137,8 @@ internal sealed class ViewChangeLog(int replicas)
     }
 
     /// <summary>Returns the view changes for <paramref name="view"/>, ascending by sender.</summary>
-    public ImmutableArray<ViewChange> For(int view) => [.. _latest.Where(change => change?.View == view).Select(change => change!)];
+    public ImmutableArray<ViewChange> For(int view) =>
+        [.. _latest.Where(change => change?.View == view).Select(change => change!)];
 
     /// <summary>
     /// Returns the lowest announced view above <paramref name="view"/> once more than <paramref name="faults"/>

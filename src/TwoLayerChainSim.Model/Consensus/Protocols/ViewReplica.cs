@@ -60,7 +60,9 @@ public abstract partial class ViewReplica : IConsensusProtocol
     /// </summary>
     protected bool IsOpen { get; private set; }
 
-    /// <summary>The value of this height that was prepared in the highest view so far, as far as this replica knows.</summary>
+    /// <summary>
+    /// The value of this height that was prepared in the highest view so far, as far as this replica knows.
+    /// </summary>
     protected PreparedValue? HighestPrepared { get; set; }
 
     /// <summary>True when this replica leads the view.</summary>

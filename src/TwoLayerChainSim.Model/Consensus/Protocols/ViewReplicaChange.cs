@@ -31,7 +31,8 @@ public abstract partial class ViewReplica
     }
 
     private static ConsensusMessage ToMessage(ViewChange change) => new(
-        MessageKind.ViewChange, change.Height, change.View, change.Prepared?.Proposal.Value ?? default, change.Signature, change);
+        MessageKind.ViewChange, change.Height, change.View, change.Prepared?.Proposal.Value ?? default,
+        change.Signature, change);
 
     /// <summary>
     /// Abandons the view after a timeout. If a correct replica is known to be in an earlier view, first repeats the

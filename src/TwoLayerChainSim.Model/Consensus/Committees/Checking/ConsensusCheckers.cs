@@ -155,11 +155,14 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     /// </summary>
     private bool IsRepeated(in ConsensusMessage message) =>
         message.From == _lastSent.From && message.Kind == _lastSent.Kind && message.Height == _lastSent.Height
-        && message.View == _lastSent.View && message.Signature == _lastSent.Signature && message.Value == _lastSent.Value
+        && message.View == _lastSent.View && message.Signature == _lastSent.Signature
+        && message.Value == _lastSent.Value
         && ReferenceEquals(message.Body, _lastSent.Body);
 
-    private static ulong VoteKey(int voter, int height, int view, in Digest value, ulong signature) => StableHash.Combine(
-        StableHash.Combine(signature ^ (ulong)voter, value.Prefix), unchecked(((ulong)(uint)height << 32) | (uint)view));
+    private static ulong VoteKey(int voter, int height, int view, in Digest value, ulong signature) =>
+        StableHash.Combine(
+            StableHash.Combine(signature ^ (ulong)voter, value.Prefix),
+            unchecked(((ulong)(uint)height << 32) | (uint)view));
 
     private void CheckAgreement(int replica, int height, in Digest value)
     {
@@ -218,7 +221,8 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         }
 
         // A faulty replica may vote without sending the vote, so only its signature proves that it voted.
-        var statement = VoteSigner.Statement(certificate.Phase, certificate.Height, certificate.View, certificate.Value);
+        var statement =
+            VoteSigner.Statement(certificate.Phase, certificate.Height, certificate.View, certificate.Value);
         return Verifier.Verifies(signer, statement, signature);
     }
 
@@ -242,7 +246,8 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         if (_prepares.Problem(message) is { } clause)
         {
             Report(
-                "prepared", clause, $"replica {message.From}, {message.Kind}, height {message.Height}, view {message.View}");
+                "prepared", clause,
+                $"replica {message.From}, {message.Kind}, height {message.Height}, view {message.View}");
         }
     }
 
@@ -282,7 +287,8 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     }
 
     private void Check(
-        bool holds, string checker, string clause, [InterpolatedStringHandlerArgument(nameof(holds))] ref InvariantMessage details)
+        bool holds, string checker, string clause,
+        [InterpolatedStringHandlerArgument(nameof(holds))] ref InvariantMessage details)
     {
         if (!holds)
         {

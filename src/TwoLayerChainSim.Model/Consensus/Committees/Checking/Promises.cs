@@ -19,7 +19,8 @@ internal sealed class Promises
     /// </summary>
     public (string Checker, string Clause)? Problem(in ConsensusMessage message) => message.Kind switch
     {
-        MessageKind.AppendEntries when !TryRecord(_leaders, message.View, message.From) => ("election", "two correct replicas lead one term"),
+        MessageKind.AppendEntries when !TryRecord(_leaders, message.View, message.From) =>
+            ("election", "two correct replicas lead one term"),
         MessageKind.Checkpoint when !TryRecord(_states, message.Height, message.Value) =>
             ("checkpoint", "correct replicas tell two states at one height"),
         _ when message.Kind.Vote() is not null && !TryRecord(_votes, Key(message), message.Value) =>

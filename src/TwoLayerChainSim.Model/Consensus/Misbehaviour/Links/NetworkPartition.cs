@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal static class NetworkPartition
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "partition", "Cuts consensus messages between the chosen nodes and the rest; with one-way, only those they send",
+        "partition",
+        "Cuts consensus messages between the chosen nodes and the rest; with one-way, only those they send",
         "[P] network partition that heals")
     {
         Apply = ApplyFault,
@@ -27,7 +28,8 @@ internal static class NetworkPartition
         });
 
         // The smaller side cannot reach a quorum, so the run does not wait for it.
-        var smallerSide = 2 * victims.Length <= scene.Members ? victims : Enumerable.Range(0, scene.Members).Except(victims);
+        var smallerSide =
+            2 * victims.Length <= scene.Members ? victims : Enumerable.Range(0, scene.Members).Except(victims);
         scene.GiveUp(smallerSide, scene.Fault.Window.Start);
     }
 }

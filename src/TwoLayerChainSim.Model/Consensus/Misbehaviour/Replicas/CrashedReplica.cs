@@ -11,7 +11,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IReplicaFault
 {
     /// <summary>Creates a replica that crashes permanently.</summary>
-    /// <param name="after">Time from the start of the run to the crash; 0 for a replica that is down from the start.</param>
+    /// <param name="after">
+    /// Time from the start of the run to the crash; 0 for a replica that is down from the start.
+    /// </param>
     public CrashedReplica(SimDuration after)
         : this(FaultWindow.From(SimTime.Zero + after))
     {
@@ -56,7 +58,8 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
     /// A timer's generation counts how often it was set or cancelled. Timers that would expire after a permanent crash
     /// are not set.
     /// </remarks>
-    private sealed class Context(ReplicaParts parts, CrashedReplica fault, FaultWindow window) : ReplicaContextDecorator(parts.Context)
+    private sealed class Context(ReplicaParts parts, CrashedReplica fault, FaultWindow window)
+        : ReplicaContextDecorator(parts.Context)
     {
         private readonly Dictionary<int, (SimDuration? Delay, int Generation)> _timers = [];
         private int _inputs;
@@ -139,7 +142,8 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
     /// <summary>
     /// The wrapper of the protocol's state machine that drops or postpones its inputs during the outage.
     /// </summary>
-    private sealed class Machine(ReplicaParts parts, Context context, CrashedReplica fault, FaultWindow window, bool pauses)
+    private sealed class Machine(
+        ReplicaParts parts, Context context, CrashedReplica fault, FaultWindow window, bool pauses)
         : IConsensusProtocol
     {
         private readonly Queue<Action> _postponed = new();

@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <param name="delay">The delay; zero is the same as no fault.</param>
 /// <param name="window">The period in which the fault is active.</param>
 /// <param name="everything">True to delay all messages, not only proposals.</param>
-internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool everything = false) : TamperingReplica(window)
+internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool everything = false)
+    : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "delayed-leader", "As leader, proposes late by the given delay", "[P] performance attack",
@@ -17,7 +18,8 @@ internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool 
         Strength = fault => fault.Delay.TotalSeconds,
     };
 
-    public override IConsensusProtocol Build(ReplicaParts parts) => delay == SimDuration.Zero ? parts.Build() : base.Build(parts);
+    public override IConsensusProtocol Build(ReplicaParts parts) =>
+        delay == SimDuration.Zero ? parts.Build() : base.Build(parts);
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {

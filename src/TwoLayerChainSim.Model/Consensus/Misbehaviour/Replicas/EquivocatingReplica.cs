@@ -10,11 +10,13 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// </remarks>
 /// <param name="coalition">The colluding replicas, which this replica joins.</param>
 /// <param name="other">Derives the second half's proposal from the original one.</param>
-public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Proposal> other, FaultWindow window) : TamperingReplica(window)
+public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Proposal> other, FaultWindow window)
+    : TamperingReplica(window)
 {
     /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
-        "equivocating-leader", "As leader, proposes a different valid block to each half; its accomplices vote for both",
+        "equivocating-leader",
+        "As leader, proposes a different valid block to each half; its accomplices vote for both",
         MisbehaviourEntry.Byzantine,
         scene => new EquivocatingReplica(scene.Coalition, scene.Committee.Variant, scene.Fault.Window))
     {

@@ -2,7 +2,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>A Byzantine replica that sends each message to only a pseudorandom half of its receivers.</summary>
 /// <param name="choosesPerMessage">True to choose a new half for each message; false to keep the same half.</param>
-internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool choosesPerMessage) : TamperingReplica(window)
+internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool choosesPerMessage)
+    : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "selective", "Ignores half of its receivers: always the same half, or a new one each time with an odd variant",

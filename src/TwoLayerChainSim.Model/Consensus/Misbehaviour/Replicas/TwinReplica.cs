@@ -16,7 +16,8 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
     public static MisbehaviourEntry Entry { get; } = new(
         "twin", "Runs two correct validators under one identity; the variant sets who talks to whom",
         "Bano et al. 2021: Twins",
-        scene => new TwinReplica(new HalvedTwinLinks(scene.Fault.Variant, scene.Seed), scene.Committee.Variant, scene.Coalition.Twins))
+        scene => new TwinReplica(
+            new HalvedTwinLinks(scene.Fault.Variant, scene.Seed), scene.Committee.Variant, scene.Coalition.Twins))
     {
         Takes = ["variant"],
         Lies = true,
@@ -42,7 +43,8 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             post.Join(parts.Settings.Index);
             _first = parts.BuildWith(new TwinContext(this, isSecond: false));
             _second = parts.Protocol.Create(
-                parts.Settings, new TwinContext(this, isSecond: true), new SecondApplication(parts.Application, variant));
+                parts.Settings, new TwinContext(this, isSecond: true),
+                new SecondApplication(parts.Application, variant));
         }
 
         public void Start()
@@ -86,7 +88,8 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
         /// <summary>
         /// The second twin's application: it validates like the first twin but proposes another value.
         /// </summary>
-        private sealed class SecondApplication(IReplicaApplication first, Func<Proposal, Proposal> variant) : IReplicaApplication
+        private sealed class SecondApplication(IReplicaApplication first, Func<Proposal, Proposal> variant)
+            : IReplicaApplication
         {
             public Proposal Propose(int height) => variant(first.Propose(height));
 
@@ -130,7 +133,8 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
                 }
             }
 
-            public void SetTimer(int timer, SimDuration delay) => pair._parts.Context.SetTimer(_firstTimer + timer, delay);
+            public void SetTimer(int timer, SimDuration delay) =>
+                pair._parts.Context.SetTimer(_firstTimer + timer, delay);
 
             public void CancelTimer(int timer) => pair._parts.Context.CancelTimer(_firstTimer + timer);
 
@@ -196,7 +200,8 @@ public sealed class TwinPost
 
     /// <summary>Records which of the receiver's twins a message is for.</summary>
     /// <param name="isForSecond">True for the second twin.</param>
-    public void Add(int receiver, in ConsensusMessage message, bool isForSecond) => _pending.Add((receiver, message, isForSecond));
+    public void Add(int receiver, in ConsensusMessage message, bool isForSecond) =>
+        _pending.Add((receiver, message, isForSecond));
 
     /// <summary>
     /// Removes a message's entry and returns true if it is for the second twin; null if there is no entry.

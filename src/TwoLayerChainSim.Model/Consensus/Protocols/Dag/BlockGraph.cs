@@ -50,7 +50,9 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
 /// One replica's directed acyclic graph of blocks. A received block is admitted once all its ancestors are admitted and
 /// it is certified, i.e. has enough echoes (signed acknowledgements).
 /// </summary>
-/// <param name="echoes">Number of echoes that certify a block, including its author's; 1 for an uncertified graph.</param>
+/// <param name="echoes">
+/// Number of echoes that certify a block, including its author's; 1 for an uncertified graph.
+/// </param>
 internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
 {
     private readonly OrderedDictionary<Digest, Vertex> _held = [];
@@ -67,13 +69,15 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     public bool Holds(in Digest id) => _held.ContainsKey(id);
 
     /// <summary>Returns the admitted blocks of a round.</summary>
-    public IReadOnlyList<Vertex> Round(int round) => round >= 0 && round < _rounds.Count ? _rounds[round] : Array.Empty<Vertex>();
+    public IReadOnlyList<Vertex> Round(int round) =>
+        round >= 0 && round < _rounds.Count ? _rounds[round] : Array.Empty<Vertex>();
 
     /// <summary>Returns the first admitted leader block of a round; null if there is none.</summary>
     public Vertex? Leader(int round) => Round(round).FirstOrDefault(vertex => vertex.Block is LeaderBlock);
 
     /// <summary>Returns true if a round has admitted blocks from a quorum of distinct authors.</summary>
-    public bool HasQuorum(int round) => Round(round).Count >= settings.Quorum && Authors(Round(round), round) >= settings.Quorum;
+    public bool HasQuorum(int round) =>
+        Round(round).Count >= settings.Quorum && Authors(Round(round), round) >= settings.Quorum;
 
     /// <summary>Counts the distinct authors of the given blocks that belong to a round.</summary>
     public int Authors(IEnumerable<Vertex> blocks, int round)

@@ -81,7 +81,9 @@ internal class DagBlock : IMessageBody
 }
 
 /// <summary>The block of a round's leader. Only leader blocks propose a value.</summary>
-/// <param name="isRepeated">True if the block voted for has the same value, so that its size is not counted again.</param>
+/// <param name="isRepeated">
+/// True if the block voted for has the same value, so that its size is not counted again.
+/// </param>
 /// <param name="noVotes">The proof that a quorum did not vote for the previous leader; null if not required.</param>
 internal sealed class LeaderBlock(
     VoteCertificate ballot, ImmutableArray<Digest> others, Proposal proposal, bool isRepeated, VoteCertificate? noVotes)
@@ -95,7 +97,8 @@ internal sealed class LeaderBlock(
 
     Digest IProposalBody.Vote => Id;
 
-    IProposalBody IProposalBody.Replace(Proposal other) => new LeaderBlock(Certificate, Others, other, isRepeated: false, noVotes);
+    IProposalBody IProposalBody.Replace(Proposal other) =>
+        new LeaderBlock(Certificate, Others, other, isRepeated: false, noVotes);
 
     public override ConsensusMessage ToMessage(VoteSigner signer) => base.ToMessage(signer) with
     {

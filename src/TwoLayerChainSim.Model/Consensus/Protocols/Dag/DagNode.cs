@@ -14,7 +14,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// <param name="commits">Number of commits after which it stops creating blocks. It still answers requests.</param>
 /// <param name="committed">The callback for each committed leader block.</param>
 internal sealed class DagNode(
-    DagRules rules, IReplicaContext context, IReplicaApplication application, int height, int commits, Action<Vertex> committed)
+    DagRules rules, IReplicaContext context, IReplicaApplication application, int height, int commits,
+    Action<Vertex> committed)
     : IConsensusProtocol
 {
     private const int RoundTimer = 0;
@@ -48,7 +49,8 @@ internal sealed class DagNode(
     /// The round timeout. It grows with each stall and with each full rotation of leaders without a commit, but not for
     /// a single missing leader.
     /// </summary>
-    private SimDuration Timeout => _settings.Timeout(_stalls + ((_round - _firstOpenRound) / (_settings.Replicas + Mysticeti.Wave)));
+    private SimDuration Timeout =>
+        _settings.Timeout(_stalls + ((_round - _firstOpenRound) / (_settings.Replicas + Mysticeti.Wave)));
 
     public void Start()
     {
@@ -104,7 +106,8 @@ internal sealed class DagNode(
     /// </summary>
     private bool TryAddBlock(in ConsensusMessage message)
     {
-        if (message.Height != height || DagBlock.Read(message, _settings.Signer) is not { } block || _graph.Holds(block.Id)
+        if (message.Height != height || DagBlock.Read(message, _settings.Signer) is not { } block
+            || _graph.Holds(block.Id)
             || (block is LeaderBlock) != IsLeader(block.Author, block.Round))
         {
             return false;
@@ -123,7 +126,8 @@ internal sealed class DagNode(
     /// <summary>
     /// Returns true if a leader with this ballot skips the previous leader and must prove that a quorum did so too.
     /// </summary>
-    private bool NeedsNoVotes(VoteCertificate ballot) => rules.NeedsNoVotes && ballot.View > 0 && ballot.Value == default;
+    private bool NeedsNoVotes(VoteCertificate ballot) =>
+        rules.NeedsNoVotes && ballot.View > 0 && ballot.Value == default;
 
     private bool IsJustified(LeaderBlock block)
     {

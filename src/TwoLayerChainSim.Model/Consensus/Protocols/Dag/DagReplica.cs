@@ -5,7 +5,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// leader block supplies the value.
 /// </summary>
 internal sealed class DagReplica(
-    ReplicaSettings settings, IReplicaContext context, IReplicaApplication application, Func<ReplicaSettings, DagRules> createRules)
+    ReplicaSettings settings, IReplicaContext context, IReplicaApplication application,
+    Func<ReplicaSettings, DagRules> createRules)
     : IConsensusProtocol
 {
     private readonly DecisionLog _decisions = new(settings, context);

@@ -8,7 +8,9 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// Each replica creates one block per round, and each round has one leader. An echo is a signed acknowledgement of a
 /// block.
 /// </remarks>
-/// <param name="echoes">Number of echoes that a block needs, including its author's; 1 for an uncertified graph.</param>
+/// <param name="echoes">
+/// Number of echoes that a block needs, including its author's; 1 for an uncertified graph.
+/// </param>
 internal abstract class DagRules(ReplicaSettings settings, int echoes)
 {
     public ReplicaSettings Settings { get; } = settings;

@@ -27,7 +27,8 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     public static long Messages(int replicas) => (long)Wave * replicas * (replicas - 1);
 
     /// <summary>Returns true if the previous round's leader is skipped or has enough votes.</summary>
-    public override bool IsSettled(int round) => IsSkipped(round - 1) || FindLeaderWithVotes(Graph.Round(round), round - 1) is not null;
+    public override bool IsSettled(int round) =>
+        IsSkipped(round - 1) || FindLeaderWithVotes(Graph.Round(round), round - 1) is not null;
 
     public override Vertex? NextLeader(int fromRound, int lastRound)
     {
@@ -43,7 +44,8 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     }
 
     public override VoteCertificate CertificateOf(DagBlock leader) =>
-        Graph.Votes(leader.Round + 1, leader.Id).ToCertificate(VotePhase.Commit, leader.Certificate.Height, leader.Round + 1, leader.Id);
+        Graph.Votes(leader.Round + 1, leader.Id)
+            .ToCertificate(VotePhase.Commit, leader.Certificate.Height, leader.Round + 1, leader.Id);
 
     /// <summary>
     /// Applies the indirect rule: returns the round's leader block if the anchor has one of its supporters as an
@@ -60,7 +62,7 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
         {
             _verdicts[round] = null;
         }
-        else if (FindChosenLeader(Graph.Round(round + 2), round + 2, GetSupportedLeader, SupportersNeeded) is { } leader)
+        else if (FindLeaderWithSupport(round) is { } leader)
         {
             _verdicts[round] = leader;
         }
@@ -71,7 +73,8 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     }
 
     /// <summary>Returns the first committed leader from a round on; null if an undecided round precedes it.</summary>
-    private Vertex? FindFirstCommitted(int round) => _verdicts.TryGetValue(round, out var leader) ? leader ?? FindFirstCommitted(round + 1) : null;
+    private Vertex? FindFirstCommitted(int round) =>
+        _verdicts.TryGetValue(round, out var leader) ? leader ?? FindFirstCommitted(round + 1) : null;
 
     private bool IsSkipped(int round) => Graph.Votes(round + 1, default).Count(default) >= Settings.Quorum;
 
@@ -87,16 +90,24 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
         return leader;
     }
 
+    /// <summary>Returns the leader block of a round if it has enough supporters; otherwise null.</summary>
+    private Vertex? FindLeaderWithSupport(int round) =>
+        FindChosenLeader(Graph.Round(round + 2), round + 2, GetSupportedLeader, SupportersNeeded);
+
     /// <summary>
     /// Returns the leader block of a round if enough of the given blocks vote for it; otherwise null.
     /// </summary>
-    private Vertex? FindLeaderWithVotes(IReadOnlyList<Vertex> blocks, int round) => FindChosenLeader(blocks, round + 1, vertex => vertex.Vote, VotesNeeded);
+    private Vertex? FindLeaderWithVotes(IReadOnlyList<Vertex> blocks, int round) =>
+        FindChosenLeader(blocks, round + 1, vertex => vertex.Vote, VotesNeeded);
 
     /// <summary>
     /// Returns the leader block that the blocks of at least <paramref name="needed"/> authors in a round choose; null
     /// if there is none.
     /// </summary>
-    private Vertex? FindChosenLeader(IReadOnlyList<Vertex> blocks, int round, Func<Vertex, Vertex?> choice, int needed) => blocks.Count < needed
-        ? null
-        : blocks.GroupBy(choice).FirstOrDefault(group => group.Key is not null && Graph.Authors(group, round) >= needed)?.Key;
+    private Vertex? FindChosenLeader(
+        IReadOnlyList<Vertex> blocks, int round, Func<Vertex, Vertex?> choice, int needed) =>
+        blocks.Count < needed
+            ? null
+            : blocks.GroupBy(choice)
+                .FirstOrDefault(group => group.Key is not null && Graph.Authors(group, round) >= needed)?.Key;
 }

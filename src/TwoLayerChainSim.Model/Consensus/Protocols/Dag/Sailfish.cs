@@ -20,7 +20,8 @@ internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(setting
     {
         for (var round = fromRound; round < lastRound; round++)
         {
-            if (Graph.Leader(round) is { Block.Id: var id } leader && Graph.Votes(round + 1, id).Count(id) >= Settings.Quorum)
+            if (Graph.Leader(round) is { Block.Id: var id } leader
+                && Graph.Votes(round + 1, id).Count(id) >= Settings.Quorum)
             {
                 return CommittedThrough(leader, fromRound);
             }
@@ -37,7 +38,8 @@ internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(setting
     /// </summary>
     protected virtual Vertex CommittedThrough(Vertex anchor, int fromRound)
     {
-        var earlier = anchor.Past(seen: [], fromRound).FindLast(vertex => vertex != anchor && vertex.Block is LeaderBlock);
+        var earlier =
+            anchor.Past(seen: [], fromRound).FindLast(vertex => vertex != anchor && vertex.Block is LeaderBlock);
         return earlier is null ? anchor : CommittedThrough(earlier, fromRound);
     }
 }
