@@ -6,7 +6,9 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Conformance;
 
-/// <summary>Canaries of single rules: what breaks one is noticed under its name, and the same without the fault is not.</summary>
+/// <summary>
+/// Each rule of the consensus checkers is reported under its name when it is violated, and only then.
+/// </summary>
 public class ConsensusCheckersTests
 {
     private static readonly Digest Value = Digest.Of([1]);
@@ -16,7 +18,7 @@ public class ConsensusCheckersTests
     private readonly ConsensusCheckers _checkers = new(4, 3, replica => replica != 3) { Verifier = Signers[0] };
 
     [Fact]
-    public void A_run_that_is_fine_has_no_violation()
+    public void A_correct_run_has_no_violation()
     {
         Vote(0, 1, 2);
         _checkers.Committed(At(5), 1, Decision());
@@ -74,7 +76,7 @@ public class ConsensusCheckersTests
     }
 
     [Fact]
-    public void A_liar_may_go_back_and_contradict_itself()
+    public void A_byzantine_replica_may_go_back_and_contradict_itself()
     {
         Send(3, MessageKind.Prepare, view: 2);
         Send(3, MessageKind.Prepare, view: 1);
@@ -91,7 +93,7 @@ public class ConsensusCheckersTests
     }
 
     [Fact]
-    public void A_vote_of_a_liar_counts_when_it_signed_it()
+    public void A_signed_vote_of_a_byzantine_replica_counts()
     {
         Vote(0, 1);
         _checkers.Committed(At(5), 0, Decision(0, 1, 3));
@@ -103,7 +105,10 @@ public class ConsensusCheckersTests
     {
         Vote(0, 1, 2);
         var decision = Decision();
-        var forged = decision.Certificate with { Signatures = [.. decision.Certificate.Signatures.Select(signature => signature ^ 1)] };
+        var forged = decision.Certificate with
+        {
+            Signatures = [.. decision.Certificate.Signatures.Select(signature => signature ^ 1)],
+        };
         _checkers.Committed(At(5), 0, decision with { Certificate = forged });
         Noticed("certificate", "it does not verify");
     }
@@ -146,7 +151,8 @@ public class ConsensusCheckersTests
         _checkers.Sent(At(0), 0, new(MessageKind.Prepare, 0, 0, Value, 3) { From = 2 });
         foreach (var voter in voters)
         {
-            _checkers.Sent(At(1), 3, new(MessageKind.Commit, 0, 0, Value, Signers[voter].Sign(Statement)) { From = voter });
+            _checkers.Sent(
+                At(1), 3, new(MessageKind.Commit, 0, 0, Value, Signers[voter].Sign(Statement)) { From = voter });
         }
     }
 

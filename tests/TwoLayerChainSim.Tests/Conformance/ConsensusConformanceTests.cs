@@ -7,11 +7,16 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Tests.Conformance;
 
-/// <summary>What every protocol of the catalogue must keep, checked from outside on many drawn runs.</summary>
+/// <summary>
+/// The properties that every protocol of the catalogue must have, checked by an observer on many random runs.
+/// </summary>
 public class ConsensusConformanceTests
 {
     public static TheoryData<string> Protocols() =>
-        [.. ConsensusCatalog.Entries.Where(protocol => protocol.Committee is not null).Select(protocol => protocol.Name)];
+        [
+            .. ConsensusCatalog.Entries.Where(protocol => protocol.Committee is not null)
+                .Select(protocol => protocol.Name),
+        ];
 
     [Theory]
     [MemberData(nameof(Protocols))]
@@ -20,7 +25,8 @@ public class ConsensusConformanceTests
         var protocol = ConsensusCatalog.FindCommittee(name);
         for (var replicas = 1; replicas <= 16; replicas++)
         {
-            // Links of this seed are of one length; on others a decision may overtake a vote, which is saved then.
+            // With this seed all links have the same delay. Otherwise a decision may overtake a vote, which is then not
+            // sent.
             var (outcome, checkers) = new ConsensusScenario(3, replicas).Judge(protocol);
             NoViolation(checkers, $"n = {replicas}");
             Assert.Equal((ConsensusStatus.Decided, protocol.Messages(replicas)), (outcome.Status, outcome.Messages));
@@ -28,7 +34,8 @@ public class ConsensusConformanceTests
             NoViolation(checkers, $"n = {replicas}, links of several lengths");
 
             // A DAG protocol cannot tell a very late block from a lost one, and asks for it.
-            var repairs = outcome.MessagesByKind[(int)MessageKind.Sync] + outcome.MessagesByKind[(int)MessageKind.Relay];
+            var repairs =
+                outcome.MessagesByKind[(int)MessageKind.Sync] + outcome.MessagesByKind[(int)MessageKind.Relay];
             Assert.InRange(outcome.Messages - repairs, 0, protocol.Messages(replicas));
             Assert.Equal(ConsensusStatus.Decided, outcome.Status);
         }
@@ -45,14 +52,15 @@ public class ConsensusConformanceTests
             {
                 var (outcome, checkers) = scenario.Judge(protocol);
                 NoViolation(checkers, scenario.ToString());
-                Assert.True(outcome.Status == ConsensusStatus.Decided, $"{scenario}: {outcome.Status}, {outcome.Reason}");
+                Assert.True(
+                    outcome.Status == ConsensusStatus.Decided, $"{scenario}: {outcome.Status}, {outcome.Reason}");
                 Assert.Equal(scenario.Heights, outcome.Decisions.Length);
             }));
     }
 
     [Theory]
     [MemberData(nameof(Protocols))]
-    public void With_more_faults_than_tolerated_nothing_wrong_is_decided_by_silence(string name)
+    public void More_silent_replicas_than_tolerated_cause_no_safety_violation(string name)
     {
         var protocol = ConsensusCatalog.FindCommittee(name);
         var checkers = new ConsensusCheckers(4, protocol.Quorum(4), replica => replica > 1);

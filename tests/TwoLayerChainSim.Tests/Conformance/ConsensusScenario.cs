@@ -10,8 +10,9 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Conformance;
 
 /// <summary>
-/// A run drawn from a seed: links with random laws, losses, holds and copies until the network heals, at most the tolerated
-/// number of faulty replicas, and correct replicas that would each propose another value.
+/// A random consensus run derived from a seed. Links have random delay distributions, and lose, hold and duplicate
+/// messages until the network heals. At most the tolerated number of replicas is faulty, and each replica proposes its
+/// own value.
 /// </summary>
 internal sealed record ConsensusScenario(ulong Seed, int Replicas)
 {
@@ -19,7 +20,7 @@ internal sealed record ConsensusScenario(ulong Seed, int Replicas)
 
     public int Faulty { get; init; }
 
-    /// <summary>What faulty replicas may do.</summary>
+    /// <summary>The kind of faults that the faulty replicas may have.</summary>
     public FaultModel FaultModel { get; init; } = FaultModel.Byzantine;
 
     public double Loss { get; init; }
@@ -30,7 +31,7 @@ internal sealed record ConsensusScenario(ulong Seed, int Replicas)
 
     public SimDuration Processing { get; init; }
 
-    /// <summary>The run judged by the checkers; an empty list of violations means agreement, validity, integrity, quorums.</summary>
+    /// <summary>Runs the scenario under the checkers for agreement, validity, integrity and quorums.</summary>
     public (ConsensusOutcome Outcome, ConsensusCheckers Checkers) Judge(CommitteeProtocol protocol)
     {
         var faults = Faults();
@@ -122,13 +123,16 @@ internal sealed record ConsensusScenario(ulong Seed, int Replicas)
             var fate = stream.NextDouble();
             var delay = TestCommittee.Unit * stream.NextInt(20);
             return fate < scenario.Loss ? MessageVerdict.Drop
-                : fate < scenario.Loss + scenario.Disorder ? new(fate * 1000 % 2 < 1 ? MessageFate.Hold : MessageFate.Duplicate, delay)
+                : fate < scenario.Loss + scenario.Disorder
+                    ? new(fate * 1000 % 2 < 1 ? MessageFate.Hold : MessageFate.Duplicate, delay)
                 : MessageVerdict.Pass;
         }
     }
 }
 
-/// <summary>Proposes a value of its own and accepts everybody's, so that disagreement would show.</summary>
+/// <summary>
+/// An application that proposes its own value and accepts every replica's, so that disagreement is visible.
+/// </summary>
 internal sealed class OwnValue(int replica) : IReplicaApplication
 {
     public Proposal Propose(int height) => new(Digest.Of([(byte)replica, (byte)height]), 8000);

@@ -6,7 +6,8 @@ using TwoLayerChainSim.Model.Consensus.Protocols;
 namespace TwoLayerChainSim.Tests.Conformance;
 
 /// <summary>
-/// Raft's five properties (Ongaro and Ousterhout 2014, Fig. 3), looked up in the replicas before every event of a run.
+/// An observer that checks Raft's five properties (Ongaro and Ousterhout 2014, Fig. 3) on the replicas' state before
+/// every event.
 /// </summary>
 /// <param name="replicas">The replicas; more may join while the run is set up.</param>
 internal sealed class RaftCheckers(IReadOnlyList<Raft> replicas) : ICommitteeObserver

@@ -8,8 +8,8 @@ using TwoLayerChainSim.Tests.Model.Consensus;
 namespace TwoLayerChainSim.Tests.Conformance;
 
 /// <summary>
-/// Raft's five properties hold on random runs with losses, disorder, changing partitions and crashes, in which leaders come and
-/// go; planted bugs break them.
+/// Raft's five properties hold in random runs with losses, reordering, changing partitions, crashes and leader changes.
+/// Planted bugs violate them.
 /// </summary>
 public class RaftPropertyTests
 {
@@ -19,32 +19,36 @@ public class RaftPropertyTests
         var terms = 0;
         for (var seed = 0UL; seed < 400; seed++)
         {
-            var (violations, outcome) = Run(seed, (settings, context, application) => new Raft(settings, context, application));
+            var (violations, outcome) =
+                Run(seed, (settings, context, application) => new Raft(settings, context, application));
             Assert.True(violations.Count == 0, $"seed {seed}: {string.Join(", ", violations)}");
             Assert.True(outcome.Status == ConsensusStatus.Decided, $"seed {seed}: {outcome.Status} {outcome.Reason}");
             terms += outcome.Decisions.Max(decision => decision.View);
         }
 
-        // The runs are worth something: leaders really change.
+        // Make sure that the runs actually contain leader changes.
         Assert.True(terms > 400, $"{terms} terms");
     }
 
     [Fact]
-    public void Votes_without_a_look_at_the_log_are_found() => Found(
-        "leader completeness", (settings, context, application) => new VotesWithoutLogCheck(settings, context, application));
+    public void Voting_without_the_log_check_is_detected() => Found(
+        "leader completeness",
+        (settings, context, application) => new VotesWithoutLogCheck(settings, context, application));
 
     [Fact]
-    public void Entries_of_old_terms_that_are_counted_are_found()
+    public void Committing_entries_of_old_terms_by_counting_is_detected()
     {
         // The schedule of Fig. 8, on which a correct leader waits for an entry of its own term.
         var found = new HashSet<string>();
         for (var seed = 0UL; seed < 10; seed++)
         {
-            var correct = Run(seed, (settings, context, application) => new Raft(settings, context, application), new Figure8());
+            var correct =
+                Run(seed, (settings, context, application) => new Raft(settings, context, application), new Figure8());
             Assert.Empty(correct.Violations);
             Assert.Equal(ConsensusStatus.Decided, correct.Outcome.Status);
             var planted = Run(
-                seed, (settings, context, application) => new CommitsOldTerms(settings, context, application), new Figure8());
+                seed, (settings, context, application) => new CommitsOldTerms(settings, context, application),
+                new Figure8());
             found.UnionWith(planted.Violations);
         }
 
@@ -56,7 +60,8 @@ public class RaftPropertyTests
     public void A_replica_that_votes_twice_in_a_term_is_found() => Found(
         "election safety", (settings, context, application) => new VotesTwice(settings, context, application));
 
-    private static void Found(string property, Func<ReplicaSettings, IReplicaContext, IReplicaApplication, Raft> planted)
+    private static void Found(
+        string property, Func<ReplicaSettings, IReplicaContext, IReplicaApplication, Raft> planted)
     {
         for (var seed = 0UL; seed < 4000; seed++)
         {
@@ -106,7 +111,10 @@ public class RaftPropertyTests
         return (checkers.Violations, outcome);
     }
 
-    /// <summary>Until it heals: every ten units another partition, and losses and holds within the parts.</summary>
+    /// <summary>
+    /// A network that, until it heals, changes its partition every ten time units and loses and holds messages within
+    /// each part.
+    /// </summary>
     private sealed class Weather(ulong seed, int replicas) : IMessageRule
     {
         private readonly RandomStream _stream = new RandomStreams(seed, 0).Stream("weather");
@@ -130,8 +138,9 @@ public class RaftPropertyTests
     }
 
     /// <summary>
-    /// Replica 0 gets its entry to replica 1 only; replica 4 is elected by 2 and 3 and keeps its entry to itself; replica 0 is
-    /// elected again and gets its entry to 1, 2 and 3, but nobody hears what it decides; 4 is elected again by 2 and 3.
+    /// Replica 0 gets its entry to replica 1 only; replica 4 is elected by 2 and 3 and keeps its entry to itself;
+    /// replica 0 is elected again and gets its entry to 1, 2 and 3, but nobody hears what it decides; 4 is elected
+    /// again by 2 and 3.
     /// </summary>
     private sealed class Figure8 : IMessageRule
     {
@@ -153,26 +162,31 @@ public class RaftPropertyTests
         }
     }
 
-    private sealed class VotesWithoutLogCheck(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
+    private sealed class VotesWithoutLogCheck(
+        ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
         : Raft(settings, context, application)
     {
         protected override bool IsUpToDate(VoteRequest candidate) => true;
     }
 
-    private sealed class CommitsOldTerms(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
+    private sealed class CommitsOldTerms(
+        ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
         : Raft(settings, context, application)
     {
         protected override bool IsCommittable(LogEntry entry) => true;
     }
 
-    /// <summary>Grants every vote that it refused because it had voted before.</summary>
+    /// <summary>
+    /// A faulty replica that grants every vote that it would have denied because it had already voted.
+    /// </summary>
     private sealed class VotesTwice(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
         : Raft(settings, new Generous(context), application)
     {
         private sealed class Generous(IReplicaContext inner) : ReplicaContextDecorator(inner)
         {
             public override void Send(int receiver, in ConsensusMessage message) => base.Send(
-                receiver, message.Kind == MessageKind.VoteReply ? message with { Body = new VoteReply(true) } : message);
+                receiver,
+                message.Kind == MessageKind.VoteReply ? message with { Body = new VoteReply(true) } : message);
         }
     }
 }

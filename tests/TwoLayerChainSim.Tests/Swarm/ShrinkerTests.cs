@@ -6,7 +6,9 @@ using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Swarm;
 
-/// <summary>Small records: how they are made, what is written about them, and those that once failed.</summary>
+/// <summary>
+/// The shrinking of failing scenarios (records), their reproduction files, and the regression records.
+/// </summary>
 public class ShrinkerTests
 {
     private static readonly string Regressions =
@@ -16,7 +18,10 @@ public class ShrinkerTests
         ConsensusCatalog.FindCommittee("pbft") with { Quorum = n => Math.Max(1, 2 * BftQuorum.Faults(n)) };
 
     public static TheoryData<string> RegressionFiles =>
-        [.. Directory.EnumerateFiles(Regressions).Select(file => Path.GetFileName(file)!).Order(StringComparer.Ordinal)];
+        [
+            .. Directory.EnumerateFiles(Regressions).Select(file => Path.GetFileName(file)!)
+                .Order(StringComparer.Ordinal),
+        ];
 
     [Theory]
     [MemberData(nameof(RegressionFiles))]
@@ -56,7 +61,7 @@ public class ShrinkerTests
     }
 
     [Fact]
-    public void A_small_record_is_written_with_its_story()
+    public void A_shrunk_record_is_written_with_its_event_log()
     {
         var options = new SwarmRunOptions { Instead = Hasty };
         var shrunk = new RecordShrinker(_ => options).Shrink(new() { Replicas = 31, Heights = 4 });
@@ -70,7 +75,7 @@ public class ShrinkerTests
     }
 
     [Fact]
-    public void A_long_story_is_cut_in_the_middle_and_keeps_its_decisions()
+    public void A_long_event_log_is_cut_in_the_middle_and_keeps_its_decisions()
     {
         var story = new ShortStory();
         SwarmRunner.Run(new() { Replicas = 7, Heights = 3 }, new() { Story = story });

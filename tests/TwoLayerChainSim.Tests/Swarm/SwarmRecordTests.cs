@@ -4,13 +4,13 @@ using TwoLayerChainSim.Swarm;
 
 namespace TwoLayerChainSim.Tests.Swarm;
 
-/// <summary>Records as files: they come back as they were, and what is wrong with one is said with its place.</summary>
+/// <summary>The file format of scenarios (records): round trips, and errors with their positions.</summary>
 public class SwarmRecordTests
 {
     private static readonly SwarmGenerator Generator = new(SwarmGenerator.AllProtocols);
 
     [Fact]
-    public void Every_drawn_record_comes_back_from_its_file_and_runs_alike()
+    public void Every_generated_record_survives_a_round_trip_and_runs_identically()
     {
         for (var seed = 0UL; seed < 500; seed++)
         {
@@ -23,14 +23,16 @@ public class SwarmRecordTests
     }
 
     [Fact]
-    public void Decisions_come_back_from_a_file()
+    public void Message_decisions_survive_a_round_trip()
     {
-        var record = new SwarmRecord { Decisions = [new(0, 1, 2, MessageFate.Hold, 5), new(3, 2, 0, MessageFate.Drop)] };
-        Assert.Equal<MessageDecision>(record.Decisions, SwarmRecordText.Read(SwarmRecordText.Write(record), "x").Decisions);
+        var record =
+            new SwarmRecord { Decisions = [new(0, 1, 2, MessageFate.Hold, 5), new(3, 2, 0, MessageFate.Drop)] };
+        Assert.Equal<MessageDecision>(
+            record.Decisions, SwarmRecordText.Read(SwarmRecordText.Write(record), "x").Decisions);
     }
 
     [Fact]
-    public void All_errors_of_a_file_are_listed_with_their_places()
+    public void All_errors_of_a_file_are_listed_with_their_positions()
     {
         const string Text = """
             seed: -1
@@ -44,7 +46,10 @@ public class SwarmRecordTests
             """;
         var message = Assert.Throws<InputException>(() => SwarmRecordText.Read(Text, "bad.yaml")).Message;
         Assert.Equal(
-            ["bad.yaml:1:7", "bad.yaml:2:11", "bad.yaml:3:1", "bad.yaml:4:8", "bad.yaml:6:24", "bad.yaml:7:5", "bad.yaml:8:1"],
+            [
+                "bad.yaml:1:7", "bad.yaml:2:11", "bad.yaml:3:1", "bad.yaml:4:8", "bad.yaml:6:24", "bad.yaml:7:5",
+                "bad.yaml:8:1",
+            ],
             message.Split('\n').Select(line => line[..line.IndexOf(": ", StringComparison.Ordinal)]));
     }
 
@@ -59,10 +64,11 @@ public class SwarmRecordTests
     [InlineData("partitions: [{side: 4}]", "replicas that do not exist")]
     [InlineData("partitions: [{stop-us: never, one-way: true, side: 0}]", "must cut both ways")]
     [InlineData("max-delay-us: 1000000000\nslow-factor: 2", "at most 1000000000 us")]
-    public void A_record_that_means_nothing_is_refused(string text, string problem) => Assert.Contains(
-        problem, Assert.Throws<InputException>(() => SwarmRecordText.Read(text, "bad.yaml")).Message, StringComparison.Ordinal);
+    public void An_inconsistent_record_is_rejected(string text, string problem) => Assert.Contains(
+        problem, Assert.Throws<InputException>(() => SwarmRecordText.Read(text, "bad.yaml")).Message,
+        StringComparison.Ordinal);
 
     [Fact]
-    public void Every_drawn_record_keeps_the_rules() => Assert.All(
+    public void Every_generated_record_is_consistent() => Assert.All(
         Enumerable.Range(0, 5000), seed => Assert.Empty(SwarmRecordRules.Problems(Generator.Draw((ulong)seed))));
 }

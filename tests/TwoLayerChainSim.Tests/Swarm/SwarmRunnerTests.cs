@@ -5,7 +5,7 @@ using TwoLayerChainSim.Swarm;
 
 namespace TwoLayerChainSim.Tests.Swarm;
 
-/// <summary>Verdicts and explicit decisions.</summary>
+/// <summary>The verdicts of single scenarios, the liveness deadline, and explicitly listed message faults.</summary>
 public class SwarmRunnerTests
 {
     private static readonly CommitteeProtocol Pbft = ConsensusCatalog.FindCommittee("pbft");
@@ -36,24 +36,33 @@ public class SwarmRunnerTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void A_lone_replica_that_is_down_at_the_beginning_decides_when_it_is_back(bool pause) => Assert.Equal(
+    public void A_single_replica_that_starts_crashed_decides_after_it_recovers(bool pause) => Assert.Equal(
         SwarmVerdict.SafeLive,
-        SwarmRunner.Run(new() { Replicas = 1, Faults = [new(0, CrashedReplica.Entry) { StopUs = 200_000, Pause = pause }] }).Verdict);
+        SwarmRunner.Run(new()
+        {
+            Replicas = 1,
+            Faults = [new(0, CrashedReplica.Entry) { StopUs = 200_000, Pause = pause }],
+        }).Verdict);
 
     [Fact]
     public void A_quorum_of_2f_is_a_violation() => Assert.Contains(
         Enumerable.Range(0, 50),
-        seed => SwarmRunner.Run(new() { Seed = (ulong)seed, Faults = [new(0, TwinReplica.Entry) { Variant = 1 }] }, new()
-        {
-            Instead = Pbft with { Quorum = n => 2 * BftQuorum.Faults(n) },
-        }) is { Verdict: SwarmVerdict.Violation, Signature: "prepared: a correct replica votes to commit what no quorum has prepared" });
+        seed =>
+            SwarmRunner.Run(new() { Seed = (ulong)seed, Faults = [new(0, TwinReplica.Entry) { Variant = 1 }] }, new()
+            {
+                Instead = Pbft with { Quorum = n => 2 * BftQuorum.Faults(n) },
+            }) is { Verdict: SwarmVerdict.Violation,
+                Signature: "prepared: a correct replica votes to commit what no quorum has prepared" });
 
     [Fact]
     public void Timers_that_never_grow_are_not_live()
     {
         // Views that are shorter than the delays need growing timers.
         var record = new SwarmRecord { BaseTimeoutUs = 50_000 };
-        var planted = Pbft with { Create = (settings, context, application) => new Pbft(settings, new Impatient(context), application) };
+        var planted = Pbft with
+        {
+            Create = (settings, context, application) => new Pbft(settings, new Impatient(context), application),
+        };
         Assert.Equal(
             (SwarmVerdict.SafeLive, SwarmVerdict.NotLive),
             (SwarmRunner.Run(record).Verdict, SwarmRunner.Run(record, new() { Instead = planted }).Verdict));
@@ -62,13 +71,16 @@ public class SwarmRunnerTests
     [Fact]
     public void Code_that_throws_is_a_crash()
     {
-        var planted = Pbft with { Create = (settings, context, application) => new Pbft(settings, new Broken(context), application) };
+        var planted = Pbft with
+        {
+            Create = (settings, context, application) => new Pbft(settings, new Broken(context), application),
+        };
         var result = SwarmRunner.Run(new(), new() { Instead = planted });
         Assert.Equal((SwarmVerdict.Crash, "InvalidOperationException: planted"), (result.Verdict, result.Reason));
     }
 
     [Fact]
-    public void Messages_without_end_reach_the_limit()
+    public void An_endless_message_exchange_reaches_the_limit()
     {
         var planted = Pbft with { Create = (settings, context, application) => new Echo(context) };
         var record = new SwarmRecord { MeanDelayUs = 0 };
@@ -86,15 +98,18 @@ public class SwarmRunnerTests
                 context,
                 application),
         };
-        CampaignOptions options = new() { Scenarios = 20, RepeatOneIn = 1, Threads = 1, Instead = planted, Protocols = ["pbft"] };
+        CampaignOptions options =
+            new() { Scenarios = 20, RepeatOneIn = 1, Threads = 1, Instead = planted, Protocols = ["pbft"] };
         var report = new SwarmCampaign(options).Run();
-        Assert.Contains(report.Failures, failure => failure.Result.Signature == "determinism: two runs of one record differ");
+        Assert.Contains(
+            report.Failures, failure => failure.Result.Signature == "determinism: two runs of one record differ");
     }
 
     [Fact]
-    public void A_deadline_is_the_sum_of_the_timers_of_bad_leaders_and_a_good_one()
+    public void The_deadline_covers_the_timeouts_of_the_faulty_leaders_and_one_correct_leader()
     {
-        // Largest timer 40 s, longer than what 20 hops take; f = 1: the running view, two bad leaders, a good one; 3 hops.
+        // Largest timer 40 s, longer than what 20 hops take; f = 1: the running view, two bad leaders, a good one; 3
+        // hops.
         var record = new SwarmRecord { HealUs = 7_000_000 };
         var clock = new LivenessClock(record, faults: 1);
         clock.Watch(new Sink(), 2).SetTimer(0, TwoLayerChainSim.Engine.SimDuration.FromSeconds(40));
@@ -103,7 +118,7 @@ public class SwarmRunnerTests
     }
 
     [Fact]
-    public void Fates_that_were_drawn_give_the_same_run_when_they_are_written_down()
+    public void Listing_the_drawn_message_faults_gives_the_same_run()
     {
         var generator = new SwarmGenerator(["pbft"]);
         for (var seed = 0UL; seed < 200; seed++)
@@ -116,13 +131,13 @@ public class SwarmRunnerTests
     }
 
     [Fact]
-    public void More_liars_than_tolerated_break_safety_and_it_is_noticed()
+    public void More_byzantine_replicas_than_tolerated_cause_a_detected_violation()
     {
         var report = new SwarmCampaign(new() { Scenarios = 4000, Seed = 5, Protocols = ["pbft"] }).Run();
         Assert.True(report.Count(SwarmVerdict.BrokenAsExpected) > 0, "no violation was noticed above the bound");
     }
 
-    /// <summary>Answers every message to all.</summary>
+    /// <summary>A faulty protocol that answers every message with a broadcast.</summary>
     private sealed class Echo(IReplicaContext context) : IConsensusProtocol
     {
         public void Start() => context.Broadcast(new(MessageKind.Request, 0, 0, default));
@@ -159,7 +174,8 @@ public class SwarmRunnerTests
 
     private sealed class Impatient(IReplicaContext inner) : ReplicaContextDecorator(inner)
     {
-        public override void SetTimer(int timer, TwoLayerChainSim.Engine.SimDuration delay) => base.SetTimer(timer, new(50_000_000));
+        public override void SetTimer(int timer, TwoLayerChainSim.Engine.SimDuration delay) =>
+            base.SetTimer(timer, new(50_000_000));
     }
 
     private sealed class Broken(IReplicaContext inner) : ReplicaContextDecorator(inner)

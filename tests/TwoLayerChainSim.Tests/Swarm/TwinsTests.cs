@@ -3,7 +3,10 @@ using TwoLayerChainSim.Swarm.Twins;
 
 namespace TwoLayerChainSim.Tests.Swarm;
 
-/// <summary>The schedules of twins: counted by Burnside's lemma, sampled on every protocol, and able to find a bug.</summary>
+/// <summary>
+/// The Twins schedules: their number matches Burnside's lemma, a sample passes on every protocol, and they find a
+/// planted bug.
+/// </summary>
 public class TwinsTests
 {
     private const int SampleEvery = 500;
@@ -13,10 +16,10 @@ public class TwinsTests
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
-    public void As_many_schedules_as_there_are_classes_of_renamings(int views)
+    public void There_is_one_schedule_per_equivalence_class(int views)
     {
-        // Configurations that a renaming leaves as they are. Names of the correct replicas: none changed, two swapped, a cycle of
-        // three; then the same with the twins swapped.
+        // The numbers of configurations that each kind of renaming leaves unchanged: the correct replicas unchanged,
+        // two swapped, or three rotated; then the same with the twins swapped.
         long[] unchanged = [4 * 16, 2 * 8, 1 * 4, 4 * 8, 2 * 4, 1 * 2];
         long[] renamings = [1, 3, 2, 1, 3, 2];
         var classes = unchanged.Zip(renamings).Sum(pair => pair.Second * Power(pair.First, views)) / 12;
@@ -45,7 +48,8 @@ public class TwinsTests
     public void A_quorum_of_2f_is_found_among_the_schedules()
     {
         var pbft = ConsensusCatalog.FindCommittee("pbft");
-        var report = new TwinsCampaign(pbft with { Quorum = n => 2 * BftQuorum.Faults(n) }, pbft).Run(4, SampleEvery, 2);
+        var report =
+            new TwinsCampaign(pbft with { Quorum = n => 2 * BftQuorum.Faults(n) }, pbft).Run(4, SampleEvery, 2);
         Assert.True(report.Broken > 0, "the planted bug was not found");
     }
 

@@ -2,7 +2,9 @@ using TwoLayerChainSim.Model.Consensus.Protocols;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>Decides a block by two certificates in a row (chained HotStuff).</summary>
+/// <summary>
+/// Planted bug: decides a block after two consecutive certificates instead of three (chained HotStuff).
+/// </summary>
 internal sealed class DecidesByTwo(BugParts parts) : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
 {
     protected override CertifiedBlock? DecidedBy(CertifiedBlock certified) =>
@@ -15,20 +17,25 @@ internal sealed class LocksTooDeep(BugParts parts) : ChainedHotStuff(parts.Setti
     protected override ChainBlock? LockedBy(CertifiedBlock certified) => certified.Block.Parent?.Block.Parent?.Block;
 }
 
-/// <summary>Votes for a block wherever it branches off (chained HotStuff).</summary>
-internal sealed class VotesBelowItsLock(BugParts parts) : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
+/// <summary>Votes for a block even if it forks below the locked block (chained HotStuff).</summary>
+internal sealed class VotesBelowItsLock(BugParts parts)
+    : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
 {
     protected override bool IsSafe(ChainBlock block, ChainBlock? locked) => true;
 }
 
 /// <summary>Votes for blocks of a view in any order (chained HotStuff).</summary>
-internal sealed class VotesInAnyOrder(BugParts parts) : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
+internal sealed class VotesInAnyOrder(BugParts parts)
+    : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
 {
     protected override bool IsAboveVote(ChainBlock block, ChainBlock? voted) => block != voted;
 }
 
-/// <summary>Mutant code of a liar: begins a view on a block far below the highest one (chained HotStuff).</summary>
-internal sealed class ExtendsAnOlderBlock(BugParts parts) : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
+/// <summary>
+/// A Byzantine leader that starts a view on a block far below the highest certified one (chained HotStuff).
+/// </summary>
+internal sealed class ExtendsAnOlderBlock(BugParts parts)
+    : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
 {
     private const ulong DepthMax = 3;
 

@@ -3,8 +3,8 @@ using TwoLayerChainSim.Swarm;
 namespace TwoLayerChainSim.Tests.Zoo;
 
 /// <summary>
-/// Directed scenarios of three replicas and one decision. In every window of time another one of them is cut off, the
-/// last one for long, so that leaders come, store an entry that nobody else has, and come back.
+/// Directed scenarios with three replicas and one decision. Each time window isolates another replica, and the last
+/// window is long. Leaders thus store an entry that no other replica has, and are elected again later.
 /// </summary>
 internal static class ChangingMinorities
 {
@@ -13,8 +13,8 @@ internal static class ChangingMinorities
     private const long Hop = 100_000;
     private const long Timeout = 2 * Hop;
 
-    /// <summary>Such a scenario.</summary>
-    /// <param name="record">Gives seed and protocol.</param>
+    /// <summary>Generates one scenario.</summary>
+    /// <param name="record">The record that supplies the seed and the protocol.</param>
     public static SwarmRecord In(SwarmRecord record)
     {
         var draws = new SwarmDraws(new(record.Seed));

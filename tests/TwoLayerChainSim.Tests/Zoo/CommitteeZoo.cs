@@ -10,16 +10,19 @@ using TwoLayerChainSim.Tests.Model.Consensus;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>Bugs planted around a committee: in what it decides about, in its links, in the engine.</summary>
+/// <summary>Bugs planted in the surroundings of a committee: its application, its links and the engine.</summary>
 internal static class CommitteeZoo
 {
     public static IReadOnlyList<ModelBug> Bugs { get; } =
     [
-        new("the aggregate is not recomputed before voting", "application of a committee of MEC nodes, one of which malfunctions",
+        new("the aggregate is not recomputed before voting",
+            "application of a committee of MEC nodes, one of which malfunctions",
             "validity: the value is unacceptable", Aggregate),
-        new("a message is lost without being counted", "links of a committee", "conservation: messages vanish or appear", Conservation),
+        new("a message is lost without being counted", "links of a committee",
+            "conservation: messages vanish or appear", Conservation),
         new("events run out of order", "clock of the observer", "time: the clock goes back", Time),
-        new("state survives from one run to the next", "timers of pbft", "determinism: two runs of one record differ", Determinism),
+        new("state survives from one run to the next", "timers of pbft", "determinism: two runs of one record differ",
+            Determinism),
     ];
 
     /// <summary>A malfunctioning MEC node leads and proposes its wrong aggregate.</summary>
@@ -27,18 +30,23 @@ internal static class CommitteeZoo
     {
         var (right, wrong) = (Block(1), Block(2));
         var honest = new AgreedProposal(right);
-        var checkers = new ConsensusCheckers(4, 3, replica => replica != 0) { IsAcceptable = proposal => honest.IsValid(0, proposal) };
+        var checkers = new ConsensusCheckers(4, 3, replica => replica != 0)
+        {
+            IsAcceptable = proposal => honest.IsValid(0, proposal),
+        };
         _ = new TestCommittee(4)
         {
             Observer = checkers,
             FaultOf = replica => replica == 0 ? new MalfunctioningReplica() : null,
-            ApplicationOf = replica => replica == 0 ? new AgreedProposal(wrong) : isPlanted ? new AcceptsAnything(honest) : honest,
+            ApplicationOf =
+                replica => replica == 0 ? new AgreedProposal(wrong) : isPlanted ? new AcceptsAnything(honest) : honest,
         }.Decide();
         return First(checkers);
     }
 
     private static Proposal Block(byte model) => TwoLayerChainSim.Model.Ledger.Block.Propose(
-        "gmuc-shard-0", null, 0, SimTime.Zero, [new(TransactionKind.Aggregate, 0, 256, Digest.Of([model]))]).ToProposal(1000);
+        "gmuc-shard-0", null, 0, SimTime.Zero,
+        [new(TransactionKind.Aggregate, 0, 256, Digest.Of([model]))]).ToProposal(1000);
 
     private static string? Conservation(bool isPlanted)
     {

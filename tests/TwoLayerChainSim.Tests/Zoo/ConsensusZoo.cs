@@ -14,12 +14,13 @@ internal static class ConsensusZoo
     private const string TwoLeaders = "prepared: correct replicas follow two leaders in one view";
     private const string Promise = "promise: a correct replica votes for two values in one view";
 
-    /// <summary>All of them, in the order of the table.</summary>
+    /// <summary>All planted bugs, in the order of the table in Golden/zoo.md.</summary>
     public static IReadOnlyList<PlantedBug> Bugs { get; } =
     [
         new("a quorum of 2f", "quorum function of", Unprepared)
         {
-            Plant = _ => ConsensusCatalog.FindCommittee("pbft") with { Quorum = n => Math.Max(1, 2 * BftQuorum.Faults(n)) },
+            Plant =
+                _ => ConsensusCatalog.FindCommittee("pbft") with { Quorum = n => Math.Max(1, 2 * BftQuorum.Faults(n)) },
         },
         PlantedBug.Behind("commit votes for any digest are counted", FewVotes, parts => new CountsAnyDigest(parts)),
         PlantedBug.Behind("votes are counted by message, not by sender", FewVotes, parts => new CountsMessages(parts)),
@@ -29,7 +30,8 @@ internal static class ConsensusZoo
         PlantedBug.Behind("a replica votes for two values in one view", Promise, parts => new VotesForAll(parts)),
         PlantedBug.Behind("a proposal of a wrong leader is accepted", TwoLeaders, parts => new FollowsAnyLeader(parts)),
         PlantedBug.Inside("the leader drops the prepared value", Agreement, parts => new DropsPreparedValue(parts)),
-        PlantedBug.Inside("the value of the lowest prepared view is kept", Agreement, parts => new KeepsOldestPrepared(parts)) with
+        PlantedBug.Inside(
+            "the value of the lowest prepared view is kept", Agreement, parts => new KeepsOldestPrepared(parts)) with
         {
             Direct = record => LoneDecisions.In(record, windows: 2),
             Budget = 20_000,
@@ -38,7 +40,8 @@ internal static class ConsensusZoo
         PlantedBug.Inside("NEW-VIEW is not verified", Agreement, parts => new TrustsNewView(parts)) with
         {
             Direct = record => LoneDecisions.In(
-                record, windows: 1, new ReplicaTrouble(1, MutantReplica.Entry) { Variant = 4 + (int)(record.Seed % 4) }),
+                record, windows: 1,
+                new ReplicaTrouble(1, MutantReplica.Entry) { Variant = 4 + (int)(record.Seed % 4) }),
         },
         PlantedBug.Inside("the lock is ignored (safeNode)", Agreement, parts => new IgnoresLock(parts)) with
         {
@@ -46,12 +49,14 @@ internal static class ConsensusZoo
             Direct = record => LoneDecisions.In(record, windows: 1, new ReplicaTrouble(1, LateReplica.Entry)),
             Liar = parts => new ProposesFreely(parts),
         },
-        PlantedBug.Behind("certificates of another view are accepted", FewVotes, parts => new FollowsAnyCertificate(parts)) with
+        PlantedBug.Behind(
+            "certificates of another view are accepted", FewVotes, parts => new FollowsAnyCertificate(parts)) with
         {
             Protocol = "hotstuff",
         },
         PlantedBug.Behind("the timer is not doubled", "NotLive", parts => new NeverWaitsLonger(parts)),
-        PlantedBug.Behind("amnesia after a crash", "progress: a correct replica goes back", parts => new ForgetsAtRestart(parts)) with
+        PlantedBug.Behind(
+            "amnesia after a crash", "progress: a correct replica goes back", parts => new ForgetsAtRestart(parts)) with
         {
             Direct = record => record with { Heights = 1 },
         },
@@ -59,14 +64,17 @@ internal static class ConsensusZoo
         {
             Plant = _ => ConsensusCatalog.FindCommittee("pbft") is var pbft ? pbft with
             {
-                Create = (settings, context, application) => pbft.Create(settings, context, new AcceptsAnything(application)),
+                Create = (settings, context, application) =>
+                    pbft.Create(settings, context, new AcceptsAnything(application)),
             } : null!,
         },
         PlantedBug.Inside("a told decision is not verified", FewSigners, parts => new TrustsDecisions(parts)),
-        PlantedBug.Behind("a height is decided twice", "integrity: a height is decided twice", parts => new DecidesTwice(parts)),
+        PlantedBug.Behind(
+            "a height is decided twice", "integrity: a height is decided twice", parts => new DecidesTwice(parts)),
         PlantedBug.Behind("a height is skipped", "integrity: a height is skipped", parts => new SkipsHeights(parts)),
         PlantedBug.Behind("the latest proposal is decided", Agreement, parts => new DecidesLatestProposal(parts)),
-        PlantedBug.Behind("a value is invented", "validity: nobody proposed the value", parts => new InventsValues(parts)),
+        PlantedBug.Behind(
+            "a value is invented", "validity: nobody proposed the value", parts => new InventsValues(parts)),
         PlantedBug.Behind("decisions are told to nobody", "NotLive", parts => new KeepsDecisions(parts)),
     ];
 }

@@ -6,20 +6,23 @@ namespace TwoLayerChainSim.Tests.Zoo;
 /// <summary>The bugs planted in the DAG protocols.</summary>
 internal static class DagZoo
 {
-    /// <summary>Those that the swarm finds.</summary>
+    /// <summary>The bugs that the fault-injection campaign finds.</summary>
     public static IReadOnlyList<PlantedBug> Bugs { get; } =
     [
         InSwarm("mysticeti", "f+1 votes and supporters commit", settings => new CountsTooFew(settings)),
         InSwarm("sailfish", "f+1 echoes certify a block", settings => new Sailfish(settings, settings.Faults + 1)),
     ];
 
-    /// <summary>Those that need a shape of the graph which drawn faults hardly ever produce.</summary>
+    /// <summary>The bugs that need a graph shape which random faults rarely produce.</summary>
     public static IReadOnlyList<ModelBug> InCommitRules { get; } =
     [
         InMysticeti("f+1 supporters of a quorum's votes commit", settings => new NeedsFewSupporters(settings)),
         InMysticeti("a leader is never committed indirectly", settings => new SkipsTheUndecided(settings)),
-        new("earlier leaders are never committed indirectly", "commit rule of sailfish", DrawnGraphs.Disagreement, hasBug =>
-            DrawnGraphs.Check(settings => hasBug ? new IgnoresEarlierLeaders(settings) : new Sailfish(settings, 1), isCertified: true)),
+        new("earlier leaders are never committed indirectly", "commit rule of sailfish", DrawnGraphs.Disagreement,
+            hasBug =>
+                DrawnGraphs.Check(settings => hasBug
+                    ? new IgnoresEarlierLeaders(settings)
+                    : new Sailfish(settings, 1), isCertified: true)),
     ];
 
     private static PlantedBug InSwarm(string protocol, string name, Func<ReplicaSettings, DagRules> rules) =>

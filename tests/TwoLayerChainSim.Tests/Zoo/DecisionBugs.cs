@@ -5,14 +5,14 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>Believes a decision that another replica tells, without looking at the certificate.</summary>
+/// <summary>Planted bug: accepts another replica's decision without verifying its certificate.</summary>
 internal sealed class TrustsDecisions(BugParts parts) : Pbft(parts.Settings, parts.Context, parts.Application)
 {
     protected override Decision? Proved(in ConsensusMessage message) =>
         message.Body is Decision decision && decision.Height == Height ? decision : null;
 }
 
-/// <summary>Announces a decision again when another replica tells it late.</summary>
+/// <summary>Announces a decision again when a late decision message arrives.</summary>
 internal sealed class DecidesTwice(BugParts parts) : PlantedReplica(parts)
 {
     private int _height;
@@ -34,7 +34,7 @@ internal sealed class DecidesTwice(BugParts parts) : PlantedReplica(parts)
     }
 }
 
-/// <summary>Announces a decision that it is told although it has not decided the height before.</summary>
+/// <summary>Announces a received decision before the previous height is decided.</summary>
 internal sealed class SkipsHeights(BugParts parts) : PlantedReplica(parts)
 {
     private int _height;
@@ -67,7 +67,8 @@ internal sealed class DecidesLatestProposal(BugParts parts) : PlantedReplica(par
         Inner.Receive(message);
     }
 
-    public override void Commit(Decision decision) => base.Commit(decision with { Proposal = _latest ?? decision.Proposal });
+    public override void Commit(Decision decision) =>
+        base.Commit(decision with { Proposal = _latest ?? decision.Proposal });
 }
 
 /// <summary>Announces a value that nobody proposed.</summary>
@@ -77,7 +78,7 @@ internal sealed class InventsValues(BugParts parts) : PlantedReplica(parts)
         base.Commit(decision with { Proposal = decision.Proposal with { Value = Digest.Of([7, 7, 7]) } });
 }
 
-/// <summary>Tells nobody what was decided.</summary>
+/// <summary>Never sends its decisions to other replicas.</summary>
 internal sealed class KeepsDecisions(BugParts parts) : PlantedReplica(parts)
 {
     public override void Send(int receiver, in ConsensusMessage message)
@@ -89,7 +90,7 @@ internal sealed class KeepsDecisions(BugParts parts) : PlantedReplica(parts)
     }
 }
 
-/// <summary>Remembers across runs how many there were, and proposes accordingly.</summary>
+/// <summary>Makes its proposals depend on the number of earlier runs, which breaks determinism.</summary>
 internal sealed class RemembersOtherRuns(BugParts parts) : PlantedReplica(parts)
 {
     private static int _runs;

@@ -6,8 +6,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Tests.Zoo;
 
 /// <summary>
-/// Draws graphs of four authors and shows each to two replicas: one sees every block, the other only the past of the last round.
-/// Both must put the same blocks in the same order.
+/// A test of DAG commit rules on random graphs with four authors. One replica sees every block, another only the
+/// ancestors of the last round; both must commit the same blocks in the same order.
 /// </summary>
 internal static class DrawnGraphs
 {
@@ -15,11 +15,12 @@ internal static class DrawnGraphs
 
     private const int Graphs = 1500, Rounds = 9, UnrulyRounds = 5;
     private static readonly VoteSigner[] Signers = VoteSigner.ForCommittee(new KeyRing(1), [0, 1, 2, 3]);
-    private static readonly ReplicaSettings Settings = new() { Index = 0, Replicas = 4, Quorum = 3, Faults = 1, Signer = Signers[0] };
+    private static readonly ReplicaSettings Settings =
+        new() { Index = 0, Replicas = 4, Quorum = 3, Faults = 1, Signer = Signers[0] };
 
-    /// <summary>What is wrong with a commit rule; null for nothing.</summary>
-    /// <param name="rules">Makes the rule, with a graph that asks for no echoes.</param>
-    /// <param name="isCertified">True if nobody can equivocate and every leader must vote.</param>
+    /// <summary>Returns the first violation by a commit rule, or null.</summary>
+    /// <param name="rules">Creates the rule, with a graph that requires no echoes.</param>
+    /// <param name="isCertified">True if no author can equivocate and every leader must vote.</param>
     public static string? Check(Func<ReplicaSettings, DagRules> rules, bool isCertified)
     {
         var compared = 0;
@@ -63,15 +64,18 @@ internal static class DrawnGraphs
         int[] authors = isCertified ? [0, 1, 2, 3] : [0, 1, 2, 3, draws.NextInt(4)];
         for (var round = 0; round < Rounds; round++)
         {
-            var (before, slow, isSlowForAll) = (blocks.FindAll(block => block.Round == round - 1), draws.NextInt(4), draws.NextInt(2) == 0);
+            var (before, slow, isSlowForAll) =
+                (blocks.FindAll(block => block.Round == round - 1), draws.NextInt(4), draws.NextInt(2) == 0);
             foreach (var (copy, author) in authors.Index())
             {
                 var missed = round >= UnrulyRounds ? -1 : isSlowForAll ? slow : draws.NextInt(4);
                 var leads = author == round % 4;
-                var parents = before.Where(block => block.Author != missed || (isCertified && leads && block is LeaderBlock))
-                    .GroupBy(block => block.Author)
-                    .Select(own => own.ElementAt(round >= UnrulyRounds || isSlowForAll ? 0 : draws.NextInt(own.Count())))
-                    .ToLookup(block => block is LeaderBlock, block => block.Id);
+                var parents =
+                    before.Where(block => block.Author != missed || (isCertified && leads && block is LeaderBlock))
+                        .GroupBy(block => block.Author)
+                        .Select(own =>
+                            own.ElementAt(round >= UnrulyRounds || isSlowForAll ? 0 : draws.NextInt(own.Count())))
+                        .ToLookup(block => block is LeaderBlock, block => block.Id);
                 var ballot = DagBlock.Ballot(Signers[author], 0, round, parents[true].FirstOrDefault());
                 var value = Digest.Of([(byte)copy]);
                 blocks.Add(leads

@@ -5,14 +5,15 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>A replica without a vote that believes what it is told, without looking at the certificate.</summary>
+/// <summary>Planted bug: a non-voting replica accepts a decision without verifying its certificate.</summary>
 internal sealed class TrustsTheCommittee(BugParts parts)
     : DecisionFollower(parts.Settings.ForCommittee(ReducedBft.CommitteeSize(parts.Settings.Replicas)), parts.Context)
 {
     private int _height;
 
     public static IConsensusProtocol In(BugParts parts) =>
-        parts.Settings.ForCommittee(ReducedBft.CommitteeSize(parts.Settings.Replicas)).Leaders.Contains(parts.Settings.Index)
+        parts.Settings.ForCommittee(ReducedBft.CommitteeSize(parts.Settings.Replicas)).Leaders
+            .Contains(parts.Settings.Index)
             ? parts.BuildWith(parts.Context)
             : new TrustsTheCommittee(parts);
 
@@ -28,8 +29,9 @@ internal sealed class TrustsTheCommittee(BugParts parts)
     }
 }
 
-/// <summary>Takes the order of any instance that is the first for the decision (redundant BFT).</summary>
-internal sealed class TakesTheFirstInstance(BugParts parts) : RedundantBft(parts.Settings, parts.Context, parts.Application)
+/// <summary>Decides the ordering of the fastest instance instead of the master's (redundant BFT).</summary>
+internal sealed class TakesTheFirstInstance(BugParts parts)
+    : RedundantBft(parts.Settings, parts.Context, parts.Application)
 {
     private int _height;
 
@@ -45,16 +47,18 @@ internal sealed class TakesTheFirstInstance(BugParts parts) : RedundantBft(parts
 internal sealed class MixesInstances(BugParts parts) : PlantedReplica(parts)
 {
     public override void Receive(in ConsensusMessage message) => Inner.Receive(
-        IsPlainVote(message) && message.Instance != 0 ? Repaired(message, message.From) with { Instance = 0 } : message);
+        IsPlainVote(message) && message.Instance != 0
+            ? Repaired(message, message.From) with { Instance = 0 }
+            : message);
 }
 
-/// <summary>A later round proposes what its leader likes, and the others expect nothing else (IBFT).</summary>
+/// <summary>Ignores the prepared value in a later round, both as leader and as backup (IBFT).</summary>
 internal sealed class DropsPreparedInRounds(BugParts parts) : Ibft(parts.Settings, parts.Context, parts.Application)
 {
     protected override PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) => null;
 }
 
-/// <summary>Takes the view of the decision into the state of a checkpoint, although it may differ from replica to replica.</summary>
+/// <summary>Includes the decision's view in the checkpoint digest, although it may differ between replicas.</summary>
 internal sealed class TellsTheViewInCheckpoints(BugParts parts) : PlantedReplica(parts)
 {
     public override void Broadcast(in ConsensusMessage message)
@@ -74,7 +78,7 @@ internal sealed class TellsTheViewInCheckpoints(BugParts parts) : PlantedReplica
     }
 }
 
-/// <summary>Forgets the decisions up to its own checkpoint, before a quorum has made that stable.</summary>
+/// <summary>Discards the decisions up to its own checkpoint before a quorum has made it stable.</summary>
 internal sealed class ForgetsAtItsCheckpoint(BugParts parts) : PlantedReplica(parts)
 {
     private int _checkpoint = -1;

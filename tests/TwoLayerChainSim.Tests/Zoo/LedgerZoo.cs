@@ -5,7 +5,9 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>Bugs planted where blocks are made, relayed and verified, and where reputations are booked.</summary>
+/// <summary>
+/// Bugs planted in the creation, relaying and verification of blocks, and in the recording of reputations.
+/// </summary>
 internal static class LedgerZoo
 {
     private const string Chain = "lmuc-0";
@@ -16,7 +18,8 @@ internal static class LedgerZoo
 
     public static IReadOnlyList<ModelBug> Bugs { get; } =
     [
-        new("the Merkle path is not checked", "verifier of Merkle proofs", "a proof holds for its own entry only", MerklePath),
+        new("the Merkle path is not checked", "verifier of Merkle proofs", "a proof holds for its own entry only",
+            MerklePath),
         new("an entry is changed after the Merkle root was made", "writer of blocks",
             "CommitAudit: the Merkle proof of entry 0 does not lead to the root", ChangedEntry),
         new("an update is counted twice", "writer of blocks",
@@ -28,13 +31,15 @@ internal static class LedgerZoo
             "CommitAudit: 2 signers and 2 signatures for a quorum of 3",
             isPlanted => Audit(Entries(), isPlanted ? Four.Quorum - 1 : Four.Quorum)),
         new("the link to the block before is not checked", "writer of blocks",
-            "LedgerVerifier: the previous digest does not match the previous block", isPlanted => Verify(isPlanted, signers: 3)),
+            "LedgerVerifier: the previous digest does not match the previous block",
+            isPlanted => Verify(isPlanted, signers: 3)),
         new("the certificate of a block is not checked", "writer of blocks",
             "LedgerVerifier: 2 signers and 2 signatures for a quorum of 3",
             isPlanted => Verify(isUnlinked: false, isPlanted ? 2 : 3)),
         new("a local block is anchored twice", "relay to the global chain",
             "AnchorAudit: block 0 of lmuc-0 is anchored again or out of order", AnchoredTwice),
-        new("the reputation of a refused update is not lowered", "book of reputations", "a refusal lowers the reputation", Reputation),
+        new("the reputation of a refused update is not lowered", "book of reputations",
+            "a refusal lowers the reputation", Reputation),
     ];
 
     private static string? MerklePath(bool isPlanted)
@@ -61,14 +66,17 @@ internal static class LedgerZoo
     {
         var block = Certified(Block.Propose(Chain, null, 0, SimTime.Zero, Entries()), Four.Quorum);
         var changed = block.Transactions.SetItem(0, block.Transactions[0] with { PayloadBits = 7 });
-        return Named("CommitAudit", CommitAudit.Problem(isPlanted ? block with { Transactions = changed } : block, Four, Keys, Relayed));
+        return Named(
+            "CommitAudit",
+            CommitAudit.Problem(isPlanted ? block with { Transactions = changed } : block, Four, Keys, Relayed));
     }
 
     private static string? Audit(ImmutableArray<Transaction> entries, int signers) => Named(
         "CommitAudit",
-        CommitAudit.Problem(Certified(Block.Propose(Chain, null, 0, SimTime.Zero, entries), signers), Four, Keys, Relayed));
+        CommitAudit.Problem(
+            Certified(Block.Propose(Chain, null, 0, SimTime.Zero, entries), signers), Four, Keys, Relayed));
 
-    /// <summary>Writes two blocks as bytes, as a writer would that does not look at the block before or at certificates.</summary>
+    /// <summary>Encodes two blocks without checking their link or their certificates.</summary>
     private static string? Verify(bool isUnlinked, int signers)
     {
         var first = Certified(Block.Propose(Chain, null, 0, SimTime.Zero, Entries()), Four.Quorum);

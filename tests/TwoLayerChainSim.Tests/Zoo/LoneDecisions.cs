@@ -3,9 +3,9 @@ using TwoLayerChainSim.Swarm;
 namespace TwoLayerChainSim.Tests.Zoo;
 
 /// <summary>
-/// Directed scenarios of four replicas and one decision. In a window of time all messages get lost but those to one replica,
-/// which may prepare or decide alone; for a while nobody hears of it. What is wrong with the values that views hand on shows
-/// only there.
+/// Directed scenarios with four replicas and one decision. During a time window only one replica receives messages, so
+/// it may prepare or decide alone, unnoticed by the others. Bugs in carrying values between views show only in such
+/// runs.
 /// </summary>
 internal static class LoneDecisions
 {
@@ -13,8 +13,8 @@ internal static class LoneDecisions
     private const long Hop = 100_000;
     private const long Timeout = 10 * Hop;
 
-    /// <summary>Such a scenario.</summary>
-    /// <param name="record">Gives seed and protocol.</param>
+    /// <summary>Generates one scenario.</summary>
+    /// <param name="record">The record that supplies the seed and the protocol.</param>
     /// <param name="windows">Number of windows; the second one is in view 1.</param>
     /// <param name="liars">Faulty replicas.</param>
     public static SwarmRecord In(SwarmRecord record, int windows, params ReplicaTrouble[] liars)

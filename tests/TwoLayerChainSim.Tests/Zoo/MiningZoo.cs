@@ -26,7 +26,9 @@ internal static class MiningZoo
             .Select(seed => Problem(seed, isPlanted ? planted : (simulator, miners) => new(simulator, miners)))
             .FirstOrDefault(problem => problem is not null));
 
-    /// <summary>What is wrong with a run in which items come in while miners find blocks, looked at again and again.</summary>
+    /// <summary>
+    /// Checks a run repeatedly while items arrive and miners find blocks. Returns the first violation, or null.
+    /// </summary>
     private static string? Problem(int seed, Func<Simulator, PowMiners, LongestChain> create)
     {
         var streams = new RandomStreams((ulong)seed, 0);

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Incentives.Payments;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>Bugs planted in the books of payments.</summary>
+/// <summary>Bugs planted in the accounting of payments.</summary>
 internal static class PaymentZoo
 {
     private static readonly Account Requestor = new(AccountOwner.Requestor, 0);
@@ -31,10 +31,11 @@ internal static class PaymentZoo
         return ledger;
     }
 
-    /// <summary>Books every payment without asking whether the payer still has the money.</summary>
+    /// <summary>Records every payment without checking the payer's balance.</summary>
     private sealed class TrustingBooks : ITokenBooks
     {
-        public IReadOnlyDictionary<Account, Tokens> Balances => new Dictionary<Account, Tokens> { [First] = Ten, [Second] = Ten };
+        public IReadOnlyDictionary<Account, Tokens> Balances =>
+            new Dictionary<Account, Tokens> { [First] = Ten, [Second] = Ten };
 
         public IReadOnlyList<LedgerEntry> Journal { get; } =
             [new(null, Requestor, Ten), new(Requestor, First, Ten), new(Requestor, Second, Ten)];

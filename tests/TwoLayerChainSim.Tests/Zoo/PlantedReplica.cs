@@ -4,23 +4,19 @@ using TwoLayerChainSim.Swarm;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>What a replica with a bug is built of.</summary>
-/// <param name="Record">The scenario.</param>
-/// <param name="Settings">What it knows from the start.</param>
-/// <param name="Context">What it can do.</param>
-/// <param name="Application">What it decides about.</param>
+/// <summary>The components of a replica with a planted bug.</summary>
+/// <param name="Record">The scenario being run.</param>
 internal sealed record BugParts(
     SwarmRecord Record, ReplicaSettings Settings, IReplicaContext Context, IReplicaApplication Application)
 {
-    /// <summary>The correct replica.</summary>
-    /// <param name="context">What it can do.</param>
+    /// <summary>Builds the correct replica with the given context.</summary>
     public IConsensusProtocol BuildWith(IReplicaContext context) =>
         ConsensusCatalog.FindCommittee(Record.Protocol).Create(Settings, context, Application);
 }
 
 /// <summary>
-/// A correct replica behind a layer that makes it wrong. A check that is left out is planted by repairing the message that
-/// should have failed it: the layer knows all keys, so that what it repairs passes.
+/// A correct replica behind a wrapper that introduces a bug. To simulate a missing check, the wrapper repairs the
+/// messages that would fail it; it has all keys and can sign as any replica.
 /// </summary>
 internal abstract class PlantedReplica : ReplicaContextDecorator, IConsensusProtocol
 {
@@ -31,7 +27,8 @@ internal abstract class PlantedReplica : ReplicaContextDecorator, IConsensusProt
     {
         Settings = parts.Settings;
         Inner = parts.BuildWith(this);
-        _signers = VoteSigner.ForCommittee(new KeyRing(parts.Record.Seed), [.. Enumerable.Range(0, parts.Settings.Replicas)]);
+        _signers =
+            VoteSigner.ForCommittee(new KeyRing(parts.Record.Seed), [.. Enumerable.Range(0, parts.Settings.Replicas)]);
     }
 
     protected ReplicaSettings Settings { get; }
@@ -53,17 +50,18 @@ internal abstract class PlantedReplica : ReplicaContextDecorator, IConsensusProt
         base.Broadcast(message);
     }
 
-    /// <summary>True for votes that travel by themselves.</summary>
-    protected static bool IsPlainVote(in ConsensusMessage message) => message.Kind is MessageKind.Prepare or MessageKind.Commit;
+    /// <summary>Returns true for a message that is a plain vote.</summary>
+    protected static bool IsPlainVote(in ConsensusMessage message) =>
+        message.Kind is MessageKind.Prepare or MessageKind.Commit;
 
-    /// <summary>A vote as if a replica had signed it.</summary>
+    /// <summary>Returns a vote with the given replica's signature.</summary>
     protected ConsensusMessage Repaired(in ConsensusMessage message, int from) => message with
     {
         From = from,
         Signature = Sign(from, message.Kind.Vote()!.Value, message.Height, message.View, message.Value),
     };
 
-    /// <summary>The signature of any replica.</summary>
+    /// <summary>Signs as any replica.</summary>
     protected ulong Sign(int signer, VotePhase phase, int height, int view, in Digest value) =>
         _signers[signer].Sign(VoteSigner.Statement(phase, height, view, value));
 }

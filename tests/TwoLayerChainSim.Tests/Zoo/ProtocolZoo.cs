@@ -12,18 +12,21 @@ internal static class ProtocolZoo
     private const string TwoLeaders = "election: two correct replicas lead one term";
     private const string FewSigners = "certificate: too few signers";
 
-    /// <summary>All of them, in the order of the table.</summary>
+    /// <summary>All planted bugs, in the order of the table in Golden/zoo.md.</summary>
     public static IReadOnlyList<PlantedBug> Bugs { get; } =
     [
         PlantedBug.Behind(
             "a checkpoint depends on the view", "checkpoint: correct replicas tell two states at one height",
             parts => new TellsTheViewInCheckpoints(parts)),
-        PlantedBug.Behind("decisions are forgotten before the checkpoint is stable", "NotLive", parts => new ForgetsAtItsCheckpoint(parts)),
-        PlantedBug.Inside("a later round drops the prepared value", Agreement, parts => new DropsPreparedInRounds(parts)) with
+        PlantedBug.Behind("decisions are forgotten before the checkpoint is stable", "NotLive", parts =>
+            new ForgetsAtItsCheckpoint(parts)),
+        PlantedBug.Inside(
+            "a later round drops the prepared value", Agreement, parts => new DropsPreparedInRounds(parts)) with
         {
             Protocol = "ibft",
         },
-        new("every replica draws proposers of its own", "seed of", "prepared: correct replicas follow two leaders in one view")
+        new("every replica draws proposers of its own", "seed of",
+            "prepared: correct replicas follow two leaders in one view")
         {
             Protocol = "pos",
             Plant = record => ConsensusCatalog.FindCommittee("pos") is var pos ? pos with
@@ -51,14 +54,18 @@ internal static class ProtocolZoo
         new("a quorum of 2f", "quorum function of", Unprepared)
         {
             Protocol = "rbft-redundant",
-            Plant = _ => ConsensusCatalog.FindCommittee("rbft-redundant") with { Quorum = n => Math.Max(1, 2 * BftQuorum.Faults(n)) },
+            Plant = _ => ConsensusCatalog.FindCommittee("rbft-redundant") with
+            {
+                Quorum = n => Math.Max(1, 2 * BftQuorum.Faults(n)),
+            },
         },
         PlantedBug.Inside(
             "the first instance decides, not the master", Agreement, parts => new TakesTheFirstInstance(parts)) with
         {
             Protocol = "rbft-redundant",
         },
-        PlantedBug.Behind("the votes of all instances go to the master", Unprepared, parts => new MixesInstances(parts)) with
+        PlantedBug.Behind(
+            "the votes of all instances go to the master", Unprepared, parts => new MixesInstances(parts)) with
         {
             Protocol = "rbft-redundant",
         },
@@ -66,19 +73,22 @@ internal static class ProtocolZoo
         Chained("the wrong ancestor is locked", Agreement, parts => new LocksTooDeep(parts)),
         Chained("a replica votes below its lock", Agreement, parts => new VotesBelowItsLock(parts)),
         PlantedBug.Inside(
-            "heights of votes need not grow", "progress: a correct replica goes back", parts => new VotesInAnyOrder(parts)) with
+            "heights of votes need not grow", "progress: a correct replica goes back",
+            parts => new VotesInAnyOrder(parts)) with
         {
             Protocol = "hotstuff-chained",
         },
         Raft("a replica votes twice in a term", TwoLeaders, parts => new VotesTwice(parts)),
         Raft("a replica forgets its vote when it crashes", TwoLeaders, parts => new ForgetsItsVote(parts)),
         Raft("a leader with a shorter log is elected", Agreement, parts => new VotesForShortLogs(parts)),
-        Raft("an entry of an earlier term is committed by counting", Agreement, parts => new CommitsOldTerms(parts)) with
+        Raft(
+            "an entry of an earlier term is committed by counting", Agreement, parts => new CommitsOldTerms(parts)) with
         {
             Direct = ChangingMinorities.In,
             Budget = 20_000,
         },
-        PlantedBug.Behind("entries that do not fit are acknowledged", Agreement, parts => new AcknowledgesWhatDoesNotFit(parts)) with
+        PlantedBug.Behind(
+            "entries that do not fit are acknowledged", Agreement, parts => new AcknowledgesWhatDoesNotFit(parts)) with
         {
             Protocol = "raft",
             Direct = ChangingMinorities.In,
@@ -94,7 +104,10 @@ internal static class ProtocolZoo
         },
     ];
 
-    /// <summary>A bug in chained HotStuff that shows only when a liar branches off below what one replica has decided alone.</summary>
+    /// <summary>
+    /// Creates a chained-HotStuff bug that shows only if a Byzantine leader forks below a block that one replica has
+    /// decided alone.
+    /// </summary>
     private static PlantedBug Chained(string name, string signature, Func<BugParts, IConsensusProtocol> create) =>
         PlantedBug.Inside(name, signature, create) with
         {

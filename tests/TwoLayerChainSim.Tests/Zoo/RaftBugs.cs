@@ -11,7 +11,9 @@ internal sealed class VotesTwice(BugParts parts) : Raft(parts.Settings, parts.Co
     protected override bool IsFreeToVoteFor(int candidate) => true;
 }
 
-/// <summary>Crashes in some terms after it has voted, comes back at once, and has not written its vote to disk (Raft).</summary>
+/// <summary>
+/// Crashes in some terms after it has voted, comes back at once, and has not written its vote to disk (Raft).
+/// </summary>
 internal sealed class ForgetsItsVote(BugParts parts) : Raft(parts.Settings, parts.Context, parts.Application)
 {
     private const int OneIn = 3;
@@ -22,7 +24,7 @@ internal sealed class ForgetsItsVote(BugParts parts) : Raft(parts.Settings, part
         base.IsFreeToVoteFor(candidate) || StableHash.Combine(_crashes, (ulong)Term) % OneIn == 0;
 }
 
-/// <summary>Votes for a candidate whatever its log (Raft).</summary>
+/// <summary>Votes for a candidate without checking its log (Raft).</summary>
 internal sealed class VotesForShortLogs(BugParts parts) : Raft(parts.Settings, parts.Context, parts.Application)
 {
     protected override bool IsUpToDate(VoteRequest candidate) => true;
@@ -34,17 +36,18 @@ internal sealed class CommitsOldTerms(BugParts parts) : Raft(parts.Settings, par
     protected override bool IsCommittable(LogEntry entry) => true;
 }
 
-/// <summary>Waits for a leader exactly as long as all others do (Raft).</summary>
+/// <summary>Uses the same election timeout as all other replicas (Raft).</summary>
 internal sealed class WaitsLikeAllOthers(BugParts parts) : PlantedReplica(parts)
 {
     public override void SetTimer(int timer, SimDuration delay)
     {
         var timeouts = delay.Nanoseconds / Settings.BaseTimeout.Nanoseconds;
-        base.SetTimer(timer, timeouts == 0 ? delay : Settings.BaseTimeout * (1L << BitOperations.Log2((ulong)timeouts)));
+        base.SetTimer(
+            timer, timeouts == 0 ? delay : Settings.BaseTimeout * (1L << BitOperations.Log2((ulong)timeouts)));
     }
 }
 
-/// <summary>Says that it has the entries that a leader sends, also when they do not fit its log and it drops them (Raft).</summary>
+/// <summary>Acknowledges entries that it has dropped because they do not match its log (Raft).</summary>
 internal sealed class AcknowledgesWhatDoesNotFit(BugParts parts) : PlantedReplica(parts)
 {
     private ConsensusMessage _entries;
@@ -56,7 +59,9 @@ internal sealed class AcknowledgesWhatDoesNotFit(BugParts parts) : PlantedReplic
     }
 
     public override void Send(int receiver, in ConsensusMessage message) => base.Send(
-        receiver, message.Body is AppendReply { Fits: false } && _entries.Body is AppendEntries body && _entries.View == message.View
+        receiver,
+        message.Body is AppendReply { Fits: false } && _entries.Body is AppendEntries body
+            && _entries.View == message.View
             ? _entries with
             {
                 Kind = MessageKind.AppendReply,

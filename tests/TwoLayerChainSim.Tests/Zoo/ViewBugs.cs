@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Consensus.Protocols;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>A new view proposes what its leader likes, and backups expect nothing else.</summary>
+/// <summary>Planted bug: ignores the prepared value in a new view, both as leader and as backup.</summary>
 internal sealed class DropsPreparedValue(BugParts parts) : Pbft(parts.Settings, parts.Context, parts.Application)
 {
     protected override PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) => null;
@@ -18,7 +18,7 @@ internal sealed class KeepsOldestPrepared(BugParts parts) : Pbft(parts.Settings,
         viewChanges.Select(change => change.Prepared).MinBy(prepared => prepared?.Certificate.View ?? int.MaxValue);
 }
 
-/// <summary>Does not say in a view change what it has prepared.</summary>
+/// <summary>Omits its prepared value from its view changes.</summary>
 internal sealed class HidesPrepared(BugParts parts) : Pbft(parts.Settings, parts.Context, parts.Application)
 {
     protected override void ForgetView()
@@ -28,7 +28,7 @@ internal sealed class HidesPrepared(BugParts parts) : Pbft(parts.Settings, parts
     }
 }
 
-/// <summary>Believes the leader of a new view without looking at the view changes.</summary>
+/// <summary>Accepts a new view without checking its view changes.</summary>
 internal sealed class TrustsNewView(BugParts parts) : Pbft(parts.Settings, parts.Context, parts.Application)
 {
     protected override bool IsJustified(NewView opening, in ConsensusMessage message) =>
@@ -36,7 +36,7 @@ internal sealed class TrustsNewView(BugParts parts) : Pbft(parts.Settings, parts
         && IsSigned(VotePhase.Prepare, message) && Application.IsValid(Height, opening.Proposal);
 }
 
-/// <summary>Votes for what is proposed even when it is locked on something else (HotStuff).</summary>
+/// <summary>Votes for a proposal even if it is locked on another value (HotStuff).</summary>
 internal sealed class IgnoresLock(BugParts parts) : HotStuff(parts.Settings, parts.Context, parts.Application)
 {
     protected override bool IsSafe(JustifiedProposal body) => body.Certificate is { } certificate
@@ -44,13 +44,13 @@ internal sealed class IgnoresLock(BugParts parts) : HotStuff(parts.Settings, par
         : Application.IsValid(Height, body.Proposal);
 }
 
-/// <summary>Mutant code of a liar: proposes in every view what it likes, with no proof (HotStuff).</summary>
+/// <summary>A Byzantine leader that proposes its own value in every view, without a justification (HotStuff).</summary>
 internal sealed class ProposesFreely(BugParts parts) : HotStuff(parts.Settings, parts.Context, parts.Application)
 {
     protected override void OpenView(ImmutableArray<ViewChange> viewChanges) => Propose();
 }
 
-/// <summary>Gives every view the time of the first one.</summary>
+/// <summary>Uses the first view's timeout in every view.</summary>
 internal sealed class NeverWaitsLonger(BugParts parts) : PlantedReplica(parts)
 {
     public override void SetTimer(int timer, SimDuration delay) => base.SetTimer(timer, Settings.BaseTimeout);
@@ -89,7 +89,7 @@ internal sealed class ForgetsAtRestart : PlantedReplica
     }
 }
 
-/// <summary>Votes for whatever is proposed, without asking what it is about.</summary>
+/// <summary>An application that accepts every proposal without validation.</summary>
 internal sealed class AcceptsAnything(IReplicaApplication inner) : IReplicaApplication
 {
     public Proposal Propose(int height) => inner.Propose(height);

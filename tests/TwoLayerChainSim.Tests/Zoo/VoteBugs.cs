@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
-/// <summary>Counts commit votes for other values, signatures and all, as votes for the own one.</summary>
+/// <summary>Planted bug: counts signed commit votes for other values as votes for its own value.</summary>
 internal sealed class CountsAnyDigest : PlantedReplica
 {
     public CountsAnyDigest(BugParts parts)
@@ -15,16 +15,18 @@ internal sealed class CountsAnyDigest : PlantedReplica
     {
         if (!IsPlainVote(message) || IsSigned(message))
         {
-            var isCounted = message.Kind == MessageKind.Commit && message.Height == Last.Height && message.View == Last.View
-                && Last.Kind.Vote() is not null;
+            var isCounted =
+                message.Kind == MessageKind.Commit && message.Height == Last.Height && message.View == Last.View
+                    && Last.Kind.Vote() is not null;
             Inner.Receive(isCounted ? message with { Value = Last.Value } : message);
         }
     }
 
-    private bool IsSigned(in ConsensusMessage message) => Repaired(message, message.From).Signature == message.Signature;
+    private bool IsSigned(in ConsensusMessage message) =>
+        Repaired(message, message.From).Signature == message.Signature;
 }
 
-/// <summary>Takes a repeated vote for the vote of a replica that has not voted yet.</summary>
+/// <summary>Counts a repeated vote as the vote of a replica that has not voted yet.</summary>
 internal sealed class CountsMessages(BugParts parts) : PlantedReplica(parts)
 {
     private readonly HashSet<(int From, MessageKind Kind, int Height, int View)> _seen = [];
@@ -48,7 +50,7 @@ internal sealed class CountsMessages(BugParts parts) : PlantedReplica(parts)
     }
 }
 
-/// <summary>Takes votes of any view for votes of its own.</summary>
+/// <summary>Counts votes of any view as votes of its current view.</summary>
 internal sealed class CountsAnyView(BugParts parts) : PlantedReplica(parts)
 {
     public override void Receive(in ConsensusMessage message) => Inner.Receive(
@@ -57,7 +59,7 @@ internal sealed class CountsAnyView(BugParts parts) : PlantedReplica(parts)
             : message);
 }
 
-/// <summary>Takes the proposal of the leader for a prepared one and votes to commit at once.</summary>
+/// <summary>Treats the leader's proposal as prepared and votes to commit at once.</summary>
 internal sealed class CommitsUnprepared(BugParts parts) : PlantedReplica(parts)
 {
     public override void Start()
@@ -81,7 +83,8 @@ internal sealed class CommitsUnprepared(BugParts parts) : PlantedReplica(parts)
     private void Prepare()
     {
         var accepted = Last;
-        for (var other = 0; other < Settings.Replicas && accepted.Kind.Vote() == VotePhase.Prepare && Last == accepted; other++)
+        for (var other =
+            0; other < Settings.Replicas && accepted.Kind.Vote() == VotePhase.Prepare && Last == accepted; other++)
         {
             var vote = new ConsensusMessage(MessageKind.Prepare, accepted.Height, accepted.View, accepted.Value);
             Inner.Receive(Repaired(vote, other));
@@ -106,14 +109,14 @@ internal sealed class VotesForAll(BugParts parts) : PlantedReplica(parts)
     }
 }
 
-/// <summary>Takes the proposal of any replica for that of the leader.</summary>
+/// <summary>Treats any replica's proposal as the leader's.</summary>
 internal sealed class FollowsAnyLeader(BugParts parts) : PlantedReplica(parts)
 {
     public override void Receive(in ConsensusMessage message) => Inner.Receive(
         message.Kind == MessageKind.PrePrepare ? Repaired(message, Settings.LeaderOf(message.View)) : message);
 }
 
-/// <summary>Takes certificates of any view for certificates of its own (HotStuff).</summary>
+/// <summary>Treats certificates of any view as certificates of its current view (HotStuff).</summary>
 internal sealed class FollowsAnyCertificate(BugParts parts) : PlantedReplica(parts)
 {
     private (int Height, int View) _place;
@@ -145,7 +148,7 @@ internal sealed class FollowsAnyCertificate(BugParts parts) : PlantedReplica(par
     }
 }
 
-/// <summary>Does not look at the signatures of votes.</summary>
+/// <summary>Does not verify the signatures of votes.</summary>
 internal sealed class TrustsVotes(BugParts parts) : Pbft(parts.Settings, parts.Context, parts.Application)
 {
     protected override bool IsSigned(VotePhase phase, in ConsensusMessage message) => true;

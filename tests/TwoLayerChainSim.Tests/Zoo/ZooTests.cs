@@ -8,12 +8,13 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Zoo;
 
 /// <summary>
-/// Every planted bug is found, by the checker that should find it, in runs that are clean without it. What is found by what is
-/// listed in Golden/zoo.md, which UPDATE_GOLDEN=1 writes anew.
+/// Mutation tests of the checkers: every planted bug is found by the expected checker, in runs that pass without the
+/// bug. Golden/zoo.md lists the bugs and their checkers; UPDATE_GOLDEN=1 regenerates it.
 /// </summary>
 public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 {
-    private static readonly IReadOnlyList<PlantedBug> InProtocols = [.. ConsensusZoo.Bugs, .. ProtocolZoo.Bugs, .. DagZoo.Bugs];
+    private static readonly IReadOnlyList<PlantedBug> InProtocols =
+        [.. ConsensusZoo.Bugs, .. ProtocolZoo.Bugs, .. DagZoo.Bugs];
 
     private static readonly IReadOnlyList<ModelBug> Others =
         [.. DagZoo.InCommitRules, .. CommitteeZoo.Bugs, .. MiningZoo.Bugs, .. LedgerZoo.Bugs, .. PaymentZoo.Bugs];
@@ -32,7 +33,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 
     [Theory]
     [MemberData(nameof(ModelBugs))]
-    public void A_bug_outside_of_consensus_is_found_and_its_absence_is_clean(string name)
+    public void A_bug_outside_of_consensus_is_found_and_the_correct_code_passes(string name)
     {
         var bug = Others.Single(candidate => candidate.Name == name);
         Assert.Equal((null, bug.Finding), (bug.Check(false), bug.Check(true)));
@@ -40,7 +41,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 
     [Theory]
     [MemberData(nameof(Bugs))]
-    public void A_failure_by_a_bug_shrinks_to_a_few_decisions_of_few_replicas(string name)
+    public void A_failure_shrinks_to_a_few_faults_and_replicas(string name)
     {
         var bug = InProtocols.Single(candidate => candidate.ToString() == name);
         var shrunk = hunts.Shrunk(bug);
@@ -52,12 +53,13 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 
     [Theory]
     [MemberData(nameof(Bugs))]
-    public void A_small_record_fails_in_the_same_way_when_it_is_read_from_its_file(string name)
+    public void A_shrunk_record_fails_in_the_same_way_when_read_from_its_file(string name)
     {
         var bug = InProtocols.Single(candidate => candidate.ToString() == name);
         var shrunk = hunts.Shrunk(bug);
         var read = SwarmRecordText.Read(ReproFile.Text(shrunk, bug.With(shrunk.Record)), "repro.yaml");
-        Assert.Equal((shrunk.Result.Signature, shrunk.Result.TraceHash), (bug.Run(read).Signature, bug.Run(read).TraceHash));
+        Assert.Equal(
+            (shrunk.Result.Signature, shrunk.Result.TraceHash), (bug.Run(read).Signature, bug.Run(read).TraceHash));
     }
 
     [Fact]
@@ -91,25 +93,30 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
             """.ReplaceLineEndings("\n"));
         foreach (var bug in InProtocols)
         {
-            var needed = hunts.Of(bug) is { } found ? (found.Number + 1).ToString(CultureInfo.InvariantCulture) : "not found";
+            var needed =
+                hunts.Of(bug) is { } found ? (found.Number + 1).ToString(CultureInfo.InvariantCulture) : "not found";
             text.Append(CultureInfo.InvariantCulture, $"| {bug.Name} | {bug.Where} {bug.Protocol} | {bug.Signature} ");
             text.Append(CultureInfo.InvariantCulture, $"| {needed} | {(bug.Direct is null ? "default" : "directed")} ");
-            text.Append(CultureInfo.InvariantCulture, $"| {hunts.Shrunk(bug).Record.Replicas}, {hunts.Shrunk(bug).Decisions} |\n");
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"| {hunts.Shrunk(bug).Record.Replicas}, {hunts.Shrunk(bug).Decisions} |\n");
         }
 
-        text.Append("\nElsewhere no scenario of the swarm is drawn: the named check is asked with the bug and without it.\n\n");
+        text.Append(
+            "\nElsewhere no scenario of the swarm is drawn: the named check is asked with the bug and without it.\n\n");
         text.Append("| bug | planted in | found by |\n|---|---|---|\n");
         text.AppendJoin("", Others.Select(bug => $"| {bug.Name} | {bug.Where} | {bug.Finding} |\n"));
         return text.ToString();
     }
 
-    /// <summary>The hunts, each done once.</summary>
+    /// <summary>The fixture that searches for each bug only once.</summary>
     public sealed class Hunts
     {
         private readonly ConcurrentDictionary<string, (int Number, SwarmRecord Record)?> _found = [];
         private readonly ConcurrentDictionary<string, ShrunkRecord> _shrunk = [];
 
-        internal (int Number, SwarmRecord Record)? Of(PlantedBug bug) => _found.GetOrAdd(bug.ToString(), _ => bug.Hunt());
+        internal (int Number, SwarmRecord Record)? Of(PlantedBug bug) =>
+            _found.GetOrAdd(bug.ToString(), _ => bug.Hunt());
 
         internal ShrunkRecord Shrunk(PlantedBug bug) =>
             _shrunk.GetOrAdd(bug.ToString(), _ => new RecordShrinker(bug.With).Shrink(Of(bug)!.Value.Record));

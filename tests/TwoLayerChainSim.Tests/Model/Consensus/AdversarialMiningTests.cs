@@ -7,7 +7,7 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Miners that keep their blocks to themselves, against closed forms; blocks take no time to spread.</summary>
+/// <summary>Block-withholding miners against closed forms, without propagation delay.</summary>
 public class AdversarialMiningTests
 {
     [Theory]
@@ -15,12 +15,13 @@ public class AdversarialMiningTests
     [InlineData(0.3, 2)]
     [InlineData(0.51, 6)]
     [InlineData(0.7, 6)]
-    public void A_secret_chain_counts_when_it_is_the_first_to_be_long_enough(double share, int confirmations)
+    public void A_private_chain_wins_if_it_is_confirmed_first(double share, int confirmations)
     {
-        // The attacker finds as many blocks as count before the others do.
+        // The probability that the attacker finds the required blocks before the others do.
         var needed = confirmations + 1;
         var expected = Enumerable.Range(0, needed).Sum(
-            others => SpecialFunctions.Binomial(confirmations + others, others) * Math.Pow(share, needed) * Math.Pow(1 - share, others));
+            others => SpecialFunctions.Binomial(confirmations + others, others) * Math.Pow(share, needed) * Math.Pow(
+                1 - share, others));
         TwoStage.Probability("the attacker's block counts", expected, 1000, replication =>
         {
             var simulator = new Simulator();
@@ -39,7 +40,7 @@ public class AdversarialMiningTests
     [InlineData(1.0 / 3, 0)]
     [InlineData(0.25, 0.5)]
     [InlineData(0, 1)]
-    public void At_its_threshold_a_selfish_miner_gets_its_share(double share, double gamma) =>
+    public void At_the_threshold_a_selfish_miners_revenue_equals_its_hash_share(double share, double gamma) =>
         Assert.Equal(share, SelfishMining.Revenue(share, gamma), 1e-12);
 
     [Fact]

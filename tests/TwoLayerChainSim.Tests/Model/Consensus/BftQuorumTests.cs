@@ -9,7 +9,7 @@ public class BftQuorumTests
 
     [Theory]
     [MemberData(nameof(Sizes))]
-    public void The_faults_are_the_most_with_three_times_fewer_than_n(int replicas) =>
+    public void The_fault_bound_is_the_largest_f_with_3f_below_n(int replicas) =>
         Assert.Equal(Enumerable.Range(0, replicas).Last(faults => 3 * faults < replicas), BftQuorum.Faults(replicas));
 
     [Theory]
@@ -19,7 +19,7 @@ public class BftQuorumTests
 
     [Theory]
     [MemberData(nameof(Sizes))]
-    public void One_vote_less_would_not_do(int replicas) =>
+    public void Smaller_quorums_need_not_share_a_correct_replica(int replicas) =>
         Assert.True((2 * (BftQuorum.Size(replicas) - 1)) - replicas < BftQuorum.Faults(replicas) + 1);
 
     [Theory]

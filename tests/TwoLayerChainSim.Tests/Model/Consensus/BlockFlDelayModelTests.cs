@@ -4,7 +4,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Closed forms of BlockFL against independently computed values at relative 1e-6.</summary>
+/// <summary>
+/// The closed forms of BlockFL against independently computed values, with a relative tolerance of 1e-6.
+/// </summary>
 public class BlockFlDelayModelTests
 {
     private static readonly JsonElement Cases = ReferenceData.Load("s1_blockfl.json").At("cases");
@@ -29,7 +31,8 @@ public class BlockFlDelayModelTests
     public void Transfer_times_are_those_of_the_reference(string name)
     {
         var (model, reference) = (ModelOf(name), Cases.At(name));
-        double[] expected = [.. new[] { "rate", "Tup", "Tdn", "Tbp", "Tglobal", "S" }.Select(key => reference.Number(key))];
+        double[] expected =
+            [.. new[] { "rate", "Tup", "Tdn", "Tbp", "Tglobal", "S" }.Select(key => reference.Number(key))];
         AllClose(
             expected,
             [
@@ -64,7 +67,10 @@ public class BlockFlDelayModelTests
     {
         var (model, reference) = (ModelOf(name), Cases.At(name));
         AllClose(
-            [reference.Number("lambda_prop1"), Finite(reference, "lambda_opt_eq4"), Finite(reference, "lambda_opt_eq9_noTbp")],
+            [
+                reference.Number("lambda_prop1"), Finite(reference, "lambda_opt_eq4"),
+                Finite(reference, "lambda_opt_eq9_noTbp"),
+            ],
             [model.AsPublished.OptimalRateHz, model.OptimalRateHz, model.AsPublished.MinimiserOfEpochHz]);
     }
 

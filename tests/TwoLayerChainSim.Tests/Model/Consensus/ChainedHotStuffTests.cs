@@ -6,7 +6,10 @@ using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Chained HotStuff sentence by sentence (Yin et al., PODC 2019, algorithm 3), n = 4, Q = 3, leaders in turns.</summary>
+/// <summary>
+/// The rules of chained HotStuff (Yin et al., PODC 2019, algorithm 3) with 4 replicas, a quorum of 3 and rotating
+/// leaders.
+/// </summary>
 public class ChainedHotStuffTests
 {
     [Fact]
@@ -18,7 +21,7 @@ public class ChainedHotStuffTests
     }
 
     [Fact]
-    public void The_next_leader_extends_the_block_and_shows_its_votes()
+    public void The_next_leader_extends_the_block_and_includes_its_certificate()
     {
         var next = Replica(1);
         var first = Block(next, null);
@@ -27,7 +30,9 @@ public class ChainedHotStuffTests
         Assert.Empty(next.Sent);
         Vote(next, 3, first);
         var block = (ChainBlock)next.Sent[^2].Message.Body!;
-        Assert.Equal((first.Vote, 1, "0 1 3"), (block.Parent!.Block.Vote, block.Height, string.Join(' ', block.Certificate!.Signers)));
+        Assert.Equal(
+            (first.Vote, 1, "0 1 3"),
+            (block.Parent!.Block.Vote, block.Height, string.Join(' ', block.Certificate!.Signers)));
         Assert.Equal((2, MessageKind.Prepare), (next.Sent[^1].Receiver, next.Sent[^1].Message.Kind));
     }
 
@@ -42,21 +47,23 @@ public class ChainedHotStuffTests
         Assert.Empty(backup.Decisions);
         Offer(backup, chain[3]);
         var decision = Assert.Single(backup.Decisions);
-        Assert.Equal((0, Good.Value, chain[0].Vote), (decision.Height, decision.Proposal.Value, decision.Certificate.Value));
+        Assert.Equal(
+            (0, Good.Value, chain[0].Vote), (decision.Height, decision.Proposal.Value, decision.Certificate.Value));
     }
 
     [Fact]
-    public void A_block_decides_all_below_it()
+    public void Deciding_a_block_decides_its_ancestors()
     {
         var backup = Replica(2, heights: 3);
         var chain = Chain(backup, 6);
         Offer(backup, chain[5]);
         Assert.Equal([0, 1, 2], backup.Decisions.Select(decision => decision.Height));
-        Assert.Equal(chain.Take(3).Select(block => block.Vote), backup.Decisions.Select(decision => decision.Certificate.Value));
+        Assert.Equal(
+            chain.Take(3).Select(block => block.Vote), backup.Decisions.Select(decision => decision.Certificate.Value));
     }
 
     [Fact]
-    public void Certificates_with_a_change_of_the_view_among_them_decide_nothing()
+    public void Certificates_that_span_a_view_change_decide_nothing()
     {
         // "direct parents": no view may have failed in between.
         var backup = Replica(3, heights: 2);
@@ -72,7 +79,7 @@ public class ChainedHotStuffTests
     [InlineData("too few")]
     [InlineData("of another block")]
     [InlineData("of another view")]
-    public void A_block_without_a_certificate_of_its_parent_is_answered_by_giving_up_the_view(string votes)
+    public void A_block_without_a_valid_parent_certificate_causes_a_view_change(string votes)
     {
         var backup = Replica(3);
         var first = Block(backup, null);
@@ -87,7 +94,7 @@ public class ChainedHotStuffTests
     }
 
     [Fact]
-    public void No_second_block_of_one_number_gets_a_vote()
+    public void A_second_block_of_the_same_view_and_height_gets_no_vote()
     {
         var backup = Replica(3);
         Offer(backup, Block(backup, null));
@@ -96,7 +103,7 @@ public class ChainedHotStuffTests
     }
 
     [Fact]
-    public void A_locked_replica_does_not_go_back_behind_its_lock()
+    public void A_locked_replica_rejects_a_fork_below_its_lock()
     {
         // The certificate of block 1 locks block 0, that of block 2 locks block 1.
         var backup = Replica(3, heights: 2);
@@ -134,7 +141,7 @@ public class ChainedHotStuffTests
     }
 
     [Fact]
-    public void A_block_of_a_later_view_waits_until_the_replica_gets_there()
+    public void A_block_of_a_later_view_is_deferred_until_that_view()
     {
         var backup = Replica(3);
         Offer(backup, Block(backup, null, view: 1));
@@ -144,7 +151,7 @@ public class ChainedHotStuffTests
     }
 
     [Fact]
-    public void A_replica_that_is_ahead_proves_it_to_one_that_has_given_up()
+    public void A_view_change_from_a_lagging_replica_is_answered_with_the_decision()
     {
         var ahead = Replica(3, heights: 1);
         var behind = Replica(2, heights: 1);
@@ -159,7 +166,7 @@ public class ChainedHotStuffTests
     [Fact]
     public void Timers_count_from_the_view_of_the_last_decision_however_late_it_becomes_known()
     {
-        // Else replicas that learn of it in different views would never wait for one leader at the same time.
+        // Otherwise replicas that learn of it in different views would never wait for the same leader at the same time.
         var backup = Replica(3, heights: 3);
         backup.Expire();
         backup.Expire();
@@ -193,7 +200,7 @@ public class ChainedHotStuffTests
     [Theory]
     [InlineData(4)]
     [InlineData(7)]
-    public void Without_scatter_a_block_takes_seven_hops_and_there_is_one_every_two_hops(int replicas)
+    public void With_constant_delays_a_block_takes_seven_hops_and_one_is_decided_every_two(int replicas)
     {
         // 2(n-1) messages a block, and three empty blocks to decide the last one, without votes for the very last.
         const int heights = 6;
@@ -212,7 +219,8 @@ public class ChainedHotStuffTests
         var committee = new TestCommittee(4) { Law = new NormalDistribution(1, 0) };
         committee = committee with { Options = committee.Options with { Heights = 3 } };
         var outcome = committee.Of("hotstuff-two-chain").Decide();
-        Assert.Equal([5, 7, 9], outcome.Decisions.Select(decision => TestCommittee.InUnits(decision.Last - outcome.Started)));
+        Assert.Equal(
+            [5, 7, 9], outcome.Decisions.Select(decision => TestCommittee.InUnits(decision.Last - outcome.Started)));
     }
 
     [Fact]
@@ -229,18 +237,21 @@ public class ChainedHotStuffTests
     [Fact]
     public void A_silent_leader_of_a_later_block_costs_one_view()
     {
-        // Of four in a row one is silent, so turns alone would never decide.
+        // One of any four consecutive leaders is silent, so rotation alone would never decide.
         var committee = new TestCommittee(4) { FaultOf = i => i == 3 ? new SilentReplica(FaultWindow.Always) : null };
         committee = committee with { Options = committee.Options with { Heights = 3 } };
         Assert.Equal([1, 1, 1], committee.Of("hotstuff-chained").Decide().Decisions.Select(decision => decision.View));
     }
 
-    private static ReplicaProbe Replica(int index, int heights = 1) => new(index, heights: heights, protocol: "hotstuff-chained");
+    private static ReplicaProbe Replica(int index, int heights = 1) =>
+        new(index, heights: heights, protocol: "hotstuff-chained");
 
     private static ChainBlock Block(ReplicaProbe replica, CertifiedBlock? parent, int view = 0)
     {
         var height = parent is null ? 0 : parent.Block.Height + 1;
-        return new(view, parent, height < replica.Settings.Heights ? new HonestApplication().Propose(height) : ChainBlock.Empty);
+        return new(view, parent, height < replica.Settings.Heights
+            ? new HonestApplication().Propose(height)
+            : ChainBlock.Empty);
     }
 
     private static ChainBlock[] Chain(ReplicaProbe replica, int length)

@@ -7,7 +7,10 @@ using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Checkpoints and client replies of PBFT (Castro and Liskov, OSDI 1999, sections 4.1 and 4.3), n = 4, K = 2.</summary>
+/// <summary>
+/// Checkpoints and client replies of PBFT (Castro and Liskov, OSDI 1999, sections 4.1 and 4.3), with 4 replicas and a
+/// checkpoint every 2 heights.
+/// </summary>
 public class CheckpointTests
 {
     [Theory]
@@ -15,7 +18,8 @@ public class CheckpointTests
     [InlineData(2, 0)]
     [InlineData(3, 1)]
     [InlineData(5, 2)]
-    public void Every_second_height_costs_one_more_broadcast_of_all_except_at_the_end(int heights, int checkpoints)
+    public void Each_checkpoint_costs_one_broadcast_per_replica_and_the_last_height_has_none(
+        int heights, int checkpoints)
     {
         var outcome = Committee(heights, interval: 2).Decide();
         Assert.Equal(checkpoints * 4 * 3, outcome.MessagesByKind[(int)MessageKind.Checkpoint]);
@@ -23,7 +27,7 @@ public class CheckpointTests
     }
 
     [Fact]
-    public void Without_an_interval_there_are_none() =>
+    public void An_interval_of_zero_disables_checkpoints() =>
         Assert.Equal(0, Committee(8, interval: 0).Decide().MessagesByKind[(int)MessageKind.Checkpoint]);
 
     [Fact]
@@ -49,7 +53,7 @@ public class CheckpointTests
     }
 
     [Fact]
-    public void One_more_than_f_replicas_that_are_an_interval_ahead_are_asked_for_what_is_missing()
+    public void A_replica_fetches_decisions_from_f_plus_1_replicas_that_are_an_interval_ahead()
     {
         var (probe, checkpoints) = Fresh();
         checkpoints.Receive(Checkpoint(probe, 0, 3, Good.Value), 1, 0);
@@ -62,7 +66,7 @@ public class CheckpointTests
     }
 
     [Fact]
-    public void A_replica_that_is_only_slow_asks_nobody()
+    public void A_replica_less_than_an_interval_behind_fetches_nothing()
     {
         var (probe, checkpoints) = Fresh();
         checkpoints.Receive(Checkpoint(probe, 0, 3, Good.Value), 2, 0);
@@ -84,9 +88,9 @@ public class CheckpointTests
     }
 
     [Fact]
-    public void The_client_waits_for_one_more_than_f_replies_that_agree()
+    public void The_client_waits_for_f_plus_1_matching_replies()
     {
-        // A lie counts as little as no reply.
+        // A false reply has the same effect as no reply.
         var differs = 0;
         for (var replication = 0; replication < 50; replication++)
         {
@@ -117,7 +121,7 @@ public class CheckpointTests
         return (probe, new(probe.Settings with { Heights = 8, CheckpointInterval = 2 }, probe));
     }
 
-    /// <summary>Replica 2 has decided two heights and told its state.</summary>
+    /// <summary>Returns replica 2 after it has decided two heights and broadcast its checkpoint.</summary>
     private static (ReplicaProbe Probe, Checkpoints Checkpoints, Digest State) AtFirstCheckpoint()
     {
         var (probe, checkpoints) = Fresh();

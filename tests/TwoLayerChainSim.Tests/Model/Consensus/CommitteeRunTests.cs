@@ -7,6 +7,7 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
+/// <summary>Whole committee runs: message counts, sizes, decision times and limits.</summary>
 public class CommitteeRunTests
 {
     private static readonly Distribution OneT = new NormalDistribution(1, 0);
@@ -36,11 +37,12 @@ public class CommitteeRunTests
     }
 
     [Fact]
-    public void Without_scatter_every_replica_decides_after_three_hops()
+    public void With_constant_delays_every_replica_decides_after_three_hops()
     {
         // Sigma = 0 gives exactly 3 mu.
         var outcome = (new TestCommittee(7) { Law = OneT }).Decide();
-        Assert.All(outcome.Decisions[0].CommitTimes, time => Assert.Equal(TestCommittee.Unit * 3, time!.Value - outcome.Started));
+        Assert.All(outcome.Decisions[0].CommitTimes, time =>
+            Assert.Equal(TestCommittee.Unit * 3, time!.Value - outcome.Started));
     }
 
     [Fact]
@@ -95,13 +97,16 @@ public class CommitteeRunTests
         var committee = new TestCommittee(4) { Law = OneT };
         var outcome = (committee with { Options = committee.Options with { Heights = 3 } }).Decide();
         Assert.Equal(
-            [3, 6, 9], outcome.Decisions.Select(decision => (decision.Last - SimTime.Zero).Nanoseconds / TestCommittee.Unit.Nanoseconds));
+            [3, 6, 9],
+            outcome.Decisions.Select(
+                decision => (decision.Last - SimTime.Zero).Nanoseconds / TestCommittee.Unit.Nanoseconds));
     }
 
     [Fact]
     public void A_committee_without_a_quorum_stalls_with_a_reason()
     {
-        var outcome = (new TestCommittee(4) { FaultOf = i => i < 2 ? new SilentReplica(FaultWindow.Always) : null }).Decide();
+        var outcome =
+            (new TestCommittee(4) { FaultOf = i => i < 2 ? new SilentReplica(FaultWindow.Always) : null }).Decide();
         Assert.Equal((ConsensusStatus.Stalled, "no decision within 16 views"), (outcome.Status, outcome.Reason));
     }
 
@@ -116,27 +121,38 @@ public class CommitteeRunTests
     [Fact]
     public void A_wrong_proposal_costs_a_view_change_and_is_never_decided()
     {
-        var outcome = (new TestCommittee(4) { Law = OneT, FaultOf = i => i == 0 ? new WrongProposal(FaultWindow.Always) : null }).Decide();
+        var outcome = (new TestCommittee(4)
+        {
+            Law = OneT,
+            FaultOf = i => i == 0 ? new WrongProposal(FaultWindow.Always) : null,
+        }).Decide();
         var honest = new HonestApplication().Propose(0).Value;
         Assert.Equal((1, honest), (outcome.ViewChanges, outcome.Decisions[0].Proposal.Value));
     }
 
     [Fact]
-    public void A_replica_that_judges_wrongly_learns_the_decision_of_the_others()
+    public void A_replica_that_rejects_a_valid_proposal_still_learns_the_decision()
     {
-        var run = (new TestCommittee(4) { Law = OneT, ApplicationOf = i => i == 2 ? new Contrarian() : new HonestApplication() }).Run();
-        Assert.Equal((ConsensusStatus.Decided, 4), (run.Outcome.Status, run.Outcome.Decisions[0].CommitTimes.Count(time => time.HasValue)));
+        var run = (new TestCommittee(4)
+        {
+            Law = OneT,
+            ApplicationOf = i => i == 2 ? new Contrarian() : new HonestApplication(),
+        }).Run();
+        Assert.Equal(
+            (ConsensusStatus.Decided, 4),
+            (run.Outcome.Status, run.Outcome.Decisions[0].CommitTimes.Count(time => time.HasValue)));
     }
 
     [Theory]
     [InlineData(false, 0)]
     [InlineData(true, 3)]
-    public void A_program_that_asks_for_a_decision_as_a_whole_gets_the_simulated_one(bool leaderPrepares, int replies)
+    public void The_obsolete_PbftRound_matches_a_committee_run(bool leaderPrepares, int replies)
     {
         var committee = new TestCommittee(7).Of(leaderPrepares ? "ibft" : "pbft");
         committee = committee with { Options = committee.Options with { HasClient = replies > 0 } };
         var outcome = committee.Decide();
-        var delays = new DelayLawLinks(new(committee.Law, TestCommittee.Unit), new(committee.Seed, 0), [0, 1, 2, 3, 4, 5, 6, 7]);
+        var delays =
+            new DelayLawLinks(new(committee.Law, TestCommittee.Unit), new(committee.Seed, 0), [0, 1, 2, 3, 4, 5, 6, 7]);
 
 #pragma warning disable CS0618 // Obsolete.
         var sample = PbftRound.Sample(new(7, 5, 0, 12_096, 4096, replies, delays), leaderPrepares);
@@ -149,7 +165,7 @@ public class CommitteeRunTests
     }
 
     [Fact]
-    public void An_unknown_protocol_is_refused_with_the_known_ones()
+    public void An_unknown_protocol_is_rejected_with_a_list_of_the_known_ones()
     {
         var error = Assert.Throws<ArgumentException>(() => ConsensusCatalog.Find("pftb"));
         Assert.Contains("known: pbft", error.Message, StringComparison.Ordinal);
@@ -160,7 +176,7 @@ public class CommitteeRunTests
     [InlineData(1000)]
     public void Messages_allocate_nothing(long processingNanoseconds)
     {
-        // What ten more heights allocate (certificates, decisions) is less than the smallest object a message.
+        // Ten more heights allocate certificates and decisions, but less than one minimal object per message.
         var committee = new TestCommittee(31);
         long Allocated(int heights)
         {
@@ -184,7 +200,8 @@ public class CommitteeRunTests
 
     private sealed class Megabit : IMessageDelays
     {
-        public void Fill(int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits, Span<SimDuration> delays) =>
-            delays.Fill(SimDuration.FromSeconds(sizeBits * 1e-6));
+        public void Fill(
+            int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits, Span<SimDuration> delays) =>
+                delays.Fill(SimDuration.FromSeconds(sizeBits * 1e-6));
     }
 }

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>The seam where schemes plug in their links, and the rules that disturb them.</summary>
+/// <summary>The contract of a committee's transport, and the network fault rules applied to it.</summary>
 public class CommitteeTransportTests
 {
     private static readonly KeyedDelays Delays = new(5);
@@ -13,7 +13,7 @@ public class CommitteeTransportTests
     private delegate void Carry(Simulator simulator, in Transmission transmission, int position, SimDuration delay);
 
     [Fact]
-    public void Arrivals_scheduled_by_the_transport_are_as_good_as_delays()
+    public void Arrivals_scheduled_by_the_transport_equal_known_delays()
     {
         var known = Decide((Simulator _, in Transmission transmission, int position, SimDuration delay) =>
             transmission.DeliverAfter(position, delay));
@@ -29,7 +29,7 @@ public class CommitteeTransportTests
     }
 
     [Fact]
-    public void What_a_transport_loses_is_counted_as_dropped()
+    public void A_message_lost_by_the_transport_is_counted_as_dropped()
     {
         var (outcome, checkers) = Decide((Simulator _, in Transmission transmission, int position, SimDuration delay) =>
         {
@@ -46,12 +46,13 @@ public class CommitteeTransportTests
     }
 
     [Fact]
-    public void A_transport_may_not_deliver_before_it_has_taken_over() => Assert.Throws<InvariantException>(() => Decide(
-        (Simulator _, in Transmission transmission, int position, SimDuration delay) =>
-            transmission.ArrivalAt(position).Deliver()));
+    public void A_transport_may_not_deliver_during_the_transmit_call() =>
+        Assert.Throws<InvariantException>(() => Decide(
+            (Simulator _, in Transmission transmission, int position, SimDuration delay) =>
+                transmission.ArrivalAt(position).Deliver()));
 
     [Fact]
-    public void A_message_that_arrives_twice_is_refused() => Assert.Throws<InvariantException>(() => Decide(
+    public void Delivering_a_message_twice_throws() => Assert.Throws<InvariantException>(() => Decide(
         (Simulator _, in Transmission transmission, int position, SimDuration delay) =>
         {
             transmission.DeliverAfter(position, delay);
@@ -75,7 +76,8 @@ public class CommitteeTransportTests
         Assert.Equal(3, checkers.DeliveredCount);
     }
 
-    private static (ConsensusOutcome Outcome, ConsensusCheckers Checkers) Decide(Carry carry, Func<int, bool>? isAwaited = null)
+    private static (ConsensusOutcome Outcome, ConsensusCheckers Checkers) Decide(
+        Carry carry, Func<int, bool>? isAwaited = null)
     {
         var simulator = new Simulator();
         var checkers = new ConsensusCheckers(4, 3, _ => true);
@@ -84,7 +86,8 @@ public class CommitteeTransportTests
         wiring = wiring with
         {
             Transport = new Carrier(simulator, carry),
-            Members = [.. wiring.Members.Select((member, i) => member with { IsAwaited = isAwaited?.Invoke(i) ?? true })],
+            Members =
+                [.. wiring.Members.Select((member, i) => member with { IsAwaited = isAwaited?.Invoke(i) ?? true })],
         };
         var run = CommitteeRun.Start(simulator, committee.Options, wiring);
         simulator.Run();
@@ -97,7 +100,9 @@ public class CommitteeTransportTests
         {
             for (var i = 0; i < transmission.Receivers.Length; i++)
             {
-                carry(simulator, transmission, i, Delays.Delay(transmission.From, transmission.Receivers[i], transmission.Kind));
+                carry(
+                    simulator, transmission, i,
+                    Delays.Delay(transmission.From, transmission.Receivers[i], transmission.Kind));
             }
         }
     }
@@ -110,6 +115,7 @@ public class CommitteeTransportTests
 
     private sealed class DropAll : IMessageRule
     {
-        public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now) => MessageVerdict.Drop;
+        public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now) =>
+            MessageVerdict.Drop;
     }
 }

@@ -6,7 +6,9 @@ using TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Exact times and sizes of the DAG protocols on links of 1 t, with a timer of 35 t.</summary>
+/// <summary>
+/// Exact times and sizes of the DAG protocols with a link delay of one time unit and a timeout of 35.
+/// </summary>
 public class DagTests
 {
     [Theory]
@@ -14,7 +16,8 @@ public class DagTests
     [InlineData("mysticeti", 10, 270, 2)]
     [InlineData("sailfish", 4, 60, 1)]
     [InlineData("sailfish", 10, 990, 1)]
-    public void A_decision_takes_three_hops_and_sends_the_value_once(string protocol, int n, int messages, int roundsWithReferences)
+    public void A_decision_takes_three_hops_and_sends_the_value_once(
+        string protocol, int n, int messages, int roundsWithReferences)
     {
         var references = new ReferenceCount();
         var outcome = (Even(protocol, n) with { Observer = references }).Decide();
@@ -30,8 +33,9 @@ public class DagTests
     [InlineData("mysticeti", 2, 3)]
     [InlineData("sailfish", 0, 39)]
     [InlineData("sailfish", 1, 3)]
-    public void A_crashed_member_costs_one_timer_if_the_decision_needs_its_round(string protocol, int crashed, double units) =>
-        Assert.Equal(units, Last((Even(protocol, 7) with { FaultOf = i => i == crashed ? Crash : null }).Decide()));
+    public void A_crashed_member_costs_one_timer_if_the_decision_needs_its_round(
+        string protocol, int crashed, double units) =>
+            Assert.Equal(units, Last((Even(protocol, 7) with { FaultOf = i => i == crashed ? Crash : null }).Decide()));
 
     [Theory]
     [InlineData("mysticeti", 1)]
@@ -42,12 +46,15 @@ public class DagTests
         var running = ConsensusCatalog.FindCommittee(protocol) with
         {
             Create = (settings, context, application) => new DagNode(
-                protocol == "sailfish" ? new Sailfish(settings, settings.Quorum) : new Mysticeti(settings), context, application, 0, 9,
+                protocol == "sailfish" ? new Sailfish(settings, settings.Quorum) : new Mysticeti(settings), context,
+                application, 0, 9,
                 leader => commits.AddRange(settings.Index == 0 ? [(leader.Round, Units(simulator.Now))] : [])),
         };
-        (Even(protocol, 10) with { Protocol = running, FaultOf = i => i == 4 ? Crash : null }).Run(simulator: simulator);
+        (Even(protocol, 10) with { Protocol = running, FaultOf = i => i == 4 ? Crash : null }).Run(
+            simulator: simulator);
 
-        var gaps = commits.Zip(commits.Skip(1), (one, next) => next.At - one.At - (unitsPerRound * (next.Round - one.Round)));
+        var gaps =
+            commits.Zip(commits.Skip(1), (one, next) => next.At - one.At - (unitsPerRound * (next.Round - one.Round)));
         Assert.Equal([0, 1, 2, 3, 5, 6, 7, 8, 9], commits.Select(commit => commit.Round));
         Assert.Equal(34, Assert.Single(gaps, gap => gap != 0));
     }
@@ -55,7 +62,7 @@ public class DagTests
     [Theory]
     [InlineData("mysticeti", true)]
     [InlineData("sailfish", false)]
-    public void Only_an_uncertified_graph_must_fetch_a_block_that_reached_few(string protocol, bool fetches)
+    public void Only_an_uncertified_graph_must_fetch_a_block_that_reached_one_replica(string protocol, bool fetches)
     {
         var committee = Even(protocol, 4) with { Rules = [new ReachesOne()] };
         var outcome = (committee with { Options = committee.Options with { FirstLeader = 1 } }).Decide();
@@ -75,7 +82,8 @@ public class DagTests
 
     private static CrashedReplica Crash => new(SimDuration.Zero);
 
-    private static TestCommittee Even(string protocol, int n) => new TestCommittee(n) { Law = new NormalDistribution(1, 0) }.Of(protocol);
+    private static TestCommittee Even(string protocol, int n) =>
+        new TestCommittee(n) { Law = new NormalDistribution(1, 0) }.Of(protocol);
 
     private static double Units(SimTime time) => Math.Round(TestCommittee.InUnits(time - SimTime.Zero), 6);
 

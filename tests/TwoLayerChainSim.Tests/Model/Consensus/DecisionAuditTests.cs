@@ -5,7 +5,10 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>The checks of every commit in every run; each has a replica that turns it red although it counts as correct.</summary>
+/// <summary>
+/// The audit of every decision. Each check is triggered by a replica that counts as correct but announces a wrong
+/// decision.
+/// </summary>
 public class DecisionAuditTests
 {
     private static readonly Digest Other = Digest.Of([42]);
@@ -33,11 +36,13 @@ public class DecisionAuditTests
         Reason(decision => [decision with { Certificate = Forge(decision.Certificate) }]));
 
     [Fact]
-    public void A_signer_who_counts_twice_is_a_divergence() => Assert.Equal(
+    public void A_repeated_signer_is_a_divergence() => Assert.Equal(
         "member 2 decided with a certificate that does not verify",
         Reason(decision => [decision with { Certificate = Repeat(decision.Certificate) }]));
 
-    /// <summary>The reason of a run in which replica 2, which counts as correct, announces something else than it decided.</summary>
+    /// <summary>
+    /// Returns the failure reason of a run in which replica 2 counts as correct but announces altered decisions.
+    /// </summary>
     private static string Reason(Func<Decision, Decision[]> announce)
     {
         var wiring = new TestCommittee(4).Wiring(0);
@@ -72,7 +77,8 @@ public class DecisionAuditTests
     {
         public IConsensusProtocol Build(ReplicaParts parts) => parts.BuildWith(new Context(parts.Context, announce));
 
-        private sealed class Context(IReplicaContext inner, Func<Decision, Decision[]> announce) : ReplicaContextDecorator(inner)
+        private sealed class Context(IReplicaContext inner, Func<Decision, Decision[]> announce)
+            : ReplicaContextDecorator(inner)
         {
             public override void Commit(Decision decision)
             {

@@ -3,14 +3,17 @@ using TwoLayerChainSim.Model.Consensus.Protocols;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>IBFT in turns among those with the most stake, and one more hop to the others (Larimer 2014).</summary>
+/// <summary>
+/// Delegated proof of stake (Larimer 2014): IBFT among the replicas with the most stake, and one more hop to the
+/// others.
+/// </summary>
 public class DposTests
 {
-    /// <summary>Delegates are 1, 3, 4 and, of four equal ones the first, 0.</summary>
+    /// <summary>Stakes that make 1, 3 and 4 delegates, and 0 as the first of four tied replicas.</summary>
     private static readonly double[] Stakes = [1, 3, 1, 2, 5, 1, 1];
 
     [Fact]
-    public void Without_scatter_the_delegates_decide_after_three_hops_and_the_others_after_four()
+    public void With_constant_delays_the_delegates_decide_after_three_hops_and_the_others_after_four()
     {
         var run = new StakedCommittee("dpos", Stakes);
         Assert.Equal([3, 3, 4, 3, 3, 4, 4], run.Hops);
@@ -18,24 +21,25 @@ public class DposTests
     }
 
     [Fact]
-    public void Those_with_the_most_stake_decide()
+    public void The_replicas_with_the_most_stake_vote()
     {
         var run = new StakedCommittee("dpos", Stakes).Run;
         Assert.Equal("0 1 3 4", string.Join(' ', run.Committee.Members));
-        Assert.All(run.Outcome.Decisions[0].VoteCertificate.Signers, signer => Assert.Contains(signer, (int[])[0, 1, 3, 4]));
+        Assert.All(
+            run.Outcome.Decisions[0].VoteCertificate.Signers, signer => Assert.Contains(signer, (int[])[0, 1, 3, 4]));
     }
 
     [Fact]
-    public void Delegates_produce_in_turns_by_stake()
+    public void Delegates_take_turns_proposing_in_order_of_stake()
     {
         var run = new StakedCommittee("dpos", Stakes, heights: 6);
         Assert.Equal([4, 1, 3, 0, 4, 1], run.Proposers.Select(proposal => proposal.Who));
     }
 
     [Fact]
-    public void Who_led_passes_every_decision_on_to_those_outside()
+    public void The_leader_forwards_every_decision_to_the_non_delegates()
     {
-        // One decision a height and replica outside, and no question.
+        // One decision message per height and non-delegate, and no fetch request.
         var run = new StakedCommittee("dpos", Stakes, heights: 6).Run.Outcome;
         Assert.Equal(6 * Dpos.Messages(7), run.Messages);
         Assert.All(run.Decisions, decision => Assert.All(decision.CommitTimes, time => Assert.NotNull(time)));
@@ -50,9 +54,10 @@ public class DposTests
     }
 
     [Fact]
-    public void Two_silent_delegates_of_four_stall_all_and_those_outside_do_not_matter()
+    public void Two_silent_delegates_of_four_cause_a_stall_but_silent_non_delegates_do_not()
     {
         Assert.Equal(ConsensusStatus.Stalled, new StakedCommittee("dpos", Stakes, silent: [0, 4]).Run.Outcome.Status);
-        Assert.Equal(ConsensusStatus.Decided, new StakedCommittee("dpos", Stakes, silent: [2, 5, 6]).Run.Outcome.Status);
+        Assert.Equal(
+            ConsensusStatus.Decided, new StakedCommittee("dpos", Stakes, silent: [2, 5, 6]).Run.Outcome.Status);
     }
 }

@@ -4,7 +4,9 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Members that become faulty in the course of a run: until then they count, from then on nobody waits for them.</summary>
+/// <summary>
+/// Members that become faulty during a run: they count as correct until then, and are not awaited afterwards.
+/// </summary>
 public class FaultyFromTests
 {
     private static readonly TestCommittee Plain = new TestCommittee(4);
@@ -47,7 +49,7 @@ public class FaultyFromTests
     [Theory]
     [InlineData(true, ConsensusStatus.Decided)]
     [InlineData(false, ConsensusStatus.Stalled)]
-    public void What_a_quorum_has_decided_stays_so_when_that_suffices(bool quorumSuffices, ConsensusStatus status)
+    public void A_decision_by_only_a_quorum_counts_if_the_option_allows_it(bool quorumSuffices, ConsensusStatus status)
     {
         var options = Plain.Options with { QuorumSuffices = quorumSuffices };
         var outcome = (Plain with { Options = options, Rules = [new Unreachable()] }).Decide();
@@ -55,15 +57,16 @@ public class FaultyFromTests
     }
 
     [Fact]
-    public void A_committee_that_is_down_for_good_stalls_with_a_reason()
+    public void A_permanently_crashed_committee_stalls_with_a_reason()
     {
         var outcome = Run(
-            Plain with { FaultOf = _ => new CrashedReplica(SimDuration.Zero) }, member => member with { IsCorrect = true }, all: true);
+            Plain with { FaultOf = _ => new CrashedReplica(SimDuration.Zero) },
+            member => member with { IsCorrect = true }, all: true);
         Assert.Equal((ConsensusStatus.Stalled, "no replica to wait for"), (outcome.Status, outcome.Reason));
     }
 
     [Fact]
-    public void A_committee_that_goes_down_for_good_in_the_middle_stalls_too()
+    public void A_committee_that_crashes_permanently_during_the_run_stalls()
     {
         var crash = SimTime.Zero + TestCommittee.Unit;
         var outcome = Run(Plain, member => member with
@@ -76,17 +79,20 @@ public class FaultyFromTests
     }
 
     [Fact]
-    public void Two_faults_of_one_replica_act_both()
+    public void Two_faults_of_one_replica_both_take_effect()
     {
-        // Late proposals of a replica that stands still for a time: the decision comes after both.
-        var pause = new CrashedReplica(new FaultWindow(SimTime.Zero, SimTime.Zero + SimDuration.FromSeconds(1)), pauses: true);
+        // The leader is paused and also delays its proposals, so the two delays add up.
+        var pause =
+            new CrashedReplica(new FaultWindow(SimTime.Zero, SimTime.Zero + SimDuration.FromSeconds(1)), pauses: true);
         var late = new DelayedLeader(SimDuration.FromSeconds(0.5), FaultWindow.Always);
         var both = Plain with { FaultOf = i => i == 0 ? new CombinedFault(late, pause) : null };
         Assert.Equal(
-            Plain.Decide().Decisions[0].CommitTimes[3] + SimDuration.FromSeconds(1.5), both.Decide().Decisions[0].CommitTimes[3]);
+            Plain.Decide().Decisions[0].CommitTimes[3] + SimDuration.FromSeconds(1.5),
+            both.Decide().Decisions[0].CommitTimes[3]);
     }
 
-    private static ConsensusOutcome Run(TestCommittee committee, Func<CommitteeMember, CommitteeMember> change, bool all = false)
+    private static ConsensusOutcome Run(
+        TestCommittee committee, Func<CommitteeMember, CommitteeMember> change, bool all = false)
     {
         var (simulator, wiring) = (new Simulator(), committee.Wiring(0));
         var members = wiring.Members.Select((member, index) => all || index == 3 ? change(member) : member);
@@ -97,7 +103,8 @@ public class FaultyFromTests
 
     private sealed class Unreachable : IMessageRule
     {
-        public MessageVerdict Judge(int from, int receiver, in TwoLayerChainSim.Model.Consensus.ConsensusMessage message, SimTime now) =>
-            receiver == 3 ? MessageVerdict.Drop : MessageVerdict.Pass;
+        public MessageVerdict Judge(
+            int from, int receiver, in TwoLayerChainSim.Model.Consensus.ConsensusMessage message, SimTime now) =>
+                receiver == 3 ? MessageVerdict.Drop : MessageVerdict.Pass;
     }
 }

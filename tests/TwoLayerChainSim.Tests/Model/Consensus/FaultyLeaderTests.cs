@@ -7,13 +7,14 @@ using TwoLayerChainSim.Tests.Conformance;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Every protocol that tolerates Byzantine faults gets over a faulty first leader, whatever its fault.</summary>
+/// <summary>Every Byzantine-fault-tolerant protocol recovers from each kind of faulty first leader.</summary>
 public class FaultyLeaderTests
 {
     public static TheoryData<string, string, int> Runs()
     {
         var rows = new TheoryData<string, string, int>();
-        foreach (var entry in ConsensusCatalog.Entries.Where(entry => entry is { Committee: not null, FaultModel: FaultModel.Byzantine }))
+        foreach (var entry in ConsensusCatalog.Entries.Where(
+            entry => entry is { Committee: not null, FaultModel: FaultModel.Byzantine }))
         {
             foreach (var fault in new[] { "silent", "crashed", "crashes after the proposal", "wrong", "two-faced" })
             {
@@ -27,7 +28,8 @@ public class FaultyLeaderTests
 
     [Theory]
     [MemberData(nameof(Runs))]
-    public void The_others_agree_on_a_right_value_without_it(string protocol, string fault, int replicas)
+    public void The_correct_replicas_decide_valid_values_despite_a_faulty_leader(
+        string protocol, string fault, int replicas)
     {
         var committee = new TestCommittee(replicas)
         {
@@ -46,7 +48,7 @@ public class FaultyLeaderTests
 
     [Theory]
     [MemberData(nameof(Runs))]
-    public void Nobody_sees_a_violation(string protocol, string fault, int replicas)
+    public void A_faulty_leader_causes_no_safety_violation(string protocol, string fault, int replicas)
     {
         for (var replication = 0; replication < 5; replication++)
         {

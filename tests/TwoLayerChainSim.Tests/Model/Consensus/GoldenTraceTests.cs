@@ -7,14 +7,16 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Whole runs as stories that a person has read; every calendar must tell the same one.</summary>
+/// <summary>
+/// The event logs of whole runs against golden files. Every event calendar must produce the same log.
+/// </summary>
 public class GoldenTraceTests
 {
     public static TheoryData<string> Calendars => ["built-in", "sorted list"];
 
     [Theory]
     [MemberData(nameof(Calendars))]
-    public void A_happy_view_of_four_replicas(string calendar) =>
+    public void A_fault_free_view_of_four_replicas(string calendar) =>
         GoldenFile.AssertEqual("consensus/pbft-happy.txt", Story(calendar, new(4)));
 
     [Theory]
@@ -46,7 +48,9 @@ public class GoldenTraceTests
     private sealed class LoseOne : IMessageRule
     {
         public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now) =>
-            message is { Kind: MessageKind.Prepare, From: 3 } && receiver == 2 ? MessageVerdict.Drop : MessageVerdict.Pass;
+            message is { Kind: MessageKind.Prepare, From: 3 } && receiver == 2
+                ? MessageVerdict.Drop
+                : MessageVerdict.Pass;
     }
 
     private sealed class LoseCommits : IMessageRule

@@ -5,11 +5,13 @@ using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Basic HotStuff sentence by sentence (Yin et al., PODC 2019, algorithms 1 and 2), n = 4, Q = 3.</summary>
+/// <summary>
+/// The rules of basic HotStuff (Yin et al., PODC 2019, algorithms 1 and 2) with 4 replicas and a quorum of 3.
+/// </summary>
 public class HotStuffTests
 {
     [Fact]
-    public void A_backup_votes_to_the_leader_only()
+    public void A_backup_sends_its_vote_only_to_the_leader()
     {
         var backup = Replica(2);
         backup.Justify(0, Good, null);
@@ -17,14 +19,15 @@ public class HotStuffTests
     }
 
     [Fact]
-    public void The_leader_shows_a_quorum_of_votes_own_included_and_goes_on_to_the_next_round()
+    public void The_leader_broadcasts_a_certificate_with_its_own_vote_and_starts_the_next_round()
     {
         var leader = Replica(0);
         leader.Prepare(1, Good);
         Assert.DoesNotContain(MessageKind.Certificate, leader.SentKinds);
         leader.Prepare(3, Good);
         var shown = (VoteCertificate)leader.Sent[^1].Message.Body!;
-        Assert.Equal((VotePhase.Prepare, Good.Value, "0 1 3"), (shown.Phase, shown.Value, string.Join(' ', shown.Signers)));
+        Assert.Equal(
+            (VotePhase.Prepare, Good.Value, "0 1 3"), (shown.Phase, shown.Value, string.Join(' ', shown.Signers)));
         leader.Receive(1, leader.Vote(1, MessageKind.PreCommit, Good));
         leader.Receive(2, leader.Vote(2, MessageKind.PreCommit, Good));
         leader.Commit(2, Good);
@@ -59,7 +62,7 @@ public class HotStuffTests
     [Theory]
     [InlineData(new[] { 0, 2 })]
     [InlineData(new[] { 0, 2, 2 })]
-    public void Fewer_votes_than_a_quorum_convince_nobody(int[] signers)
+    public void A_certificate_below_the_quorum_decides_nothing(int[] signers)
     {
         var backup = Replica(1);
         backup.Justify(0, Good, null);
@@ -97,7 +100,7 @@ public class HotStuffTests
     }
 
     [Fact]
-    public void A_leader_whose_certificate_is_for_another_value_is_given_up()
+    public void A_certificate_for_another_value_causes_a_view_change()
     {
         var backup = Replica(1);
         backup.Justify(0, Good, null);
@@ -107,7 +110,7 @@ public class HotStuffTests
     }
 
     [Fact]
-    public void A_proposal_that_the_application_refuses_is_answered_by_giving_up_the_view()
+    public void An_invalid_proposal_causes_a_view_change()
     {
         var backup = Replica(1);
         backup.Justify(0, Bad, null);
@@ -149,7 +152,8 @@ public class HotStuffTests
     [InlineData("prepared by two", false)]
     [InlineData("prepared is another value", false)]
     [InlineData("prepared in the view itself", false)]
-    public void A_locked_replica_accepts_another_value_only_if_it_was_prepared_after_the_lock(string justification, bool accepts)
+    public void A_locked_replica_accepts_another_value_only_if_it_was_prepared_after_the_lock(
+        string justification, bool accepts)
     {
         // Rule safeNode: "n extends lockedQC.node, or qc.viewNumber > lockedQC.viewNumber".
         var backup = LockedInViewOne();
@@ -166,7 +170,7 @@ public class HotStuffTests
     }
 
     [Fact]
-    public void A_locked_replica_accepts_the_value_of_its_lock_from_anybody()
+    public void A_locked_replica_accepts_its_locked_value_without_a_justification()
     {
         var backup = LockedInViewOne();
         backup.Justify(3, Good, null, view: 3);
@@ -174,7 +178,7 @@ public class HotStuffTests
     }
 
     [Fact]
-    public void A_prepare_certificate_alone_locks_nobody()
+    public void A_prepare_certificate_alone_does_not_lock()
     {
         var backup = Replica(2);
         backup.Justify(0, Good, null);
@@ -197,7 +201,7 @@ public class HotStuffTests
     }
 
     [Fact]
-    public void The_others_send_it_to_the_next_leader_only()
+    public void A_backup_sends_the_new_view_of_the_next_height_only_to_its_leader()
     {
         var backup = Replica(2, heights: 2);
         Decide(backup);
@@ -221,7 +225,7 @@ public class HotStuffTests
     }
 
     [Fact]
-    public void Without_scatter_the_leader_decides_after_six_hops_and_the_others_after_seven()
+    public void With_constant_delays_the_leader_decides_after_six_hops_and_the_others_after_seven()
     {
         var committee = new TestCommittee(7) { Law = new NormalDistribution(1, 0) };
         var outcome = committee.Of("hotstuff").Decide();
@@ -230,7 +234,8 @@ public class HotStuffTests
             outcome.Decisions[0].CommitTimes.Select(time => time!.Value - outcome.Started));
     }
 
-    private static ReplicaProbe Replica(int index, int heights = 1) => new(index, heights: heights, protocol: "hotstuff");
+    private static ReplicaProbe Replica(int index, int heights = 1) =>
+        new(index, heights: heights, protocol: "hotstuff");
 
     private static (int?, MessageKind, TwoLayerChainSim.Model.Ledger.Digest) Last(ReplicaProbe replica) =>
         (replica.Sent[^1].Receiver, replica.Sent[^1].Message.Kind, replica.Sent[^1].Message.Value);

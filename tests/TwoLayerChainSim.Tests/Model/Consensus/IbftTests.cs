@@ -5,7 +5,9 @@ using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>What IBFT does otherwise than PBFT, sentence by sentence (Moniz, arXiv 2002.03613, algorithms 1 to 3), n = 4.</summary>
+/// <summary>
+/// The rules in which IBFT differs from PBFT (Moniz, arXiv 2002.03613, algorithms 1 to 3), with 4 replicas.
+/// </summary>
 public class IbftTests
 {
     [Fact]
@@ -13,7 +15,7 @@ public class IbftTests
         Assert.Equal([MessageKind.PrePrepare, MessageKind.Prepare], Replica(0).SentKinds);
 
     [Fact]
-    public void A_replica_is_prepared_by_a_quorum_of_prepares_whoever_sent_them()
+    public void A_replica_is_prepared_by_a_quorum_of_prepares_that_may_include_the_leaders()
     {
         // "Upon receiving a quorum of valid PREPARE messages": the proposal does not count as one of them.
         var backup = Replica(1);
@@ -50,7 +52,7 @@ public class IbftTests
     }
 
     [Fact]
-    public void The_round_begins_anew_with_the_height()
+    public void Each_height_begins_at_round_zero()
     {
         // A crashed first leader costs a round change at height 0 only.
         var committee = new TestCommittee(4)
@@ -71,7 +73,8 @@ public class IbftTests
         backup.Prepare(1, Good);
         backup.Expire();
         var change = (TwoLayerChainSim.Model.Consensus.Protocols.ViewChange)backup.Sent[^1].Message.Body!;
-        Assert.Equal((1, 0, Good.Value), (change.View, change.Prepared!.Certificate.View, change.Prepared.Proposal.Value));
+        Assert.Equal(
+            (1, 0, Good.Value), (change.View, change.Prepared!.Certificate.View, change.Prepared.Proposal.Value));
     }
 
     [Fact]
@@ -87,10 +90,11 @@ public class IbftTests
     }
 
     [Fact]
-    public void Without_scatter_every_replica_decides_after_three_hops()
+    public void With_constant_delays_every_replica_decides_after_three_hops()
     {
         var outcome = (new TestCommittee(7) { Law = new NormalDistribution(1, 0) }).Of("ibft").Decide();
-        Assert.All(outcome.Decisions[0].CommitTimes, time => Assert.Equal(TestCommittee.Unit * 3, time!.Value - outcome.Started));
+        Assert.All(outcome.Decisions[0].CommitTimes, time =>
+            Assert.Equal(TestCommittee.Unit * 3, time!.Value - outcome.Started));
     }
 
     private static ReplicaProbe Replica(int index, int heights = 1) => new(index, heights: heights, protocol: "ibft");

@@ -5,7 +5,9 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Delays that are a function of sender, receiver and kind, so that one can be changed without the others.</summary>
+/// <summary>
+/// Delays that are a function of sender, receiver and kind, so that one can be changed without the others.
+/// </summary>
 internal sealed record KeyedDelays(ulong Seed) : IMessageDelays
 {
     public (int From, int Receiver, MessageKind Kind)? Slower { get; init; }
@@ -17,7 +19,8 @@ internal sealed record KeyedDelays(ulong Seed) : IMessageDelays
     public SimDuration Delay(int from, int receiver, MessageKind kind)
     {
         var key = StableHash.Combine(Seed, ((ulong)NameOf(from) << 32) | ((ulong)NameOf(receiver) << 8) | (ulong)kind);
-        var delay = new DelayDistribution(new NormalDistribution(2, 1.1), TestCommittee.Unit).Sample(new RandomStream(key));
+        var delay =
+            new DelayDistribution(new NormalDistribution(2, 1.1), TestCommittee.Unit).Sample(new RandomStream(key));
         return (delay + (Slower == (from, receiver, kind) ? TestCommittee.Unit : SimDuration.Zero)) * Factor;
     }
 
@@ -31,8 +34,8 @@ internal sealed record KeyedDelays(ulong Seed) : IMessageDelays
 }
 
 /// <summary>
-/// A second, much simpler host: a sorted list of deliveries, no processors, no timers. It allows any quorum and checks the
-/// real host as a dumb twin.
+/// A minimal second host for replicas: a queue of deliveries without processors or timers. It allows any quorum size
+/// and serves as a reference for the real host.
 /// </summary>
 internal sealed class QuorumBench(CommitteeProtocol protocol, int replicas, int quorum, KeyedDelays delays)
 {
@@ -45,7 +48,14 @@ internal sealed class QuorumBench(CommitteeProtocol protocol, int replicas, int 
     {
         var signers = VoteSigner.ForCommittee(new KeyRing(1), [.. Enumerable.Range(0, replicas)]);
         var members = signers.Select((signer, i) => protocol.Create(
-            new() { Index = i, Replicas = replicas, Quorum = quorum, Faults = protocol.Faults(replicas), Signer = signer },
+            new()
+            {
+                Index = i,
+                Replicas = replicas,
+                Quorum = quorum,
+                Faults = protocol.Faults(replicas),
+                Signer = signer,
+            },
             new Port(this, i),
             new HonestApplication())).ToArray();
         Array.ForEach(members, member => member.Start());

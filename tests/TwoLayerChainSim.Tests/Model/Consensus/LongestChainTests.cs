@@ -4,10 +4,10 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Mining by the longest chain: stale blocks, identities, and the pool.</summary>
+/// <summary>Longest-chain mining: stale blocks, invariants and the pool of items.</summary>
 /// <remarks>
-/// Hash rate and difficulty both times c cannot be compared: the model knows only their quotient, the blocks that a miner
-/// finds per second.
+/// Scaling hash rate and difficulty together cannot be tested, because the model has only their quotient: a miner's
+/// blocks per second.
 /// </remarks>
 public class LongestChainTests
 {
@@ -46,7 +46,7 @@ public class LongestChainTests
     [Fact]
     public void Every_mined_block_is_counted_once_at_any_time()
     {
-        // W1: mined = main + stale + under way, counted separately, looked at in the middle of everything.
+        // At every second of the run, mined = main chain + stale + in transit.
         var simulator = new Simulator();
         var chain = new LongestChain(simulator, Miners(7, 10, 1, 0.3));
         chain.Start([.. Enumerable.Repeat(SimTime.Zero, 10)]);
@@ -65,7 +65,7 @@ public class LongestChainTests
         Assert.All(Enumerable.Range(0, 20), seed => Assert.Equal((200, 0, 0), Mine(seed, 10, 0.1, 0, 200).Count()));
 
     [Fact]
-    public void Half_the_rate_and_twice_the_delay_is_the_same_in_slow_motion()
+    public void Half_the_rate_and_twice_the_delay_give_the_same_chain_in_twice_the_time()
     {
         for (var seed = 0; seed < 20; seed++)
         {
@@ -78,7 +78,7 @@ public class LongestChainTests
     [Fact]
     public void Of_two_equally_long_chains_the_one_seen_first_is_extended()
     {
-        // Two miners that find at once: each keeps its own until one is longer.
+        // When two miners find blocks at about the same time, each keeps its own until one chain is longer.
         for (var seed = 0; seed < 50; seed++)
         {
             var chain = Mine(seed, 2, 0.5, 3, 60);
@@ -89,7 +89,7 @@ public class LongestChainTests
     }
 
     [Fact]
-    public void What_a_stale_block_records_returns_to_the_pool_and_is_recorded_once()
+    public void The_items_of_a_stale_block_end_up_exactly_once_in_the_main_chain()
     {
         var orphaned = 0;
         for (var seed = 0; seed < 40; seed++)
@@ -123,7 +123,8 @@ public class LongestChainTests
             var simulator = new Simulator();
             var chain = new LongestChain(simulator, Miners(seed, 5, 0.5, 0.5));
             chain.Submit(0);
-            var settling = chain.Settle([.. Enumerable.Repeat(SimTime.Zero, 5)], confirmations: seed % 3, blocksMax: 1_000);
+            var settling =
+                chain.Settle([.. Enumerable.Repeat(SimTime.Zero, 5)], confirmations: seed % 3, blocksMax: 1_000);
             simulator.Run();
             var block = await settling;
             Assert.Equal(0, Assert.Single(block!.Items));

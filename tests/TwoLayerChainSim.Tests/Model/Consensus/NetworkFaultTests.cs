@@ -6,7 +6,9 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Faults of links: strength 0 is the identity, draws belong to links, and partitions heal.</summary>
+/// <summary>
+/// Network faults: strength 0 has no effect, each link has its own random draws, and partitions heal.
+/// </summary>
 public class NetworkFaultTests
 {
     private static readonly FaultWindow Never = new(SimTime.Zero, SimTime.Zero);
@@ -79,7 +81,7 @@ public class NetworkFaultTests
     [Theory]
     [InlineData(false, MessageFate.Drop)]
     [InlineData(true, MessageFate.Pass)]
-    public void A_one_way_partition_lets_messages_to_those_chosen_pass(bool oneWay, MessageFate fate)
+    public void A_one_way_partition_lets_messages_to_the_victims_pass(bool oneWay, MessageFate fate)
     {
         var partition = Cut([0], oneWay: oneWay);
         Assert.Equal(MessageFate.Drop, partition.Judge(0, 1, default, SimTime.Zero).Fate);
@@ -96,7 +98,7 @@ public class NetworkFaultTests
     }
 
     [Fact]
-    public void Held_and_doubled_messages_change_no_decision_but_their_times()
+    public void Held_and_duplicated_messages_delay_the_decision_but_do_not_change_it()
     {
         var plain = new TestCommittee(7);
         IMessageRule[] rules =
@@ -110,7 +112,8 @@ public class NetworkFaultTests
     }
 
     private static IMessageRule Rule(
-        MisbehaviourEntry kind, double probability = 1, double seconds = 0, FaultWindow? window = null, FaultSelection? select = null) =>
+        MisbehaviourEntry kind, double probability = 1, double seconds = 0, FaultWindow? window = null,
+        FaultSelection? select = null) =>
         Play(new()
         {
             Kind = kind,
@@ -121,8 +124,9 @@ public class NetworkFaultTests
             Window = window ?? FaultWindow.Always,
         });
 
-    private static IMessageRule Cut(ImmutableArray<int> chosen, FaultWindow? window = null, bool oneWay = false) => Play(
-        new() { Kind = NetworkPartition.Entry, Window = window ?? FaultWindow.Always, OneWay = oneWay }, chosen);
+    private static IMessageRule Cut(ImmutableArray<int> chosen, FaultWindow? window = null, bool oneWay = false) =>
+        Play(
+            new() { Kind = NetworkPartition.Entry, Window = window ?? FaultWindow.Always, OneWay = oneWay }, chosen);
 
     private static IMessageRule Play(FaultSpec fault, params ImmutableArray<int> chosen) => new FaultScene(
         fault, chosen, new("", ChainLayers.All, 0, default, default, default), new(), new TestCommittee(7).Wiring(0),

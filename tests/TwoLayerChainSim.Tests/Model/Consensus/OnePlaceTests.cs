@@ -8,7 +8,7 @@ using TwoLayerChainSim.Swarm;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Two nodes of a backbone at one place.</summary>
+/// <summary>Consensus over a backbone in which two nodes have the same location.</summary>
 public class OnePlaceTests
 {
     private static readonly int[] Sizes = [4, 5, 7, 10];
@@ -17,7 +17,7 @@ public class OnePlaceTests
 
     [Theory]
     [MemberData(nameof(Protocols))]
-    public void M23_nodes_at_one_place_are_interchangeable(string protocol)
+    public void M23_colocated_nodes_are_interchangeable(string protocol)
     {
         for (var replication = 0; replication < 50; replication++)
         {
@@ -36,19 +36,24 @@ public class OnePlaceTests
     }
 
     [Fact]
-    public void Nodes_at_two_places_are_not()
+    public void Nodes_at_different_locations_are_not_interchangeable()
     {
         var (graph, a, b) = Graph(1, isOnePlace: false);
         ImmutableArray<int> nodes = [.. Enumerable.Range(0, graph.Nodes.Length)];
         Assert.NotEqual(Times(graph, nodes, new()), Times(graph, nodes.SetItem(a, b).SetItem(b, a), new()));
     }
 
-    /// <summary>Links between any two of some places on the Earth, with the delay of light in fibre; two places are one.</summary>
+    /// <summary>
+    /// Returns a full mesh of random locations with the delay of light in fibre, and two nodes that may be colocated.
+    /// </summary>
     private static (BackboneGraph Graph, int A, int B) Graph(int replication, bool isOnePlace = true)
     {
         var (size, stream) = (Sizes[replication % Sizes.Length], new RandomStreams(23, replication).Stream("places"));
         GeoLocation[] places =
-            [.. Enumerable.Range(0, size).Select(_ => new GeoLocation(stream.NextDouble() * 60, stream.NextDouble() * 90))];
+            [
+                .. Enumerable.Range(0, size)
+                    .Select(_ => new GeoLocation(stream.NextDouble() * 60, stream.NextDouble() * 90)),
+            ];
         var (a, b) = (1 + stream.NextInt(size - 2), size - 1);
         places[b] = isOnePlace ? places[a] : places[b];
         var links = from one in Enumerable.Range(0, size)
@@ -60,7 +65,7 @@ public class OnePlaceTests
     private static DelayDistribution Fibre(GeoLocation one, GeoLocation other) =>
         new(new NormalDistribution(one.DistanceMetres(other) / 2e8, 0), SimDuration.FromSeconds(1));
 
-    /// <summary>The instants of all decisions, by height and place in the committee.</summary>
+    /// <summary>Returns the times of all decisions, by height and replica index.</summary>
     private static List<SimTime?> Times(BackboneGraph graph, ImmutableArray<int> nodes, CommitteeOptions options)
     {
         var simulator = new Simulator();

@@ -7,7 +7,7 @@ using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>The normal case of PBFT, sentence by sentence (Castro and Liskov, OSDI 1999, section 4.2), n = 4.</summary>
+/// <summary>The rules of PBFT's normal case (Castro and Liskov, OSDI 1999, section 4.2) with 4 replicas.</summary>
 public class PbftNormalCaseTests
 {
     [Fact]
@@ -72,7 +72,7 @@ public class PbftNormalCaseTests
     }
 
     [Fact]
-    public void Votes_are_counted_once_a_sender()
+    public void Votes_are_counted_once_per_sender()
     {
         var backup = new ReplicaProbe(1, replicas: 7);
         backup.Propose(0, Good);
@@ -177,7 +177,7 @@ public class PbftNormalCaseTests
     }
 
     [Fact]
-    public void Garbage_from_one_replica_neither_throws_nor_moves_anybody() =>
+    public void Garbage_from_one_replica_causes_no_exception_message_or_decision() =>
         Prop.ForAll(Gen.Choose(0, int.MaxValue).ToArbitrary(), seed =>
         {
             var stream = new RandomStreams((ulong)seed, 0).Stream("garbage");
@@ -202,7 +202,8 @@ public class PbftNormalCaseTests
         ];
         var value = stream.NextInt(2) == 0 ? Good.Value : Bad.Value;
         return new(
-            (MessageKind)stream.NextInt(8), Number(), Number(), value, stream.NextUInt64(), bodies[stream.NextInt(bodies.Length)]);
+            (MessageKind)stream.NextInt(8), Number(), Number(), value, stream.NextUInt64(),
+            bodies[stream.NextInt(bodies.Length)]);
     }
 
     private static ReplicaProbe Prepared()

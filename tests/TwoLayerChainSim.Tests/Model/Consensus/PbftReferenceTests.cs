@@ -6,7 +6,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Latencies of PBFT against independently computed tables, by the two-stage rule.</summary>
+/// <summary>
+/// Latencies of PBFT against independently computed tables, with the statistical test <see cref="TwoStage"/>.
+/// </summary>
 public class PbftReferenceTests
 {
     private static readonly System.Text.Json.JsonElement Reference = ReferenceData.Load("s5_bft.json");
@@ -14,7 +16,10 @@ public class PbftReferenceTests
     public static TheoryData<string, int> Rows()
     {
         var rows = new TheoryData<string, int>();
-        foreach (var law in new[] { "N(2t,1.1t)|resample", "N(2t,1.1t)|clamp", "N(0.5t,0.25t)|resample", "N(0.5t,0.25t)|clamp" })
+        foreach (var law in new[]
+        {
+            "N(2t,1.1t)|resample", "N(2t,1.1t)|clamp", "N(0.5t,0.25t)|resample", "N(0.5t,0.25t)|clamp",
+        })
         {
             foreach (var replicas in new[] { 4, 7, 10, 16, 31 })
             {
@@ -100,7 +105,7 @@ public class PbftReferenceTests
     [InlineData("N(2t,1.1t)|resample", 10)]
     [InlineData("N(0.5t,0.25t)|clamp", 16)]
     [InlineData("N(0.5t,0.25t)|clamp", 7)]
-    public void The_client_has_its_replies_when_the_table_says(string law, int replicas)
+    public void The_client_latency_is_that_of_the_table(string law, int replicas)
     {
         var row = Reference.At("table", $"{law}|n={replicas}", "pbft");
         var committee = Committee(law, replicas);

@@ -4,7 +4,9 @@ using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>View changes of PBFT, sentence by sentence (Castro and Liskov, OSDI 1999, sections 4.4 and 4.5.2), n = 4.</summary>
+/// <summary>
+/// The rules of PBFT's view change (Castro and Liskov, OSDI 1999, sections 4.4 and 4.5.2) with 4 replicas.
+/// </summary>
 public class PbftViewChangeTests
 {
     [Fact]
@@ -18,7 +20,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_replica_that_is_ahead_of_correct_ones_asks_once_more_before_it_goes_on()
+    public void A_replica_ahead_of_correct_ones_repeats_its_view_change_once()
     {
         var backup = new ReplicaProbe(2);
         backup.ChangeView(0, 1);
@@ -48,7 +50,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void More_than_f_view_changes_are_joined_at_the_least_view()
+    public void A_replica_joins_the_lowest_view_of_f_plus_1_view_changes()
     {
         var backup = new ReplicaProbe(2);
         backup.ChangeView(0, 5);
@@ -58,7 +60,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_view_change_carries_the_certificate_of_what_was_prepared()
+    public void A_view_change_carries_the_prepare_certificate()
     {
         var backup = new ReplicaProbe(2);
         backup.Propose(0, Good);
@@ -99,7 +101,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_new_view_that_drops_a_prepared_value_is_refused()
+    public void A_new_view_that_drops_a_prepared_value_is_rejected()
     {
         var backup = new ReplicaProbe(2);
         backup.Expire();
@@ -109,7 +111,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_new_view_without_a_quorum_is_refused()
+    public void A_new_view_without_a_quorum_is_rejected()
     {
         var backup = new ReplicaProbe(2);
         backup.Expire();
@@ -118,7 +120,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_new_view_that_counts_one_replica_twice_is_refused()
+    public void A_new_view_that_counts_one_replica_twice_is_rejected()
     {
         var backup = new ReplicaProbe(2);
         backup.Expire();
@@ -127,7 +129,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_new_view_with_view_changes_for_another_view_is_refused()
+    public void A_new_view_with_view_changes_for_another_view_is_rejected()
     {
         var backup = new ReplicaProbe(2);
         backup.Expire();
@@ -136,7 +138,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_new_view_with_an_altered_view_change_is_refused()
+    public void A_new_view_with_an_altered_view_change_is_rejected()
     {
         var backup = new ReplicaProbe(2);
         backup.Expire();
@@ -146,7 +148,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_free_new_view_with_an_invalid_value_is_refused()
+    public void A_new_view_with_an_invalid_fresh_value_is_rejected()
     {
         var backup = new ReplicaProbe(2);
         backup.Expire();
@@ -155,7 +157,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void An_unjustified_opening_of_a_far_view_moves_nobody()
+    public void An_unjustified_new_view_for_a_much_later_view_is_ignored()
     {
         var backup = new ReplicaProbe(2);
         backup.OpenView(1, 41, Good, backup.Change(1, 41));
@@ -173,7 +175,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_view_change_in_the_name_of_another_is_ignored()
+    public void A_view_change_with_a_forged_sender_is_ignored()
     {
         var backup = new ReplicaProbe(2);
         var borrowed = backup.Change(0, 1);
@@ -196,13 +198,14 @@ public class PbftViewChangeTests
     [InlineData("view")]
     [InlineData("value")]
     [InlineData("signature")]
-    public void A_new_view_whose_body_contradicts_its_header_or_that_is_forged_is_refused(string field)
+    public void A_new_view_whose_body_contradicts_its_header_or_that_is_forged_is_rejected(string field)
     {
         var backup = new ReplicaProbe(2);
         backup.Expire();
         var (height, view) = (field == "height" ? 1 : 0, field == "view" ? 2 : 1);
         var changes = new[] { 0, 1, 3 }.Select(from => ViewChange.Sign(backup.SignerOf(from), height, view, null));
-        var header = backup.Vote(field == "signature" ? 3 : 1, MessageKind.NewView, field == "value" ? Bad : Good, view: 1);
+        var header =
+            backup.Vote(field == "signature" ? 3 : 1, MessageKind.NewView, field == "value" ? Bad : Good, view: 1);
         backup.Receive(1, header with { Body = new NewView(height, view, [.. changes], Good) });
         Refused(backup);
     }
@@ -236,7 +239,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void Who_has_decided_sends_the_decision_to_who_asks_for_another_view()
+    public void A_replica_that_has_decided_answers_a_view_change_with_the_decision()
     {
         var backup = new ReplicaProbe(1);
         backup.Propose(0, Good);
@@ -250,7 +253,7 @@ public class PbftViewChangeTests
     [Theory]
     [InlineData(0, 2)]
     [InlineData(3, 0)]
-    public void Who_gave_up_the_view_gets_its_decision_unasked(int waiting, int voter)
+    public void A_decision_is_sent_to_replicas_that_have_left_its_view(int waiting, int voter)
     {
         var backup = new ReplicaProbe(1);
         backup.Propose(0, Good);
@@ -271,7 +274,7 @@ public class PbftViewChangeTests
     }
 
     [Fact]
-    public void A_decision_whose_certificate_is_too_small_or_of_prepare_votes_is_not_believed()
+    public void A_decision_with_too_few_votes_or_with_prepare_votes_is_rejected()
     {
         var laggard = new ReplicaProbe(3);
         laggard.Receive(1, Decided(laggard.Certificate(VotePhase.Commit, Good, 0, 1, 2)));

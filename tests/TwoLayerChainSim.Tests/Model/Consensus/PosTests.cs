@@ -4,7 +4,9 @@ using TwoLayerChainSim.Model.Consensus.Protocols;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>IBFT with proposers in proportion to their stakes (Buchman, Kwon and Milosevic, arXiv 1807.04938).</summary>
+/// <summary>
+/// IBFT with proposers in proportion to their stakes (Buchman, Kwon and Milosevic, arXiv 1807.04938).
+/// </summary>
 public class PosTests
 {
     private const int Draws = 10_000;
@@ -28,9 +30,9 @@ public class PosTests
     }
 
     [Fact]
-    public void Draws_by_other_stakes_would_be_noticed()
+    public void The_proportion_test_detects_wrong_stakes()
     {
-        // The canary of the test above: a fifth more for one of five.
+        // Shows that the test above can fail: one of five stakes is a fifth larger.
         Assert.True(ChiSquare(Counts([1.2, 1, 1, 1, 1], 0, 0), Equal) > Critical);
         Assert.True(ChiSquare(Counts(Unequal, 0, 0), Equal) > Critical);
     }
@@ -61,12 +63,13 @@ public class PosTests
         new StakedCommittee("pos", Unequal, heights: 20, seed: 2).Proposers);
 
     [Fact]
-    public void Without_scatter_every_replica_decides_after_three_hops_with_the_messages_of_ibft()
+    public void With_constant_delays_every_replica_decides_after_three_hops_with_the_messages_of_ibft()
     {
         var run = new StakedCommittee("pos", Unequal);
         Assert.Equal(Enumerable.Repeat<double?>(3, 5), run.Hops);
         Assert.Equal((2 * 5 * 4) + 4, run.Run.Outcome.Messages);
-        Assert.Equal(ConsensusCatalog.FindCommittee("ibft").Messages(5), ConsensusCatalog.FindCommittee("pos").Messages(5));
+        Assert.Equal(
+            ConsensusCatalog.FindCommittee("ibft").Messages(5), ConsensusCatalog.FindCommittee("pos").Messages(5));
     }
 
     [Theory]
@@ -86,7 +89,7 @@ public class PosTests
     [Fact]
     public void One_validator_has_one_vote_whatever_its_stake()
     {
-        // The richest has half of all and is silent: four of five are a quorum.
+        // The validator with half of all stake is silent, but the other four of five are a quorum.
         var run = new StakedCommittee("pos", [8, 4, 2, 1, 1], silent: 0);
         Assert.Equal(ConsensusStatus.Decided, run.Run.Outcome.Status);
         Assert.Equal([1, 2, 3, 4], run.Run.Outcome.Decisions[0].VoteCertificate.Signers.AsEnumerable());

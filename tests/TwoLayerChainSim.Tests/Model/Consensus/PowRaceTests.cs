@@ -5,7 +5,10 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>The simulated race against closed forms and Monte-Carlo references, two-stage rule.</summary>
+/// <summary>
+/// The simulated mining race against closed forms and Monte Carlo references, with the statistical test
+/// <see cref="TwoStage"/>.
+/// </summary>
 public class PowRaceTests
 {
     public static TheoryData<int> RaceRows() => [0, 1, 2, 3, 4, 5, 6, 7];
@@ -48,7 +51,7 @@ public class PowRaceTests
     }
 
     [Fact]
-    public void A_single_miner_ends_with_its_find()
+    public void A_single_miners_race_ends_when_it_finds_the_block()
     {
         var attempt = Race(0, [1], (_, _) => 1);
         Assert.Equal((attempt.Found, false), (attempt.Propagated, attempt.IsForked));
@@ -80,7 +83,8 @@ public class PowRaceTests
         {
             TwoStage.Mean(
                 $"{name} at {row.Number("lam")}", row.Number("ET_mc"), row.Number("ET_ci"), 1000,
-                replication => Epoch(model, row.Number("lam"), replication, stream => AsynchronousStarts(model, stream)));
+                replication =>
+                    Epoch(model, row.Number("lam"), replication, stream => AsynchronousStarts(model, stream)));
         }
     }
 
@@ -90,12 +94,16 @@ public class PowRaceTests
         var simulator = new Simulator();
         var round = new PowRound(new(simulator, Miners(0, Equal(50, 1), (_, _) => 1e6)));
         PowOutcome? outcome = null;
-        simulator.Spawn(async () => outcome = await round.Run(_ => Task.FromResult(Now(simulator, 50)), attemptsMax: 3));
+        simulator.Spawn(async () => outcome =
+            await round.Run(_ => Task.FromResult(Now(simulator, 50)), attemptsMax: 3));
         simulator.Run();
         Assert.Equal((3, 3, false), (outcome!.Attempts.Length, outcome.Forks, outcome.IsDecided));
     }
 
-    /// <summary>Starts of mining in one attempt from its beginning: fresh data sizes and associations.</summary>
+    /// <summary>
+    /// Returns each miner's start time relative to the beginning of an attempt, with newly drawn data sizes and
+    /// associations.
+    /// </summary>
     private static double[] AsynchronousStarts(BlockFlDelayModel model, RandomStream stream)
     {
         const double bitsPerSample = 100e3;
@@ -112,11 +120,13 @@ public class PowRaceTests
         return
         [
             .. ready.Select((time, miner) => time + Math.Max(
-                model.WaitSeconds - time, model.UpdateBits * (model.Devices - devices[miner]) / model.LinkBitsPerSecond)),
+                model.WaitSeconds - time,
+                model.UpdateBits * (model.Devices - devices[miner]) / model.LinkBitsPerSecond)),
         ];
     }
 
-    private static double Epoch(BlockFlDelayModel model, double rate, int replication, Func<RandomStream, double[]> starts)
+    private static double Epoch(
+        BlockFlDelayModel model, double rate, int replication, Func<RandomStream, double[]> starts)
     {
         var simulator = new Simulator();
         var stream = new RandomStreams(5, replication).Stream("starts");

@@ -4,7 +4,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Latencies and message counts of the other protocols against independently computed tables.</summary>
+/// <summary>
+/// Latencies and message counts of the protocols other than PBFT against independently computed tables.
+/// </summary>
 public class ProtocolReferenceTests
 {
     private static readonly System.Text.Json.JsonElement Reference = ReferenceData.Load("s5_protocols.json");
@@ -59,7 +61,7 @@ public class ProtocolReferenceTests
     }
 
     [Fact]
-    public void The_row_of_a_similar_protocol_does_not_pass()
+    public void The_latency_test_detects_the_table_row_of_a_similar_protocol()
     {
         // Canary: a leader that does not prepare is 1.5 % faster to the first decision.
         var row = Reference.At("table", "N(2t,1.1t)|resample|n=4", "pbft_allprep");

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Exact relations of every protocol on random committees.</summary>
+/// <summary>Metamorphic tests: exact relations between two runs of each protocol on random committees.</summary>
 public class ProtocolRelationTests
 {
     private static readonly int[] Sizes = [4, 5, 7, 10];
@@ -29,7 +29,9 @@ public class ProtocolRelationTests
     public void A_loss_rule_that_loses_nothing_changes_nothing(string protocol, int replication)
     {
         var plain = Committee(protocol, replication);
-        Same(plain.Decide(replication), (plain with { Rules = [new Rule((_, _) => MessageVerdict.Pass)] }).Decide(replication));
+        Same(
+            plain.Decide(replication),
+            (plain with { Rules = [new Rule((_, _) => MessageVerdict.Pass)] }).Decide(replication));
     }
 
     [Theory]
@@ -57,7 +59,8 @@ public class ProtocolRelationTests
 
     [Theory]
     [MemberData(nameof(Runs))]
-    public void Crashed_from_the_start_and_silent_are_the_same_to_the_others(string protocol, int replication)
+    public void A_replica_crashed_from_the_start_is_indistinguishable_from_a_silent_one(
+        string protocol, int replication)
     {
         // The leader is among them in some replications.
         var plain = Committee(protocol, replication);
@@ -69,10 +72,14 @@ public class ProtocolRelationTests
 
     [Theory]
     [MemberData(nameof(Runs))]
-    public void Timers_longer_than_the_run_are_as_good_as_none(string protocol, int replication)
+    public void Timeouts_longer_than_the_run_have_no_effect(string protocol, int replication)
     {
         var plain = Committee(protocol, replication);
-        var untimed = plain with { FaultOf = _ => null, Options = plain.Options with { BaseTimeout = SimDuration.FromSeconds(1e6) } };
+        var untimed = plain with
+        {
+            FaultOf = _ => null,
+            Options = plain.Options with { BaseTimeout = SimDuration.FromSeconds(1e6) },
+        };
         Same(plain.Decide(replication), untimed.Decide(replication));
     }
 
@@ -114,7 +121,7 @@ public class ProtocolRelationTests
 
     [Theory]
     [MemberData(nameof(Runs))]
-    public void A_processor_that_takes_no_time_is_as_good_as_none(string protocol, int replication)
+    public void Zero_processing_time_equals_a_host_without_processors(string protocol, int replication)
     {
         // Against a second host that has no processors at all.
         var plain = Committee(protocol, replication) with { Delays = new KeyedDelays((ulong)replication) };
@@ -128,7 +135,8 @@ public class ProtocolRelationTests
         // The last two backups change places, if both have a vote or neither, and none leads a later block
         // or may be drawn to lead.
         var plain = Committee(protocol, replication);
-        if (Protocol(plain).Voters(plain.Replicas) == plain.Replicas - 1 || protocol is "hotstuff-chained" or "hotstuff-two-chain" or "pos"
+        if (Protocol(plain).Voters(plain.Replicas) == plain.Replicas - 1
+            || protocol is "hotstuff-chained" or "hotstuff-two-chain" or "pos"
             || (protocol, plain.Replicas) is ("mysticeti", 4))
         {
             return;
@@ -146,7 +154,7 @@ public class ProtocolRelationTests
     [MemberData(nameof(Runs))]
     public void Another_first_leader_decides_at_rotated_times(string protocol, int replication)
     {
-        // Leader k of replicas that are all renumbered by k, if all have a vote whatever their number.
+        // Make replica k the first leader and shift all indices by k; this applies only if every replica votes.
         var plain = Committee(protocol, replication);
         if (Protocol(plain).Voters(plain.Replicas) < plain.Replicas)
         {
@@ -177,13 +185,16 @@ public class ProtocolRelationTests
             Options = plain.Options with { BaseTimeout = plain.Options.BaseTimeout * 3 },
         };
         var before = Times((plain with { Delays = links }).Decide());
-        Assert.Equal([.. before.Select(time => 3 * time!.Value.Nanoseconds)], Times(slow.Decide()).Select(time => time!.Value.Nanoseconds));
+        Assert.Equal(
+            [.. before.Select(time => 3 * time!.Value.Nanoseconds)],
+            Times(slow.Decide()).Select(time => time!.Value.Nanoseconds));
     }
 
-    private static TestCommittee Committee(string protocol, int replication) => new TestCommittee(Sizes[replication % Sizes.Length])
-    {
-        Seed = 99,
-    }.Of(protocol);
+    private static TestCommittee Committee(string protocol, int replication) =>
+        new TestCommittee(Sizes[replication % Sizes.Length])
+        {
+            Seed = 99,
+        }.Of(protocol);
 
     private static SimTime?[] Times(ConsensusOutcome outcome) => [.. outcome.Decisions[0].CommitTimes];
 
@@ -196,13 +207,14 @@ public class ProtocolRelationTests
     private static CommitteeProtocol Protocol(TestCommittee committee) =>
         ConsensusCatalog.FindCommittee(committee.Options.Protocol);
 
-    /// <summary>Commit times of replicas with a larger quorum than they need, on their own little host.</summary>
+    /// <summary>Returns the commit times for a given quorum size, on the minimal reference host.</summary>
     private static long[] WithQuorum(TestCommittee committee, int extra) => new QuorumBench(
         Protocol(committee), committee.Replicas, Protocol(committee).Quorum(committee.Replicas) + extra,
         (KeyedDelays)committee.Delays!).CommitTimes();
 
     private sealed class Rule(Func<int, int, MessageVerdict> judge) : IMessageRule
     {
-        public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now) => judge(from, receiver);
+        public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now) =>
+            judge(from, receiver);
     }
 }

@@ -7,16 +7,17 @@ using TwoLayerChainSim.Tests.Conformance;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Raft as its paper describes it (Ongaro and Ousterhout 2014), one replica or one committee at a time.</summary>
+/// <summary>The rules of Raft (Ongaro and Ousterhout 2014), on single replicas and on committees.</summary>
 public class RaftTests
 {
     [Theory]
     [InlineData(3)]
     [InlineData(4)]
     [InlineData(10)]
-    public void An_entry_costs_two_messages_a_follower_and_the_last_decision_another_one(int replicas)
+    public void An_entry_costs_two_messages_per_follower_and_the_last_decision_one_more(int replicas)
     {
-        // Models 5.1: 2(n-1) an entry; followers learn with the entry of the next height, of the last one by an empty message.
+        // Each entry costs 2(n-1) messages. Followers learn a decision with the next entry, and the last one from an
+        // empty message.
         var committee = new TestCommittee(replicas).Of("raft");
         var outcome = (committee with { Options = committee.Options with { Heights = 10 } }).Decide();
         Assert.Equal(ConsensusStatus.Decided, outcome.Status);
@@ -31,13 +32,15 @@ public class RaftTests
         var outcome = committee.Decide();
         Assert.Equal(
             [4, 6, 6, 6, 6],
-            outcome.Decisions[0].CommitTimes.Select(time => (time!.Value - outcome.Started).Nanoseconds / TestCommittee.Unit.Nanoseconds));
+            outcome.Decisions[0].CommitTimes.Select(
+                time => (time!.Value - outcome.Started).Nanoseconds / TestCommittee.Unit.Nanoseconds));
     }
 
     [Fact]
-    public void A_follower_that_hears_nothing_stands_for_election_after_one_to_two_timeouts_of_its_own()
+    public void A_follower_starts_an_election_after_one_to_two_timeouts()
     {
-        var timeouts = Enumerable.Range(1, 4).Select(index => new ReplicaProbe(index, 5, protocol: "raft").Timers[0]).ToArray();
+        var timeouts =
+            Enumerable.Range(1, 4).Select(index => new ReplicaProbe(index, 5, protocol: "raft").Timers[0]).ToArray();
         Assert.All(timeouts, timeout => Assert.InRange(timeout.TotalSeconds, 1, 2));
         Assert.Equal(4, timeouts.Distinct().Count());
         var follower = new ReplicaProbe(1, protocol: "raft");
@@ -47,7 +50,7 @@ public class RaftTests
     }
 
     [Fact]
-    public void A_replica_votes_for_one_candidate_a_term()
+    public void A_replica_votes_for_one_candidate_per_term()
     {
         var voter = new ReplicaProbe(3, protocol: "raft");
         voter.Receive(1, Candidacy(term: 1));
@@ -64,11 +67,13 @@ public class RaftTests
         voter.Receive(0, Entries(0, new LogEntry(0, 0, ReplicaProbe.Good)));
         voter.Receive(1, Candidacy(term: 1, lastIndex: 0, lastTerm: -1));
         voter.Receive(2, Candidacy(term: 2, lastIndex: 1, lastTerm: 0));
-        Assert.Equal([false, true], voter.Sent.Select(sent => sent.Message.Body).OfType<VoteReply>().Select(vote => vote.IsGranted));
+        Assert.Equal(
+            [false, true],
+            voter.Sent.Select(sent => sent.Message.Body).OfType<VoteReply>().Select(vote => vote.IsGranted));
     }
 
     [Fact]
-    public void A_candidate_leads_with_a_majority_and_commits_what_it_inherits_with_an_entry_of_its_own()
+    public void A_new_leader_commits_inherited_entries_through_an_entry_of_its_own_term()
     {
         var candidate = new ReplicaProbe(1, 5, protocol: "raft");
         candidate.Receive(0, Entries(0, new LogEntry(0, 0, ReplicaProbe.Good)));
@@ -123,7 +128,7 @@ public class RaftTests
     }
 
     [Fact]
-    public void A_lying_leader_is_believed_where_a_byzantine_protocol_changes_the_view()
+    public void Raft_accepts_a_wrong_proposal_that_a_byzantine_protocol_rejects()
     {
         var committee = new TestCommittee(4)
         {
@@ -134,7 +139,7 @@ public class RaftTests
     }
 
     [Fact]
-    public void One_lying_voter_between_two_leaders_breaks_agreement()
+    public void One_byzantine_voter_between_two_leaders_breaks_agreement()
     {
         var committee = new TestCommittee(3)
         {
@@ -149,7 +154,8 @@ public class RaftTests
     private static ConsensusMessage Candidacy(int term, int lastIndex = 0, int lastTerm = -1) =>
         new(MessageKind.RequestVote, 0, term, default, Body: new VoteRequest(lastIndex, lastTerm));
 
-    private static ConsensusMessage Granted(int term) => new(MessageKind.VoteReply, 0, term, default, Body: new VoteReply(true));
+    private static ConsensusMessage Granted(int term) =>
+        new(MessageKind.VoteReply, 0, term, default, Body: new VoteReply(true));
 
     private static ConsensusMessage Entries(int term, params LogEntry[] entries) => new(
         MessageKind.AppendEntries, 0, term, default, Body: new AppendEntries(0, -1, [.. entries], null, false));
@@ -168,14 +174,16 @@ public class RaftTests
         public bool IsValid(int height, Proposal proposal) => true;
     }
 
-    /// <summary>The first two replicas do not hear each other.</summary>
+    /// <summary>A network fault that disconnects the first two replicas from each other.</summary>
     private sealed class Apart : IMessageRule
     {
         public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now) =>
             from < 2 && receiver < 2 ? MessageVerdict.Drop : MessageVerdict.Pass;
     }
 
-    /// <summary>Agrees with everybody: every message is to it the first one ever.</summary>
+    /// <summary>
+    /// A faulty replica that handles every message without memory of earlier ones, and so agrees with every sender.
+    /// </summary>
     private sealed class Turncoat : IReplicaFault
     {
         public IConsensusProtocol Build(ReplicaParts parts) => new Machine(parts);

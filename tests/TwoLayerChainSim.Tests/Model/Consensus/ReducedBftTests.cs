@@ -7,7 +7,7 @@ using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>PBFT among the best-reputed and one more hop to the others.</summary>
+/// <summary>Reduced BFT: PBFT among the most reputable replicas, and one more hop to the others.</summary>
 public class ReducedBftTests
 {
     [Theory]
@@ -22,7 +22,7 @@ public class ReducedBftTests
         Assert.Equal(members, ReducedBft.CommitteeSize(replicas));
 
     [Fact]
-    public void Without_scatter_the_committee_decides_after_three_hops_and_the_others_after_four()
+    public void With_constant_delays_the_committee_decides_after_three_hops_and_the_others_after_four()
     {
         // n = 10, m = 4: replica 0 leads.
         var outcome = (new TestCommittee(10) { Law = new NormalDistribution(1, 0) }).Of("rbft-reduced").Decide();
@@ -33,24 +33,28 @@ public class ReducedBftTests
     }
 
     [Fact]
-    public void The_best_reputed_decide_and_lead()
+    public void The_most_reputable_replicas_vote_and_lead()
     {
         var committee = new TestCommittee(7).Of("rbft-reduced");
         var wiring = committee.Wiring(0);
         wiring = wiring with
         {
-            Members = [.. wiring.Members.Select((member, i) => member with { Reputation = i is 1 or 3 or 4 or 6 ? 0.9 : 0.2 })],
+            Members =
+            [
+                .. wiring.Members.Select((member, i) => member with { Reputation = i is 1 or 3 or 4 or 6 ? 0.9 : 0.2 }),
+            ],
         };
         var simulator = new Simulator();
         var run = CommitteeRun.Start(simulator, committee.Options, wiring);
         simulator.Run();
         Assert.Equal("1 3 4 6", string.Join(' ', run.Committee.Members));
-        Assert.All(run.Outcome.Decisions[0].VoteCertificate.Signers, signer => Assert.Contains(signer, (int[])[1, 3, 4, 6]));
+        Assert.All(
+            run.Outcome.Decisions[0].VoteCertificate.Signers, signer => Assert.Contains(signer, (int[])[1, 3, 4, 6]));
         Assert.Null(run.Certify().Problem(run.Outcome.Decisions[0].Proposal.Value, run.Committee, wiring.Keys));
     }
 
     [Fact]
-    public void A_replica_outside_accepts_the_certificate_of_the_committee_only()
+    public void A_non_member_accepts_only_a_certificate_of_the_committee()
     {
         var outside = new ReplicaProbe(6, replicas: 7, protocol: "rbft-reduced");
         outside.Receive(0, Decided(outside, 0, 4, 5));
@@ -68,11 +72,13 @@ public class ReducedBftTests
         member.Prepare(5, Good);
         Assert.DoesNotContain(member.Sent, sent => sent.Message.Kind == MessageKind.Commit);
         member.Prepare(2, Good);
-        Assert.Equal([0, 2, 3], member.Sent.Where(sent => sent.Message.Kind == MessageKind.Commit).Select(sent => sent.Receiver));
+        Assert.Equal(
+            [0, 2, 3],
+            member.Sent.Where(sent => sent.Message.Kind == MessageKind.Commit).Select(sent => sent.Receiver));
     }
 
     [Fact]
-    public void A_replica_outside_that_hears_nothing_asks_the_committee_and_waits_longer_each_time()
+    public void A_non_member_fetches_a_missing_decision_with_growing_timeouts()
     {
         var outside = new ReplicaProbe(5, replicas: 7, protocol: "rbft-reduced");
         outside.Expire();
@@ -82,7 +88,7 @@ public class ReducedBftTests
     }
 
     [Fact]
-    public void A_leader_that_keeps_the_decision_to_the_committee_delays_the_others_by_their_patience()
+    public void A_leader_that_does_not_forward_the_decision_delays_non_members_by_their_timeout()
     {
         var committee = new TestCommittee(10)
         {
@@ -95,7 +101,7 @@ public class ReducedBftTests
     }
 
     [Fact]
-    public void A_captured_committee_stalls_although_few_of_all_are_faulty()
+    public void A_captured_committee_stalls_although_the_overall_fault_bound_holds()
     {
         // f(10) = 3, but f(m) = 1.
         var committee = new TestCommittee(10) { FaultOf = i => i < 2 ? new SilentReplica(FaultWindow.Always) : null };

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.Consensus;
 public class RedundantBftTests
 {
     [Fact]
-    public void A_leader_proposes_when_it_knows_that_a_correct_replica_has_told_all_others()
+    public void A_leader_proposes_after_f_plus_1_propagate_messages()
     {
         // f + 1 PROPAGATE messages, own included.
         var leader = Replica(0);
@@ -45,7 +45,7 @@ public class RedundantBftTests
     }
 
     [Fact]
-    public void What_another_instance_orders_is_not_decided_but_the_master_is_watched()
+    public void An_ordering_by_a_backup_instance_decides_nothing_but_starts_the_throughput_timer()
     {
         var backup = Replica(2);
         var before = backup.Timers.Count;
@@ -55,7 +55,7 @@ public class RedundantBftTests
     }
 
     [Fact]
-    public void A_master_that_falls_behind_is_given_up_with_all_its_fellows()
+    public void A_master_that_falls_behind_causes_a_view_change_in_all_instances()
     {
         var backup = Replica(2, heights: 2);
         OrderBySecondInstance(backup);
@@ -67,9 +67,9 @@ public class RedundantBftTests
     }
 
     [Fact]
-    public void A_master_is_compared_once_a_height()
+    public void The_masters_throughput_is_checked_once_per_height()
     {
-        // Else the leaders of a slow network would never have the time they need.
+        // Otherwise leaders on a slow network would never get enough time.
         var backup = Replica(2, heights: 3);
         OrderBySecondInstance(backup);
         backup.Expire(timer: 1);
@@ -79,17 +79,19 @@ public class RedundantBftTests
     }
 
     [Fact]
-    public void Without_scatter_it_decides_one_hop_after_pbft()
+    public void With_constant_delays_a_decision_takes_one_hop_more_than_in_pbft()
     {
         var outcome = (new TestCommittee(7) { Law = new NormalDistribution(1, 0) }).Of("rbft-redundant").Decide();
-        Assert.All(outcome.Decisions[0].CommitTimes, time => Assert.Equal(TestCommittee.Unit * 4, time!.Value - outcome.Started));
+        Assert.All(outcome.Decisions[0].CommitTimes, time =>
+            Assert.Equal(TestCommittee.Unit * 4, time!.Value - outcome.Started));
         Assert.Equal((3 * 2 * 7 * 6) + (7 * 6), outcome.Messages);
     }
 
     [Fact]
-    public void A_silent_leader_is_found_out_by_comparison_long_before_the_timer_runs_out()
+    public void The_throughput_check_detects_a_silent_leader_before_the_view_timeout()
     {
-        // One hop to propagate, three for the other instance, a quarter of 35 t, then a view change and the rest: 4 hops.
+        // One hop to propagate, three for the other instance, a quarter of 35 t, then a view change and the rest: 4
+        // hops.
         var committee = new TestCommittee(4)
         {
             Law = new NormalDistribution(1, 0),
@@ -113,11 +115,12 @@ public class RedundantBftTests
         Assert.Equal(TestCommittee.Unit * (1 + 2 + 3 + 1), outcome.Replied!.Value - outcome.Started);
     }
 
-    private static ReplicaProbe Replica(int index, int heights = 1) => new(index, heights: heights, protocol: "rbft-redundant");
+    private static ReplicaProbe Replica(int index, int heights = 1) =>
+        new(index, heights: heights, protocol: "rbft-redundant");
 
     private static ConsensusMessage Propagate(int height = 0) => new(MessageKind.Propagate, height, 0, default);
 
-    /// <summary>Instance 1, which replica 1 leads, orders its next height.</summary>
+    /// <summary>Makes instance 1, which replica 1 leads, order its next height.</summary>
     private static void OrderBySecondInstance(ReplicaProbe replica)
     {
         replica.Receive(1, Sign(replica, 1, MessageKind.PrePrepare) with { Body = Good });

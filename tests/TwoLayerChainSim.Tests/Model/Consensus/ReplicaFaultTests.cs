@@ -7,7 +7,7 @@ using TwoLayerChainSim.Tests.Conformance;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Faulty replicas: nothing happens outside the time of a fault, and within it what the fault says.</summary>
+/// <summary>Replica faults: each has its specified effect within its time window and none outside it.</summary>
 public class ReplicaFaultTests
 {
     private static readonly FaultWindow Never = new(SimTime.Zero, SimTime.Zero);
@@ -43,7 +43,7 @@ public class ReplicaFaultTests
     [MemberData(nameof(KindsAndProtocols))]
     public void A_fault_that_is_never_on_leaves_every_message_as_it_is(string kind, string protocol)
     {
-        // An empty time and one after the end.
+        // An empty window, and a window after the end of the run.
         var plain = Story(new TestCommittee(4).Of(protocol));
         foreach (var window in new[] { Never, TooLate })
         {
@@ -56,7 +56,8 @@ public class ReplicaFaultTests
     [MemberData(nameof(KindsAndProtocols))]
     public void One_fault_of_four_harms_neither_agreement_nor_progress(string kind, string protocol)
     {
-        var checkers = new ConsensusCheckers(4, ConsensusCatalog.FindCommittee(protocol).Quorum(4), replica => replica > 0);
+        var checkers =
+            new ConsensusCheckers(4, ConsensusCatalog.FindCommittee(protocol).Quorum(4), replica => replica > 0);
         var outcome = new TestCommittee(4)
         {
             FaultOf = i => i == 0 ? Kinds[kind](FaultWindow.Always) : null,
@@ -102,14 +103,16 @@ public class ReplicaFaultTests
     [InlineData("withholding")]
     public void A_committee_that_lacks_the_votes_of_two_of_four_stalls(string kind)
     {
-        var outcome = new TestCommittee(4) { FaultOf = i => i is 1 or 2 ? Kinds[kind](FaultWindow.Always) : null }.Decide();
+        var outcome =
+            new TestCommittee(4) { FaultOf = i => i is 1 or 2 ? Kinds[kind](FaultWindow.Always) : null }.Decide();
         Assert.Equal(ConsensusStatus.Stalled, outcome.Status);
     }
 
     [Fact]
     public void A_withholding_leader_still_proposes()
     {
-        var committee = new TestCommittee(4) { FaultOf = i => i == 0 ? new WithholdingReplica(FaultWindow.Always) : null };
+        var committee =
+            new TestCommittee(4) { FaultOf = i => i == 0 ? new WithholdingReplica(FaultWindow.Always) : null };
         Assert.Equal((ConsensusStatus.Decided, 0), (committee.Decide().Status, committee.Decide().ViewChanges));
     }
 
@@ -127,7 +130,7 @@ public class ReplicaFaultTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_majority_that_was_down_goes_on_where_it_stopped(bool pauses)
+    public void Crashed_replicas_resume_with_their_state_and_decide(bool pauses)
     {
         // Two of four are down for 10 s, so that nothing can be decided before.
         var down = new FaultWindow(SimTime.Zero + TestCommittee.Unit, SimTime.Zero + Seconds(10));
@@ -138,9 +141,9 @@ public class ReplicaFaultTests
     }
 
     [Fact]
-    public void What_a_paused_replica_missed_is_not_lost_to_it()
+    public void A_paused_replica_receives_its_messages_when_it_resumes()
     {
-        // All messages to replica 3 arrive while it stands still; it decides in the instant in which it goes on.
+        // All messages to replica 3 arrive while it is paused, so it decides at the instant at which it resumes.
         var pause = new FaultWindow(SimTime.Zero, SimTime.Zero + Seconds(3));
         var paused = Recovering(i => i == 3 ? new CrashedReplica(pause, pauses: true) : null);
         Assert.Equal(pause.End, paused.Decisions[0].CommitTimes[3]);
@@ -166,9 +169,10 @@ public class ReplicaFaultTests
         }
     }
 
-    private static ConsensusOutcome Recovering(Func<int, IReplicaFault?> faultOf) => Recover(new(4) { FaultOf = faultOf });
+    private static ConsensusOutcome Recovering(Func<int, IReplicaFault?> faultOf) =>
+        Recover(new(4) { FaultOf = faultOf });
 
-    /// <summary>Runs a committee whose faulty replicas forget nothing and are waited for.</summary>
+    /// <summary>Runs a committee whose faulty replicas keep their state and are awaited.</summary>
     private static ConsensusOutcome Recover(TestCommittee committee, int replication = 0)
     {
         var (simulator, wiring) = (new Simulator(), committee.Wiring(replication));
@@ -180,7 +184,7 @@ public class ReplicaFaultTests
 
     private static SimDuration Seconds(double seconds) => SimDuration.FromSeconds(seconds);
 
-    /// <summary>Every message of a run with its instants.</summary>
+    /// <summary>Returns the log of all messages of a run, with their times.</summary>
     private static string Story(TestCommittee committee)
     {
         var story = new Support.MessageStory(TestCommittee.Unit);

@@ -5,7 +5,9 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>One replica without any network: messages go in by hand, what it does is recorded.</summary>
+/// <summary>
+/// A test harness for one replica without a network: the test feeds it messages, and its outputs are recorded.
+/// </summary>
 internal sealed class ReplicaProbe : IReplicaContext
 {
     public static readonly SimDuration BaseTimeout = SimDuration.FromSeconds(1);
@@ -62,7 +64,8 @@ internal sealed class ReplicaProbe : IReplicaContext
     public void Commit(int from, Proposal proposal, int view = 0, int height = 0) =>
         Receive(from, Vote(from, MessageKind.Commit, proposal, view, height));
 
-    public void ChangeView(int from, int view, PreparedValue? prepared = null) => ChangeView(Change(from, view, prepared));
+    public void ChangeView(int from, int view, PreparedValue? prepared = null) =>
+        ChangeView(Change(from, view, prepared));
 
     public void ChangeView(ViewChange change) => Receive(change.Sender, new(
         MessageKind.ViewChange, 0, change.View, change.Prepared?.Proposal.Value ?? default, change.Signature, change));
@@ -81,10 +84,15 @@ internal sealed class ReplicaProbe : IReplicaContext
         new(Certificate(VotePhase.Prepare, proposal, view, signers), proposal);
 
     public void Justify(int from, Proposal proposal, VoteCertificate? justification, int view = 0) => Receive(from,
-        Vote(from, MessageKind.PrePrepare, proposal, view) with { Body = new JustifiedProposal(proposal, justification) });
+        Vote(from, MessageKind.PrePrepare, proposal, view) with
+        {
+            Body = new JustifiedProposal(proposal, justification),
+        });
 
     public void Show(int from, VoteCertificate certificate) =>
-        Receive(from, new(MessageKind.Certificate, certificate.Height, certificate.View, certificate.Value, Body: certificate));
+        Receive(
+            from,
+            new(MessageKind.Certificate, certificate.Height, certificate.View, certificate.Value, Body: certificate));
 
     public ConsensusMessage Vote(int from, MessageKind kind, Proposal proposal, int view = 0, int height = 0)
     {

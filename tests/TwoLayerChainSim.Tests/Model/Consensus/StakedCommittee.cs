@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>A run of a committee whose members have stakes, over links without scatter, and who proposed in it.</summary>
+/// <summary>A run of a committee with stakes over constant-delay links, which records the proposers.</summary>
 internal sealed class StakedCommittee : IMessageRule
 {
     private readonly SortedDictionary<(int Height, int View), SortedSet<int>> _proposers = [];
@@ -29,7 +29,7 @@ internal sealed class StakedCommittee : IMessageRule
 
     public CommitteeRun Run { get; }
 
-    /// <summary>Who sent proposals, by height and view.</summary>
+    /// <summary>The proposer of each height and view.</summary>
     public IEnumerable<((int Height, int View) When, int Who)> Proposers =>
         _proposers.SelectMany(pair => pair.Value.Select(who => (pair.Key, who)));
 

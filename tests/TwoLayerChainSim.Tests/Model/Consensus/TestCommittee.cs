@@ -5,7 +5,9 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>A committee on plain links for tests; times of the outcome in multiples of the time unit t.</summary>
+/// <summary>
+/// A test committee on links with independent delays. Its helpers give times in multiples of the time unit t.
+/// </summary>
 internal sealed record TestCommittee(int Replicas)
 {
     public static readonly SimDuration Unit = SimDuration.FromSeconds(0.1);
@@ -44,7 +46,8 @@ internal sealed record TestCommittee(int Replicas)
     {
         int[] nodes = [.. Enumerable.Range(0, Replicas + 1)];
         var delays = Delays ?? new DelayLawLinks(new(Law, Unit), new(Seed, replication), nodes);
-        var members = Enumerable.Range(0, Replicas).Select(i => new CommitteeMember(nodes[i], ApplicationOf(i), FaultOf(i)));
+        var members =
+            Enumerable.Range(0, Replicas).Select(i => new CommitteeMember(nodes[i], ApplicationOf(i), FaultOf(i)));
         return new([.. members], new DelayTransport(delays), new KeyRing(Seed))
         {
             Rules = Rules,
@@ -55,7 +58,9 @@ internal sealed record TestCommittee(int Replicas)
 
     public static double InUnits(SimDuration duration) => duration.TotalSeconds / Unit.TotalSeconds;
 
-    /// <summary>First, quorum-th and last decision in t since the start.</summary>
+    /// <summary>
+    /// Returns the times of the first, the quorum-th and the last decision, in time units since the start.
+    /// </summary>
     public static double[] Times(ConsensusOutcome outcome, int quorum)
     {
         Assert.Equal(ConsensusStatus.Decided, outcome.Status);
@@ -63,7 +68,8 @@ internal sealed record TestCommittee(int Replicas)
         return
         [
             InUnits(decision.First - outcome.Started),
-            InUnits(decision.CommitTimes.Where(time => time.HasValue).Order().ElementAt(quorum - 1)!.Value - outcome.Started),
+            InUnits(decision.CommitTimes.Where(time => time.HasValue).Order()
+                .ElementAt(quorum - 1)!.Value - outcome.Started),
             InUnits(decision.Last - outcome.Started),
         ];
     }

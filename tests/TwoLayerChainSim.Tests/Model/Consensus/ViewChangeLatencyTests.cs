@@ -7,13 +7,13 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
 /// <summary>
-/// A crashed leader really changes the run, and by this rule: the timer, the 2f-th of the view changes of the
-/// others at the new leader, the NEW-VIEW hop, and a normal instance among those alive.
+/// The latency that a crashed leader causes: the timeout, the wait for 2f view changes at the new leader, the NEW-VIEW
+/// hop, and a normal decision among the remaining replicas.
 /// </summary>
 public class ViewChangeLatencyTests
 {
     [Fact]
-    public void Without_scatter_a_crashed_leader_costs_the_timer_and_one_hop()
+    public void With_constant_delays_a_crashed_leader_costs_the_timeout_and_one_hop()
     {
         var committee = CrashedLeader(7) with { Law = new NormalDistribution(1, 0) };
         var expected = committee.Options.BaseTimeout + (TestCommittee.Unit * 4);
@@ -21,7 +21,7 @@ public class ViewChangeLatencyTests
     }
 
     [Fact]
-    public void Two_crashed_leaders_cost_the_timer_and_its_double()
+    public void Two_crashed_leaders_cost_the_timeout_and_then_twice_the_timeout()
     {
         var committee = CrashedLeader(7) with
         {
@@ -47,7 +47,7 @@ public class ViewChangeLatencyTests
     [InlineData(4)]
     [InlineData(7)]
     [InlineData(10)]
-    public void A_crashed_leader_costs_what_the_law_says(int replicas) => TwoStage.SameLaws(
+    public void The_latency_after_a_leader_crash_matches_the_reference_distribution(int replicas) => TwoStage.SameLaws(
         ["first", "all"],
         1000,
         replication => FirstAndLast(CrashedLeader(replicas).Decide(replication)),
@@ -67,7 +67,8 @@ public class ViewChangeLatencyTests
     [Fact]
     public void A_value_that_may_have_been_decided_survives_the_leader()
     {
-        // The leader crashes when all have prepared, and every commit vote is lost; each replica would propose its own value.
+        // The leader crashes when all have prepared, and every commit vote is lost; each replica would propose its own
+        // value.
         var committee = new TestCommittee(4)
         {
             Law = new NormalDistribution(1, 0),
@@ -90,7 +91,9 @@ public class ViewChangeLatencyTests
         TestCommittee.InUnits(outcome.Decisions[0].Last - outcome.Started),
     ];
 
-    /// <summary>The distribution written down directly, in t; replica 0 is dead, 1 is the new leader.</summary>
+    /// <summary>
+    /// Samples the expected latency directly, in time units; replica 0 has crashed and replica 1 is the new leader.
+    /// </summary>
     private static double[] DirectSample(int replicas, RandomStream stream)
     {
         var (law, quorum) = (new NormalDistribution(2, 1.1), BftQuorum.Size(replicas));
@@ -100,7 +103,8 @@ public class ViewChangeLatencyTests
         var opened = 35 + Nth(alive.Skip(1).Select(_ => Hop()).ToArray(), quorum - 1);
         var accepted = alive.ToDictionary(i => i, i => i == 1 ? opened : opened + Hop());
         var prepared = alive.ToDictionary(i => i, i => Math.Max(accepted[i], Nth(
-            alive.Where(j => j != i && j != 1).Select(j => accepted[j] + Hop()).ToArray(), i == 1 ? quorum - 1 : quorum - 2)));
+            alive.Where(j => j != i && j != 1).Select(j => accepted[j] + Hop()).ToArray(),
+            i == 1 ? quorum - 1 : quorum - 2)));
         var committed = alive.Select(i => Math.Max(prepared[i], Nth(
             alive.Where(j => j != i).Select(j => prepared[j] + Hop()).ToArray(), quorum - 1))).ToArray();
         return [committed.Min(), committed.Max()];

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>How long a committee waits for a decision that does not come.</summary>
+/// <summary>The growth of view timeouts, and the time after which a run without a decision is abandoned.</summary>
 public class ViewGrowthTests
 {
     private static readonly SimDuration First = SimDuration.FromSeconds(6);
@@ -21,7 +21,7 @@ public class ViewGrowthTests
     [InlineData(ViewGrowth.Doubling)]
     [InlineData(ViewGrowth.Linear)]
     [InlineData(ViewGrowth.Capped)]
-    public void All_timers_together_are_their_sum(ViewGrowth growth)
+    public void The_closed_form_sum_equals_the_sum_of_the_timeouts(ViewGrowth growth)
     {
         foreach (var views in new[] { 0, 1, 5, 6, 7, 12 })
         {
@@ -36,7 +36,7 @@ public class ViewGrowthTests
     [InlineData(0, 3, 15)]
     [InlineData(2, 3, 2)]
     [InlineData(100, 3, 15)]
-    public void A_committee_without_a_correct_member_is_waited_for_until_its_patience_or_its_timers_end(
+    public void A_committee_without_a_correct_member_ends_at_its_time_limit_or_after_all_timeouts(
         double patience, int views, double firstTimers)
     {
         var options = new CommitteeOptions { BaseTimeout = First, Patience = First.Scale(patience), ViewsMax = views };
@@ -44,10 +44,11 @@ public class ViewGrowthTests
     }
 
     [Fact]
-    public void A_committee_without_a_quorum_gives_up_when_its_patience_ends()
+    public void A_committee_without_a_quorum_ends_at_its_time_limit()
     {
         var simulator = new Simulator();
-        var committee = new TestCommittee(4) { FaultOf = replica => replica < 2 ? new SilentReplica(FaultWindow.Always) : null };
+        var committee =
+            new TestCommittee(4) { FaultOf = replica => replica < 2 ? new SilentReplica(FaultWindow.Always) : null };
         committee = committee with { Options = committee.Options with { Patience = SimDuration.FromSeconds(7) } };
         var run = CommitteeRun.Start(simulator, committee.Options, committee.Wiring(0));
         var ended = SimTime.Zero;

@@ -5,26 +5,30 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
-/// <summary>Whom the last of seven members blames when three others keep silent and nothing is decided.</summary>
+/// <summary>
+/// The replicas that the last of seven members blames when three others are silent and nothing is decided.
+/// </summary>
 public class VoteRecordTests
 {
     private const int Members = 7;
     private static readonly SimTime End = new(SimDuration.FromSeconds(5).Nanoseconds);
 
     [Fact]
-    public void Those_who_did_not_vote_for_what_a_leader_proposed() => Assert.Equal([1, 3, 5], Blamed("pbft", 1, 3, 5));
+    public void Replicas_that_did_not_vote_for_the_proposal_are_blamed() =>
+        Assert.Equal([1, 3, 5], Blamed("pbft", 1, 3, 5));
 
     [Fact]
-    public void The_leader_alone_when_it_proposed_nothing() => Assert.Equal([0], Blamed("pbft", 0, 3, 5));
+    public void Only_the_leader_is_blamed_if_it_proposed_nothing() => Assert.Equal([0], Blamed("pbft", 0, 3, 5));
 
     [Theory]
     [InlineData("hotstuff")]
     [InlineData("hotstuff-chained")]
     [InlineData("raft")]
-    public void Nobody_when_votes_go_to_the_leader_alone(string protocol) => Assert.Empty(Blamed(protocol, 1, 2, 3, 4, 5));
+    public void Nobody_is_blamed_if_only_the_leader_receives_votes(string protocol) =>
+        Assert.Empty(Blamed(protocol, 1, 2, 3, 4, 5));
 
     [Fact]
-    public void Nobody_when_the_proposal_came_too_late_for_votes()
+    public void Nobody_is_blamed_if_the_proposal_came_too_late_for_votes()
     {
         var (record, committee) = Committee(1, 3, 5);
         var run = committee.Run();
@@ -33,7 +37,7 @@ public class VoteRecordTests
     }
 
     [Fact]
-    public void Nobody_by_a_member_that_has_no_vote_and_hears_none()
+    public void A_member_without_a_vote_blames_nobody()
     {
         var (record, committee) = Committee(1, 3, 5);
         committee.Run();
@@ -42,10 +46,14 @@ public class VoteRecordTests
     }
 
     [Fact]
-    public void A_leader_that_proposed_something_else()
+    public void A_leader_that_proposed_another_value_is_blamed()
     {
         var record = new VoteRecord(Members - 1, new HonestApplication().Propose(0).Value);
-        var committee = new TestCommittee(Members) { Observer = record, ApplicationOf = replica => new Stubborn(replica is 0 or 2 or 4) };
+        var committee = new TestCommittee(Members)
+        {
+            Observer = record,
+            ApplicationOf = replica => new Stubborn(replica is 0 or 2 or 4),
+        };
         committee = committee with { Options = committee.Options with { Patience = SimDuration.FromSeconds(0.4) } };
         var run = committee.Run();
         record.Close(ConsensusCatalog.FindCommittee("pbft"), run.Voters, 0, new(-1));
@@ -72,12 +80,15 @@ public class VoteRecordTests
         return (record, committee with { Options = committee.Options with { Patience = SimDuration.FromSeconds(7) } });
     }
 
-    /// <summary>Wants what the others want, or something else and nothing but that.</summary>
+    /// <summary>
+    /// An application that proposes either the common value or a different one, and accepts only its own.
+    /// </summary>
     private sealed class Stubborn(bool isOther) : IReplicaApplication
     {
         private readonly HonestApplication _wanted = new();
 
-        public Proposal Propose(int height) => isOther ? WrongProposal.Spoil(_wanted.Propose(height)) : _wanted.Propose(height);
+        public Proposal Propose(int height) =>
+            isOther ? WrongProposal.Spoil(_wanted.Propose(height)) : _wanted.Propose(height);
 
         public bool IsValid(int height, Proposal proposal) => proposal.Value == Propose(height).Value;
     }

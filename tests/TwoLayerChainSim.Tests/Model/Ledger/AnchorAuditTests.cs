@@ -3,7 +3,10 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Ledger;
 
-/// <summary>Local blocks in the global chain: each at most once, in order, by its digest, or reported lost.</summary>
+/// <summary>
+/// The anchor audit: each local block is anchored in the global chain at most once, in order and by its digest, or is
+/// reported lost.
+/// </summary>
 public class AnchorAuditTests
 {
     private readonly Blockchain _local = new("lmuc-4");
@@ -38,7 +41,8 @@ public class AnchorAuditTests
     public void A_gap_is_found()
     {
         Grow();
-        Assert.Equal("a block of lmuc-4 before 1 is neither anchored nor reported lost", _anchors.Problem(Anchoring(Grow())));
+        Assert.Equal(
+            "a block of lmuc-4 before 1 is neither anchored nor reported lost", _anchors.Problem(Anchoring(Grow())));
     }
 
     [Fact]
@@ -58,14 +62,14 @@ public class AnchorAuditTests
     }
 
     [Fact]
-    public void A_digest_of_no_block_is_found()
+    public void An_anchor_that_matches_no_block_is_found()
     {
         Grow();
         Assert.Equal("an anchor of node 4 is no block of lmuc-4", _anchors.Problem(Anchoring(Digest.Of([1]))));
     }
 
     [Fact]
-    public void A_chain_that_is_not_known_is_found() => Assert.Equal(
+    public void An_anchor_of_an_unknown_chain_is_found() => Assert.Equal(
         "node 5 anchors a block of no known chain",
         new AnchorAudit(new Dictionary<int, Blockchain> { [3] = _local }).Problem(Anchoring(5, Grow())));
 

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Ledger;
 
-/// <summary>The checks of a block at the instant of its commit; each has a block that turns it red.</summary>
+/// <summary>The checks on a newly appended block, each with a block that fails it.</summary>
 public class CommitAuditTests
 {
     private static readonly KeyRing Keys = new(42);
@@ -17,14 +17,17 @@ public class CommitAuditTests
     public void A_good_block_passes() => Assert.Null(Problem(Good));
 
     [Fact]
-    public void A_refused_update_is_recorded_too() =>
-        Assert.Null(Problem(Certified(Proposed(Entries().SetItem(1, Entries()[1] with { Kind = TransactionKind.Reputation })), 1, 2, 3)));
+    public void A_rejected_update_is_recorded_too() =>
+        Assert.Null(
+            Problem(Certified(
+                Proposed(Entries().SetItem(1, Entries()[1] with { Kind = TransactionKind.Reputation })), 1, 2, 3)));
 
     [Fact]
-    public void A_missing_certificate_is_found() => Assert.Equal("the certificate is missing", Problem(Good with { Certificate = null }));
+    public void A_missing_certificate_is_found() =>
+        Assert.Equal("the certificate is missing", Problem(Good with { Certificate = null }));
 
     [Fact]
-    public void A_certificate_of_too_few_is_found() =>
+    public void A_certificate_with_too_few_signers_is_found() =>
         Assert.Equal("2 signers and 2 signatures for a quorum of 3", Problem(Certified(Good, 0, 1)));
 
     [Fact]
@@ -37,7 +40,8 @@ public class CommitAuditTests
     {
         // The proof is asked for entry 0 of the block at height 0.
         var changed = Good.Transactions.SetItem(0, Good.Transactions[0] with { PayloadBits = 7 });
-        Assert.Equal("the Merkle proof of entry 0 does not lead to the root", Problem(Good with { Transactions = changed }));
+        Assert.Equal(
+            "the Merkle proof of entry 0 does not lead to the root", Problem(Good with { Transactions = changed }));
     }
 
     [Fact]
@@ -63,7 +67,8 @@ public class CommitAuditTests
     private static ImmutableArray<Transaction> Entries() =>
         [.. Relayed.Select(entry => new Transaction(TransactionKind.LocalUpdate, entry.Sender, 100, entry.Digest))];
 
-    private static Block Proposed(ImmutableArray<Transaction> entries) => Block.Propose("chain", null, 0, SimTime.Zero, entries);
+    private static Block Proposed(ImmutableArray<Transaction> entries) =>
+        Block.Propose("chain", null, 0, SimTime.Zero, entries);
 
     private static Block Certified(Block block, params int[] signers) =>
         block with { Certificate = QuorumCertificate.Sign(Keys, block.Header.ComputeDigest(), signers) };

@@ -18,7 +18,7 @@ public class DigestTests
     [InlineData(56, 17)]
     [InlineData(64, 33)]
     [InlineData(200, 16)]
-    public void Many_at_once_are_what_each_is_alone(int bytes, int messages)
+    public void Batched_digests_equal_single_ones(int bytes, int messages)
     {
         byte[][] content = [.. Enumerable.Range(0, messages).Select(i => Message(bytes, i))];
 
@@ -28,7 +28,7 @@ public class DigestTests
     }
 
     [Fact]
-    public void A_digest_survives_its_bytes()
+    public void A_digest_survives_a_round_trip_through_bytes()
     {
         var digest = Digest.Of([1, 2, 3]);
         var bytes = new byte[Digest.Bytes];

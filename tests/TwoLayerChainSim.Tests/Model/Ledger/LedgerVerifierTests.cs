@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Ledger;
 
-/// <summary>Tampering with a finished ledger is found and the block is named.</summary>
+/// <summary>The verifier detects tampering with a finished ledger and names the affected block.</summary>
 public class LedgerVerifierTests
 {
     private static readonly KeyRing Keys = new(42);
@@ -15,7 +15,8 @@ public class LedgerVerifierTests
         Assert.Equal(new(4, null, ""), Verifier(certified: true).Verify(Chain(certified: true)));
 
     [Fact]
-    public void An_empty_ledger_verifies() => Assert.True(Verifier(certified: true).Verify(new Blockchain("lmuc-0")).IsValid);
+    public void An_empty_ledger_verifies() =>
+        Assert.True(Verifier(certified: true).Verify(new Blockchain("lmuc-0")).IsValid);
 
     [Theory]
     [InlineData(true)]
@@ -24,7 +25,8 @@ public class LedgerVerifierTests
     {
         var chain = Chain(certified);
         var bytes = LedgerEncoding.Encode(chain);
-        var owner = chain.Blocks.SelectMany((block, i) => Enumerable.Repeat(i, LedgerEncoding.Encode(block).Length)).ToArray();
+        var owner =
+            chain.Blocks.SelectMany((block, i) => Enumerable.Repeat(i, LedgerEncoding.Encode(block).Length)).ToArray();
         var missed = new List<string>();
         for (var position = 0; position < bytes.Length; position++)
         {
@@ -46,7 +48,7 @@ public class LedgerVerifierTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void A_ledger_cut_inside_a_block_names_it(bool certified)
+    public void A_ledger_truncated_inside_a_block_names_that_block(bool certified)
     {
         var chain = Chain(certified);
         var bytes = LedgerEncoding.Encode(chain);
@@ -70,7 +72,7 @@ public class LedgerVerifierTests
     [InlineData("previous", "previous digest")]
     [InlineData("time", "older than the previous one")]
     [InlineData("transactions", "Merkle root")]
-    public void A_forged_block_whose_digest_is_right_breaks_the_rule_of_its_header(string field, string reason)
+    public void A_forged_header_with_a_correct_digest_fails_the_link_checks(string field, string reason)
     {
         var chain = Chain(certified: false);
         var (previous, block) = (chain.Blocks[2], chain.Blocks[3]);
@@ -88,15 +90,16 @@ public class LedgerVerifierTests
     }
 
     [Fact]
-    public void A_block_may_be_as_old_as_the_previous_one()
+    public void A_block_may_have_the_same_time_as_the_previous_one()
     {
         var chain = Chain(certified: false);
         var block = chain.Blocks[3];
-        Assert.True(Verify(chain, block with { Header = block.Header with { Time = chain.Blocks[2].Header.Time } }).IsValid);
+        Assert.True(
+            Verify(chain, block with { Header = block.Header with { Time = chain.Blocks[2].Header.Time } }).IsValid);
     }
 
     [Fact]
-    public void A_ledger_without_its_last_block_shows_in_the_count()
+    public void A_missing_last_block_shows_in_the_block_count()
     {
         var chain = Chain(certified: true);
         var last = LedgerEncoding.Encode(chain.Blocks[3]).Length;
@@ -108,18 +111,20 @@ public class LedgerVerifierTests
     public void A_block_rewritten_with_matching_hashes_breaks_its_certificate()
     {
         var forged = Forge(Chain(certified: true), height: 3, keepCertificate: true);
-        Assert.Equal((3, true), (forged.FirstBadBlock, forged.Reason.Contains("another block", StringComparison.Ordinal)));
+        Assert.Equal(
+            (3, true), (forged.FirstBadBlock, forged.Reason.Contains("another block", StringComparison.Ordinal)));
     }
 
     [Fact]
     public void A_block_rewritten_without_certificate_breaks_the_link_of_the_next()
     {
         var forged = Forge(Chain(certified: false), height: 1, keepCertificate: false);
-        Assert.Equal((2, true), (forged.FirstBadBlock, forged.Reason.Contains("previous digest", StringComparison.Ordinal)));
+        Assert.Equal(
+            (2, true), (forged.FirstBadBlock, forged.Reason.Contains("previous digest", StringComparison.Ordinal)));
     }
 
     [Fact]
-    public void A_chain_refuses_a_block_that_does_not_follow()
+    public void A_chain_rejects_a_block_that_does_not_follow_its_head()
     {
         var chain = Chain(certified: true);
         var block = chain.Blocks[1];

@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Tests.Model.Ledger;
 public class MerkleTreeTests
 {
     [Fact] // RFC 6962, section 2.1.
-    public void The_root_of_nothing_is_the_digest_of_nothing() => Assert.Equal(Digest.Of([]), MerkleTree.Root([]));
+    public void The_root_of_an_empty_list_is_the_digest_of_empty_input() =>
+        Assert.Equal(Digest.Of([]), MerkleTree.Root([]));
 
     [Fact] // RFC 6962, section 2.1: the tree over three leaves splits after the second.
     public void An_odd_leaf_moves_up_unchanged()
@@ -66,12 +67,13 @@ public class MerkleTreeTests
     [InlineData(1024)]
     [InlineData(1025)]
     [InlineData(2500)]
-    public void Large_trees_are_those_of_the_definition(int count)
+    public void Large_trees_match_the_definition(int count)
     {
         var list = Transactions(count);
         var root = MerkleTree.Root(list);
         Assert.Equal(Defined(list.AsSpan()), root);
-        Assert.All([0, 1023, count - 1], index => Assert.True(MerkleTree.Prove(list, index).Verifies(list[index], root)));
+        Assert.All(
+            [0, 1023, count - 1], index => Assert.True(MerkleTree.Prove(list, index).Verifies(list[index], root)));
     }
 
     internal static ImmutableArray<Transaction> Transactions(int count) =>

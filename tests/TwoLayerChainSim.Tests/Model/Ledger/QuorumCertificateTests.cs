@@ -12,13 +12,14 @@ public class QuorumCertificateTests
     public void Three_of_four_signatures_certify() => Assert.Null(ProblemOf(Keys, Value, [13, 10, 11]));
 
     [Fact]
-    public void Two_of_four_signatures_do_not() => Refused("quorum of 3", ProblemOf(Keys, Value, [10, 11]));
+    public void Two_of_four_signatures_do_not_certify() => Refused("quorum of 3", ProblemOf(Keys, Value, [10, 11]));
 
     [Fact]
     public void One_signer_counts_once() => Refused("distinct", ProblemOf(Keys, Value, [10, 11, 11]));
 
     [Fact]
-    public void A_stranger_does_not_count() => Refused("14 is not", ProblemOf(Keys, Value, [10, 11, 14]));
+    public void A_signer_outside_the_committee_does_not_count() =>
+        Refused("14 is not", ProblemOf(Keys, Value, [10, 11, 14]));
 
     [Fact]
     public void A_certificate_does_not_fit_another_block() =>
@@ -36,16 +37,17 @@ public class QuorumCertificateTests
     }
 
     [Fact]
-    public void Many_nodes_sign_at_once_as_each_does_alone() => Assert.Equal(
+    public void Batched_signatures_equal_single_ones() => Assert.Equal(
         [Keys.Sign(7, Value).Value, Keys.Sign(10, Value).Value], Keys.SignAll([7, 10], Value));
 
     [Fact]
-    public void Stand_ins_of_many_devices_are_those_of_each() => Assert.Equal(
+    public void Batched_placeholder_updates_equal_single_ones() => Assert.Equal(
         [LocalUpdate.StandIn(3, 40, episode: 2), LocalUpdate.StandIn(9, 50, episode: 2)],
         LocalUpdate.StandIns([(3, 40), (9, 50)], episode: 2));
 
     private static string? ProblemOf(KeyRing signing, Digest value, int[] signers) =>
         QuorumCertificate.Sign(signing, value, signers).Problem(Value, Four, Keys);
 
-    private static void Refused(string reason, string? problem) => Assert.Contains(reason, problem, StringComparison.Ordinal);
+    private static void Refused(string reason, string? problem) =>
+        Assert.Contains(reason, problem, StringComparison.Ordinal);
 }
