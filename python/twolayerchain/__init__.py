@@ -1,6 +1,7 @@
-"""Your own model in TwoLayerChainSim (`serve`), and TwoLayerChainSim in a notebook (`run`, `compare`, `sweep`, `plan`)."""
+"""Runs your own model in TwoLayerChainSim (`serve`), and studies from Python (`run`, `compare`, `sweep`, `plan`)."""
 
-from . import _pipe  # First: below the simulator, whatever is printed from here on must not reach the pipe.
+# Imported first: it redirects standard output, so that nothing printed from here on reaches the simulator's pipe.
+from . import _pipe as _pipe
 from ._serve import serve, task
 from ._studies import Result, SimulatorError, compare, plan, run, sweep
 

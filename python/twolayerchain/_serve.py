@@ -1,57 +1,71 @@
-"""Trains and scores for the simulator."""
+"""Answers the simulator's requests to train, score and aggregate. docs/write-your-own.md describes the frames."""
 
 from __future__ import annotations
 
 import struct
-from typing import Any, Callable, Dict, Optional, Tuple
+import sys
+from typing import Any, Callable
 
 import numpy as np
+from numpy.typing import NDArray
 
 from . import _pipe
-from ._models import Model, model_of
+from ._data import DataSet, Split, number_classes, read_images
+from ._models import Model
+from ._operations import count_operations
+from ._state import holds_floats, is_array
 
 VERSION = 1
-_AGGREGATES, _HAS_DATA = 1, 2
 
-Train = Callable[[Any, Any, Any], Optional[int]]
-Score = Callable[[Any, Any, Any], Tuple[float, float]]
-Data = Tuple[Any, Any, Any, Any]
-Aggregate = Callable[[np.ndarray, np.ndarray, np.ndarray], np.ndarray]
+# Flags in the answer to the `H` frame.
+_AGGREGATES = 1
+_HAS_DATA = 2
+_INSPECTS = 4
+
+Train = Callable[[Any, Any, Any], Any]
+Score = Callable[[Any, Any, Any], tuple[float, float]]
+Data = tuple[Any, Any, Any, Any]
+Aggregate = Callable[[NDArray[Any], NDArray[Any], NDArray[Any]], Any]
 
 
 def serve(
-    net: Any, train: Train, score: Score, *, data: Optional[Data] = None, aggregate: Any = None, operations: float = 0
+    net: Any, train: Train, score: Score, *, data: Data | None = None, aggregate: Any = None, operations: float = 0
 ) -> None:
-    """Lets the simulator train and score a model. Returns never: the program ends with the simulator.
+    """Lets the simulator train and score a model. Never returns: the program exits when the study ends.
 
-    net: a PyTorch module, or numpy arrays of floats (one, a list or a dictionary of them).
-    train(net, samples, labels): changes `net` by what one device learns in one episode. It remembers nothing: the model is set and
-        all random numbers are seeded before each call. `twolayerchain.task` has the episode and the device. It may return how many of the samples it used.
-    score(net, samples, labels): the accuracy, from 0 to 1, and the mean loss.
-    data: (training samples, training labels, test samples, test labels) of your own, with `learning.data: program`. The simulator
-        gets the labels only (whole numbers from 0 to 255): it shares out the samples by them, and attackers change them.
-    aggregate(model, updates, samples): the next global model, as a vector, from the old one, a row for each update that the chain
-        recorded, and the number of samples behind each. A class of which `aggregate()` makes such a function may remember: each
-        run has an object of its own.
-    operations: arithmetic operations of training on one sample in an episode, from which the time of training follows; by
-        default 6 for each parameter, which is right for dense layers and one pass over the samples.
+    net: a PyTorch module, a numpy array of floats, or a list, dictionary or object that holds such values.
+    train(net, samples, labels): trains one device for one episode. It either changes `net` or returns the new model.
+        If it returns an integer, that is the number of samples it used; a loss or other metrics are ignored.
+        The model is loaded and all random generators are seeded before each call, so keep no state between calls.
+        `twolayerchain.task` has the episode and the device.
+    score(net, samples, labels): returns the accuracy, from 0 to 1, and the mean loss.
+    data: your own (training samples, training labels, test samples, test labels), for `learning.data: program`.
+        The simulator sees only the labels: it partitions the samples by them, and attackers change them.
+        Words are numbered in sorted order; `train` and `score` get the numbers, and `task.classes` has the words.
+    aggregate(model, updates, samples): returns the next global model as a vector. It gets numpy arrays: the current
+        model, one row per device's update, and each device's number of samples. To keep state between episodes,
+        pass a class with such a `__call__` method; each run gets its own instance.
+    operations: arithmetic operations of training per sample and episode, which determine the training time.
+        By default they are measured if `train` uses PyTorch, and otherwise assumed to be 6 per parameter.
     """
-    _Server(_pipe.Pipe(), model_of(net), train, score, data, aggregate, operations).run()
+    _Server(_pipe.Pipe(), Model(net), train, score, data, aggregate, operations).run()
 
 
 class Task:
-    """What is being trained, for steps that become smaller with the episodes."""
+    """The request that `train` or `score` is serving."""
 
     episode: int = 0
     """Number of the episode, from 1."""
     device: int = 0
-    """Number of the device; below 0 for a MEC node that trains, too."""
+    """Number of the device; negative when a MEC node (edge server) trains."""
     samples: Any = None
-    """What `train` or `score` got."""
+    """The samples passed to `train` or `score`."""
     labels: Any = None
-    """And its labels."""
+    """The labels passed to `train` or `score`."""
     is_test: bool = False
-    """Whether `score` is asked about the test set."""
+    """Whether `score` is called on the test set."""
+    classes: tuple[Any, ...] = ()
+    """The original label of each class if the labels of `data` had to be numbered; otherwise empty."""
 
 
 task = Task()
@@ -59,95 +73,164 @@ task = Task()
 
 class _Server:
     def __init__(
-        self, pipe: _pipe.Pipe, model: Model, train: Train, score: Score, data: Optional[Data], aggregate: Any, operations: float
+        self,
+        pipe: _pipe.Pipe,
+        model: Model,
+        train: Train,
+        score: Score,
+        data: Data | None,
+        aggregate: Any,
+        operations: float,
     ) -> None:
-        self._pipe, self._model, self._train, self._score = pipe, model, train, score
-        self._aggregate, self._operations = aggregate, operations
-        self._own = None if data is None else _own(data)
-        self._held = self._first = np.concatenate(model.parts()).astype(np.float32)
-        self._update = np.empty_like(self._first)
-        self._images: Tuple[np.ndarray, ...] = ()
-        self._run, self._rules = -1, {}  # type: int, Dict[int, Aggregate]
+        self._pipe = pipe
+        self._model = model
+        self._train = train
+        self._score = score
+        self._aggregate = aggregate
+        self._operations = operations
+        self._has_own_data = data is not None
+        self._data: DataSet  # Without data of its own, the program gets a `D` frame before it needs any.
+        if data is not None:
+            self._data = number_classes(data)
+            task.classes = self._data.classes
+        self._parameters = model.read()  # The model that the next request starts from.
+        self._run = -1
+        self._rule_of_task: dict[int, Aggregate] = {}
 
     def run(self) -> None:
-        answers = {"H": self._hello, "D": self._data, "M": self._hold, "T": self._teach, "S": self._measure, "A": self._combine}
+        handlers = {
+            "H": self._answer_hello,
+            "D": self._receive_images,
+            "M": self._receive_model,
+            "T": self._answer_training,
+            "S": self._answer_scoring,
+            "A": self._answer_aggregation,
+            "I": self._answer_inspection,
+            "F": self._answer_frozen_checksum,
+        }
         while True:
             kind, body = self._pipe.request()
-            answers[kind](body)
+            handlers[kind](body)
 
-    def _hello(self, body: bytearray) -> None:
-        flags = (_AGGREGATES if self._aggregate is not None else 0) | (_HAS_DATA if self._own else 0)
-        labels = [] if self._own is None else [self._own[1], self._own[3]]
-        head = struct.pack("<iidiii", VERSION, self._first.size, self._operations, flags, *([len(one) for one in labels] or [0, 0]))
-        self._pipe.answer("H", head, self._first, *labels)
+    def _answer_hello(self, body: bytearray) -> None:
+        self._model.check_round_trip()
+        flags = _INSPECTS | (_AGGREGATES if self._aggregate is not None else 0)
+        train_labels = test_labels = b""
+        if self._has_own_data:
+            flags |= _HAS_DATA
+            train_labels = self._data.train.labels.tobytes()
+            test_labels = self._data.test.labels.tobytes()
+        sizes = (len(train_labels), len(test_labels))
+        header = struct.pack("<iidiii", VERSION, self._model.size, self._operations, flags, *sizes)
+        self._pipe.answer("H", header, self._parameters, train_labels, test_labels)
 
-    def _data(self, body: bytearray) -> None:
-        train, test, width, _ = struct.unpack_from("<4i", body)
-        parts, at = [], 16
-        for count in (train, test):
-            parts.append(np.frombuffer(body, np.uint8, count * width, at).reshape(count, width))
-            parts.append(np.frombuffer(body, np.uint8, count, at + count * width))
-            at += count * (width + 1)
-        self._images = tuple(parts)
+    def _receive_images(self, body: bytearray) -> None:
+        self._data = read_images(body)
 
-    def _hold(self, body: bytearray) -> None:
-        self._held = np.frombuffer(body, np.float32)
+    def _receive_model(self, body: bytearray) -> None:
+        self._parameters = np.frombuffer(body, np.float32)
 
-    def _teach(self, body: bytearray) -> None:
+    def _answer_training(self, body: bytearray) -> None:
+        count = self._prepare_training(body)
+        new_model, used = self._interpret(self._train(self._model.net, task.samples, task.labels))
+        update = self._model.read_trained(self._parameters, new_model)
+        with np.errstate(all="ignore"):  # The simulator reports a model that has diverged.
+            update -= self._parameters
+        self._pipe.answer("T", struct.pack("<i", count if used is None else used), update)
+
+    def _prepare_training(self, body: bytearray) -> int:
+        """Loads the model and fills `task` from a training request. Returns the number of samples."""
         seed, task.episode, task.device, count = struct.unpack_from("<Q3i", body)
-        indices = np.frombuffer(body, np.int32, count, 20).astype(np.int64)
-        labels = self._model.labels(np.frombuffer(body, np.uint8, count, 20 + 4 * count))
-        self._model.write(self._held)
+        indices = np.frombuffer(body, np.int32, count, offset=20)
+        labels = np.frombuffer(body, np.uint8, count, offset=20 + indices.nbytes)
+        self._prepare(seed, self._data.train, indices, labels)
+        return int(count)
+
+    def _prepare(self, seed: int, split: Split, indices: NDArray[Any], labels: NDArray[Any]) -> None:
+        self._model.load(self._parameters)
         _pipe.seed(seed, self._model.on_cpu)
-        task.samples, task.labels, task.is_test = self._samples(indices, test=False), labels, False
-        used = self._train(self._model.net, task.samples, task.labels)
-        at = 0
-        for part in self._model.parts():
-            np.subtract(part, self._held[at : at + part.size], out=self._update[at : at + part.size], dtype=np.float32)
-            at += part.size
-        self._pipe.answer("T", struct.pack("<i", count if used is None else int(used)), self._update)
+        samples = split.select(indices.astype(np.int64))
+        if not self._has_own_data:
+            samples = self._model.convert(samples.astype(np.float32) / np.float32(255))
+        task.samples = samples
+        task.labels = self._model.convert(self._data.to_user_labels(labels))
+        task.is_test = split is self._data.test
 
-    def _measure(self, body: bytearray) -> None:
-        indices = np.frombuffer(body, np.int32, offset=4).astype(np.int64)
-        test = indices.size == 0
-        labels = (self._own or self._images)[3 if test else 1]
-        indices = np.arange(len(labels)) if test else indices
-        self._model.write(self._held)
-        _pipe.seed(0, self._model.on_cpu)
-        task.samples, task.labels, task.is_test = self._samples(indices, test), self._model.labels(labels[indices]), test
-        with self._model.scoring():
-            accuracy, loss = self._score(self._model.net, task.samples, task.labels)
-        self._pipe.answer("S", struct.pack("<dd", float(accuracy), float(loss)))
+    def _interpret(self, returned: Any) -> tuple[Any, int | None]:
+        """Splits the value that `train` returned into a new model and the number of samples used; each may be None."""
+        if self._model.is_model(returned):
+            return returned, None
+        if isinstance(returned, tuple):  # For example (model, loss), or (model, samples, metrics) as in Flower.
+            model = next((part for part in returned if self._model.is_model(part)), None)
+            has_count = len(returned) > 1 and returned[0] is model and _is_count(returned[1])
+            return model, int(returned[1]) if has_count else None
+        if _is_count(returned):
+            return None, int(returned)
+        if holds_floats(returned) and np.ndim(returned) == 0 and returned > 1 and float(returned).is_integer():
+            self._model.warnings["train returns a float, which is ignored; return an int to report samples used"] = None
+        return None, None
 
-    def _samples(self, indices: np.ndarray, test: bool) -> Any:
-        if self._own is not None:
-            return self._model.select(self._own[2 if test else 0], indices)
-        return self._model.features(self._images[2 if test else 0][indices])
+    def _answer_scoring(self, body: bytearray) -> None:
+        indices = np.frombuffer(body, np.int32, offset=4)
+        split = self._data.train if indices.size > 0 else self._data.test
+        if indices.size == 0:
+            indices = np.arange(len(split.labels), dtype=np.int32)
+        self._prepare(0, split, indices, split.labels[indices])
+        with self._model.evaluating():
+            result = self._score(self._model.net, task.samples, task.labels)
+        try:
+            accuracy, loss = (float(number) for number in result)
+        except (TypeError, ValueError):
+            raise TypeError(f"score returned {result!r:.80}; return two numbers: accuracy, mean loss") from None
+        self._pipe.answer("S", struct.pack("<dd", accuracy, loss))
 
-    def _combine(self, body: bytearray) -> None:
-        run, task, _, count = struct.unpack_from("<4i", body)
-        counts = np.frombuffer(body, np.int32, 2 * count, 16).reshape(count, 2)
-        updates = np.frombuffer(body, np.float32, offset=16 + 8 * count).reshape(count, -1)
+    def _answer_aggregation(self, body: bytearray) -> None:
+        run, task_number, _, count = struct.unpack_from("<4i", body)
+        senders = np.frombuffer(body, np.int32, 2 * count, offset=16).reshape(count, 2)  # Device and samples.
+        updates = np.frombuffer(body, np.float32, offset=16 + senders.nbytes).reshape(count, -1)
         if run != self._run:
-            self._run, self._rules = run, {}
-        if task not in self._rules:
-            self._rules[task] = self._aggregate() if isinstance(self._aggregate, type) else self._aggregate
-        model = np.asarray(self._rules[task](self._held, updates, counts[:, 1]), np.float32).ravel()
-        if model.size != self._held.size:
-            raise ValueError(f"aggregate returned {model.size} parameters; the model has {self._held.size}")
+            self._run = run
+            self._rule_of_task = {}
+        if task_number not in self._rule_of_task:
+            is_class = isinstance(self._aggregate, type)
+            self._rule_of_task[task_number] = self._aggregate() if is_class else self._aggregate
+        # The rule gets a copy: it may change its argument, and later requests may start from the same model.
+        result = self._rule_of_task[task_number](self._parameters.copy(), updates, senders[:, 1])
+        if result is None:
+            raise TypeError("aggregate returned None; return the next global model")
+        model = np.asarray(result, np.float32).ravel()
+        if model.size != self._model.size:
+            raise ValueError(f"aggregate returned {model.size} parameters; the model has {self._model.size}")
         self._pipe.answer("A", np.ascontiguousarray(model))
 
+    def _answer_inspection(self, body: bytearray) -> None:
+        """Sends the measured operations per sample (0 if unknown) and lines for the user to read."""
+        operations = self._measure_operations(body) if not self._operations and "torch" in sys.modules else 0
+        lines = [f"warning: {warning}" for warning in self._model.warnings]
+        if task.classes:
+            shown = ", ".join(f"{number} = {label!r}" for number, label in enumerate(task.classes[:20]))
+            lines.append(f"note: its classes are numbered {shown}{', ...' if len(task.classes) > 20 else ''}")
+        self._pipe.answer("I", struct.pack("<d", operations), "\n".join(lines).encode(errors="replace"))
 
-def _own(data: Data) -> Tuple[Any, np.ndarray, Any, np.ndarray]:
-    """The program's own data with labels as bytes."""
-    train, train_labels, test, test_labels = data
-    return train, _labels(train, train_labels), test, _labels(test, test_labels)
+    def _measure_operations(self, body: bytearray) -> float:
+        count = self._prepare_training(body)
+        try:
+            total = count_operations(
+                lambda: self._train(self._model.net, task.samples, task.labels), self._model.frozen_addresses()
+            )
+        except Exception as error:  # noqa: BLE001
+            # The counter relies on PyTorch internals, and must not stop a working program.
+            warning = f"its operations could not be measured ({error!r:.200}); pass operations= to serve"
+            self._model.warnings[warning] = None
+            return 0
+        return total / count
+
+    def _answer_frozen_checksum(self, body: bytearray) -> None:
+        self._pipe.answer("F", struct.pack("<I", self._model.frozen_checksum()))
 
 
-def _labels(samples: Any, labels: Any) -> np.ndarray:
-    numbers = np.asarray(labels).ravel()
-    if len(samples) != numbers.size:
-        raise ValueError(f"data: {len(samples)} samples have {numbers.size} labels")
-    if numbers.size == 0 or numbers.min() < 0 or numbers.max() > 255 or (numbers != np.floor(numbers)).any():
-        raise ValueError("data: labels must be whole numbers from 0 to 255, such as those of classes; they say how samples are shared out")
-    return numbers.astype(np.uint8)
+def _is_count(value: Any) -> bool:
+    """Returns whether the value is a single integer: of Python, numpy or PyTorch, but not a bool."""
+    if isinstance(value, np.generic) or (is_array(value) and value.ndim == 0):
+        value = value.item()
+    return isinstance(value, int) and not isinstance(value, bool)

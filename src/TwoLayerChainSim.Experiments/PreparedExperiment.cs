@@ -95,6 +95,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
         ReplicationResult[] ended = [.. results.Where(result => folder.Holds(result.Run))];
         var isInterrupted = ended.Length < results.Count;
         string[] overloads = [.. Overload.Findings(ended)];
+        string[] divergences = [.. Divergence.Summarise(ended)];
         string[] errors =
             [.. ended.Select(run => run.CensoredBecause).OfType<string>().Where(reason => !Overload.IsReason(reason))];
 
@@ -109,7 +110,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
             Verdicts = ledgers.Verdicts,
             Ledgers = ledgers.Rows,
             IsInterrupted = isInterrupted,
-            Notes = [.. buildNotes, .. overloads, .. _loadWarnings, .. _facts.Notes],
+            Notes = [.. buildNotes, .. overloads, .. divergences, .. _loadWarnings, .. _facts.Notes],
         };
 
         var optional = new Salvage();
@@ -119,7 +120,8 @@ internal sealed class PreparedExperiment : IPreparedStudy
             _experiment.BuildContent(table, summary).WithLegend(_experiment.Legend) with { Map = map, Player = player };
 
         // A remark describes a single run, so it would mislead in a study with several points.
-        var remarks = results.Select(result => result.Remark).Where(remark => remark.Length > 0);
+        var remarks = results.Select(result => result.Remark)
+            .Where(remark => remark.Length > 0 && !Divergence.IsMarked(remark));
         return new StudyAnalysis(facts, BuildContent)
         {
             FindReasons = canReplay ? (table, summary) => ExplainDelays(folder, table, summary) : null,
@@ -130,6 +132,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
             [
                 .. StudyFinding.From("other-build", Importance.Caveat, buildNotes),
                 .. StudyFinding.From("overload", Importance.Caveat, overloads),
+                .. StudyFinding.From("diverged", Importance.Caveat, divergences),
                 .. StudyFinding.From("left-out", Importance.Caveat, optional.LeftOut),
                 .. StudyFinding.From("unequal-checks", Importance.Caveat, ReportLimitations.OfChecks(_experiment.Runs)),
                 .. ledgers.Verdicts.Select(DescribeLedgers),

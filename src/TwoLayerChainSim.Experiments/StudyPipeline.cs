@@ -24,7 +24,10 @@ internal sealed class StudyPipeline(
     public ExperimentOutcome Execute(Func<LearningPrograms, IPreparedStudy> prepare)
     {
         // Prepare.
-        using var programs = new LearningPrograms(cancellation, settings.Location);
+        using var programs = new LearningPrograms(cancellation, settings.Location)
+        {
+            Notify = notice => progress.Report(new ExperimentProgress(0, 0, "preparing the data") { Notice = notice }),
+        };
         var study = prepare(programs);
         using var folder = ResultFolder.Create(
             settings.Location, study.Plan, new DiskStore(), clock, study.FindResumeObjection);

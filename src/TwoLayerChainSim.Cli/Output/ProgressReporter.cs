@@ -45,6 +45,11 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     {
         lock (_lock)
         {
+            if (value.Notice is { } notice)
+            {
+                WriteAboveProgress(notice);
+            }
+
             _latest = value;
             _workStart ??= value.Total > 0 ? _clock.GetTimestamp() : null;
         }
@@ -65,13 +70,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
 
         lock (_lock)
         {
-            if (_columns is not null)
-            {
-                Rewrite(string.Empty);
-                _writer.Write('\r');
-            }
-
-            _writer.WriteLine(string.Join('\n', lines) + '\n');
+            WriteAboveProgress(string.Join('\n', lines) + '\n');
         }
     }
 
@@ -88,6 +87,17 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
 
             _isDisposed = true;
         }
+    }
+
+    private void WriteAboveProgress(string text)
+    {
+        if (_columns is not null)
+        {
+            Rewrite(string.Empty);
+            _writer.Write('\r');
+        }
+
+        _writer.WriteLine(text);
     }
 
     private void Show()

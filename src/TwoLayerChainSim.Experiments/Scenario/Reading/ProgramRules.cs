@@ -15,9 +15,25 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
         "learning.proximal",
     ];
 
-    /// <summary>Whether the scenario is a result's config.yaml, in which the tool wrote the keys.</summary>
-    private readonly bool _listsEveryKey =
-        scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.KeysOfPeople;
+    private readonly ScenarioDiagnostic[] _ignoredKeys = [.. WarnOfIgnoredKeys(scenario)];
+
+    /// <summary>Returns a warning for each training key that a user set although a program does the training.</summary>
+    public static IEnumerable<ScenarioDiagnostic> WarnOfIgnoredKeys(ResolvedScenario scenario)
+    {
+        if (scenario.Settings.World.Learning.Program.IsNone)
+        {
+            return [];
+        }
+
+        // In a result's config.yaml, the tool wrote every key.
+        var listsEveryKey = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.KeysOfPeople;
+        return
+            from key in WithoutEffect
+            let origin = scenario[key].Origin
+            where origin != ValueOrigin.Default && !(listsEveryKey && origin.Line > 0)
+            select new ScenarioDiagnostic(
+                Severity.Warning, origin, key, $"has no effect here: {Program} controls its own training");
+    }
 
     public override void Check()
     {
@@ -25,12 +41,6 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
         Demand(
             learning.Data != ImageOrigin.Program || !learning.Program.IsNone, Program,
             "learning.data is program", "the program that has the data", "learning.data");
-        foreach (var key in learning.Program.IsNone ? [] : WithoutEffect.Where(IsChosen))
-        {
-            Warn(key, $"has no effect: {Program} controls its own training");
-        }
+        Array.ForEach(_ignoredKeys, Diagnostics.Add);
     }
-
-    /// <summary>Returns whether a user set a key, in a scenario or on the command line.</summary>
-    private bool IsChosen(string key) => IsWritten(key) && !(_listsEveryKey && Origin(key).Line > 0);
 }

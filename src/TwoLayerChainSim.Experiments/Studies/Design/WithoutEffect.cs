@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -9,11 +10,13 @@ internal static class WithoutEffect
     public static IReadOnlyList<ScenarioDiagnostic> Remarks(ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
     {
         string[] schemes = [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
+        ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
         return
         [
             .. read.Diagnostics.Where(diagnostic => diagnostic.Scheme is null || schemes.Contains(diagnostic.Scheme)),
             .. FaultWarnings.Of(read.Scenario!, schemes),
-            .. IdleKeys(read.Scenario!, [.. runs.Select(run => run.Scenario).Distinct()]),
+            .. IdleKeys(read.Scenario!, points),
+            .. points.SelectMany(ProgramRules.WarnOfIgnoredKeys).Except(read.Diagnostics),
         ];
     }
 

@@ -1,69 +1,48 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
-using System.Runtime.InteropServices;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>
-/// A program of the user's with its running processes. Training and scoring have no memory, so any idle process serves any run;
-/// aggregation may remember, so a run that aggregates has one of its own until it ends.
-/// </summary>
+/// <summary>A user's learning program and the pool of its running processes.</summary>
+/// <remarks>
+/// Training and scoring keep no state, so any idle process can serve any run. The pool grows on demand.
+/// </remarks>
 /// <param name="seed">Seed of the study, from which the program may draw its data.</param>
+/// <param name="timeout">Time allowed for each answer.</param>
 internal sealed class LearningProgram(
     ProgramCommand command, ulong seed, TimeSpan timeout, CancellationToken cancellation) : IDisposable
 {
-    /// <summary>Version of the frames; the package <c>twolayerchain</c> has the same.</summary>
-    private const int Version = 1;
+    /// <summary>Maximum number of parameters in the cache of initial models: 256 MB.</summary>
+    private const long MaxCachedParameters = 1 << 26;
 
-    private const string Introducing = "introducing itself";
-    private const int HelloBytes = 28;
-
-    /// <summary>Parameters of all initial models that are kept for further runs of their replications: 256 MB.</summary>
-    private const long MostKept = 1 << 26;
-
-    /// <summary>Bits of what the simulator asks, and of what the program says.</summary>
-    private const int Aggregates = 1, HasData = 2;
-
+    private readonly Lock _gate = new();
     private readonly List<ProgramProcess> _idle = [];
     private readonly List<ProgramProcess> _all = [];
-    private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initial = new();
-    private bool _isOver;
+    private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initialModels = new();
+    private bool _isStopped;
 
     /// <summary>The parameters that the program draws from the seed of the study.</summary>
-    private float[] _first = [];
+    private float[] _firstModel = [];
 
-    /// <summary>True once another seed gave the same parameters: zeros, or a model that was trained before.</summary>
-    private volatile bool _isFixed;
+    /// <summary>True once another seed gave the same parameters, as zeros or a pretrained model do.</summary>
+    private volatile bool _isModelFixed;
 
-    /// <summary>Starts the program and asks it about its model and its data.</summary>
-    /// <exception cref="ProgramException">It does not answer as it should.</exception>
-    public ProgramFacts Introduce() => Use(_ => true, process => Greet(process, out _first));
+    /// <summary>Checksum of the first process's frozen parameters; null if the program reports none.</summary>
+    private uint? _frozenChecksum;
 
-    /// <summary>
-    /// The initial model of a replication. Only the program knows what is random in its model and what is pretrained, so it is started
-    /// once more with this seed. That process trains nothing: it may have drawn other data.
-    /// </summary>
-    /// <exception cref="ProgramException">It does not answer as it should.</exception>
-    public float[] InitialModel(ulong modelSeed)
+    /// <summary>Starts the program, asks it to describe itself, and runs a check on that first process.</summary>
+    /// <param name="check">Returns the facts to use. It may train, so the process is discarded afterwards.</param>
+    /// <exception cref="ProgramException">The program does not answer correctly.</exception>
+    public ProgramFacts Introduce(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
     {
-        if (!_initial.ContainsKey(modelSeed) && (long)_initial.Count * _first.Length > MostKept)
-        {
-            _initial.Clear();
-        }
-
-        return _isFixed ? _first : _initial.GetOrAdd(modelSeed, key => new(() => Draw(key))).Value;
-    }
-
-    private float[] Draw(ulong modelSeed)
-    {
-        var process = Start(modelSeed);
+        var process = Start(seed);
         try
         {
-            Greet(process, out var drawn);
-            _isFixed = drawn.AsSpan().SequenceEqual(_first);
-            return drawn.Length == _first.Length ? drawn : throw process.Failure(
-                Introducing, $"its model has {_first.Length} parameters with one seed and {drawn.Length} with another; fix its size");
+            var hello = ProgramHello.Request(process, command);
+            _firstModel = hello.InitialModel;
+            _frozenChecksum = hello.Inspects ? RequestFrozenChecksum(process) : null;
+            return check(process, hello);
         }
         finally
         {
@@ -71,41 +50,36 @@ internal sealed class LearningProgram(
         }
     }
 
-    private ProgramFacts Greet(ProgramProcess process, out float[] initial)
+    /// <summary>Returns the initial model of a replication.</summary>
+    /// <remarks>
+    /// Only the program knows which parameters are random and which are pretrained, so it is started once more with
+    /// the model's seed. That process never trains, because it may have drawn other data.
+    /// </remarks>
+    /// <exception cref="ProgramException">The program does not answer correctly.</exception>
+    public float[] GetInitialModel(ulong modelSeed)
     {
-        process.Tell('H', Introducing, Bytes(Version));
-        var answer = process.Hear('H', Introducing);
-        if (answer.Length < HelloBytes || Int(answer, 0) != Version)
+        if (_isModelFixed)
         {
-            throw process.Failure(
-                Introducing, answer.Length < HelloBytes ? $"it answered {answer.Length} bytes"
-                    : $"it speaks version {Int(answer, 0)} of the protocol, the simulator {Version}");
+            return _firstModel;
         }
 
-        var (parameters, flags, train, test) = (Int(answer, 4), Int(answer, 16), Int(answer, 20), Int(answer, 24));
-        var expected = HelloBytes + ((long)parameters * sizeof(float)) + train + test;
-        if (parameters < 1 || train < 0 || test < 0 || answer.Length != expected)
+        var cachedParameters = (long)_initialModels.Count * _firstModel.Length;
+        if (cachedParameters > MaxCachedParameters && !_initialModels.ContainsKey(modelSeed))
         {
-            throw process.Failure(Introducing, $"it answered {answer.Length} bytes for {parameters} parameters");
+            _initialModels.Clear();
         }
 
-        initial = MemoryMarshal.Cast<byte, float>(answer.AsSpan(HelloBytes, parameters * sizeof(float))).ToArray();
-        var operations = BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(8));
-        return new ProgramFacts(
-            command, parameters, double.IsFinite(operations) && operations > 0 ? operations : 6.0 * parameters, (flags & Aggregates) != 0)
-        {
-            Data = (flags & HasData) == 0 ? null : Labels(process, answer.AsSpan(^(train + test)..), train),
-        };
+        return _initialModels.GetOrAdd(modelSeed, key => new Lazy<float[]>(() => DrawInitialModel(key))).Value;
     }
 
-    /// <summary>Does something with an idle process; one more is started where there is none.</summary>
-    /// <param name="isBest">Says which of several it had better be.</param>
-    public T Use<T>(Func<ProgramProcess, bool> isBest, Func<ProgramProcess, T> work)
+    /// <summary>Runs a request on a process of the pool. The process is removed if the request fails.</summary>
+    /// <param name="model">The model that the request needs; a process that already holds it is preferred.</param>
+    public T Use<T>(float[] model, Func<ProgramProcess, T> request)
     {
-        var process = Take(isBest);
+        var process = Take(model);
         try
         {
-            var result = work(process);
+            var result = request(process);
             Return(process);
             return result;
         }
@@ -116,43 +90,28 @@ internal sealed class LearningProgram(
         }
     }
 
-    /// <summary>A process for one thread, until it is returned.</summary>
-    public ProgramProcess Take(Func<ProgramProcess, bool> isBest)
+    /// <summary>Reserves an idle process, or starts one, until <see cref="Return"/> or <see cref="Remove"/>.</summary>
+    /// <param name="model">A process that already holds this model is preferred.</param>
+    public ProgramProcess Take(float[]? model)
     {
-        lock (_idle)
+        lock (_gate)
         {
             cancellation.ThrowIfCancellationRequested();
             if (_idle.Count > 0)
             {
-                var best = Math.Max(0, _idle.FindIndex(process => isBest(process)));
-                var process = _idle[best];
-                _idle.RemoveAt(best);
+                var process = _idle.Find(candidate => candidate.Holds == model) ?? _idle[0];
+                _idle.Remove(process);
                 return process;
             }
         }
 
-        return Start(seed);
+        return StartWorker();
     }
 
-    private ProgramProcess Start(ulong ownSeed)
-    {
-        var started = new ProgramProcess(command, Environment(ownSeed), timeout, cancellation);
-        lock (_idle)
-        {
-            _all.Add(started);
-            if (_isOver)
-            {
-                started.End(isLate: false);
-            }
-        }
-
-        return started;
-    }
-
-    /// <summary>Gives back a process that did what it was asked for.</summary>
+    /// <summary>Puts a working process back into the pool.</summary>
     public void Return(ProgramProcess process)
     {
-        lock (_idle)
+        lock (_gate)
         {
             _idle.Add(process);
         }
@@ -161,7 +120,7 @@ internal sealed class LearningProgram(
     /// <summary>Ends a process that failed or is no longer needed.</summary>
     public void Remove(ProgramProcess process)
     {
-        lock (_idle)
+        lock (_gate)
         {
             _all.Remove(process);
         }
@@ -169,12 +128,12 @@ internal sealed class LearningProgram(
         process.Dispose();
     }
 
-    /// <summary>Ends all processes at once, whatever they do; who waits for one is told that all is cancelled.</summary>
+    /// <summary>Kills all processes, including those started later. Threads that wait for one are cancelled.</summary>
     public void Stop()
     {
-        lock (_idle)
+        lock (_gate)
         {
-            _isOver = true;
+            _isStopped = true;
             _all.ForEach(process => process.End(isLate: false));
         }
     }
@@ -182,42 +141,98 @@ internal sealed class LearningProgram(
     /// <inheritdoc/>
     public void Dispose() => Parallel.ForEach(_all, process => process.Dispose());
 
-    /// <summary>Whole numbers as they stand in a frame.</summary>
-    public static byte[] Bytes(params ReadOnlySpan<int> numbers) => MemoryMarshal.AsBytes(numbers).ToArray();
-
-    private static int Int(byte[] bytes, int at) => BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(at));
-
-    private static DigitData Labels(ProgramProcess process, ReadOnlySpan<byte> labels, int train)
+    private static uint RequestFrozenChecksum(ProgramProcess process)
     {
-        if (train == 0 || labels.Length == train)
-        {
-            throw process.Failure(Introducing, $"it has {train} training and {labels.Length - train} test samples; both need one at least");
-        }
-
-        var classes = 1 + Math.Max((byte)1, labels.ToArray().Max());
-        return new(
-            LabelledImages.OfLabels([.. labels[..train]], classes), LabelledImages.OfLabels([.. labels[train..]], classes));
+        var answer = new byte[sizeof(uint)];
+        process.Tell('F', ProgramHello.Activity, []);
+        process.Hear('F', ProgramHello.Activity, answer, vector: default);
+        return BinaryPrimitives.ReadUInt32LittleEndian(answer);
     }
 
-    /// <summary>
-    /// Each process is one of several that work at the same time, so its libraries get one thread; and what Python draws or orders by
-    /// chance is the same every time.
-    /// </summary>
-    private static Dictionary<string, string> Environment(ulong ownSeed)
+    /// <summary>Returns the environment variables of a process.</summary>
+    private static Dictionary<string, string> CreateEnvironment(ulong processSeed)
     {
-        var own = Path.Combine(AppContext.BaseDirectory, "python");
-        var path = System.Environment.GetEnvironmentVariable("PYTHONPATH");
+        var packageFolder = Path.Combine(AppContext.BaseDirectory, "python");
+        var userPath = Environment.GetEnvironmentVariable("PYTHONPATH");
         var variables = new Dictionary<string, string>
         {
-            ["TWOLAYERCHAIN_SEED"] = ownSeed.ToString(CultureInfo.InvariantCulture),
-            ["PYTHONPATH"] = string.IsNullOrEmpty(path) ? own : $"{own}{Path.PathSeparator}{path}",
+            ["TWOLAYERCHAIN_SEED"] = processSeed.ToString(CultureInfo.InvariantCulture),
+            ["PYTHONPATH"] =
+                string.IsNullOrEmpty(userPath) ? packageFolder : packageFolder + Path.PathSeparator + userPath,
+
+            // A fixed hash seed makes Python order its sets the same way in every process.
+            ["PYTHONHASHSEED"] = Environment.GetEnvironmentVariable("PYTHONHASHSEED") ?? "0",
         };
-        foreach (var (name, value) in ((string, string)[])
-            [("PYTHONHASHSEED", "0"), ("OMP_NUM_THREADS", "1"), ("OPENBLAS_NUM_THREADS", "1"), ("MKL_NUM_THREADS", "1")])
+
+        // Several processes work in parallel, so numerical libraries get one thread each.
+        foreach (var name in (string[])["OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS"])
         {
-            variables[name] = System.Environment.GetEnvironmentVariable(name) ?? value;
+            variables[name] = Environment.GetEnvironmentVariable(name) ?? "1";
         }
 
         return variables;
+    }
+
+    private float[] DrawInitialModel(ulong modelSeed)
+    {
+        var process = Start(modelSeed);
+        try
+        {
+            var model = ProgramHello.Request(process, command).InitialModel;
+            if (model.Length != _firstModel.Length)
+            {
+                throw process.Failure(
+                    ProgramHello.Activity,
+                    $"its model has {_firstModel.Length} parameters with one seed and {model.Length} with another; "
+                        + "fix its size");
+            }
+
+            _isModelFixed = model.AsSpan().SequenceEqual(_firstModel);
+            return model;
+        }
+        finally
+        {
+            Remove(process);
+        }
+    }
+
+    /// <summary>
+    /// Starts a process for the runs. Frozen parameters are never sent, so it must have the same ones.
+    /// </summary>
+    private ProgramProcess StartWorker()
+    {
+        var process = Start(seed);
+        try
+        {
+            if (_frozenChecksum is { } expected && RequestFrozenChecksum(process) != expected)
+            {
+                throw process.Failure(
+                    ProgramHello.Activity,
+                    "its frozen layers differ from process to process; import twolayerchain before you build net, "
+                        + "so that their random weights are seeded");
+            }
+
+            return process;
+        }
+        catch
+        {
+            Remove(process);
+            throw;
+        }
+    }
+
+    private ProgramProcess Start(ulong processSeed)
+    {
+        var process = new ProgramProcess(command, CreateEnvironment(processSeed), timeout, cancellation);
+        lock (_gate)
+        {
+            _all.Add(process);
+            if (_isStopped)
+            {
+                process.End(isLate: false);
+            }
+        }
+
+        return process;
     }
 }

@@ -1,44 +1,52 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.Learning.Aggregation;
-using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Learning.Privacy;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>The programs of a study that train in place of the built-in model, from the first question until all runs are done.</summary>
+/// <summary>The users' programs that train in place of the built-in model in one study.</summary>
+/// <remarks>
+/// A program is introduced before the first run: it is started, describes its model and passes a self-check.
+/// Disposing this object ends all processes.
+/// </remarks>
 internal sealed class LearningPrograms : IDisposable
 {
-    private const string Key = "learning.program", Rule = "aggregation.rule";
+    private const string ProgramKey = "learning.program";
+    private const string RuleKey = "aggregation.rule";
+    private const string DataKey = "learning.data";
 
-    private readonly Dictionary<(ProgramCommand Command, ulong Seed), (LearningProgram Program, ProgramFacts Facts)> _programs = [];
+    private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
     private readonly ProgramRecord _record;
     private readonly CancellationToken _cancellation;
-    private readonly CancellationTokenRegistration _stop;
-    private long _runs;
+    private readonly CancellationTokenRegistration _stopOnCancellation;
+    private int _aggregatingRuns;
 
-    /// <param name="cancellation">Ends all of them at once.</param>
+    /// <param name="cancellation">Kills all processes at once.</param>
     /// <param name="location">The destination of the results; null if none are written.</param>
     public LearningPrograms(CancellationToken cancellation, ResultLocation? location = null)
     {
         _record = new ProgramRecord(location);
         _cancellation = cancellation;
-        _stop = cancellation.Register(() =>
-        {
-            lock (_programs)
-            {
-                foreach (var (program, _) in _programs.Values)
-                {
-                    program.Stop();
-                }
-            }
-        });
+        _stopOnCancellation = cancellation.Register(StopAll);
     }
 
-    /// <summary>Asks the program of a scenario about its model.</summary>
-    /// <returns>The scenario with the answer and with what identifies the program; the same one when it has none.</returns>
-    /// <exception cref="InputException">The program does not answer, is another one, or does not fit the scenario.</exception>
+    /// <summary>Receives the notes and warnings about each program when it is introduced; null to drop them.</summary>
+    public Action<string>? Notify { get; init; }
+
+    /// <summary>Returns the notes and warnings about the programs of some runs, as sentences for a report.</summary>
+    public static IEnumerable<string> Describe(IEnumerable<PlannedRun> runs) => runs
+        .Select(run => run.Scenario.Settings.World.Learning.ProgramFacts)
+        .OfType<ProgramFacts>()
+        .SelectMany(facts => facts.Warnings.Concat(facts.Notes))
+        .Distinct()
+        .Select(text => $"{text}.");
+
+    /// <summary>Introduces the program of a scenario, unless that has been done.</summary>
+    /// <returns>The scenario with the program's facts and hash; the scenario itself if it has no program.</returns>
+    /// <exception cref="InputException">The program fails, has changed, or does not fit the scenario.</exception>
     public ResolvedScenario Introduce(ResolvedScenario scenario)
     {
         var learning = scenario.Settings.World.Learning;
@@ -53,131 +61,154 @@ internal sealed class LearningPrograms : IDisposable
         }
 
         var recorded = _record.VerifyAndRecord(scenario);
-        var facts = FactsOf(recorded);
-        if (facts.Aggregates && scenario[Rule].Value.Text != scenario[Rule].Key.Default)
+        var facts = GetOrStart(recorded).Facts;
+        ValidateFit(scenario, facts);
+        if (facts.Data is { } data)
         {
-            throw Wrong(
-                scenario, Rule, $"found {scenario[Rule].Value.Yaml}, but {Key} aggregates too",
-                $"{scenario[Rule].Key.Default}, or a program without aggregate");
-        }
-
-        if (learning.Data == ImageOrigin.Program && facts.Data is null)
-        {
-            throw Wrong(scenario, "learning.data", $"found program, but '{learning.Program}' has no data of its own", "generated, idx");
-        }
-
-        if (learning.Data != ImageOrigin.Program && facts.Data is not null)
-        {
-            throw Wrong(scenario, "learning.data", $"'{learning.Program}' has data of its own", "program");
+            recorded = TargetedClasses.FitDefault(recorded, data.Train.ClassCount);
         }
 
         return _introduced[scenario] = recorded.Knowing(facts);
     }
 
-    /// <summary>The same runs, of which those that follow from a program know its model.</summary>
-    public ImmutableArray<PlannedRun> Introduce(IEnumerable<PlannedRun> runs) =>
-    [
-        .. runs.Select(run => Introduce(run.Scenario) is var known && known == run.Scenario ? run : run with
-        {
-            Scenario = known,
-            Size = run.Trials is null ? WorkEstimate.Of(known) : run.Size,
-        }),
-    ];
-
-    /// <summary>What trains in the runs of a scenario.</summary>
-    /// <param name="threads">Devices that train at the same time, at least 1.</param>
-    public ITrainer TrainerOf(ResolvedScenario scenario, DigitData data, int threads)
+    /// <summary>Returns the runs with their programs introduced and their work estimated again.</summary>
+    public ImmutableArray<PlannedRun> Introduce(IReadOnlyList<PlannedRun> runs)
     {
-        var (program, facts) = Find(scenario);
-        return new ProgramTrainer(program, facts, data, threads);
+        // A program gets its full self-check only if its first scenario trains, so such scenarios go first.
+        foreach (var run in runs.Where(run => run.Trains))
+        {
+            Introduce(run.Scenario);
+        }
+
+        return [.. runs.Select(Introduce)];
     }
 
-    /// <summary>Aggregation of a run by the program; null where a rule does it.</summary>
-    public ProgramAggregation? AggregationOf(ResolvedScenario scenario, ITrainer trainer) =>
-        Find(scenario) is { Facts.Aggregates: true, Program: var program }
-            ? new(program, (ProgramTrainer)trainer, Interlocked.Increment(ref _runs))
+    /// <summary>Creates the trainer for one run of an introduced scenario.</summary>
+    /// <param name="world">The run's options, without attacks if its scheme ignores them.</param>
+    /// <param name="threads">Number of devices that train in parallel, at least 1.</param>
+    public ITrainer CreateTrainer(ResolvedScenario scenario, WorldOptions world, DigitData data, int threads)
+    {
+        var (program, facts) = _programs[GetKey(scenario)];
+        return new ProgramTrainer(program, facts, data, threads, CanCorruptModel(world));
+    }
+
+    /// <summary>Creates the program's own aggregation for one run; null if a built-in rule aggregates.</summary>
+    /// <param name="trainer">The run's trainer, from <see cref="CreateTrainer"/>.</param>
+    public ProgramAggregation? CreateAggregation(ResolvedScenario scenario, ITrainer trainer)
+    {
+        var (program, facts) = _programs[GetKey(scenario)];
+        return facts.Aggregates
+            ? new ProgramAggregation(program, (ProgramTrainer)trainer, Interlocked.Increment(ref _aggregatingRuns))
             : null;
+    }
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        _stop.Dispose();
-        foreach (var (program, _) in _programs.Values)
+        _stopOnCancellation.Dispose();
+        foreach (var entry in _programs.Values)
         {
-            program.Dispose();
+            entry.Program.Dispose();
         }
     }
 
-    private ProgramFacts FactsOf(ResolvedScenario scenario)
+    private static (ProgramCommand Command, ulong Seed) GetKey(ResolvedScenario scenario) =>
+        (scenario.Settings.World.Learning.Program, scenario.Seed);
+
+    private static bool CanCorruptModel(WorldOptions world) =>
+        world.Attacks is { MaliciousFraction: > 0, SpoilsUpdates: true } or { MalfunctioningMecNodes: > 0 }
+        || !world.Faults.Faults.IsEmpty
+        || world.Privacy.Noise != PrivacyNoise.None;
+
+    /// <summary>
+    /// Checks that the scenario agrees with the program on the source of the data and on aggregation.
+    /// </summary>
+    private static void ValidateFit(ResolvedScenario scenario, ProgramFacts facts)
     {
-        var learning = scenario.Settings.World.Learning;
-        var key = (learning.Program, scenario.Seed);
-        if (_programs.TryGetValue(key, out var known))
+        var rule = scenario[RuleKey];
+        if (facts.Aggregates && rule.Value.Text != rule.Key.Default)
         {
-            return known.Facts;
+            throw CreateError(
+                scenario,
+                RuleKey,
+                problem: $"found {rule.Value.Yaml}, but {ProgramKey} aggregates too",
+                allowed: $"{rule.Key.Default}, or a program without aggregate");
         }
 
-        var program = new LearningProgram(
-            learning.Program, scenario.Seed, TimeSpan.FromSeconds(learning.ProgramTimeout.TotalSeconds), _cancellation);
+        var expectsOwnData = scenario.Settings.World.Learning.Data == ImageOrigin.Program;
+        if (expectsOwnData && facts.Data is null)
+        {
+            var problem = $"found program, but '{facts.Command}' has no data of its own";
+            throw CreateError(scenario, DataKey, problem, allowed: "generated, idx");
+        }
+
+        if (!expectsOwnData && facts.Data is not null)
+        {
+            throw CreateError(scenario, DataKey, $"'{facts.Command}' has data of its own", allowed: "program");
+        }
+    }
+
+    /// <summary>Creates an error about a key. If the key was not written, the error points to the program.</summary>
+    private static InputException CreateError(ResolvedScenario scenario, string key, string problem, string allowed)
+    {
+        var origin = scenario[key].Origin == ValueOrigin.Default ? scenario[ProgramKey].Origin : scenario[key].Origin;
+        return new InputException([new ScenarioDiagnostic(Severity.Error, origin, key, problem, allowed)]);
+    }
+
+    private PlannedRun Introduce(PlannedRun run)
+    {
+        var scenario = Introduce(run.Scenario);
+        return scenario == run.Scenario
+            ? run
+            : run with { Scenario = scenario, Size = run.Trials is null ? WorkEstimate.Of(scenario) : run.Size };
+    }
+
+    private Entry GetOrStart(ResolvedScenario scenario)
+    {
+        if (_programs.TryGetValue(GetKey(scenario), out var known))
+        {
+            return known;
+        }
+
+        var learning = scenario.Settings.World.Learning;
+        var timeout = TimeSpan.FromSeconds(learning.ProgramTimeout.TotalSeconds);
+        var program = new LearningProgram(learning.Program, scenario.Seed, timeout, _cancellation);
+        ProgramFacts facts;
         try
         {
-            var facts = program.Introduce();
-            lock (_programs)
-            {
-                _programs[key] = (program, facts);
-            }
-
-            return facts;
+            using var stopOnCancellation = _cancellation.Register(program.Stop);
+            facts = program.Introduce((process, hello) => ProgramIntroduction.Complete(scenario, process, hello));
         }
         catch (ProgramException exception)
         {
-            program.Dispose();
-            throw new InputException([new ScenarioDiagnostic(Severity.Error, scenario[Key].Origin, Key, exception.Message)], exception);
+            var error =
+                new ScenarioDiagnostic(Severity.Error, scenario[ProgramKey].Origin, ProgramKey, exception.Message);
+            throw new InputException([error], exception);
+        }
+
+        var notices = facts.Notes.Select(note => $"note: {note}")
+            .Concat(facts.Warnings.Select(warning => $"warning: {warning}"));
+        foreach (var notice in notices)
+        {
+            Notify?.Invoke(notice);
+        }
+
+        lock (_programs)
+        {
+            return _programs[GetKey(scenario)] = new Entry(program, facts);
         }
     }
 
-    private (LearningProgram Program, ProgramFacts Facts) Find(ResolvedScenario scenario) =>
-        _programs[(scenario.Settings.World.Learning.Program, scenario.Seed)];
-
-    private static InputException Wrong(ResolvedScenario scenario, string key, string problem, string allowed)
+    private void StopAll()
     {
-        var origin = scenario[scenario[key].Origin == ValueOrigin.Default ? Key : key].Origin;
-        return new([new ScenarioDiagnostic(Severity.Error, origin, key, problem, allowed)]);
-    }
-}
-
-/// <summary>Aggregation by the program in one run, whose process remembers what it wants to until the run ends.</summary>
-/// <param name="run">Tells the run from all others.</param>
-internal sealed class ProgramAggregation(LearningProgram program, ProgramTrainer trainer, long run)
-{
-    private readonly Lock _gate = new();
-    private ProgramProcess? _process;
-
-    /// <summary>The next global model of a task.</summary>
-    public float[] Aggregate(int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
-    {
-        lock (_gate)
+        lock (_programs)
         {
-            _process ??= program.Take(_ => true);
-            try
+            foreach (var entry in _programs.Values)
             {
-                return trainer.Aggregate(_process, run, task, model, updates);
-            }
-            catch
-            {
-                program.Remove(_process);
-                _process = null;
-                throw;
+                entry.Program.Stop();
             }
         }
     }
 
-    /// <summary>Lets others have the process.</summary>
-    public void End()
-    {
-        if (_process is { } process)
-        {
-            program.Return(process);
-        }
-    }
+    private sealed record Entry(LearningProgram Program, ProgramFacts Facts);
 }

@@ -192,6 +192,9 @@ internal sealed class ProgramProcess : IDisposable
         }
     }
 
+    /// <summary>Kills the program and its descendants at once, without a chance to flush or clean up.</summary>
+    public void Kill() => _family.Kill();
+
     /// <summary>Lets the program exit normally by closing its input, then kills any process that remains.</summary>
     public void Dispose()
     {

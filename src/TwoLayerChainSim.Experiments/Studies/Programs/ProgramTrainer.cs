@@ -1,127 +1,162 @@
-using System.Buffers.Binary;
 using System.Numerics.Tensors;
-using System.Runtime.InteropServices;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>Training and scoring by a program of the user's.</summary>
-/// <param name="facts">What it said of itself.</param>
-/// <param name="data">The images or labels of which requests name indices.</param>
-/// <param name="threads">Devices that train at the same time, at least 1.</param>
-internal sealed class ProgramTrainer(LearningProgram program, ProgramFacts facts, DigitData data, int threads) : ITrainer
+/// <summary>
+/// Trains, scores and aggregates the models of one run with a user's program, and validates its answers.
+/// </summary>
+/// <remarks>
+/// An answer with NaN normally fails the run. In a run under attack it is a result instead if the model is the cause:
+/// the model has diverged. The aggregation then drops the update, as it does for the built-in models.
+/// </remarks>
+/// <param name="facts">The program's description of itself.</param>
+/// <param name="data">The data set whose samples the requests name by index.</param>
+/// <param name="threads">Number of devices that train in parallel, at least 1.</param>
+/// <param name="isUnderAttack">Whether attacks, faults or privacy noise can corrupt the model in this run.</param>
+internal sealed class ProgramTrainer(
+    LearningProgram program, ProgramFacts facts, DigitData data, int threads, bool isUnderAttack) : ITrainer
 {
-    private const int SeedBytes = 8;
+    /// <summary>Growth of the largest parameter, over its initial value or 1, at which a model has diverged.</summary>
+    private const float DivergenceFactor = 1e6f;
+
+    /// <summary>Bits of the seed of an initial model; every language accepts 31.</summary>
+    private const int ModelSeedBits = 31;
+
+    private readonly ProgramRequests _requests = new(facts, data);
+    private float[] _initialModel = [];
 
     /// <inheritdoc/>
     public IModelSize Model => facts;
 
-    /// <inheritdoc/>
-    /// <remarks>The seed has 31 bits, which every language accepts.</remarks>
-    public void Initialise(Span<float> parameters, RandomStream stream) =>
-        program.InitialModel(stream.NextUInt64() >> 33).CopyTo(parameters);
+    /// <summary>The score of a diverged model that the program cannot score: the accuracy of guessing.</summary>
+    private EvaluationResult ChanceLevel => new(1.0 / data.Train.ClassCount, double.NaN) { HasDiverged = true };
+
+    /// <summary>Returns the error text for an accuracy outside [0, 1], with its likely causes.</summary>
+    public static string DescribeInvalidAccuracy(double accuracy) =>
+        $"it reports an accuracy of {accuracy}; expected a share from 0 to 1 (not a percentage), then the loss";
 
     /// <inheritdoc/>
-    public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters) => ParallelLoop.Array(
-        tasks.Count, i => Train(tasks[i], tasks[i].Start ?? parameters), small: 1, threads);
+    public void Initialise(Span<float> parameters, RandomStream stream)
+    {
+        _initialModel = program.GetInitialModel(stream.NextUInt64() >> (64 - ModelSeedBits));
+        _initialModel.CopyTo(parameters);
+    }
 
     /// <inheritdoc/>
-    public EvaluationResult Evaluate(float[] parameters, LabelledImages test) => Score(parameters, [0]);
+    public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters) =>
+        ParallelLoop.Array(tasks.Count, i => TrainDevice(tasks[i], tasks[i].Start ?? parameters), small: 1, threads);
 
     /// <inheritdoc/>
+    public EvaluationResult Evaluate(float[] parameters, LabelledImages test) => Score(parameters, indices: []);
+
+    /// <inheritdoc/>
+    /// <remarks>Copies the parameters: processes recognise a model by its array, which the caller reuses.</remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
-        Score([.. parameters], [indices.Length, .. indices]); // A copy: who judges writes the next candidate into the same array.
+        Score([.. parameters], [.. indices]);
 
-    private TrainingReport Train(TrainingTask task, float[] start)
+    /// <summary>Returns the next global model according to the program's own aggregation rule.</summary>
+    /// <param name="process">The process that aggregates for this run.</param>
+    /// <param name="run">A number that is unique to this run.</param>
+    /// <param name="task">Index of the learning task within the run.</param>
+    public float[] Aggregate(
+        ProgramProcess process, int run, int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
     {
-        var shard = task.Shard;
-        var who = task.Trainer >= 0 ? $"device {task.Trainer}" : $"MEC node {-1 - task.Trainer}";
-        var doing = $"training of {who} in episode {task.Episode}";
-        var body = new byte[SeedBytes + (3 * sizeof(int)) + (shard.Count * (sizeof(int) + 1))];
-        BinaryPrimitives.WriteUInt64LittleEndian(body, task.Stream.NextUInt64());
-        LearningProgram.Bytes(task.Episode, task.Trainer, shard.Count).CopyTo(body, SeedBytes);
-        var indices = body.AsSpan(SeedBytes + (3 * sizeof(int)));
-        MemoryMarshal.AsBytes(shard.Indices).CopyTo(indices);
-        shard.Labels.CopyTo(indices[(shard.Count * sizeof(int))..]);
-        var used = new byte[sizeof(int)];
-        return program.Use(process => process.Holds == start, process =>
-        {
-            Prepare(process, start, doing);
-            process.Tell('T', doing, body);
-            process.Hear('T', doing, used, task.Update);
-            var samples = BinaryPrimitives.ReadInt32LittleEndian(used);
-            if (samples < 1 || samples > shard.Count)
-            {
-                throw process.Failure(doing, $"it reports using {samples} of {shard.Count} samples");
-            }
+        var episode = model.Version + 1;
+        var next = _requests.Aggregate(process, (run, task, episode), model.Parameters!, updates);
+        var isValid = TensorPrimitives.IsFiniteAll<float>(next)
+            || HasDiverged(model.Parameters)
+            || updates.Any(update => HasDiverged(update.Delta.Span));
+        return isValid ? next : throw process.Failure($"aggregation of episode {episode}", DescribeNonFinite(next));
+    }
 
-            Require(process, doing, task.Update.Span, start);
+    private static string DescribeNonFinite(float[] answer)
+    {
+        var index = Array.FindIndex(answer, value => !float.IsFinite(value));
+        return $"parameter {index} of its answer is {answer[index]}";
+    }
+
+    private TrainingReport TrainDevice(TrainingTask task, float[] start)
+    {
+        var seed = task.Stream.NextUInt64();
+        try
+        {
+            var samples = program.Use(start, process => TrainAndValidate(process, task, seed, start));
             return new TrainingReport(samples, double.NaN);
-        });
-    }
-
-    /// <param name="samples">Their number and their indices; 0 for the test set.</param>
-    private EvaluationResult Score(float[] parameters, int[] samples)
-    {
-        const string Doing = "scoring a model";
-        return program.Use(process => process.Holds == parameters, process =>
-        {
-            Prepare(process, parameters, Doing);
-            process.Tell('S', Doing, LearningProgram.Bytes(samples));
-            var answer = new byte[2 * sizeof(double)];
-            process.Hear('S', Doing, answer, default);
-            var accuracy = BinaryPrimitives.ReadDoubleLittleEndian(answer);
-            return accuracy is >= 0 and <= 1
-                ? new EvaluationResult(accuracy, BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(sizeof(double))))
-                : throw process.Failure(Doing, $"it reports an accuracy of {accuracy}; expected a share from 0 to 1");
-        });
-    }
-
-    /// <summary>The global model that the program makes of updates.</summary>
-    /// <param name="process">The one that has aggregated for this run before.</param>
-    /// <param name="task">Number of the task in the run.</param>
-    public float[] Aggregate(ProgramProcess process, long run, int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
-    {
-        var doing = $"aggregation of episode {model.Version + 1}";
-        Prepare(process, model.Parameters!, doing);
-        var senders = updates.SelectMany(update => (int[])[update.Device, (int)update.Weight]);
-        var head = LearningProgram.Bytes([(int)run, task, model.Version + 1, updates.Count, .. senders]);
-        process.Tell('A', doing, head, [.. updates.Select(update => update.Delta)]);
-        var next = new float[facts.ParameterCount];
-        process.Hear('A', doing, [], next);
-        Require(process, doing, next, model.Parameters!);
-        return next;
-    }
-
-    /// <summary>Sees to it that the program has the data and the model.</summary>
-    private void Prepare(ProgramProcess process, float[] parameters, string doing)
-    {
-        if (facts.Data is null && process.Data != data)
-        {
-            process.Tell('D', doing,
-            [
-                .. LearningProgram.Bytes(data.Train.Count, data.Test.Count, data.Train.FeatureCount, data.Train.ClassCount),
-                .. data.Train.Pixels, .. data.Train.Labels, .. data.Test.Pixels, .. data.Test.Labels,
-            ]);
-            process.Data = data;
         }
-
-        if (process.Holds != parameters)
+        catch (ProgramException) when (HasDiverged(start))
         {
-            process.Tell('M', doing, [], parameters);
-            process.Holds = parameters;
+            // Many libraries raise an error on overflow instead of returning NaN.
+            task.Update.Span.Fill(float.NaN);
+            return new TrainingReport(task.Shard.Count, double.NaN);
         }
     }
 
-    /// <summary>What comes from finite parameters must be finite; who starts from a spoiled model cannot help it.</summary>
-    private static void Require(ProgramProcess process, string doing, ReadOnlySpan<float> answer, float[] start)
+    /// <summary>Trains one device and returns the number of samples used.</summary>
+    private int TrainAndValidate(ProgramProcess process, TrainingTask task, ulong seed, float[] start)
     {
-        if (!TensorPrimitives.IsFiniteAll(answer) && TensorPrimitives.IsFiniteAll<float>(start))
+        var samples = _requests.Train(process, task, seed, start);
+        if (samples < 1 || samples > task.Shard.Count)
         {
-            var at = answer.ToArray().AsSpan().IndexOf(Array.Find(answer.ToArray(), value => !float.IsFinite(value)));
-            throw process.Failure(doing, $"parameter {at} of its answer is {answer[at]}; try a lower learning rate");
+            throw process.Failure(
+                ProgramRequests.Describe(task),
+                $"it reports using {samples} of {task.Shard.Count} samples; an integer that train returns is read as "
+                    + "this number, so return nothing, or a loss as a float");
         }
+
+        var isValid = TensorPrimitives.IsFiniteAll<float>(task.Update.Span)
+            || HasDiverged(start)
+            || (isUnderAttack && IsFiniteFromInitialModel(process, task, seed));
+        return isValid ? samples : throw process.Failure(
+            ProgramRequests.Describe(task), $"{DescribeNonFinite(task.Update.ToArray())}; try a lower learning rate");
+    }
+
+    /// <summary>Repeats a training from the initial model. A finite update shows that the program works.</summary>
+    private bool IsFiniteFromInitialModel(ProgramProcess process, TrainingTask task, ulong seed)
+    {
+        var update = new float[facts.ParameterCount];
+        _requests.Train(process, task with { Update = update }, seed, _initialModel);
+        return TensorPrimitives.IsFiniteAll<float>(update);
+    }
+
+    private EvaluationResult Score(float[] parameters, int[] indices)
+    {
+        try
+        {
+            return program.Use(parameters, process => ScoreAndValidate(process, parameters, indices));
+        }
+        catch (ProgramException) when (HasDiverged(parameters))
+        {
+            return ChanceLevel;
+        }
+    }
+
+    private EvaluationResult ScoreAndValidate(ProgramProcess process, float[] parameters, int[] indices)
+    {
+        var result = _requests.Score(process, parameters, indices);
+        var hasDiverged = HasDiverged(parameters);
+        if (result.Accuracy is >= 0 and <= 1)
+        {
+            return result with { HasDiverged = hasDiverged };
+        }
+
+        return hasDiverged
+            ? ChanceLevel
+            : throw process.Failure(ProgramRequests.Scoring, DescribeInvalidAccuracy(result.Accuracy));
+    }
+
+    /// <summary>Returns whether an attack has driven a model or an update beyond any plausible size.</summary>
+    private bool HasDiverged(ReadOnlySpan<float> parameters)
+    {
+        if (!isUnderAttack)
+        {
+            return false;
+        }
+
+        var initialSize = Math.Max(1, Math.Abs(TensorPrimitives.MaxMagnitude<float>(_initialModel)));
+        var size = Math.Abs(TensorPrimitives.MaxMagnitude(parameters));
+        return !float.IsFinite(size) || size > DivergenceFactor * initialSize;
     }
 }

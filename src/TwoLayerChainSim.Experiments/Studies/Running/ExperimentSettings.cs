@@ -22,4 +22,8 @@ public sealed record ExperimentSettings
 /// <param name="Done">Finished units of work.</param>
 /// <param name="Total">All units of work; 0 while unknown. Units should take about the same time.</param>
 /// <param name="Activity">What is going on, in a few words.</param>
-public readonly record struct ExperimentProgress(double Done, double Total, string Activity);
+public readonly record struct ExperimentProgress(double Done, double Total, string Activity)
+{
+    /// <summary>A line for the user that stays on the screen, even if progress is off; null for none.</summary>
+    internal string? Notice { get; init; }
+}

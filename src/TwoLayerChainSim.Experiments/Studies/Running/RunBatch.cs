@@ -123,7 +123,7 @@ internal sealed class RunBatch
         {
             Ledgers = [.. verdicts],
             Captured = reports.Sum(report => report.Counts.Captured),
-            Remark = Remark(planned.Key.Replication, reports) + StandingStill(run.World),
+            Remark = Divergence.CreateRemark(run) + Remark(planned.Key.Replication, reports) + StandingStill(run.World),
         };
     }
 

@@ -71,7 +71,7 @@ internal sealed class RunFactory(
         var isUnknown = data is null && options.Learning is { Data: ImageOrigin.Program, ProgramFacts: null };
         var trains = scenario.Trains && !isUnknown && change is not { Episodes: 0 };
         var material = trains ? Material(world, threads) : null;
-        var aggregation = material?.Trainer is { } trainer ? programs!.AggregationOf(scenario, trainer) : null;
+        var aggregation = material?.Trainer is { } trainer ? programs!.CreateAggregation(scenario, trainer) : null;
         ILearningTask learning = material is null ? TimedLearning(world) : RealLearning(material, world, threads);
         ImmutableArray<FederatedTask> tasks = [.. FederatedTask.CellsOfTasks(options).Select(
             (cells, index) => new FederatedTask(index, cells, aggregation is null ? learning : RealLearning(
@@ -129,6 +129,7 @@ internal sealed class RunFactory(
     private LearningMaterial Material(SimulatedWorld world, int threads)
     {
         Require.That(data is not null, "a run that trains needs images");
+        TargetedClasses.Validate(scenario, data.Train.ClassCount);
         var topology = world.Topology;
         int[] serving = [.. topology.Cells.Where(cell => topology.DevicesOf(cell.Id).Length > 0).Select(cell => cell.Id)];
         var partition = DataPartition.Create(
@@ -158,7 +159,7 @@ internal sealed class RunFactory(
             scenario.Settings.World.Aggregation.Quality,
             AggregationCatalog.Create(scenario.Settings.World.Aggregation))
         {
-            Trainer = byProgram ? programs!.TrainerOf(scenario, data, threads) : null,
+            Trainer = byProgram ? programs!.CreateTrainer(scenario, world.Options, data, threads) : null,
         };
     }
 

@@ -68,6 +68,9 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
     /// <summary>Share of the samples of each class that are classified correctly; null when only some images were asked for.</summary>
     public ClassShares? Recall { get; init; }
 
+    /// <summary>True if the trainer found that an attack has made the model diverge.</summary>
+    internal bool HasDiverged { get; init; }
+
     internal static EvaluationResult Of(BatchScore score, int count)
     {
         Engine.Require.That(count >= 1, "an evaluation needs at least one image");

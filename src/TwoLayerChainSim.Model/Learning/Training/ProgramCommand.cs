@@ -1,40 +1,50 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>A program of the user's that trains and scores models.</summary>
-/// <param name="Words">The program and its arguments; none for the built-in training.</param>
-/// <param name="Folder">The folder in which it runs, and to which paths are relative.</param>
+/// <summary>The command line of a user's program that trains and scores models.</summary>
+/// <param name="Words">The executable and its arguments; empty for the built-in training.</param>
+/// <param name="Folder">The working directory, to which paths are relative.</param>
 public sealed record ProgramCommand(ImmutableArray<string> Words, string Folder)
 {
-    /// <summary>No program: the built-in training.</summary>
+    /// <summary>The empty command, which selects the built-in training.</summary>
     public static ProgramCommand None { get; } = new([], "");
 
-    /// <summary>Whether there is none.</summary>
+    /// <summary>True if the command is empty.</summary>
     public bool IsNone => Words.IsEmpty;
 
-    /// <summary>The words as a shell would show them.</summary>
+    /// <summary>Returns the words, separated by spaces.</summary>
     public override string ToString() => string.Join(' ', Words);
 
     /// <inheritdoc/>
-    public bool Equals(ProgramCommand? other) => other is not null && Folder == other.Folder && Words.SequenceEqual(other.Words);
+    public bool Equals(ProgramCommand? other) =>
+        other is not null && Folder == other.Folder && Words.SequenceEqual(other.Words);
 
     /// <inheritdoc/>
     public override int GetHashCode() => ToString().GetHashCode(StringComparison.Ordinal);
 }
 
-/// <summary>What a program says of itself before it trains.</summary>
-/// <param name="Command">The program.</param>
-/// <param name="ParameterCount">Parameters of its model.</param>
-/// <param name="OperationsPerSample">Arithmetic operations of training on one sample in an episode, all passes together.</param>
-/// <param name="Aggregates">Whether it makes the global model, instead of a rule.</param>
-public sealed record ProgramFacts(ProgramCommand Command, int ParameterCount, double OperationsPerSample, bool Aggregates)
-    : IModelSize
+/// <summary>The properties of a user's learning program, as it reports them before a study.</summary>
+/// <param name="Command">The command that starts the program.</param>
+/// <param name="ParameterCount">Number of model parameters that are transmitted.</param>
+/// <param name="OperationsPerSample">Arithmetic operations of training per sample and episode, over all passes.</param>
+/// <param name="Aggregates">True if the program computes the global model, instead of a built-in rule.</param>
+public sealed record ProgramFacts(
+    ProgramCommand Command, int ParameterCount, double OperationsPerSample, bool Aggregates) : IModelSize
 {
-    /// <summary>Training costs three times as much as classifying, and a multiply-add is two operations.</summary>
-    private const double OperationsOfTraining = 6;
+    /// <summary>
+    /// Training operations per multiply-add of the forward pass: a multiply-add is two operations, and training costs
+    /// three times as much as classifying.
+    /// </summary>
+    internal const double OperationsPerMultiplyAdd = 6;
 
-    /// <summary>Its own data, of which only the labels are known; null when it trains on those of the simulator.</summary>
+    /// <summary>The labels of the program's own data; null if it trains on the simulator's data.</summary>
     public DigitData? Data { get; init; }
 
     /// <inheritdoc/>
-    public double OperationCount => OperationsPerSample / OperationsOfTraining;
+    public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
+
+    /// <summary>Information for the user, such as the model size that the runs use.</summary>
+    internal ImmutableArray<string> Notes { get; init; } = [];
+
+    /// <summary>Suspicious behaviour that the program's self-check found.</summary>
+    internal ImmutableArray<string> Warnings { get; init; } = [];
 }

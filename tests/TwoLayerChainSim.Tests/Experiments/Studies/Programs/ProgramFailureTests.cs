@@ -28,7 +28,8 @@ public class ProgramFailureTests
         var patience = name == "hang" ? "5 s" : "5 min";
         var result = folder.Study(
             "run", name, "--threads", "1", "--set", "replications=3", "--set", $"learning.program-timeout={patience}",
-            "--scheme", "vanilla-plain");
+            "--scheme", "vanilla-plain",
+            "--set", "attacks.malicious-fraction=0", "--set", "attacks.malfunctioning-mec-nodes=0");
 
         Assert.Equal(1, result.ExitCode);
         Assert.Matches($"error: 1 of 3 runs failed; tiny, vanilla-plain, replication 1, seed 1: '.*model.py', {message}", result.Error);
@@ -42,11 +43,11 @@ public class ProgramFailureTests
     [InlineData("raise RuntimeError('no data')", 2, "introducing itself: it ended with exit code 1; it wrote: .*RuntimeError: no data")]
     [InlineData("pass", 2, "introducing itself: it ended with exit code 0")]
     [InlineData("serve('net', train, score)", 2, "TypeError: net must be a PyTorch module, or numpy arrays of floats")]
-    [InlineData("serve(net, train, score, data=([1], [-1], [1], [0]))", 2, "labels must be whole numbers from 0 to 255")]
+    [InlineData("serve(net, train, score, data=([1], [0.5], [1], [0]))", 2, "labels must be whole numbers from 0 to 255")]
     [InlineData(
         "serve(net, train, score, data=([1], [1], [1], [0]))", 2,
         @"learning\.data: '.*model\.py' has data of its own; allowed: program")]
-    [InlineData("serve(net, train, lambda *_: (3, 0))", 1, "scoring a model: it reports an accuracy of 3; expected a share from 0 to 1")]
+    [InlineData("serve(net, train, lambda *_: (3, 0))", 2, "self-check: it reports an accuracy of 3; expected a share from 0 to 1")]
     public void What_is_wrong_from_the_start_is_said_before_anything_is_written(string end, int exitCode, string message)
     {
         using var folder = new ProgramFolder(end);

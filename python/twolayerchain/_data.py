@@ -1,0 +1,95 @@
+"""The samples and labels of a learning program: its own, or the images that the simulator sends."""
+
+from __future__ import annotations
+
+import numbers
+import struct
+from dataclasses import dataclass
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+_MAX_CLASSES = 256
+_LABEL_RULE = "labels must be whole numbers from 0 to 255, or at most 256 different words or integers"
+
+
+@dataclass
+class Split:
+    """The training set or the test set."""
+
+    samples: Any
+    labels: NDArray[Any]
+    """The class of each sample, one byte each."""
+
+    def select(self, indices: NDArray[Any]) -> Any:
+        """Returns some samples of a table, an array, a tensor or any other sequence."""
+        if hasattr(self.samples, "iloc"):
+            return self.samples.iloc[indices]
+        if hasattr(self.samples, "shape"):
+            return self.samples[indices]
+        return [self.samples[index] for index in indices.tolist()]
+
+
+@dataclass
+class DataSet:
+    """A training set and a test set."""
+
+    train: Split
+    test: Split
+    classes: tuple[Any, ...] = ()
+    """The original label of each class if the labels had to be numbered; otherwise empty."""
+
+    def to_user_labels(self, labels: NDArray[Any]) -> NDArray[Any]:
+        """Returns the labels for `train` and `score`: class numbers for words, and the original values for integers."""
+        if self.classes and not isinstance(self.classes[0], str):
+            return np.take(np.array(self.classes, np.int64), labels)
+        return labels.astype(np.int64)
+
+
+def read_images(body: bytearray) -> DataSet:
+    """Parses the body of a `D` frame. Each sample is a row of bytes."""
+    train_count, test_count, width, _ = struct.unpack_from("<4i", body)
+    splits = []
+    offset = 16
+    for count in (train_count, test_count):
+        pixels = np.frombuffer(body, np.uint8, count * width, offset).reshape(count, width)
+        splits.append(Split(pixels, np.frombuffer(body, np.uint8, count, offset + pixels.size)))
+        offset += pixels.size + count
+    return DataSet(splits[0], splits[1])
+
+
+def number_classes(data: tuple[Any, Any, Any, Any]) -> DataSet:
+    """Converts the `data` of `serve`. Labels other than the integers 0 to 255 are numbered in sorted order."""
+    train_samples, train_labels, test_samples, test_labels = data
+    train = _read_labels(train_samples, train_labels)
+    test = _read_labels(test_samples, test_labels)
+    distinct = set(train) | set(test)
+    if all(isinstance(label, str) for label in distinct):
+        classes = tuple(sorted(distinct))
+    else:
+        for label in sorted(distinct, key=lambda label: isinstance(label, str)):  # Name a missing word first.
+            if not isinstance(label, numbers.Real) or not float(label).is_integer():
+                raise ValueError(f"data: found the label {label!r}; {_LABEL_RULE}")
+        values = sorted(int(label) for label in distinct)
+        classes = () if values[0] >= 0 and values[-1] < _MAX_CLASSES else tuple(values)
+    if len(classes) > _MAX_CLASSES:
+        raise ValueError(f"data: found {len(classes)} different labels; {_LABEL_RULE}")
+
+    if classes:
+        class_of = {label: number for number, label in enumerate(classes)}
+        train = [class_of[label] for label in train]
+        test = [class_of[label] for label in test]
+    return DataSet(
+        Split(train_samples, np.array(train, np.uint8)), Split(test_samples, np.array(test, np.uint8)), classes
+    )
+
+
+def _read_labels(samples: Any, labels: Any) -> list[Any]:
+    # Without dtype=object, numpy would turn a missing label (NaN) among words into the word "nan".
+    values = np.array(labels.tolist() if hasattr(labels, "tolist") else labels, dtype=object).ravel().tolist()
+    count = samples.shape[0] if hasattr(samples, "shape") else len(samples)
+    if count != len(values):
+        raise ValueError(f"data: {count} samples have {len(values)} labels; give one label per sample, not one-hot")
+    values = [value.item() if hasattr(value, "item") else value for value in values]
+    return [value.decode() if isinstance(value, bytes) else value for value in values]

@@ -1,0 +1,37 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>
+/// Reports the runs in which an attack made a program's model diverge. Such runs are results, not failures.
+/// </summary>
+internal static class Divergence
+{
+    /// <summary>Start of the remark with which the journal marks such a run.</summary>
+    private const string Mark = "The model diverged under attack";
+
+    /// <summary>Returns the remark for a finished run; empty if its model did not diverge.</summary>
+    public static string CreateRemark(SchemeRun run)
+    {
+        var first = run.Tasks.Min(entry => (entry.Task.Learning as RealLearning)?.DivergedInEpisode);
+        return first is null ? string.Empty : $"{Mark} in episode {first}. ";
+    }
+
+    /// <summary>Returns whether a run's remark says that its model diverged.</summary>
+    public static bool IsMarked(string remark) => remark.StartsWith(Mark, StringComparison.Ordinal);
+
+    /// <summary>Returns one sentence that names the schemes whose models diverged; none if no model did.</summary>
+    public static IEnumerable<string> Summarise(IReadOnlyCollection<ReplicationResult> results)
+    {
+        var schemes = results.Where(result => IsMarked(result.Remark))
+            .GroupBy(result => result.Run.Scheme)
+            .Select(runs => runs.Count() == 1 ? $"1 run of {runs.Key}" : $"{runs.Count()} runs of {runs.Key}")
+            .ToArray();
+        if (schemes.Length > 0)
+        {
+            yield return $"{Mark} in {string.Join(", ", schemes)}. These runs count as results; "
+                + "updates that were not finite were dropped.";
+        }
+    }
+}

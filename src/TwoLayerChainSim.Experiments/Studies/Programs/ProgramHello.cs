@@ -1,0 +1,91 @@
+using System.Buffers.Binary;
+using System.Runtime.InteropServices;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>A learning program's answer to the first request (frame <c>H</c>), in which it describes itself.</summary>
+/// <param name="Facts">The size of its model, its operations, and the labels of its own data.</param>
+/// <param name="InitialModel">The parameters that it drew from the seed of its process.</param>
+/// <param name="DeclaresOperations">Whether it stated its operations per sample; otherwise they are assumed.</param>
+/// <param name="Inspects">Whether it answers the optional frames <c>I</c> and <c>F</c>.</param>
+internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bool DeclaresOperations, bool Inspects)
+{
+    /// <summary>The name of this request in error messages.</summary>
+    public const string Activity = "introducing itself";
+
+    /// <summary>Version of the protocol; the Python package <c>twolayerchain</c> has the same.</summary>
+    private const int Version = 1;
+
+    // Byte offsets in the answer, which begins with the version. The parameters and the labels follow the header.
+    private const int ParameterCountOffset = 4;
+    private const int OperationsOffset = 8;
+    private const int FlagsOffset = 16;
+    private const int TrainCountOffset = 20;
+    private const int TestCountOffset = 24;
+    private const int HeaderBytes = 28;
+
+    private const int AggregatesFlag = 1;
+    private const int HasDataFlag = 2;
+    private const int InspectsFlag = 4;
+
+    /// <summary>Sends the request and parses the answer.</summary>
+    /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
+    public static ProgramHello Request(ProgramProcess process, ProgramCommand command)
+    {
+        process.Tell('H', Activity, ProgramRequests.Encode(Version));
+        var answer = process.Hear('H', Activity);
+        int ReadInt(int offset) => BinaryPrimitives.ReadInt32LittleEndian(answer.AsSpan(offset));
+        if (answer.Length < HeaderBytes)
+        {
+            throw process.Failure(Activity, $"it answered {answer.Length} bytes");
+        }
+
+        if (ReadInt(0) != Version)
+        {
+            throw process.Failure(Activity, $"it speaks version {ReadInt(0)} of the protocol, the simulator {Version}");
+        }
+
+        var parameterCount = ReadInt(ParameterCountOffset);
+        var trainCount = ReadInt(TrainCountOffset);
+        var testCount = ReadInt(TestCountOffset);
+        var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount;
+        if (parameterCount < 1 || trainCount < 0 || testCount < 0 || answer.Length != expectedBytes)
+        {
+            throw process.Failure(Activity, $"it answered {answer.Length} bytes for {parameterCount} parameters");
+        }
+
+        var model =
+            MemoryMarshal.Cast<byte, float>(answer.AsSpan(HeaderBytes, parameterCount * sizeof(float))).ToArray();
+        if (Array.FindIndex(model, value => !float.IsFinite(value)) is >= 0 and var index)
+        {
+            throw process.Failure(Activity, $"parameter {index} of its model is {model[index]}; send only finite ones");
+        }
+
+        var flags = ReadInt(FlagsOffset);
+        var declared = BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(OperationsOffset));
+        var isDeclared = double.IsFinite(declared) && declared > 0;
+        var operations = isDeclared ? declared : ProgramFacts.OperationsPerMultiplyAdd * parameterCount;
+        var labels = answer[^(trainCount + testCount)..];
+        var facts = new ProgramFacts(command, parameterCount, operations, Aggregates: (flags & AggregatesFlag) != 0)
+        {
+            Data = (flags & HasDataFlag) != 0 ? SplitLabels(process, labels, trainCount) : null,
+        };
+        return new ProgramHello(facts, model, isDeclared, Inspects: (flags & InspectsFlag) != 0);
+    }
+
+    private static DigitData SplitLabels(ProgramProcess process, byte[] labels, int trainCount)
+    {
+        var testCount = labels.Length - trainCount;
+        if (trainCount == 0 || testCount == 0)
+        {
+            throw process.Failure(
+                Activity, $"it has {trainCount} training and {testCount} test samples; both need one at least");
+        }
+
+        var classCount = Math.Max(2, labels.Max() + 1);
+        return new DigitData(
+            LabelledImages.OfLabels([.. labels[..trainCount]], classCount),
+            LabelledImages.OfLabels([.. labels[trainCount..]], classCount));
+    }
+}

@@ -1,0 +1,118 @@
+using System.Buffers.Binary;
+using System.Runtime.InteropServices;
+using System.Text;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Aggregation;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>The requests that one process of a learning program answers, encoded as frames.</summary>
+/// <remarks>
+/// A frame's kind is one letter; docs/write-your-own.md lists the kinds and their bodies. Each request first sends the
+/// images and the model if the process does not hold them yet. Every method throws <see cref="ProgramException"/> if
+/// the process fails to answer.
+/// </remarks>
+/// <param name="facts">The program's description of itself.</param>
+/// <param name="data">The data set whose samples the requests name by index.</param>
+internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
+{
+    /// <summary>The name of a scoring request in error messages.</summary>
+    public const string Scoring = "scoring a model";
+
+    /// <summary>Returns the name of a training request in error messages.</summary>
+    public static string Describe(TrainingTask task)
+    {
+        var trainer = task.Trainer >= 0 ? $"device {task.Trainer}" : $"MEC node {-1 - task.Trainer}";
+        return $"training of {trainer} in episode {task.Episode}";
+    }
+
+    /// <summary>Encodes 32-bit integers for a frame.</summary>
+    public static byte[] Encode(params ReadOnlySpan<int> numbers) => MemoryMarshal.AsBytes(numbers).ToArray();
+
+    /// <summary>Trains a model and writes the change of its parameters to <c>task.Update</c>.</summary>
+    /// <returns>The number of samples that the program says it used.</returns>
+    public int Train(ProgramProcess process, TrainingTask task, ulong seed, float[] start)
+    {
+        var activity = Describe(task);
+        SendDataAndModel(process, start, activity);
+        process.Tell('T', activity, EncodeTraining(task, seed));
+        var samplesUsed = new byte[sizeof(int)];
+        process.Hear('T', activity, samplesUsed, task.Update);
+        return BinaryPrimitives.ReadInt32LittleEndian(samplesUsed);
+    }
+
+    /// <summary>Returns the accuracy and loss that the program reports, without validating them.</summary>
+    /// <param name="indices">Indices of training samples; empty for the whole test set.</param>
+    public EvaluationResult Score(ProgramProcess process, float[] parameters, ReadOnlySpan<int> indices)
+    {
+        SendDataAndModel(process, parameters, Scoring);
+        process.Tell('S', Scoring, Encode([indices.Length, .. indices]));
+        var answer = new byte[2 * sizeof(double)];
+        process.Hear('S', Scoring, answer, vector: default);
+        return new EvaluationResult(
+            Accuracy: BinaryPrimitives.ReadDoubleLittleEndian(answer),
+            MeanLoss: BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(sizeof(double))));
+    }
+
+    /// <summary>Returns the global model that the program's own aggregation rule computes.</summary>
+    /// <param name="round">The run, the task within the run, and the episode.</param>
+    public float[] Aggregate(
+        ProgramProcess process,
+        (int Run, int Task, int Episode) round,
+        float[] model,
+        IReadOnlyList<ModelUpdate> updates)
+    {
+        var activity = $"aggregation of episode {round.Episode}";
+        SendDataAndModel(process, model, activity);
+        var senders = updates.SelectMany(update => new[] { update.Device, (int)update.Weight });
+        var header = Encode([round.Run, round.Task, round.Episode, updates.Count, .. senders]);
+        process.Tell('A', activity, header, [.. updates.Select(update => update.Delta)]);
+        var next = new float[facts.ParameterCount];
+        process.Hear('A', activity, [], next);
+        return next;
+    }
+
+    /// <summary>Asks the program to count the operations of a training, and to report its own findings.</summary>
+    /// <returns>Operations per sample (0 if unknown), and lines that begin with "note: " or "warning: ".</returns>
+    public (double Operations, string[] Lines) Inspect(
+        ProgramProcess process, TrainingTask task, ulong seed, float[] start)
+    {
+        const string Activity = "measuring its operations";
+        SendDataAndModel(process, start, Activity);
+        process.Tell('I', Activity, EncodeTraining(task, seed));
+        var answer = process.Hear('I', Activity);
+        if (answer.Length < sizeof(double))
+        {
+            throw process.Failure(Activity, $"it answered {answer.Length} bytes");
+        }
+
+        var text = Encoding.UTF8.GetString(answer.AsSpan(sizeof(double)));
+        var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        return (BinaryPrimitives.ReadDoubleLittleEndian(answer), lines);
+    }
+
+    private static byte[] EncodeTraining(TrainingTask task, ulong seed) =>
+    [
+        .. BitConverter.GetBytes(seed),
+        .. Encode(task.Episode, task.Trainer, task.Shard.Count),
+        .. MemoryMarshal.AsBytes(task.Shard.Indices),
+        .. task.Shard.Labels,
+    ];
+
+    private void SendDataAndModel(ProgramProcess process, float[] parameters, string activity)
+    {
+        if (facts.Data is null && process.Data != data)
+        {
+            var (train, test) = data;
+            var sizes = Encode(train.Count, test.Count, train.FeatureCount, train.ClassCount);
+            process.Tell('D', activity, [.. sizes, .. train.Pixels, .. train.Labels, .. test.Pixels, .. test.Labels]);
+            process.Data = data;
+        }
+
+        if (process.Holds != parameters)
+        {
+            process.Tell('M', activity, [], parameters);
+            process.Holds = parameters;
+        }
+    }
+}

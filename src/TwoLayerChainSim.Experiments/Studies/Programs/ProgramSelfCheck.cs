@@ -1,0 +1,177 @@
+using System.Numerics.Tensors;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>
+/// A short test of a learning program before a study. It trains one device twice on the same request, scores the
+/// initial model before and after, and asks the program to measure its operations.
+/// </summary>
+/// <remarks>
+/// Only a result that is certainly wrong rejects the program. Behaviour that may be intended, such as a learning rate
+/// of 0 or state kept per device, gives a warning. If the program crashes, the runs report it in their own context.
+/// </remarks>
+internal sealed class ProgramSelfCheck
+{
+    private const string Activity = "self-check";
+
+    private const string InPlaceAdvice =
+        "change net in place (net -= step, not net = net - step) or return the new model, and train net, not a copy";
+
+    /// <summary>Seed of the training request. Any fixed value will do.</summary>
+    private const ulong TrainingSeed = 1;
+
+    /// <summary>
+    /// Relative difference up to which two results count as equal; parallel sums may round differently.
+    /// </summary>
+    private const double Tolerance = 1e-4;
+
+    private readonly ProgramProcess _process;
+    private readonly ProgramHello _hello;
+    private readonly ProgramRequests _requests;
+    private readonly TrainingShard _shard;
+    private readonly int _device;
+    private readonly List<string> _warnings = [];
+    private readonly List<string> _notes = [];
+
+    /// <summary>Prepares the check.</summary>
+    /// <param name="process">A process that no run will use, because the check may leave state in it.</param>
+    /// <param name="world">The settings that give the number of devices and of their samples.</param>
+    public ProgramSelfCheck(ProgramProcess process, ProgramHello hello, DigitData data, WorldOptions world)
+    {
+        _process = process;
+        _hello = hello;
+        _requests = new ProgramRequests(hello.Facts, data);
+
+        // Device 1 if it exists, because a step that depends on the device number may be 0 for device 0.
+        _device = world.MecNodes > 1 || world.DevicesPerMec > 1 ? 1 : 0;
+
+        // Evenly spaced samples cover all classes, even if the data are sorted by class.
+        var count = Math.Min(world.Learning.SamplesPerDevice, data.Train.Count);
+        var indices = Enumerable.Range(0, count).Select(i => (int)((long)i * data.Train.Count / count));
+        _shard = new TrainingShard(data.Train, [.. indices]);
+    }
+
+    /// <summary>Suspicious behaviour that the check found, with its likely cause.</summary>
+    public IReadOnlyList<string> Warnings => _warnings;
+
+    /// <summary>Information that the program has for its user.</summary>
+    public IReadOnlyList<string> Notes => _notes;
+
+    /// <summary>Operations per sample that the program measured; null if it measured none.</summary>
+    public double? MeasuredOperations { get; private set; }
+
+    /// <summary>Runs the check.</summary>
+    /// <param name="trains">False if the study only times the training; then only the operations are measured.</param>
+    /// <exception cref="ProgramException">The program would give wrong results.</exception>
+    public void Run(bool trains)
+    {
+        string? defect = null;
+        try
+        {
+            defect = trains ? FindDefect() : null;
+            if (defect is null && _hello.Inspects)
+            {
+                Inspect();
+            }
+        }
+        catch (ProgramException exception)
+        {
+            _warnings.Add($"the self-check did not finish: {exception.Message}");
+        }
+
+        if (defect is not null)
+        {
+            throw _process.Failure(Activity, defect);
+        }
+
+        if (trains)
+        {
+            // A normal exit would flush these extra trainings into the user's logs and checkpoints.
+            _process.Kill();
+        }
+    }
+
+    private static bool AreClose(double first, double second) =>
+        first.Equals(second) || Math.Abs(first - second) <= Tolerance * Math.Max(Math.Abs(first), Math.Abs(second));
+
+    private static bool AreClose(EvaluationResult first, EvaluationResult second) =>
+        AreClose(first.Accuracy, second.Accuracy) && AreClose(first.MeanLoss, second.MeanLoss);
+
+    private static bool IsValidAccuracy(double accuracy) => accuracy is >= 0 and <= 1;
+
+    /// <summary>Returns the reason to reject the program, or null. Collects warnings on the way.</summary>
+    private string? FindDefect()
+    {
+        var update = Train();
+        var score = ScoreInitialModel();
+        var isScoreRepeatable = AreClose(score, ScoreInitialModel());
+        var repeatedUpdate = Train();
+        var hasHiddenState = isScoreRepeatable && !AreClose(score, ScoreInitialModel());
+
+        if (!IsValidAccuracy(score.Accuracy))
+        {
+            // Confirm with the request that every run makes: a trained model on the test set.
+            var trained = new float[update.Length];
+            TensorPrimitives.Add(_hello.InitialModel, update, trained);
+            var accuracy = _requests.Score(_process, trained, indices: []).Accuracy;
+            if (!IsValidAccuracy(accuracy))
+            {
+                return ProgramTrainer.DescribeInvalidAccuracy(accuracy);
+            }
+        }
+
+        var isUnchanged = update.All(change => change == 0);
+        if (isUnchanged && hasHiddenState)
+        {
+            return $"training changes the score but no parameter of net, so all updates would be 0; {InPlaceAdvice}";
+        }
+
+        if (isUnchanged)
+        {
+            _warnings.Add($"training changed no parameter; unless the learning rate is 0, {InPlaceAdvice}");
+        }
+
+        if (hasHiddenState)
+        {
+            _warnings.Add("the same model scores differently after a training, so score reads state that is not "
+                + "transmitted; put all weights into net");
+        }
+
+        if (TensorPrimitives.Distance<float>(update, repeatedUpdate) > Tolerance * TensorPrimitives.Norm<float>(update))
+        {
+            _warnings.Add("the same request gave two different updates, so results may depend on --threads; likely "
+                + "causes are an optimiser or other state kept between calls, and an unseeded random generator");
+        }
+
+        return null;
+    }
+
+    private void Inspect()
+    {
+        var (operations, lines) = _requests.Inspect(_process, CreateTask(), TrainingSeed, _hello.InitialModel);
+        MeasuredOperations = double.IsFinite(operations) && operations > 0 ? operations : null;
+        foreach (var line in lines)
+        {
+            var isWarning = line.StartsWith("warning: ", StringComparison.Ordinal);
+            (isWarning ? _warnings : _notes).Add(line.Split(": ", count: 2)[^1]);
+        }
+    }
+
+    private EvaluationResult ScoreInitialModel() => _requests.Score(_process, _hello.InitialModel, _shard.Indices);
+
+    private float[] Train()
+    {
+        var task = CreateTask();
+        _requests.Train(_process, task, TrainingSeed, _hello.InitialModel);
+        return task.Update.ToArray();
+    }
+
+    private TrainingTask CreateTask()
+    {
+        var stream = new RandomStreams(TrainingSeed, 0).Stream(Activity);
+        var update = new float[_hello.Facts.ParameterCount];
+        return new TrainingTask(_shard, stream, update) { Trainer = _device, Episode = 1 };
+    }
+}
