@@ -1,16 +1,23 @@
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
-/// <summary>BLADE-FL (Ma et al. 2022). The paper gives no prices and no graph.</summary>
+/// <summary>The settings of BLADE-FL (Ma et al. 2022), in which every client (device) both trains and mines.</summary>
+/// <remarks>
+/// Each setting states its description, source and range. "[P]" marks an assumption of this project: the paper gives
+/// neither prices nor a peer graph. Its symbol t_B is the block time.
+/// </remarks>
 public sealed record BladeFlOptions
 {
     [Setting("Number of clients the contract picks per episode, best bids first",
         "Ma 2022, Sec. II-B; [P] number", 1, 1e6)]
     public int? Clients { get; init; }
 
-    [Setting("Number of peers with which a client exchanges updates and blocks", "[P] Ma 2022 names gossip, but no graph", 2, 1000)]
+    [Setting(
+        "Number of peers with which a client exchanges updates and blocks", "[P] Ma 2022 names gossip, but no graph", 2,
+        1000)]
     public int Peers { get; init; } = 4;
 
-    [Setting("Mean time until some client finds a block; keep it above the time a block takes to spread, or most races fork",
+    [Setting(
+        "Mean time until some client finds a block; keep it above the time a block takes to spread, or most races fork",
         "Ma 2022, Sec. IV-A: t_B = 2", "0.001 s", "1 h")]
     public SimDuration BlockTime { get; init; } = SimDuration.FromSeconds(2);
 

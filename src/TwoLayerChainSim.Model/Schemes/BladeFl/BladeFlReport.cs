@@ -1,24 +1,29 @@
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
-/// <summary>What an episode of BLADE-FL gave beside what all schemes report.</summary>
-/// <param name="DepositLeft">Tokens that the contract holds after it, also those of stakes that were lost.</param>
-/// <param name="IsMinerMalicious">Whether a malicious client found the block.</param>
+/// <summary>The results of an episode that only the BLADE-FL scheme reports.</summary>
+/// <param name="DepositLeft">Tokens that the contract holds after the episode, including forfeited stakes.</param>
+/// <param name="IsMinerMalicious">True if a malicious client mined the block.</param>
 internal sealed record BladeFlReport(double DepositLeft, bool IsMinerMalicious)
 {
-    /// <summary>The rows of the catalogue of metrics.</summary>
+    /// <summary>The scheme's metrics: name, unit ("1" for none), description and value of each.</summary>
     public static SchemeMetrics Rows { get; } = new(
         "Contract and mining",
         [
             Metrics.Aggregated,
             Metrics.Payment,
-            new("deposit_left", "token", "Funds that the contract holds for later episodes, including forfeited stakes.",
+            new Metric<EpisodeReport>(
+                "deposit_left", "token",
+                "Funds that the contract holds for later episodes, including forfeited stakes.",
                 report => (report.Own as BladeFlReport)?.DepositLeft),
-            new("mined_by_malicious", "1", "Share of blocks that malicious clients mined.",
-                report => report.Own is BladeFlReport own ? own.IsMinerMalicious ? 1 : 0 : null)
+            new Metric<EpisodeReport>(
+                "mined_by_malicious", "1", "Share of blocks that malicious clients mined.",
+                report => (report.Own as BladeFlReport)?.MaliciousBlocks)
             {
                 HasMean = true,
                 IsShare = true,
             },
         ],
         []);
+
+    private int MaliciousBlocks => IsMinerMalicious ? 1 : 0;
 }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.World;
@@ -5,26 +6,31 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>
-/// BLADE-FL (Ma et al. 2022): every client trains and mines. A contract chooses the clients; they spread their updates from
-/// peer to peer, all aggregate, all start to mine at the same time, and the others verify the block by computing its model again.
+/// BLADE-FL (Ma et al. 2022), in which every client (device) both trains and mines. A smart contract selects the
+/// clients. They spread their updates from peer to peer, each aggregates them, and all start to mine at once. The other
+/// clients verify the winner's block by recomputing its model.
 /// </summary>
 public sealed class BladeFlScheme : IScheme
 {
-    /// <summary>The scheme in the catalogue.</summary>
+    /// <summary>The scheme's catalogue entry.</summary>
     public static SchemeEntry Entry { get; } = new(
-        "blade-fl", "BLADE-FL: every client trains and mines, updates spread from peer to peer, a contract pays", "Ma 2022",
+        "blade-fl", "BLADE-FL: every client trains and mines, updates spread from peer to peer, a contract pays",
+        "Ma 2022",
         context => context.Tasks.Select(task => new BladeFlScheme(context.World, task, context.Options.BladeFl)))
     {
         Style = new("BLADE-FL", PlotStyle.Vermillion, "8 2 1.5 2", Marker.Diamond, IsOpen: true),
-        Cost = plan => EpisodeCost.Transfers(plan) + (EventsOfMessage * Messages(plan)),
+        Cost = plan => EpisodeCost.Transfers(plan) + (EventsPerMessage * CountMessages(plan)),
         Metrics = BladeFlReport.Rows,
     };
 
-    /// <summary>Events until an update has gone from a peer to the next one.</summary>
-    private const double EventsOfMessage = 10;
+    /// <summary>Simulation events needed to send one update from one peer to the next.</summary>
+    private const double EventsPerMessage = 10;
 
-    /// <summary>Most races, or blocks, before an episode is given up.</summary>
-    private const int BlocksMax = 1_000;
+    /// <summary>Maximum number of mining races, or of mined blocks, before an episode is given up.</summary>
+    private const int MaxMiningAttempts = 1_000;
+
+    /// <summary>Block entries per client: its update, its stake, the refund of the stake, and its payment.</summary>
+    private const long EntriesPerClient = 4;
 
     private readonly SimulatedWorld _world;
     private readonly FederatedTask _task;
@@ -32,19 +38,21 @@ public sealed class BladeFlScheme : IScheme
     private readonly TaskContract _contract;
     private readonly Chain _chain;
 
-    /// <summary>The chain and the contract of one task.</summary>
+    /// <summary>Creates the chain and the contract of one task.</summary>
     public BladeFlScheme(SimulatedWorld world, FederatedTask task, BladeFlOptions options)
     {
-        (_world, _task, _options) = (world, task, options);
-        _contract = new(world, task, options);
-        _chain = new(world, $"blade-{task.Index}");
+        _world = world;
+        _task = task;
+        _options = options;
+        _contract = new TaskContract(world, task, options);
+        _chain = new Chain(world, $"blade-{task.Index}");
         Model = task.Learning.InitialModel;
     }
 
     /// <inheritdoc/>
     public GlobalModel Model { get; private set; }
 
-    /// <summary>The money of the task.</summary>
+    /// <summary>The task's token accounts.</summary>
     public ITokenBooks Books => _contract.Books;
 
     /// <inheritdoc/>
@@ -53,61 +61,79 @@ public sealed class BladeFlScheme : IScheme
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        // When all MEC nodes malfunction, nobody hears anybody.
-        var (before, isConnected) = (Model, episode.Forwarding.Any(node => !node.Malfunctions));
-        var chosen = _contract.Choose(
-            _world.DevicesOf(_task).Where(device => isConnected && _world.CellOf(device) != CellularNetwork.Nowhere));
+        // Select the clients and let them train and exchange their updates.
+        var previousModel = Model;
+        var selected = SelectClients(episode);
+        var blockRateHz = 1 / _options.BlockTime.TotalSeconds;
         var updates = episode.ComputeUpdates(
-            Model, chosen, _ => ExpectedWork.OfRace(_world, 1 / _options.BlockTime.TotalSeconds, members: 1));
-        ImmutableArray<int> clients = [.. chosen.Where(client => !episode.Participation.IsOut(client))];
+            Model, selected, consensusCycles: _ => ExpectedWork.OfRace(_world, blockRateHz, members: 1));
+        ImmutableArray<int> clients = [.. selected.Where(client => !episode.Participation.IsOut(client))];
         var peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
-        var pool = await TrainAndSpread(episode, new(_world, episode, peers), updates);
+        var pool = await TrainAndSpread(episode, new Gossip(_world, episode, peers), updates);
 
-        // Everyone aggregates the same updates. Who is caught is left out from now on.
-        var (next, used) = episode.Aggregate(Model, pool, judge: _task.Cells[0]);
+        // Every client aggregates the same updates. A client whose update is rejected may not mine.
+        var aggregate = episode.Aggregate(Model, pool, judge: _task.Cells[0]);
         ImmutableArray<int> miners = [.. clients.Except(episode.Work.Refused)];
         Block? block = null;
-        if (await Mine(episode, peers, miners, SizeOfBlock(episode, clients.Length)) is { } miner)
+        if (await Mine(episode, peers, miners, GetBlockBits(episode, clients.Length)) is { } winner)
         {
-            // The others compute the model again.
-            await _world.ForEach(miners.Where(client => client != miner), async client => await episode.Judge(
-                client, 2.0 * _task.Learning.ParameterCount * pool.Count));
-            episode.Rewards.AddRange(_contract.Settle(chosen, episode.Work.Refused, used, miner));
-            episode.Own = new BladeFlReport(_contract.Deposit.InTokens, _world.IsMalicious[miner]);
-            block = _chain.Propose(
-                _world.NodeOfDevice(miner),
-                _chain.Updates(pool, episode),
-                [new(TransactionKind.Aggregate, _world.NodeOfDevice(miner), episode.ModelBits, next.Digest)],
-                _contract.Entries());
+            await VerifyBlock(episode, miners.Where(client => client != winner), pool.Count);
+            episode.Rewards.AddRange(_contract.Settle(selected, episode.Work.Refused, aggregate.Used, winner));
+            episode.Own = new BladeFlReport(_contract.Deposit.InTokens, _world.IsMalicious[winner]);
+            block = ProposeBlock(episode, winner, pool, aggregate.Model);
         }
         else
         {
-            _contract.Refund(chosen);
+            _contract.Refund(selected);
         }
 
         if (await _chain.Record(episode, block, _chain.Relayed(pool)) is not null)
         {
-            Model = next;
-            episode.Aggregated(used);
+            Model = aggregate.Model;
+            episode.Aggregated(aggregate.Used);
         }
 
-        // Those who did not take part get the model from their base station, through which blocks pass.
+        // The other devices get the model from their base station, which has seen the block pass.
         episode.Clock.Finish(Stage.GlobalChain);
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
-            before, episode.ModelBits, cell => [.. episode.DevicesIn(cell).Except(clients)]);
+            previousModel, episode.ModelBits, receivers: cell => [.. episode.DevicesIn(cell).Except(clients)]);
     }
 
-    /// <summary>Every client gets every update from one of its peers.</summary>
-    private static double Messages(EpisodePlan plan)
+    /// <summary>Counts the gossip messages of an episode: every client receives every other update once.</summary>
+    private static double CountMessages(EpisodePlan plan)
     {
         double clients = Math.Min(plan.Devices / plan.World.Tasks, plan.Schemes.BladeFl.Clients ?? int.MaxValue);
         return plan.World.Tasks * clients * (clients - 1);
     }
 
-    /// <summary>Completes when every client has every update.</summary>
-    /// <returns>The updates, in the order in which they were ready.</returns>
-    private async Task<List<LocalUpdate>> TrainAndSpread(Episode episode, Gossip gossip, IEnumerable<LocalUpdate> updates)
+    /// <summary>Lets the contract select among the connected devices.</summary>
+    private ImmutableArray<int> SelectClients(Episode episode)
+    {
+        // Messages between peers pass through MEC nodes, so at least one of them must work.
+        var hasWorkingMecNode = episode.Forwarding.Any(node => !node.Malfunctions);
+        return _contract.SelectClients(_world.DevicesOf(_task)
+            .Where(device => hasWorkingMecNode && _world.CellOf(device) != CellularNetwork.Nowhere));
+    }
+
+    /// <summary>Lets clients recompute the model: a multiplication and an addition per parameter and update.</summary>
+    private Task VerifyBlock(Episode episode, IEnumerable<int> verifiers, int updateCount)
+    {
+        var operations = 2.0 * _task.Learning.ParameterCount * updateCount;
+        return _world.ForEach(verifiers, async client => await episode.Judge(client, operations));
+    }
+
+    private Block ProposeBlock(Episode episode, int miner, IEnumerable<LocalUpdate> updates, GlobalModel model)
+    {
+        var node = _world.NodeOfDevice(miner);
+        var modelEntry = new Transaction(TransactionKind.Aggregate, node, episode.ModelBits, model.Digest);
+        return _chain.Propose(node, _chain.Updates(updates, episode), [modelEntry], _contract.TakeNewEntries());
+    }
+
+    /// <summary>Lets the clients train and gossip. Completes when every client has every update.</summary>
+    /// <returns>The updates, in the order in which their training ended.</returns>
+    private async Task<List<LocalUpdate>> TrainAndSpread(
+        Episode episode, Gossip gossip, IEnumerable<LocalUpdate> updates)
     {
         var pool = new List<LocalUpdate>();
         await _world.ForEach(updates, async update =>
@@ -124,9 +150,8 @@ public sealed class BladeFlScheme : IScheme
         return pool;
     }
 
-    /// <summary>A race of clients that all start now; a fork costs another race, not another training.</summary>
-    /// <param name="sizeBits">Size of the block in bit.</param>
-    /// <returns>The client whose block counts; null when there is none or they gave up.</returns>
+    /// <summary>Runs proof of work. All miners start now; a fork repeats the race, not the training.</summary>
+    /// <returns>The client whose block wins, or null if there is no miner or the miners gave up.</returns>
     private async Task<int?> Mine(Episode episode, PeerGraph peers, ImmutableArray<int> miners, long sizeBits)
     {
         if (miners.IsEmpty)
@@ -134,36 +159,58 @@ public sealed class BladeFlScheme : IScheme
             return null;
         }
 
-        double[] power = [.. miners.Select(client => HashPower(episode, client))];
-        var scale = 1 / (_options.BlockTime.TotalSeconds * power.Sum());
-        var times = new Dictionary<int, IReadOnlyDictionary<int, SimDuration>>();
+        Task<IReadOnlyList<SimTime>> GetStartTimes() =>
+            Task.FromResult<IReadOnlyList<SimTime>>([.. miners.Select(_ => _world.Simulator.Now)]);
+
         var start = _world.Simulator.Now;
-        var outcome = await new Mining(_world, new(
-            [.. power.Select(own => own * scale)],
-            (finder, other) => (times.TryGetValue(finder, out var known)
-                ? known
-                : times[finder] = peers.TimesFrom(miners[finder], sizeBits))[miners[other]],
-            [.. miners.Select(client => _world.Streams.Stream(
-                "mining-client", _world.Topology.Devices[client].StableId, episode.Number))])).Run(
-            _ => Task.FromResult<IReadOnlyList<SimTime>>([.. miners.Select(_ => _world.Simulator.Now)]), BlocksMax);
-        episode.Energy.Process((_world.Simulator.Now - start).TotalSeconds * miners.Length, 0);
+        var mining = new Mining(_world, DescribeMiners(episode, peers, miners, sizeBits));
+        var outcome = await mining.Run(_ => GetStartTimes(), MaxMiningAttempts);
+
+        var deviceSeconds = (_world.Simulator.Now - start).TotalSeconds * miners.Length;
+        episode.Energy.Process(deviceSeconds, mecSeconds: 0);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
         episode.Traffic.UplinkBits += (miners.Length - 1) * sizeBits;
         episode.Traffic.DownlinkBits += (miners.Length - 1) * sizeBits;
         return outcome.Winner is { } winner ? miners[winner] : null;
     }
 
-    /// <summary>
-    /// In processor cycles per second. A lazy client mines also in the time in which others train, so that it has as
-    /// many more chances as that time is longer than the race.
-    /// </summary>
-    private double HashPower(Episode episode, int client)
+    /// <summary>Returns each miner's block rate and random stream, and the propagation delays among them.</summary>
+    private PowMiners DescribeMiners(Episode episode, PeerGraph peers, ImmutableArray<int> miners, long sizeBits)
     {
-        var saved = episode.Attacks.Waits(client) is null ? SimDuration.Zero : episode.Participation.TrainingTime(client);
-        return episode.Participation.ConsensusHz(client) * (1 + (saved.TotalSeconds / _options.BlockTime.TotalSeconds));
+        // The rates are proportional to hash power and add up to one block per block time.
+        double[] hashPowers = [.. miners.Select(client => GetHashPower(episode, client))];
+        var ratePerHashPower = 1 / (_options.BlockTime.TotalSeconds * hashPowers.Sum());
+        var streams = miners.Select(client =>
+            _world.Streams.Stream("mining-client", _world.Topology.Devices[client].StableId, episode.Number));
+        var delaysByFinder = new Dictionary<int, IReadOnlyDictionary<int, SimDuration>>();
+        return new PowMiners([.. hashPowers.Select(power => power * ratePerHashPower)], GetDelay, [.. streams]);
+
+        SimDuration GetDelay(int finder, int receiver)
+        {
+            if (!delaysByFinder.TryGetValue(finder, out var delays))
+            {
+                delays = peers.SampleBlockDelays(miners[finder], sizeBits);
+                delaysByFinder[finder] = delays;
+            }
+
+            return delays[miners[receiver]];
+        }
     }
 
-    /// <summary>The new model and, for each client, digests of its update, its stake, the return of that, and its payment.</summary>
-    private long SizeOfBlock(Episode episode, int clients) =>
-        _world.Options.Chain.BlockHeaderBits + episode.ModelBits + (4L * clients * Transaction.RecordBits);
+    /// <summary>
+    /// Returns a client's hash power in processor cycles per second. A lazy client copies an update and mines while
+    /// the others train, so its power is scaled by 1 + training time / block time.
+    /// </summary>
+    private double GetHashPower(Episode episode, int client)
+    {
+        var isLazy = episode.Attacks.Waits(client) is not null;
+        var savedTime = isLazy ? episode.Participation.TrainingTime(client) : SimDuration.Zero;
+        return episode.Participation.ConsensusHz(client)
+            * (1 + (savedTime.TotalSeconds / _options.BlockTime.TotalSeconds));
+    }
+
+    /// <summary>Returns the size of a block: header, new model, and a digest for each entry.</summary>
+    private long GetBlockBits(Episode episode, int clients) =>
+        _world.Options.Chain.BlockHeaderBits + episode.ModelBits
+            + (EntriesPerClient * clients * Transaction.RecordBits);
 }

@@ -1,17 +1,20 @@
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
-/// <summary>
-/// Updates that spread from peer to peer. A client sends one message after the other, each to the peer that got the fewest of it,
-/// and nothing that a peer has or is about to get. A message goes up to a base station, over the backbone and down again.
-/// </summary>
+/// <summary>The peer-to-peer spreading of model updates among the clients of a BLADE-FL episode.</summary>
+/// <remarks>
+/// A client uploads one message at a time, to the peer that it has offered the fewest updates so far. It never sends an
+/// update that the peer has or is about to receive. A message travels up to a base station, over the backbone and down
+/// to the peer. An update is identified by the client that computed it.
+/// </remarks>
 internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph graph)
 {
     private readonly Dictionary<int, Client> _clients =
-        graph.Clients.ToDictionary(client => client, client => new Client([.. graph.PeersOf(client)]));
+        graph.Clients.ToDictionary(client => client, client => new Client([.. graph.GetPeers(client)]));
 
+    /// <summary>For each update, the number of clients that do not have it yet.</summary>
     private readonly Dictionary<int, int> _missing = [];
 
-    /// <summary>Awaits that all clients have the update of one.</summary>
+    /// <summary>Spreads one client's update. Completes when every client has it.</summary>
     public async Task Spread(int from)
     {
         var done = new Completion(world.Simulator);
@@ -35,7 +38,7 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         }
     }
 
-    /// <summary>Sends until no peer lacks anything that the client has.</summary>
+    /// <summary>Sends until the peers have, or are about to receive, every update that the client holds.</summary>
     private async Task Send(int client)
     {
         var sender = _clients[client];
@@ -45,12 +48,12 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         }
 
         sender.IsSending = true;
-        while (Next(sender) is var (peer, update, done))
+        while (TakeNextMessage(sender) is var (peer, update, done))
         {
-            var station = StationOf(client);
+            var station = ChooseStation(client);
             episode.Traffic.UplinkBits += episode.UpdateBits;
             await world.Cellular.Upload(client, station, episode.UpdateBits);
-            var destination = StationOf(peer);
+            var destination = ChooseStation(peer);
             _ = world.Simulator.Spawn(async () =>
             {
                 await episode.SendBetweenMecNodes(station, destination, episode.UpdateBits);
@@ -62,7 +65,8 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         sender.IsSending = false;
     }
 
-    private (int Peer, int Update, Completion Done)? Next(Client sender)
+    /// <summary>Chooses the next peer and update to send to it; returns null if the peers lack nothing.</summary>
+    private (int Peer, int Update, Completion Done)? TakeNextMessage(Client sender)
     {
         foreach (var i in Enumerable.Range(0, sender.Peers.Length).OrderBy(i => sender.Offered[i]))
         {
@@ -80,10 +84,10 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     }
 
     /// <summary>
-    /// The base station that a client uses: its own, or the nearest that works when its own malfunctions, which signatures show.
-    /// With no other in reach it keeps its own.
+    /// Returns the base station that a client uses. If its own MEC node malfunctions, which signatures reveal, it uses
+    /// the nearest working one in reach, if there is any.
     /// </summary>
-    private int StationOf(int client)
+    private int ChooseStation(int client)
     {
         var cell = world.CellOf(client);
         return episode.Forwarding[cell].Malfunctions
@@ -95,13 +99,15 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     {
         public ImmutableArray<int> Peers => peers;
 
-        /// <summary>How many of <see cref="Held"/> each peer was offered.</summary>
+        /// <summary>
+        /// For each peer, the number of leading items of <see cref="Held"/> that it has been offered.
+        /// </summary>
         public int[] Offered { get; } = new int[peers.Length];
 
-        /// <summary>Updates that it has, in the order in which they came, each with what waits until all have it.</summary>
+        /// <summary>The client's updates in order of arrival, each with the signal that all clients have it.</summary>
         public List<(int Update, Completion Done)> Held { get; } = [];
 
-        /// <summary>Updates that it has or that are on their way to it.</summary>
+        /// <summary>The updates that the client has or that are on their way to it.</summary>
         public HashSet<int> Expected { get; } = [];
 
         public bool IsSending { get; set; }

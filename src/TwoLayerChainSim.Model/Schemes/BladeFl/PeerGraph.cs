@@ -1,20 +1,25 @@
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
-/// <summary>Who is whose peer among the clients of an episode: a random connected graph.</summary>
+/// <summary>The random, connected graph of peers among the clients of a BLADE-FL episode.</summary>
 internal sealed class PeerGraph
 {
     private readonly SimulatedWorld _world;
     private readonly int _episode;
     private readonly Dictionary<int, SortedSet<int>> _peers;
 
-    /// <summary>A graph of rings, each through all clients in another order.</summary>
-    /// <param name="clients">By number.</param>
-    /// <param name="peers">Most peers of a client, at least 2. With an odd number the last ring has every other link only.</param>
+    /// <summary>Builds the graph as a union of rings, each through all clients in a new random order.</summary>
+    /// <param name="clients">The clients' device numbers, ascending.</param>
+    /// <param name="peers">
+    /// Maximum number of peers per client, at least 2. A ring gives each client two peers; for an odd number, the last
+    /// ring has only every second link.
+    /// </param>
     public PeerGraph(SimulatedWorld world, int episode, ImmutableArray<int> clients, int peers)
     {
-        (_world, _episode, Clients) = (world, episode, clients);
+        _world = world;
+        _episode = episode;
+        Clients = clients;
         _peers = clients.ToDictionary(client => client, _ => new SortedSet<int>());
-        var stream = world.Streams.Stream("peers", StableIdOf(clients.FirstOrDefault()), episode);
+        var stream = world.Streams.Stream("peers", GetStableId(clients.FirstOrDefault()), episode);
         int[] ring = [.. clients];
         for (var links = 0; links < peers; links += 2)
         {
@@ -29,29 +34,30 @@ internal sealed class PeerGraph
         }
     }
 
-    /// <summary>The clients, by number.</summary>
+    /// <summary>The clients' device numbers, ascending.</summary>
     public ImmutableArray<int> Clients { get; }
 
-    /// <summary>The peers of a client, by number.</summary>
-    public IReadOnlyCollection<int> PeersOf(int client) => _peers[client];
+    /// <summary>Returns a client's peers, ascending.</summary>
+    public IReadOnlyCollection<int> GetPeers(int client) => _peers[client];
 
     /// <summary>
-    /// How long a block is on its way from its finder to each client: over the fewest hops, with the airtime at 1 bit/s/Hz.
+    /// Draws the time that a block takes from its miner to each client, along paths with the fewest hops. A hop costs
+    /// the backbone delay plus the airtime of upload and download at 1 bit/s/Hz.
     /// </summary>
-    /// <param name="sizeBits">Size in bit.</param>
-    public IReadOnlyDictionary<int, SimDuration> TimesFrom(int finder, long sizeBits)
+    public IReadOnlyDictionary<int, SimDuration> SampleBlockDelays(int finder, long sizeBits)
     {
         var times = new Dictionary<int, SimDuration> { [finder] = SimDuration.Zero };
         var radio = _world.Options.Radio;
-        var airtime = SimDuration.FromSeconds((sizeBits / radio.UplinkBandwidthHz) + (sizeBits / radio.DownlinkBandwidthHz));
-        var stream = _world.Streams.Stream("block-to-peers", StableIdOf(finder), _episode);
+        var airtime =
+            SimDuration.FromSeconds((sizeBits / radio.UplinkBandwidthHz) + (sizeBits / radio.DownlinkBandwidthHz));
+        var stream = _world.Streams.Stream("block-to-peers", GetStableId(finder), _episode);
         var holders = new Queue<int>([finder]);
         while (holders.TryDequeue(out var from))
         {
             foreach (var to in _peers[from].Where(peer => !times.ContainsKey(peer)))
             {
                 times[to] = times[from] + airtime
-                    + _world.Backbone.SampleTime(NodeOf(from), NodeOf(to), sizeBits, stream);
+                    + _world.Backbone.SampleTime(GetBackboneNode(from), GetBackboneNode(to), sizeBits, stream);
                 holders.Enqueue(to);
             }
         }
@@ -59,7 +65,7 @@ internal sealed class PeerGraph
         return times;
     }
 
-    private int NodeOf(int client) => _world.BackboneNode(_world.CellOf(client));
+    private int GetBackboneNode(int client) => _world.BackboneNode(_world.CellOf(client));
 
-    private long StableIdOf(int device) => _world.Topology.Devices[device].StableId;
+    private long GetStableId(int device) => _world.Topology.Devices[device].StableId;
 }

@@ -1,27 +1,36 @@
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>
-/// How clients divide their processors between training and mining (Ma et al. 2022, Sec. III-B): K rounds of τ epochs and a block
-/// each must fit into the time of the task, K (τ t_T + t_B) ≤ T_sum, with θ = t_T / t_B.
+/// Formulas for how BLADE-FL clients divide their time between training and mining (Ma et al. 2022, Sec. III-B).
 /// </summary>
+/// <remarks>
+/// A task has K rounds, each of τ training epochs of duration t_T and one block of mining time t_B. They must fit into
+/// the task's total time T_sum: K (τ t_T + t_B) ≤ T_sum.
+/// </remarks>
 public static class ResourceSplit
 {
-    /// <summary>The greatest number of rounds K.</summary>
-    /// <param name="total">Time of the task T_sum.</param>
-    /// <param name="block">Time to mine a block t_B, in the same unit.</param>
-    /// <param name="ratio">θ: time of an epoch over that of a block.</param>
-    /// <param name="epochs">Epochs of a round τ, at least 1.</param>
+    /// <summary>Returns the maximum number of rounds K that fit into the task's time.</summary>
+    /// <param name="total">The task's total time T_sum.</param>
+    /// <param name="block">The time t_B to mine a block, in the same unit.</param>
+    /// <param name="ratio">The time of an epoch relative to that of a block: θ = t_T / t_B.</param>
+    /// <param name="epochs">The number τ of epochs per round, at least 1.</param>
     public static int MostRounds(double total, double block, double ratio, int epochs) =>
         Rounding.Down(total / (block * ((epochs * ratio) + 1)));
 
     /// <summary>
-    /// The number of rounds with the least loss when each fills its part of the time with epochs. Derived here from the bound of
-    /// Wang et al. 2019 (JSAC 37(6)): K = T / sqrt(β² + αβ x); the authors' closed form is not in the paper.
+    /// Returns the number of rounds that minimises the final loss if all time not spent on mining is spent on training:
+    /// K = T / sqrt(β² + αβx).
     /// </summary>
-    /// <param name="total">Time of the task T.</param>
-    /// <param name="epoch">Time of an epoch α.</param>
-    /// <param name="block">Time of a block β.</param>
-    /// <param name="gain">x: what an epoch gains over what drifting apart in it costs, ηφ/c.</param>
+    /// <remarks>
+    /// Ma et al. do not print their closed form. This one is derived from the convergence bound of Wang et al. 2019
+    /// (JSAC 37(6)).
+    /// </remarks>
+    /// <param name="total">The task's total time T.</param>
+    /// <param name="epoch">The time α of one epoch.</param>
+    /// <param name="block">The time β to mine a block.</param>
+    /// <param name="gain">
+    /// The ratio x of an epoch's progress to the loss that it adds as local models drift apart; ηφ/c in that bound.
+    /// </param>
     public static double BestRounds(double total, double epoch, double block, double gain) =>
         total / Math.Sqrt((block * block) + (epoch * block * gain));
 }

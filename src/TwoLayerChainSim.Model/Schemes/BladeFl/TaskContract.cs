@@ -5,11 +5,12 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>
-/// The smart contract of a task (Ma et al. 2022, Sec. II-B): it holds the publisher's deposit, chooses clients by their bids, keeps
-/// their stakes until their updates have proved honest, and pays for training and mining.
+/// The smart contract of a BLADE-FL task (Ma et al. 2022, Sec. II-B). It holds the task publisher's deposit, selects
+/// clients by their bids, keeps their stakes until their updates are validated, and pays for training and mining.
 /// </summary>
 /// <remarks>
-/// The paper gives no value of a bid: here CPU frequency over cost. Who was caught bids again only if it has earned another stake.
+/// The paper does not say how bids are ranked; here it is by CPU frequency divided by cost. A client that has forfeited
+/// its stake can bid again only if it has earned enough for another one.
 /// </remarks>
 internal sealed class TaskContract
 {
@@ -19,77 +20,84 @@ internal sealed class TaskContract
     private readonly Tokens _stake;
     private readonly TokenLedger _books = new();
     private readonly TokenAudit _audit = new();
+
+    /// <summary>Number of journal entries that need no further recording in a block.</summary>
     private int _recorded;
 
-    /// <summary>A contract that has its deposit, and clients that own one stake each.</summary>
+    /// <summary>Creates the contract with its deposit, and gives every device the tokens for one stake.</summary>
     public TaskContract(SimulatedWorld world, FederatedTask task, BladeFlOptions options)
     {
-        (_world, _task, _options, _stake) = (world, task, options, Tokens.FromTokens(options.Stake));
-        var (publisher, deposit) = (new Account(AccountOwner.Requestor, task.Index), Tokens.FromTokens(options.Deposit));
+        _world = world;
+        _task = task;
+        _options = options;
+        _stake = Tokens.FromTokens(options.Stake);
+
+        var publisher = new Account(AccountOwner.Requestor, task.Index);
+        var deposit = Tokens.FromTokens(options.Deposit);
         _books.Mint(publisher, deposit);
         foreach (var device in world.DevicesOf(task))
         {
-            _books.Mint(AccountOf(device), _stake);
+            _books.Mint(GetAccount(device), _stake);
         }
 
         _recorded = _books.Journal.Count;
-        Move(publisher, Contract, deposit);
+        Transfer(publisher, Contract, deposit);
     }
 
-    /// <summary>The books, to be read.</summary>
+    /// <summary>A read-only view of the token accounts.</summary>
     public ITokenBooks Books => _books;
 
-    /// <summary>What is left of the deposit, once an episode is settled.</summary>
+    /// <summary>The contract's balance. After an episode is settled, this is the remaining deposit.</summary>
     public Tokens Deposit => _books.Balance(Contract);
 
     private Account Contract => new(AccountOwner.Contract, _task.Index);
 
-    /// <summary>Takes the stakes of all bidders, and gives those of the losers back.</summary>
-    /// <returns>The clients of the episode, by number.</returns>
-    public ImmutableArray<int> Choose(IEnumerable<int> devices)
+    /// <summary>Takes a stake from every device that can afford one, selects the best, and refunds the rest.</summary>
+    /// <returns>The selected clients, ascending.</returns>
+    public ImmutableArray<int> SelectClients(IEnumerable<int> devices)
     {
-        int[] bidders = [.. devices.Where(device => !(_books.Balance(AccountOf(device)) < _stake))];
+        int[] bidders = [.. devices.Where(device => !(_books.Balance(GetAccount(device)) < _stake))];
         foreach (var bidder in bidders)
         {
-            Move(AccountOf(bidder), Contract, _stake);
+            Transfer(GetAccount(bidder), Contract, _stake);
         }
 
-        ImmutableArray<int> clients =
-        [
-            .. bidders.OrderByDescending(device => _world.FrequencyHz(device) / CostOf(device)).ThenBy(device => device)
-                .Take(_options.Clients ?? bidders.Length).Order(),
-        ];
+        var ranked = bidders
+            .OrderByDescending(device => _world.FrequencyHz(device) / GetSampleCost(device))
+            .ThenBy(device => device);
+        ImmutableArray<int> clients = [.. ranked.Take(_options.Clients ?? bidders.Length).Order()];
         Refund(bidders.Except(clients));
         return clients;
     }
 
-    /// <summary>Gives stakes back.</summary>
+    /// <summary>Returns the stakes of the given clients to them.</summary>
     public void Refund(IEnumerable<int> clients)
     {
         foreach (var client in clients)
         {
-            Move(Contract, AccountOf(client), _stake);
+            Transfer(Contract, GetAccount(client), _stake);
         }
     }
 
-    /// <summary>Ends an episode: who was refused loses the stake, the others get it back; then training and mining are paid.</summary>
-    /// <param name="clients">As <see cref="Choose"/> gave them.</param>
-    /// <param name="used">Clients whose updates went into the new global model.</param>
-    /// <param name="miner">The client that found the block.</param>
-    /// <returns>The payments.</returns>
+    /// <summary>Ends an episode: refunds the stakes of all but the rejected clients, and pays for the work.</summary>
+    /// <param name="clients">The result of <see cref="SelectClients"/>.</param>
+    /// <param name="rejected">The clients whose updates failed validation.</param>
+    /// <param name="used">The clients whose updates went into the new global model.</param>
+    /// <param name="miner">The client that mined the block.</param>
+    /// <returns>The payments for training and mining.</returns>
     public ImmutableArray<Payment> Settle(
-        IReadOnlyCollection<int> clients, IReadOnlyCollection<int> refused, IReadOnlyCollection<int> used, int miner)
+        IReadOnlyCollection<int> clients, IReadOnlyCollection<int> rejected, IReadOnlyCollection<int> used, int miner)
     {
-        Refund(clients.Except(refused));
+        Refund(clients.Except(rejected));
         return
         [
-            .. used.Select(client => Pay(client, CostOf(client) * _task.Learning.SamplesOf(client))),
+            .. used.Select(client => Pay(client, GetSampleCost(client) * _task.Learning.SamplesOf(client))),
             Pay(miner, _options.BlockReward),
         ];
     }
 
-    /// <summary>What happened in the books since the last block, for the next one.</summary>
-    public ImmutableArray<Transaction> Entries()
+    /// <summary>Audits the accounts and returns the transfers since the last block as entries for the next.</summary>
+    public ImmutableArray<Transaction> TakeNewEntries()
     {
         var problem = _audit.Problem(_books);
         Require.That(problem is null, $"the books of task {_task.Index} are wrong: {problem}");
@@ -99,22 +107,22 @@ internal sealed class TaskContract
         return entries;
     }
 
-    private static Account AccountOf(int device) => new(AccountOwner.Device, device);
+    private static Account GetAccount(int device) => new(AccountOwner.Device, device);
 
-    /// <summary>What training on a sample costs a client, which it asks for.</summary>
-    private double CostOf(int device) => _options.SampleCost
+    /// <summary>Returns a client's cost of training on one sample, which is also its asking price.</summary>
+    private double GetSampleCost(int device) => _options.SampleCost
         * (0.5 + _world.Streams.Stream("training-cost", _world.Topology.Devices[device].StableId).NextDouble());
 
-    /// <summary>Pays what is due, or what is left.</summary>
+    /// <summary>Pays the amount due, or the contract's remaining balance if that is less.</summary>
     private Payment Pay(int client, double tokens)
     {
-        var (due, left) = (Tokens.FromTokens(tokens), _books.Balance(Contract));
-        var amount = left < due ? left : due;
-        Move(Contract, AccountOf(client), amount);
-        return new(AccountOf(client), amount);
+        var due = Tokens.FromTokens(tokens);
+        var amount = Deposit < due ? Deposit : due;
+        Transfer(Contract, GetAccount(client), amount);
+        return new Payment(GetAccount(client), amount);
     }
 
-    private void Move(Account from, Account to, Tokens amount)
+    private void Transfer(Account from, Account to, Tokens amount)
     {
         var reply = amount > Tokens.Zero ? _books.Transfer(from, to, amount) : LedgerReply.Accepted;
         Require.That(reply == LedgerReply.Accepted, $"{from} did not give {amount} to {to}: {reply}");

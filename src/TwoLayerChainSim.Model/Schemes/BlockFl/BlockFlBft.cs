@@ -7,15 +7,13 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
 /// <summary>
-/// BlockFL on a single chain over all devices (the comparator of Feng et al. 2022, Fig. 5b): updates are shared through the
-/// MEC nodes, then all devices decide, by PBFT unless said otherwise, with every message relayed by MEC nodes.
+/// BlockFL with one committee of all devices, the baseline of Feng et al. 2022, Fig. 5b. The MEC nodes pass every
+/// update to every device. The devices then agree on a block (by PBFT by default), and MEC nodes relay each message.
 /// </summary>
-/// <remarks>
-/// The proposal carries digests, since the updates were shared before.
-/// </remarks>
+/// <remarks>The proposal carries only digests, because the devices already hold the updates.</remarks>
 public sealed class BlockFlBft : IScheme
 {
-    /// <summary>The scheme in the catalogue.</summary>
+    /// <summary>The scheme's catalogue entry.</summary>
     public static SchemeEntry Entry { get; } = new(
         "blockfl-bft", "BlockFL on one chain: consensus of all devices, relayed by the MEC nodes",
         "Kim 2020 as compared in Feng 2022, Fig. 5b; [P] PBFT relayed by the MEC nodes",
@@ -25,7 +23,7 @@ public sealed class BlockFlBft : IScheme
         TrainsAll = true,
         Committees =
         [
-            new(ChainLayers.Global, "blockfl.consensus", FaultTarget.Devices)
+            new CommitteeOf(ChainLayers.Global, "blockfl.consensus", FaultTarget.Devices)
             {
                 Sizes = plan => (plan.World.Tasks, plan.Devices / plan.World.Tasks),
                 IsRelayed = true,
@@ -39,12 +37,15 @@ public sealed class BlockFlBft : IScheme
     private readonly string _consensus;
     private readonly Chain _chain;
 
-    /// <summary>The chain of one task.</summary>
+    /// <summary>Creates the scheme for one task.</summary>
+    /// <param name="consensus">The name of the committee protocol.</param>
     public BlockFlBft(SimulatedWorld world, FederatedTask task, string consensus)
     {
-        (_world, _task, _consensus) = (world, task, consensus);
+        _world = world;
+        _task = task;
+        _consensus = consensus;
         _devices = world.DevicesOf(task);
-        _chain = new(world, $"blockfl-{task.Index}");
+        _chain = new Chain(world, $"blockfl-{task.Index}");
         Model = task.Learning.InitialModel;
     }
 
@@ -58,64 +59,64 @@ public sealed class BlockFlBft : IScheme
     public async Task Run(Episode episode)
     {
         episode.ComputeUpdates(
-            Model, _devices, _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
+            Model, _devices, consensusCycles: _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
 
-        // Late votes about the last block may still be on their way.
+        // The uplinks may still carry late votes on the previous block.
         var updates = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: false);
 
-        // Every device gets the updates of all others, one distribution in each cell, and checks them against the digests of the block.
+        // Each MEC node sends all updates to its devices, which check them against their digests.
         await _world.ForEach(_task.Cells, cell => episode.DistributeChecked(
             cell, episode.DevicesIn(cell), updates.Length * episode.UpdateBits, Stage.CrossChain, Stage.Recovery));
         if (await Decide(episode, updates) is { } recorded)
         {
             // Every device aggregates the updates of the block locally (Kim et al. 2020, step 7).
-            (Model, var used) = episode.Aggregate(Model, recorded);
-            episode.Aggregated(used);
+            var aggregate = episode.Aggregate(Model, recorded);
+            Model = aggregate.Model;
+            episode.Aggregated(aggregate.Used);
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
     }
 
-    /// <summary>The updates that the devices decide to record; null without a decision.</summary>
+    /// <summary>Lets the devices agree on a block.</summary>
+    /// <returns>The updates in the decided block, or null if there was no decision.</returns>
     private async Task<LocalUpdate[]?> Decide(Episode episode, LocalUpdate[] updates)
     {
+        // A device without a base station is left out, unless all MEC nodes are down: then everyone waits in vain.
+        var isNetworkDown = episode.MecNodesUp.IsEmpty;
         ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Participation.IsOut(device)
-            && (episode.MecNodesUp.IsEmpty || _world.CellOf(device) != CellularNetwork.Nowhere))];
+            && (isNetworkDown || _world.CellOf(device) != CellularNetwork.Nowhere))];
         if (devices.IsEmpty)
         {
-            _chain.Lose(episode, []);
+            _chain.Lose(episode, relayed: []);
             return null;
         }
 
         var leader = episode.Number % devices.Length;
-        Proposal Proposed(LocalUpdate[] recorded) => _chain.Propose(
-            _world.NodeOfDevice(devices[leader]), _chain.Updates(recorded, episode)).ToProposal(
-                _world.Options.Chain.BlockHeaderBits + ((long)recorded.Length * Transaction.RecordBits));
-
-        var right = Proposed(updates);
-        var options = CommitteeOptions(leader, devices.Length, right.SizeBits);
-        if (episode.MecNodesUp.IsEmpty)
+        var honest = Propose(episode, devices[leader], updates);
+        var options = CreateCommitteeOptions(leader, devices.Length, honest.SizeBits);
+        if (isNetworkDown)
         {
-            // Nobody reaches anybody.
             await _world.Simulator.Delay(options.LongestWait, EpisodeCauses.NobodyConnected);
-            _chain.Lose(episode, []);
+            _chain.Lose(episode, relayed: []);
             return null;
         }
 
-        // A coalition wants nothing but the updates of malicious devices in the block.
+        // A coalition of malicious devices proposes a block with only their updates. If it wins, the chain is captured.
         LocalUpdate[] malicious = [.. updates.Where(update => _world.IsMalicious[update.Device])];
-        var block = await _chain.Decide(episode, new()
+        var block = await _chain.Decide(episode, new Ballot
         {
             Layer = ChainLayers.Global,
             Options = options,
-            Members = devices.Select(device => new CommitteeMember(_world.NodeOfDevice(device), new AgreedProposal(right))
-            {
-                ProcessingFactor = episode.Participation.ProcessingFactor(device),
-            }),
+            Members = devices.Select(device =>
+                new CommitteeMember(_world.NodeOfDevice(device), new AgreedProposal(honest))
+                {
+                    ProcessingFactor = episode.Participation.ProcessingFactor(device),
+                }),
             Transport = _world.Options.Chain.Relay == RelayedCopies.Once
                 ? new OneCopyTransport(_world, devices, episode.Traffic)
                 : new RelayTransport(_world, devices, episode.Traffic),
-            Poisoned = _ => Proposed(malicious),
+            Poisoned = _ => Propose(episode, devices[leader], malicious),
             Relayed = _chain.Relayed(updates),
         });
         if (block is null)
@@ -128,15 +129,26 @@ public sealed class BlockFlBft : IScheme
         return isCaptured ? malicious : updates;
     }
 
-    /// <summary>One relay may have to pass on all messages or, in one copy each, all broadcasts, over a radio link of 1 bit/s/Hz.</summary>
-    private CommitteeOptions CommitteeOptions(int leader, int members, long proposalBits)
+    private Proposal Propose(Episode episode, int leaderDevice, LocalUpdate[] updates)
+    {
+        var block = _chain.Propose(_world.NodeOfDevice(leaderDevice), _chain.Updates(updates, episode));
+        return block.ToProposal(_world.Options.Chain.BlockHeaderBits + ((long)updates.Length * Transaction.RecordBits));
+    }
+
+    /// <summary>
+    /// Chooses the first leader, the seed and the timeouts. The timeouts allow for the worst case, in which one MEC
+    /// node relays everything over a radio link of 1 bit/s/Hz.
+    /// </summary>
+    private CommitteeOptions CreateCommitteeOptions(int leader, int members, long proposalBits)
     {
         var protocol = ConsensusCatalog.FindCommittee(_consensus);
         var radio = _world.Options.Radio;
-        var hasCopies = _world.Options.Chain.Relay == RelayedCopies.Each || radio.Downlink == DownlinkMode.Unicast;
-        var messages = hasCopies ? protocol.Messages(members) : protocol.MaxMessagesReceived(members);
+        var sendsCopyPerReceiver =
+            _world.Options.Chain.Relay == RelayedCopies.Each || radio.Downlink == DownlinkMode.Unicast;
         var load = new DecisionLoad(
-            messages, (members - 1) * proposalBits, Math.Min(radio.UplinkBandwidthHz, radio.DownlinkBandwidthHz));
+            Messages: sendsCopyPerReceiver ? protocol.Messages(members) : protocol.MaxMessagesReceived(members),
+            ProposalBits: (members - 1) * proposalBits,
+            RateBitsPerSecond: Math.Min(radio.UplinkBandwidthHz, radio.DownlinkBandwidthHz));
         return _world.Options.Chain.Committee(_consensus, _world.Options.TimeUnit, load) with
         {
             FirstLeader = leader,

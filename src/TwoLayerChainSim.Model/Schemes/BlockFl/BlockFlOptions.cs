@@ -1,6 +1,10 @@
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
-/// <summary>BlockFL with proof of work (Kim et al. 2020). The miners are the MEC nodes.</summary>
+/// <summary>The settings of BlockFL with proof of work (Kim et al. 2020). The miners are the MEC nodes.</summary>
+/// <remarks>
+/// Each setting states its description, source and range; "[P]" marks an assumption of this project. An attempt is one
+/// pass of training, upload and mining; a fork starts another one.
+/// </remarks>
 public sealed record BlockFlOptions
 {
     [Setting("Blocks that one miner finds per second", "Kim 2020, Fig. 3a (0.04 to 0.17 Hz)", "0.000001 Hz", "1 MHz")]
@@ -10,10 +14,12 @@ public sealed record BlockFlOptions
         "Kim 2020, Sec. IV (50 ms for updates of 5 kbit); [P] longer for updates of 814 kbit", "0 s", "1 h")]
     public SimDuration Wait { get; init; } = SimDuration.FromSeconds(1);
 
-    [Setting("One malicious miner's share of the hash power; its blocks omit honest updates, and on the longest chain it mines "
-        + "in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]
+    [Setting(
+        "One malicious miner's share of the hash power; its blocks omit honest updates, and on the longest "
+            + "chain it mines "
+            + "in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]
     public double AttackerShare { get; init; }
 
-    /// <summary>Most attempts of an episode before the run is given up. Default 10,000.</summary>
+    /// <summary>Maximum number of attempts before an episode is given up. Default 10,000.</summary>
     public int AttemptsMax { get; init; } = 10_000;
 }

@@ -4,21 +4,24 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
 /// <summary>
-/// BlockFL (Kim et al. 2020) with the MEC nodes as miners: devices train and upload to their miner, miners exchange
-/// and verify updates, race by proof of work, propagate the block and begin again from local training when it forks, unless the
-/// longest chain counts; devices download the block and aggregate locally. No filter but the verified training time.
+/// BlockFL (Kim et al. 2020) with the MEC nodes as miners. Devices train and upload to their miner. The miners exchange
+/// the updates and race by proof of work. Devices download the winning block and aggregate its updates locally.
 /// </summary>
-/// <remarks>Deviation: a device keeps its miner (its own MEC node) instead of drawing one in every epoch.</remarks>
+/// <remarks>
+/// A fork starts a new attempt, beginning with local training, unless the longest-chain rule is set. The paper's miners
+/// verify only the training time, not the quality of an update. Unlike in the paper, a device keeps its own MEC node as
+/// its miner instead of drawing one in every epoch.
+/// </remarks>
 public sealed class BlockFlPow : IScheme
 {
-    /// <summary>The scheme in the catalogue.</summary>
+    /// <summary>The scheme's catalogue entry.</summary>
     public static SchemeEntry Entry { get; } = new(
         "blockfl-pow", "BlockFL: miners verify, race by proof of work, restart on a fork", "Kim 2020",
         context => context.Tasks.Select(task => new BlockFlPow(context.World, task, context.Options.BlockFl)))
     {
         Style = new("BlockFL (PoW)", PlotStyle.Green, "6 2 1.5 2", Marker.Triangle, IsOpen: false),
         TrainsAll = true,
-        Cost = plan => Attempts(plan) * EpisodeCost.Relaying(plan),
+        Cost = plan => EstimateAttempts(plan) * EpisodeCost.Relaying(plan),
     };
 
     private readonly SimulatedWorld _world;
@@ -26,12 +29,14 @@ public sealed class BlockFlPow : IScheme
     private readonly BlockFlOptions _options;
     private readonly Chain _chain;
 
-    /// <summary>The chain of one task.</summary>
+    /// <summary>Creates the scheme for one task.</summary>
     /// <param name="task">The task; its MEC nodes are the miners.</param>
     public BlockFlPow(SimulatedWorld world, FederatedTask task, BlockFlOptions options)
     {
-        (_world, _task, _options) = (world, task, options);
-        _chain = new(world, $"blockfl-{task.Index}");
+        _world = world;
+        _task = task;
+        _options = options;
+        _chain = new Chain(world, $"blockfl-{task.Index}");
         Model = task.Learning.InitialModel;
     }
 
@@ -44,29 +49,12 @@ public sealed class BlockFlPow : IScheme
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var (before, updates) = (Model, episode.ComputeUpdates(Model, _world.DevicesOf(_task)));
-        LocalUpdate[] collected = [];
-        var waited = SimTime.Zero;
-        void Mined() => episode.Energy.Process(0, Math.Max(0, (_world.Simulator.Now - waited).TotalSeconds) * _task.Cells.Length);
-        var outcome = await new Mining(_world, Miners(episode, updates.Count), Attacker).Run(
-            async attempt =>
-            {
-                if (attempt > 0)
-                {
-                    Mined();
-                    episode.Clock.Restart();
-                }
-
-                // The waiting time counts from the beginning of the attempt (Kim et al. 2020, Sec. II-B).
-                waited = _world.Simulator.Now + _options.Wait;
-                collected = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: true);
-                return [.. _task.Cells.Select(_ => SimTime.Max(waited, _world.Simulator.Now))];
-            },
-            _options.AttemptsMax);
-        Mined();
+        var previousModel = Model;
+        var updates = episode.ComputeUpdates(Model, _world.DevicesOf(_task));
+        var (outcome, collected) = await CollectAndMine(episode, updates.Count);
         if (outcome.Winner is not null && outcome.Winner == Attacker)
         {
-            // It cannot forge what devices signed.
+            // The malicious miner cannot forge signed updates, but it omits the honest ones.
             collected = [.. collected.Where(update => _world.IsMalicious[update.Device])];
             episode.Counts = episode.Counts with { Captured = 1 };
         }
@@ -76,47 +64,103 @@ public sealed class BlockFlPow : IScheme
             : null;
         if (await _chain.Record(episode, block, _chain.Relayed(collected)) is not null)
         {
-            // Every device aggregates the updates of the block locally (step 7).
-            (Model, var used) = episode.Aggregate(Model, collected);
-            episode.Aggregated(used);
+            // Every device aggregates the updates of the block locally (Kim et al. 2020, step 7).
+            var aggregate = episode.Aggregate(Model, collected);
+            Model = aggregate.Model;
+            episode.Aggregated(aggregate.Used);
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
-            before, _world.Options.BlockBits(collected.Length, _task.Learning.ParameterCount));
+            previousModel, _world.Options.BlockBits(collected.Length, _task.Learning.ParameterCount));
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
     }
 
-    /// <summary>
-    /// An attempt succeeds when no other miner finds a block while the first one is on its way, so their number is geometric.
-    /// </summary>
-    private static double Attempts(EpisodePlan plan)
+    /// <summary>Repeats training, upload and mining until a block wins or the miners give up.</summary>
+    /// <returns>The outcome of mining and the updates of the last attempt.</returns>
+    private async Task<(MiningOutcome Outcome, LocalUpdate[] Collected)> CollectAndMine(
+        Episode episode, int updateCount)
     {
-        var (world, options) = (plan.World, plan.Schemes.BlockFl);
-        var blockBits = world.BlockBits(plan.Devices / world.Tasks, plan.ParameterCount);
-        var onItsWay = world.Backbone.Delay.MeanSeconds + (blockBits / world.Backbone.RateBitsPerSecond);
-        return world.Chain.ForkPolicy == ForkPolicy.LongestChain
-            ? 1
-            : Math.Min(options.AttemptsMax, Math.Exp(options.MiningRateHz * (world.CellsPerTask - 1) * onItsWay));
+        LocalUpdate[] collected = [];
+        var earliestStart = SimTime.Zero;
+        var mining = new Mining(_world, DescribeMiners(episode, updateCount), Attacker);
+        var outcome = await mining.Run(PrepareAttempt, _options.AttemptsMax);
+        CountMiningEnergy();
+        return (outcome, collected);
+
+        // Returns the time at which each miner starts.
+        async Task<IReadOnlyList<SimTime>> PrepareAttempt(int attempt)
+        {
+            if (attempt > 0)
+            {
+                CountMiningEnergy();
+                episode.Clock.Restart();
+            }
+
+            // The waiting time counts from the beginning of the attempt (Kim et al. 2020, Sec. II-B).
+            earliestStart = _world.Simulator.Now + _options.Wait;
+            collected = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: true);
+            return [.. _task.Cells.Select(_ => SimTime.Max(earliestStart, _world.Simulator.Now))];
+        }
+
+        void CountMiningEnergy()
+        {
+            var seconds = Math.Max(0, (_world.Simulator.Now - earliestStart).TotalSeconds);
+            episode.Energy.Process(deviceSeconds: 0, mecSeconds: seconds * _task.Cells.Length);
+        }
     }
 
-    /// <summary>Position of the malicious miner; null for none, and for one that is alone.</summary>
+    /// <summary>
+    /// Estimates the attempts per episode. An attempt succeeds if no other miner finds a block while the first one
+    /// propagates. That has probability exp(-rate of the others × propagation time); the mean count is its inverse.
+    /// </summary>
+    private static double EstimateAttempts(EpisodePlan plan)
+    {
+        var world = plan.World;
+        if (world.Chain.ForkPolicy == ForkPolicy.LongestChain)
+        {
+            return 1;
+        }
+
+        var options = plan.Schemes.BlockFl;
+        var blockBits = world.BlockBits(plan.Devices / world.Tasks, plan.ParameterCount);
+        var propagationSeconds = world.Backbone.Delay.MeanSeconds + (blockBits / world.Backbone.RateBitsPerSecond);
+        var otherMinersRateHz = options.MiningRateHz * (world.CellsPerTask - 1);
+        return Math.Min(options.AttemptsMax, Math.Exp(otherMinersRateHz * propagationSeconds));
+    }
+
+    /// <summary>Index of the malicious miner; null if there is none or the task has only one miner.</summary>
     private int? Attacker => _options.AttackerShare > 0 && _task.Cells.Length > 1 ? 0 : null;
 
-    private double RateHz(int miner) => Attacker is not { } attacker ? _options.MiningRateHz
-        : _options.MiningRateHz * _task.Cells.Length
-            * (miner == attacker ? _options.AttackerShare : (1 - _options.AttackerShare) / (_task.Cells.Length - 1));
-
-    private PowMiners Miners(Episode episode, int updates)
+    /// <summary>Returns a miner's blocks per second. The honest miners share what the attacker leaves.</summary>
+    private double GetRateHz(int miner)
     {
-        var size = _world.Options.BlockBits(updates, _task.Learning.ParameterCount);
-        ImmutableArray<RandomStream> propagation = [.. _task.Cells.Select(
-            cell => _world.Streams.Stream("block-propagation", cell, episode.Number))];
-        return new(
-            [.. _task.Cells.Select((_, miner) => RateHz(miner))],
-            (finder, other) => _world.Backbone.SampleTime(
-                _world.BackboneNode(_task.Cells[finder]), _world.BackboneNode(_task.Cells[other]), size, propagation[other]),
-            [.. _task.Cells.Select(cell => _world.Streams.Stream("mining", cell, episode.Number))]);
+        if (Attacker is null)
+        {
+            return _options.MiningRateHz;
+        }
+
+        var miners = _task.Cells.Length;
+        var share = miner == Attacker ? _options.AttackerShare : (1 - _options.AttackerShare) / (miners - 1);
+        return _options.MiningRateHz * miners * share;
+    }
+
+    /// <summary>Returns each miner's block rate and random stream, and the propagation delays among them.</summary>
+    private PowMiners DescribeMiners(Episode episode, int updateCount)
+    {
+        ImmutableArray<RandomStream> CreateStreams(string name) =>
+            [.. _task.Cells.Select(cell => _world.Streams.Stream(name, cell, episode.Number))];
+
+        var blockBits = _world.Options.BlockBits(updateCount, _task.Learning.ParameterCount);
+        var propagationStreams = CreateStreams("block-propagation");
+        SimDuration SampleDelay(int finder, int receiver) => _world.Backbone.SampleTime(
+            _world.BackboneNode(_task.Cells[finder]),
+            _world.BackboneNode(_task.Cells[receiver]),
+            blockBits,
+            propagationStreams[receiver]);
+
+        return new PowMiners(
+            [.. _task.Cells.Select((_, miner) => GetRateHz(miner))], SampleDelay, CreateStreams("mining"));
     }
 }

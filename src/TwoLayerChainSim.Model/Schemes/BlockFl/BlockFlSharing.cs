@@ -2,19 +2,25 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
-/// <summary>What both forms of BlockFL share: updates go to the own MEC node and from there to the others.</summary>
+/// <summary>The first steps of both BlockFL variants: training, upload, and the exchange among MEC nodes.</summary>
 internal static class BlockFlSharing
 {
-    /// <summary>Devices train and upload; then every MEC node of the task gets what the others forward.</summary>
-    /// <param name="uplinksAreIdle">False where something else may be on the uplinks meanwhile.</param>
-    /// <returns>The updates that all MEC nodes hold, by cell.</returns>
-    public static async Task<LocalUpdate[]> CollectAndExchange(SimulatedWorld world, Episode episode, bool uplinksAreIdle)
+    /// <summary>Lets devices train and upload. Each MEC node then sends its updates to every other one.</summary>
+    /// <param name="uplinksAreIdle">False if other traffic may share the uplinks meanwhile.</param>
+    /// <returns>The updates that every MEC node then holds, ordered by cell.</returns>
+    public static async Task<LocalUpdate[]> CollectAndExchange(
+        SimulatedWorld world, Episode episode, bool uplinksAreIdle)
     {
         var collection = episode.Collect(uplinksAreIdle);
         var held = new ImmutableArray<LocalUpdate>[world.Options.MecNodes];
-        await world.ForEach(
-            Enumerable.Range(0, held.Length),
-            async cell => held[cell] = episode.Forwarding[cell].Forward([.. await collection.At(cell)]));
+        await world.ForEach(Enumerable.Range(0, held.Length), async cell =>
+        {
+            var uploaded = await collection.At(cell);
+
+            // A malfunctioning MEC node corrupts the updates that it forwards.
+            held[cell] = episode.Forwarding[cell].Forward([.. uploaded]);
+        });
+
         var pairs =
             from sender in episode.Task.Cells
             from receiver in episode.Task.Cells

@@ -5,51 +5,61 @@ using Transmission = TwoLayerChainSim.Model.Consensus.Committees.Transmission;
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
 /// <summary>
-/// Messages between devices that MEC nodes relay without sending anything twice: one copy over the uplink, one to each other MEC node
-/// with receivers, and there one distribution. Every MEC node serves a message once, first in first out.
+/// A transport for consensus messages between devices, relayed by MEC nodes without duplicate copies. A message is
+/// uploaded once, sent once to each other MEC node that has receivers, and distributed there.
 /// </summary>
+/// <remarks>
+/// Each MEC node processes a message once, first in, first out. An <see cref="Arrival"/> is the handle with which the
+/// delivery or loss of a message at one receiver is reported.
+/// </remarks>
 internal sealed class OneCopyTransport : ICommitteeTransport
 {
     private readonly SimulatedWorld _world;
     private readonly ImmutableArray<int> _devices;
     private readonly TrafficMeter _traffic;
-    private readonly SimDuration _service;
+    private readonly SimDuration _serviceTime;
     private readonly FifoServer[] _relays;
 
-    /// <summary>Idle relays.</summary>
-    /// <param name="devices">Devices by replica index.</param>
+    /// <summary>Creates the transport with idle MEC nodes.</summary>
+    /// <param name="devices">The device number of each replica, by replica index.</param>
     public OneCopyTransport(SimulatedWorld world, ImmutableArray<int> devices, TrafficMeter traffic)
     {
-        (_world, _devices, _traffic) = (world, devices, traffic);
-        _service = world.Units(world.Options.Chain.ProcessingUnits * world.Options.Chain.RelayProcessing);
-        _relays = RelayTransport.IdleRelays(world);
+        _world = world;
+        _devices = devices;
+        _traffic = traffic;
+        _serviceTime = world.Units(world.Options.Chain.ProcessingUnits * world.Options.Chain.RelayProcessing);
+        _relays = RelayTransport.CreateRelays(world);
     }
 
     public void Transmit(in Transmission transmission)
     {
-        var (from, size) = (_devices[transmission.From], transmission.SizeBits);
+        var from = _devices[transmission.From];
+        var sizeBits = transmission.SizeBits;
         var arrivals = new Dictionary<int, Arrival>(transmission.Receivers.Length);
         for (var i = 0; i < transmission.Receivers.Length; i++)
         {
             arrivals.Add(_devices[transmission.Receivers[i]], transmission.ArrivalAt(i));
         }
 
-        var here = _world.CellOf(from);
-        _traffic.UplinkBits += size;
-        _world.Cellular.Upload(from, size, new CallbackHandler(() => Serve(here, () =>
+        var sourceCell = _world.CellOf(from);
+        _traffic.UplinkBits += sizeBits;
+        var onUploaded = new CallbackHandler(() => Serve(sourceCell, ForwardToAllCells));
+        _world.Cellular.Upload(from, sizeBits, onUploaded, token: 0);
+
+        void ForwardToAllCells()
         {
-            foreach (var cell in arrivals.GroupBy(arrival => _world.CellOf(arrival.Key)))
+            foreach (var group in arrivals.GroupBy(arrival => _world.CellOf(arrival.Key)))
             {
-                PassOn(here, cell.Key, new(cell), size);
+                ForwardToCell(sourceCell, group.Key, new Dictionary<int, Arrival>(group), sizeBits);
             }
-        })), 0);
+        }
     }
 
-    private void PassOn(int here, int cell, Dictionary<int, Arrival> arrivals, long size)
+    private void ForwardToCell(int sourceCell, int cell, Dictionary<int, Arrival> arrivals, long sizeBits)
     {
-        if (cell == here)
+        if (cell == sourceCell)
         {
-            Distribute(cell, arrivals, size);
+            Distribute(cell, arrivals, sizeBits);
         }
         else if (cell == CellularNetwork.Nowhere)
         {
@@ -57,22 +67,24 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         }
         else
         {
-            _traffic.BackboneBits += size;
+            _traffic.BackboneBits += sizeBits;
+            var onArrived = new CallbackHandler(() => Serve(cell, () => Distribute(cell, arrivals, sizeBits)));
             _world.Backbone.Send(
-                _world.BackboneNode(here), _world.BackboneNode(cell), size,
-                new CallbackHandler(() => Serve(cell, () => Distribute(cell, arrivals, size))), 0);
+                _world.BackboneNode(sourceCell), _world.BackboneNode(cell), sizeBits, onArrived, token: 0);
         }
     }
 
-    /// <summary>To those that are still there.</summary>
-    private void Distribute(int cell, Dictionary<int, Arrival> arrivals, long size)
+    /// <summary>Sends to the receivers that are still in the cell. The others lose the message.</summary>
+    private void Distribute(int cell, Dictionary<int, Arrival> arrivals, long sizeBits)
     {
         var members = arrivals.Keys.Where(device => _world.CellOf(device) == cell).ToHashSet();
         Lose(arrivals.Where(arrival => !members.Contains(arrival.Key)).Select(arrival => arrival.Value));
         if (members.Count > 0)
         {
-            _traffic.DownlinkBits += _world.Options.Radio.Downlink == DownlinkMode.Multicast ? size : size * members.Count;
-            _world.Cellular.Distribute(cell, [.. members], size, new ReceiverFilter(members, device => arrivals[device].Deliver()), 0);
+            var copies = _world.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : members.Count;
+            _traffic.DownlinkBits += sizeBits * copies;
+            var onDelivered = new ReceiverFilter(members, device => arrivals[device].Deliver());
+            _world.Cellular.Distribute(cell, [.. members], sizeBits, onDelivered, token: 0);
         }
     }
 
@@ -84,6 +96,7 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         }
     }
 
+    /// <summary>Queues a message at a MEC node's processor and continues when it has been processed.</summary>
     private void Serve(int cell, Action served) =>
-        _world.Simulator.After(_relays[cell].Enter(_service) - _world.Simulator.Now, served);
+        _world.Simulator.After(_relays[cell].Enter(_serviceTime) - _world.Simulator.Now, served);
 }

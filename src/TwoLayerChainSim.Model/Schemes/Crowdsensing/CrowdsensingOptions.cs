@@ -3,7 +3,11 @@ using TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
-/// <summary>How a negotiation about a sensing datum is solved.</summary>
+/// <summary>The method that solves the price negotiation between a device and its edge server.</summary>
+/// <remarks>
+/// The device is paid a value plus a profit for one sensing datum; both have bounds. <see cref="Published"/> uses the
+/// paper's closed-form pair of value and profit.
+/// </remarks>
 public enum SubmissionSolution
 {
     [Choice("The optimum within the bounds of value and profit", "[P] the paper leaves the bounds out")]
@@ -13,10 +17,18 @@ public enum SubmissionSolution
     Published,
 }
 
-/// <summary>The crowdsensing scheme (Hu et al. 2021). Sizes and times are not in the paper.</summary>
+/// <summary>
+/// The settings of the crowdsensing scheme (Hu et al. 2021), in which edge servers buy sensing data from devices and
+/// train on them.
+/// </summary>
+/// <remarks>
+/// Each setting states its description, source and range. "[P]" marks an assumption of this project; the paper gives no
+/// sizes or times. "t" is the scenario's time unit. In a negotiation the device sends its pricing rule, and the edge
+/// server answers with an offer.
+/// </remarks>
 public sealed record CrowdsensingOptions
 {
-    /// <summary>The data submission mechanism; the privacy leakage is drawn for each device.</summary>
+    /// <summary>The parameters of the negotiation. The privacy leakage among them is drawn for each device.</summary>
     [Section]
     public DataSubmissionOptions Submission { get; init; } = new();
 
@@ -56,13 +68,14 @@ public sealed record CrowdsensingOptions
     [Setting("Updates with a forged signature that reach the leader in each round", "[P] outsiders", 0, 10_000)]
     public int ForgedSubmissions { get; init; }
 
-    [Setting("Updates from the previous round that are replayed to the leader in each round", "[P] outsiders", 0, 10_000)]
+    [Setting(
+        "Updates from the previous round that are replayed to the leader in each round", "[P] outsiders", 0, 10_000)]
     public int ReplayedSubmissions { get; init; }
 
     [Setting("Tokens an edge server starts with to pay for data", "[P]", 0, 1e6)]
     public double ServerCapital { get; init; } = 1_000;
 
-    /// <summary>How the requestor pays.</summary>
+    /// <summary>The rules by which the requestor, the task's customer, pays for the work.</summary>
     [Section("payment-game")]
     public SettlementOptions Settlement { get; init; } = new();
 }

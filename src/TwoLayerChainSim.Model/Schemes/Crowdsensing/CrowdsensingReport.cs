@@ -3,68 +3,73 @@ using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
-/// <summary>What an episode of the crowdsensing scheme gave beside what all schemes report.</summary>
+/// <summary>The results of an episode that only the crowdsensing scheme reports.</summary>
 public sealed record CrowdsensingReport
 {
-    /// <summary>Negotiations about sensing data that began.</summary>
+    /// <summary>Number of negotiations between devices and edge servers about the sale of a sensing datum.</summary>
     public int Negotiations { get; init; }
 
-    /// <summary>Negotiations that the device terminated: no offer came in time, or it would have lost by the offer.</summary>
+    /// <summary>
+    /// Number of negotiations that the device ended because the offer was late, missing or unprofitable.
+    /// </summary>
     public int Refusals { get; init; }
 
-    /// <summary>Sensing data that were submitted.</summary>
+    /// <summary>Number of sensing data items that devices submitted.</summary>
     public int DataSubmitted { get; init; }
 
-    /// <summary>Samples of these data.</summary>
+    /// <summary>Number of samples in the submitted items.</summary>
     public int SamplesSubmitted { get; init; }
 
-    /// <summary>Samples that all edge servers of the task hold.</summary>
+    /// <summary>Number of samples that the task's edge servers hold in total.</summary>
     public int SamplesHeld { get; init; }
 
-    /// <summary>Sum over negotiations of the time from the rule being sent to the offer, or to the end of waiting for one.</summary>
+    /// <summary>
+    /// Total duration of all negotiations, each from the device's first message to the offer or timeout.
+    /// </summary>
     public SimDuration NegotiationTime { get; init; }
 
-    /// <summary>Submitted updates with a bad signature, of another round, or twice from one sender.</summary>
+    /// <summary>Number of submitted updates that had a bad signature, were replayed, or were duplicates.</summary>
     public int InvalidUpdates { get; init; }
 
-    /// <summary>Edge servers from which the leader had heard nothing at the deadline.</summary>
+    /// <summary>Number of edge servers that had not responded to the leader by the deadline.</summary>
     public int MissingUpdates { get; init; }
 
-    /// <summary>Time that the leader spent on verifying signatures, of invalid submissions too.</summary>
+    /// <summary>Time that the leader spent verifying signatures, including those of invalid submissions.</summary>
     public SimDuration VerificationTime { get; init; }
 
-    /// <summary>Tokens that edge servers paid to devices at once.</summary>
+    /// <summary>Tokens that edge servers paid to devices for data.</summary>
     public Tokens SensingPayment { get; init; }
 
-    /// <summary>How the round was settled; null when it left no block.</summary>
+    /// <summary>The settlement of the round; null if no block was decided.</summary>
     public SettlementReport? Settlement { get; init; }
 }
 
-/// <summary>How a round was settled between its leader and the requestor.</summary>
-/// <param name="Billed">What was due for the round: W of Hu et al. 2021.</param>
-/// <param name="Paid">What the requestor paid of it.</param>
-/// <param name="Game">The round of the payment game.</param>
-/// <param name="Mix">How the requestor will play next.</param>
-/// <param name="LongRun">Payoffs in the long run if it played so for ever; null where they depend on the first move.</param>
+/// <summary>The settlement of one round between its leader and the requestor, the task's customer.</summary>
+/// <remarks>The two play a repeated game: the leader may withhold the model, and the requestor the payment.</remarks>
+/// <param name="Billed">The amount due for the round, W in Hu et al. 2021.</param>
+/// <param name="Paid">The part of that amount that the requestor paid.</param>
+/// <param name="Game">The moves and payoffs of this round of the game.</param>
+/// <param name="Mix">The requestor's mixed strategy for the next round.</param>
+/// <param name="LongRun">The long-run payoffs under that strategy; null if they depend on the first move.</param>
 public sealed record SettlementReport(
     Tokens Billed, Tokens Paid, PaymentRound Game, RequestorMix Mix, LongRunPayoffs? LongRun)
 {
-    /// <summary>True when the leader published the model to the requestor.</summary>
+    /// <summary>True if the leader cooperated, that is, delivered the model to the requestor.</summary>
     public bool IsDelivered => Game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Cd;
 }
 
-/// <summary>The report of this scheme in the records that all schemes share.</summary>
+/// <summary>Typed access to the crowdsensing report, which episodes store as a plain object.</summary>
 internal static class CrowdsensingEpisodes
 {
     extension(EpisodeReport report)
     {
-        /// <summary>What happened beside that in all schemes; null in others.</summary>
+        /// <summary>The crowdsensing results of a finished episode; null in other schemes.</summary>
         public CrowdsensingReport? Crowdsensing => report.Own as CrowdsensingReport;
     }
 
     extension(Episode episode)
     {
-        /// <summary>The same while the episode is under way.</summary>
+        /// <summary>The crowdsensing results of the running episode so far; null in other schemes.</summary>
         public CrowdsensingReport? Crowdsensing
         {
             get => episode.Own as CrowdsensingReport;

@@ -3,56 +3,63 @@ using TwoLayerChainSim.Model.Incentives.Payments;
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>
-/// The data submission mechanism on the network (Hu et al. 2021, Sec. IV-B): for each sensing datum the device sends its rule
-/// v(s), the edge server answers with s or is silent, the device computes v, declines if it would lose, else submits the datum
-/// with probability g, and receives v + s at once. What is not submitted is offered again in the next episode.
+/// The market in which edge servers (MEC nodes) buy sensing data from their devices (Hu et al. 2021, Sec. IV-B).
 /// </summary>
+/// <remarks>
+/// For each datum, the device sends its pricing rule v(s), which gives the datum's value v for any profit s. The edge
+/// server offers a profit s or stays silent. The device declines an offer on which it would lose. Otherwise it submits
+/// the datum with probability g and is paid v + s at once. Unsold data are offered again in the next episode.
+/// </remarks>
 internal sealed class DataMarket
 {
     private readonly SimulatedWorld _world;
     private readonly CrowdsensingOptions _options;
     private readonly TaskPayments _payments;
-    private readonly Dictionary<int, List<SensedDatum>> _offered;
+    private readonly Dictionary<int, List<SensedDatum>> _unsoldByDevice;
     private readonly Dictionary<int, SubmissionTerms> _terms;
-    private readonly Dictionary<int, List<SensedDatum>> _held;
+    private readonly Dictionary<int, List<SensedDatum>> _boughtByCell;
     private readonly Dictionary<int, Tokens> _income = [];
 
-    /// <summary>A market where nothing has been sold yet.</summary>
+    /// <summary>Creates a market in which the devices still own all their data.</summary>
     public DataMarket(SimulatedWorld world, FederatedTask task, CrowdsensingOptions options, TaskPayments payments)
     {
-        (_world, _options, _payments) = (world, options, payments);
+        _world = world;
+        _options = options;
+        _payments = payments;
         var devices = world.DevicesOf(task);
-        _offered = devices.ToDictionary(
-            device => device, device => SensedDatum.Divide(device, task.Learning.SamplesOf(device), options.DatumSamples).ToList());
-        _terms = devices.ToDictionary(device => device, TermsOf);
-        _held = task.Cells.ToDictionary(cell => cell, _ => new List<SensedDatum>());
+        _unsoldByDevice = devices.ToDictionary(
+            device => device,
+            device => SensedDatum.Divide(device, task.Learning.SamplesOf(device), options.DatumSamples).ToList());
+        _terms = devices.ToDictionary(device => device, ComputeTerms);
+        _boughtByCell = task.Cells.ToDictionary(cell => cell, _ => new List<SensedDatum>());
     }
 
-    /// <summary>Samples that all edge servers hold.</summary>
-    public int SamplesHeld => _held.Values.Sum(data => data.Sum(datum => datum.Samples));
+    /// <summary>Number of samples that the edge servers hold in total.</summary>
+    public int SamplesHeld => _boughtByCell.Values.Sum(data => data.Sum(datum => datum.Samples));
 
-    /// <summary>What an edge server has collected so far.</summary>
-    public CollectedData HeldBy(int cell) => new(cell, [.. _held[cell]]);
+    /// <summary>Returns the data that an edge server has bought so far.</summary>
+    public CollectedData GetHeldData(int cell) => new(cell, [.. _boughtByCell[cell]]);
 
-    /// <summary>What a device has earned in the present episode.</summary>
+    /// <summary>Returns a device's income in the current episode.</summary>
     public Tokens Income(int device) => _income.GetValueOrDefault(device);
 
-    /// <summary>Begins the accounts of an episode.</summary>
-    public void Open() => _income.Clear();
+    /// <summary>Sets the devices' incomes to zero at the start of an episode.</summary>
+    public void ResetIncome() => _income.Clear();
 
-    /// <summary>All devices of a cell negotiate about all data that they still have, side by side.</summary>
+    /// <summary>Lets all devices of a cell concurrently negotiate the sale of their remaining data.</summary>
     public Task Collect(Episode episode, int cell) =>
         _world.ForEach(_world.DevicesIn(cell, episode.Task), device => Offer(episode, device, cell));
 
     private async Task Offer(Episode episode, int device, int cell)
     {
-        var (terms, stableId) = (_terms[device], _world.Topology.Devices[device].StableId);
+        var terms = _terms[device];
+        var stableId = _world.Topology.Devices[device].StableId;
         var draws = _world.Streams.Stream("data-submission", stableId, episode.Number);
-        foreach (var datum in _offered[device].ToArray())
+        foreach (var datum in _unsoldByDevice[device].ToArray())
         {
             if (!await Negotiate(episode, device, cell, terms))
             {
-                // Whoever asks the same again would be refused again: the device terminates.
+                // The next datum would get the same answer, so the device stops for this episode.
                 return;
             }
 
@@ -65,8 +72,8 @@ internal sealed class DataMarket
             await episode.Upload(device, datum.Samples * _options.SampleSizeBits);
             _payments.PayDevice(cell, device, terms.Payment);
             _income[device] = Income(device) + terms.Payment;
-            _offered[device].Remove(datum);
-            _held[cell].Add(datum);
+            _unsoldByDevice[device].Remove(datum);
+            _boughtByCell[cell].Add(datum);
             var report = episode.Crowdsensing!;
             episode.Crowdsensing = report with
             {
@@ -77,29 +84,33 @@ internal sealed class DataMarket
         }
     }
 
-    /// <summary>Rule and answer; false when no answer came in time or the device declines it.</summary>
+    /// <summary>Sends the device's rule and waits for an offer. An agreement leaves the payment reserved.</summary>
+    /// <returns>False if no offer came in time or the device declined it.</returns>
     private async Task<bool> Negotiate(Episode episode, int device, int cell, SubmissionTerms terms)
     {
         var start = _world.Simulator.Now;
         await episode.Upload(device, _options.MessageSizeBits);
-        var (answered, isInTime) = (new Completion(_world.Simulator), false);
-        void Answer(bool arrived)
+
+        // The offer and the timeout race each other; the first one ends the wait.
+        var answered = new Completion(_world.Simulator);
+        var isInTime = false;
+        void EndWait(bool hasOffer)
         {
             if (!answered.IsCompleted)
             {
-                isInTime = arrived;
+                isInTime = hasOffer;
                 answered.Complete();
             }
         }
 
-        _world.Simulator.After(_options.ReplyTimeout, () => Answer(false));
+        _world.Simulator.After(_options.ReplyTimeout, () => EndWait(hasOffer: false));
         var isOffered = terms.IsOffered && _payments.Reserve(cell, terms.Payment);
         if (isOffered)
         {
             _ = _world.Simulator.Spawn(async () =>
             {
                 await episode.Download(device, _options.MessageSizeBits);
-                Answer(true);
+                EndWait(hasOffer: true);
             });
         }
 
@@ -120,7 +131,8 @@ internal sealed class DataMarket
         return isAgreed;
     }
 
-    private SubmissionTerms TermsOf(int device)
+    /// <summary>Draws the privacy leakage of a device's data and solves the negotiation for it.</summary>
+    private SubmissionTerms ComputeTerms(int device)
     {
         var leakage = _world.Streams.Stream("privacy-leakage", _world.Topology.Devices[device].StableId).NextDouble();
         return SubmissionTerms.Of(_options.Submission with { PrivacyLeakage = leakage }, _options.Solution);

@@ -1,24 +1,27 @@
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>
-/// Where a leader receives the updates of a round: each submission takes the time of a verification, one after the other, whatever
-/// comes of it. It closes when every edge server has submitted or abstained, or at the deadline.
+/// The queue in which the leader of a crowdsensing round verifies the edge servers' updates, one at a time. It closes
+/// when every edge server has submitted or abstained, or at the deadline.
 /// </summary>
-/// <param name="awaited">Edge servers from which something is awaited.</param>
-internal sealed class LeaderInbox(Simulator simulator, SubmissionValidator intake, SimDuration verificationTime, int awaited)
+/// <param name="verificationTime">The time to verify one submission, valid or not.</param>
+/// <param name="awaited">The number of edge servers that are expected to respond.</param>
+internal sealed class LeaderInbox(
+    Simulator simulator, SubmissionValidator validator, SimDuration verificationTime, int awaited)
 {
-    private readonly FifoServer _verifier = new(simulator, name: new("the leader verified updates", With: "the verifying of updates"));
+    private readonly FifoServer _verifier = new(
+        simulator, name: new Cause("the leader verified updates", With: "the verifying of updates"));
 
-    /// <summary>Completes when the leader takes nothing more.</summary>
+    /// <summary>A signal that the leader accepts no more submissions.</summary>
     public Completion Closed { get; } = new(simulator);
 
-    /// <summary>Edge servers that have neither submitted nor abstained yet.</summary>
+    /// <summary>Number of edge servers that have neither submitted nor abstained yet.</summary>
     public int Missing { get; private set; } = awaited;
 
-    /// <summary>Time spent on verifying.</summary>
+    /// <summary>Total time spent on verification.</summary>
     public SimDuration VerificationTime => _verifier.BusyTime;
 
-    /// <summary>Closes at once if nobody is awaited, else at the deadline at the latest.</summary>
+    /// <summary>Starts the deadline. Closes the inbox at once if every edge server has already responded.</summary>
     public void Open(SimDuration deadline)
     {
         simulator.After(deadline, () =>
@@ -29,14 +32,14 @@ internal sealed class LeaderInbox(Simulator simulator, SubmissionValidator intak
         CloseIfComplete();
     }
 
-    /// <summary>An awaited submission arrives.</summary>
+    /// <summary>Verifies an edge server's submission and counts that server as having responded.</summary>
     public async Task Receive(SignedUpdate submission)
     {
         await Verify(submission);
-        Heard();
+        CountResponse();
     }
 
-    /// <summary>A submission arrives that nobody awaits.</summary>
+    /// <summary>Verifies a submission without counting it as a response; used directly for an intruder's.</summary>
     public async Task Verify(SignedUpdate submission)
     {
         if (!Closed.IsCompleted)
@@ -44,11 +47,11 @@ internal sealed class LeaderInbox(Simulator simulator, SubmissionValidator intak
             await simulator.Until(_verifier.Enter(verificationTime));
         }
 
-        intake.Take(submission);
+        validator.Take(submission);
     }
 
-    /// <summary>An edge server says that it has nothing to submit, or has submitted.</summary>
-    public void Heard()
+    /// <summary>Notes that an edge server has submitted, or has said that it has nothing to submit.</summary>
+    public void CountResponse()
     {
         Missing--;
         CloseIfComplete();
@@ -66,7 +69,7 @@ internal sealed class LeaderInbox(Simulator simulator, SubmissionValidator intak
     {
         if (!Closed.IsCompleted)
         {
-            intake.Close();
+            validator.Close();
             Closed.Complete();
         }
     }

@@ -3,13 +3,21 @@ using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
-/// <summary>How the work of a task is paid (Hu et al. 2021, Sec. IV-D): the game between leaders and requestor, and the rates.</summary>
+/// <summary>
+/// The settings for paying a crowdsensing task (Hu et al. 2021, Sec. IV-D). For each block, its leader and the
+/// requestor (the task's customer) play a round of a repeated game: the leader cooperates by delivering the model, and
+/// the requestor by paying in full.
+/// </summary>
+/// <remarks>Each setting states its description, source and range; "[P]" marks an assumption of this project.</remarks>
 public sealed record SettlementOptions
 {
     [Setting("How the leader of a block plays against the requestor", "Hu 2021, Sec. IV-D")]
     public LeaderPolicy Leader { get; init; } = LeaderPolicy.ZeroDeterminant;
 
-    /// <summary>Slope and scale of the zero-determinant strategy.</summary>
+    /// <summary>
+    /// The parameters of the leader's zero-determinant strategy, which enforces a linear relation between the two
+    /// players' long-run payoffs.
+    /// </summary>
     [Section]
     public ZeroDeterminantOptions ZeroDeterminant { get; init; } = new();
 
@@ -31,7 +39,7 @@ public sealed record SettlementOptions
     [Setting("Tokens the requestor starts with", "[P]", 0.001, 9_000_000)]
     public double Budget { get; init; } = 100_000;
 
-    /// <summary>Flat rates of learning, aggregation and blocks.</summary>
+    /// <summary>The flat rates paid for training, aggregation and producing a block.</summary>
     [Section]
     public TaskRates Rates { get; init; } = new();
 }

@@ -3,24 +3,26 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
-/// <summary>An edge server's update as it is submitted: signed over task, round and the hash of the update.</summary>
-/// <param name="Sender">Ledger number of the edge server in whose name it comes.</param>
+/// <summary>An edge server's model update with a signature over the task, the round and the update's digest.</summary>
+/// <param name="Sender">The ledger's node number of the edge server that the submission claims to come from.</param>
 public sealed record SignedUpdate(int Task, int Round, int Sender, LocalUpdate Update, Signature Signature)
 {
     /// <summary>Signs an update.</summary>
-    /// <param name="sender">Ledger number of the edge server.</param>
+    /// <param name="sender">The ledger's node number of the signing edge server.</param>
     public static SignedUpdate Sign(KeyRing keys, int task, int round, int sender, LocalUpdate update) =>
-        new(task, round, sender, update, keys.Sign(sender, Statement(task, round, update.Digest)));
+        new(task, round, sender, update, keys.Sign(sender, ComputeSignedDigest(task, round, update.Digest)));
 
-    /// <summary>True when the sender has signed exactly this.</summary>
-    public bool Verifies(KeyRing keys) => keys.Verifies(Sender, Statement(Task, Round, Update.Digest), Signature);
+    /// <summary>Checks that the sender has signed exactly this task, round and update.</summary>
+    public bool Verifies(KeyRing keys) =>
+        keys.Verifies(Sender, ComputeSignedDigest(Task, Round, Update.Digest), Signature);
 
-    private static Digest Statement(int task, int round, Digest update)
+    private static Digest ComputeSignedDigest(int task, int round, Digest update)
     {
-        Span<byte> bytes = stackalloc byte[8 + Digest.Bytes];
+        const int prefixBytes = 2 * sizeof(int);
+        Span<byte> bytes = stackalloc byte[prefixBytes + Digest.Bytes];
         BinaryPrimitives.WriteInt32BigEndian(bytes, task);
-        BinaryPrimitives.WriteInt32BigEndian(bytes[4..], round);
-        update.CopyTo(bytes[8..]);
+        BinaryPrimitives.WriteInt32BigEndian(bytes[sizeof(int)..], round);
+        update.CopyTo(bytes[prefixBytes..]);
         return Digest.Of(bytes);
     }
 }

@@ -2,45 +2,48 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
-/// <summary>What a leader says to a submission.</summary>
+/// <summary>The result of the leader's check of a submitted update.</summary>
 public enum SubmissionVerdict
 {
-    /// <summary>It goes into the aggregate.</summary>
+    /// <summary>The update is valid and is aggregated.</summary>
     Valid,
 
-    /// <summary>The sender is not registered, or has not signed this.</summary>
+    /// <summary>The sender is not registered, or the signature is not the sender's.</summary>
     BadSignature,
 
-    /// <summary>It was signed for another task or round.</summary>
+    /// <summary>The update was signed for another task or round.</summary>
     Replayed,
 
-    /// <summary>The sender has a valid update in this round already.</summary>
+    /// <summary>The sender has already submitted a valid update in this round.</summary>
     Duplicate,
 
-    /// <summary>The deadline is over.</summary>
+    /// <summary>The update arrived after the leader stopped accepting submissions.</summary>
     Late,
 }
 
-/// <summary>The updates of one round at its leader: what is not valid is dropped and counted (Hu et al. 2021, Algorithm 2).</summary>
-/// <param name="registered">Ledger numbers of the edge servers of the task.</param>
+/// <summary>
+/// The leader's check of the updates that edge servers submit in one crowdsensing round (Hu et al. 2021, Algorithm 2).
+/// It keeps the valid submissions and counts the verdicts.
+/// </summary>
+/// <param name="registered">The ledger's node numbers of the task's edge servers.</param>
 public class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArray<int> registered)
 {
-    private static readonly int Verdicts = Enum.GetValues<SubmissionVerdict>().Length;
+    private static readonly int VerdictCount = Enum.GetValues<SubmissionVerdict>().Length;
 
     private readonly SortedDictionary<int, SignedUpdate> _valid = [];
-    private readonly int[] _counts = new int[Verdicts];
+    private readonly int[] _counts = new int[VerdictCount];
     private bool _isClosed;
 
     /// <summary>The valid submissions in the order of their senders.</summary>
     public ImmutableArray<SignedUpdate> Valid => [.. _valid.Values];
 
-    /// <summary>Number of submissions with a verdict.</summary>
+    /// <summary>Returns the number of submissions that received a verdict.</summary>
     public int Count(SubmissionVerdict verdict) => _counts[(int)verdict];
 
-    /// <summary>Judges a submission and keeps it when it is valid.</summary>
+    /// <summary>Validates a submission and keeps it if it is valid.</summary>
     public SubmissionVerdict Take(SignedUpdate submission)
     {
-        var verdict = Judge(submission);
+        var verdict = Validate(submission);
         _counts[(int)verdict]++;
         if (verdict == SubmissionVerdict.Valid)
         {
@@ -50,13 +53,26 @@ public class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArr
         return verdict;
     }
 
-    /// <summary>Takes nothing more.</summary>
+    /// <summary>Ends the round; later submissions get the verdict <see cref="SubmissionVerdict.Late"/>.</summary>
     public void Close() => _isClosed = true;
 
-    private SubmissionVerdict Judge(SignedUpdate submission) =>
-        _isClosed ? SubmissionVerdict.Late
-        : !registered.Contains(submission.Sender) || !submission.Verifies(keys) ? SubmissionVerdict.BadSignature
-        : submission.Task != task || submission.Round != round ? SubmissionVerdict.Replayed
-        : _valid.ContainsKey(submission.Sender) ? SubmissionVerdict.Duplicate
-        : SubmissionVerdict.Valid;
+    private SubmissionVerdict Validate(SignedUpdate submission)
+    {
+        if (_isClosed)
+        {
+            return SubmissionVerdict.Late;
+        }
+
+        if (!registered.Contains(submission.Sender) || !submission.Verifies(keys))
+        {
+            return SubmissionVerdict.BadSignature;
+        }
+
+        if (submission.Task != task || submission.Round != round)
+        {
+            return SubmissionVerdict.Replayed;
+        }
+
+        return _valid.ContainsKey(submission.Sender) ? SubmissionVerdict.Duplicate : SubmissionVerdict.Valid;
+    }
 }

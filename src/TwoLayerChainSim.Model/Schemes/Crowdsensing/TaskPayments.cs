@@ -5,12 +5,14 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>
-/// The money of one task. Edge servers advance v + s to devices; each block settles what is due for its round by the payment
-/// game between its leader and the requestor, W = Σ(v+s) + w_l E + w_a + w_b a round (Hu et al. 2021, Sec. IV-D).
+/// The token accounts of one crowdsensing task (Hu et al. 2021, Sec. IV-D). Edge servers pay devices for data in
+/// advance. Each block then bills the requestor, the task's customer, for its round.
 /// </summary>
 /// <remarks>
-/// The paper does not say what a requestor that defects pays: here <see cref="SettlementOptions.DefectionShare"/> of the bill, the
-/// rest is lost to the payees. A leader that defects keeps the model of its block from the requestor.
+/// The bill is the sum of the advances, a flat rate per valid update, and flat rates for the leader's aggregation and
+/// block. A repeated game between leader and requestor decides whether it is paid. A leader that defects withholds the
+/// model. A requestor that defects pays only <see cref="SettlementOptions.DefectionShare"/> of the bill, and the payees
+/// lose the rest; the paper leaves this case open.
 /// </remarks>
 internal sealed class TaskPayments
 {
@@ -19,43 +21,48 @@ internal sealed class TaskPayments
     private readonly SimulatedWorld _world;
     private readonly int _task;
     private readonly SettlementOptions _options;
-    private readonly PerOutcome _leader;
+    private readonly PerOutcome _leaderStrategy;
     private readonly PaymentContract _contract;
     private readonly TokenLedger _books = new();
     private readonly TokenAudit _audit = new();
     private readonly Dictionary<int, Tokens> _reserved = [];
     private readonly List<(int Cell, Tokens Payment)> _advanced = [];
+
+    /// <summary>Number of journal entries that need no further recording in a block.</summary>
     private int _recorded;
 
-    /// <summary>Books in which requestor and edge servers have their first money.</summary>
+    /// <summary>Opens the accounts with the initial funds of the requestor and the edge servers.</summary>
     public TaskPayments(SimulatedWorld world, FederatedTask task, CrowdsensingOptions options)
     {
-        (_world, _task, _options) = (world, task.Index, options.Settlement);
-        _leader = _options.Leader.Strategy(Game, _options.ZeroDeterminant);
-        _contract = new(
-            Game, _leader, _options.Requestor, new(_options.FirstQ1, _options.FirstQ2), world.Streams, _options.AdaptationRate);
+        _world = world;
+        _task = task.Index;
+        _options = options.Settlement;
+        _leaderStrategy = _options.Leader.Strategy(Game, _options.ZeroDeterminant);
+        var initialMix = new RequestorMix(_options.FirstQ1, _options.FirstQ2);
+        _contract = new PaymentContract(
+            Game, _leaderStrategy, _options.Requestor, initialMix, world.Streams, _options.AdaptationRate);
         _books.Mint(Requestor, Tokens.FromTokens(_options.Budget));
         foreach (var cell in task.Cells)
         {
-            _books.Mint(Server(cell), Tokens.FromTokens(options.ServerCapital));
+            _books.Mint(GetServerAccount(cell), Tokens.FromTokens(options.ServerCapital));
         }
 
         _recorded = _books.Journal.Count;
     }
 
-    /// <summary>The books, to be read.</summary>
+    /// <summary>A read-only view of the token accounts.</summary>
     public ITokenBooks Books => _books;
 
     private Account Requestor => new(AccountOwner.Requestor, _task);
 
     private Account Contract => new(AccountOwner.Contract, _task);
 
-    /// <summary>Sets aside what a server may have to pay for a datum.</summary>
-    /// <returns>False when the server does not have it.</returns>
+    /// <summary>Reserves the price of a datum in an edge server's account.</summary>
+    /// <returns>False if the server's unreserved balance is too low.</returns>
     public bool Reserve(int cell, Tokens payment)
     {
         var reserved = _reserved.GetValueOrDefault(cell) + payment;
-        if (reserved > _books.Balance(Server(cell)))
+        if (reserved > _books.Balance(GetServerAccount(cell)))
         {
             return false;
         }
@@ -64,7 +71,7 @@ internal sealed class TaskPayments
         return true;
     }
 
-    /// <summary>Frees what was set aside for a datum that does not come.</summary>
+    /// <summary>Releases a reservation.</summary>
     public void Release(int cell, Tokens payment) => _reserved[cell] -= payment;
 
     /// <summary>Pays a device at once for a datum.</summary>
@@ -74,25 +81,25 @@ internal sealed class TaskPayments
         Release(cell, payment);
         if (payment > Tokens.Zero)
         {
-            var reply = _books.Transfer(Server(cell), new(AccountOwner.Device, device), payment);
+            var reply = _books.Transfer(GetServerAccount(cell), new Account(AccountOwner.Device, device), payment);
             Require.That(reply == LedgerReply.Accepted, $"device {device} was not paid {payment}: {reply}");
             _advanced.Add((cell, payment));
         }
     }
 
-    /// <summary>What a block of this round would settle; nothing is booked yet.</summary>
-    /// <param name="learners">Edge servers with a valid update.</param>
+    /// <summary>Computes the round's bill and plays the payment game. No tokens move yet.</summary>
+    /// <param name="learners">The edge servers that submitted a valid update.</param>
     public RoundSettlement Prepare(int leader, IEnumerable<int> learners)
     {
         var bill = new TaskBill(_options.Rates);
         foreach (var (cell, payment) in _advanced)
         {
-            bill.AddSensing(Server(cell), payment);
+            bill.AddSensing(GetServerAccount(cell), payment);
         }
 
         foreach (var cell in learners)
         {
-            bill.AddLearning(Server(cell));
+            bill.AddLearning(GetServerAccount(cell));
         }
 
         var node = new Account(AccountOwner.BlockchainNode, leader);
@@ -101,32 +108,35 @@ internal sealed class TaskPayments
 
         var before = _contract.StateOf(_task);
         var game = _contract.Play(_task);
-        var pays = game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Dc;
-        var part = bill.Part(pays ? 1 : _options.DefectionShare);
-        if (part.Total > _books.Balance(Requestor))
+
+        // An outcome names the leader's move, then the requestor's: c for cooperate, d for defect.
+        var paysInFull = game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Dc;
+        var paid = bill.Part(paysInFull ? 1 : _options.DefectionShare);
+        if (paid.Total > _books.Balance(Requestor))
         {
-            part = bill.Part(0);
+            paid = bill.Part(0);
         }
 
         var mix = _contract.StateOf(_task).Mix;
-        var report = new SettlementReport(bill.Total, part.Total, game, mix, LongRunPayoffs.Of(Game, _leader, mix));
-        return new(before, part, report);
+        var report =
+            new SettlementReport(bill.Total, paid.Total, game, mix, LongRunPayoffs.Of(Game, _leaderStrategy, mix));
+        return new RoundSettlement(before, paid, report);
     }
 
-    /// <summary>The entries of the block: what was paid since the last block, and what this one settles.</summary>
+    /// <summary>Returns the block's payment entries: the transfers since the last block, then the settlement.</summary>
     public ImmutableArray<Transaction> Entries(RoundSettlement settlement)
     {
         var entries = _books.Journal.Skip(_recorded).ToList();
         if (settlement.Bill.Total > Tokens.Zero)
         {
-            entries.Add(new(Requestor, Contract, settlement.Bill.Total));
+            entries.Add(new LedgerEntry(Requestor, Contract, settlement.Bill.Total));
             entries.AddRange(settlement.Bill.Dues.Select(due => new LedgerEntry(Contract, due.Key, due.Value)));
         }
 
         return [.. entries.Select((entry, i) => _world.EntryOf(entry, _recorded + i))];
     }
 
-    /// <summary>Books a settlement whose block was decided.</summary>
+    /// <summary>Makes the transfers of a settlement whose block was decided.</summary>
     public void Book(RoundSettlement settlement)
     {
         _advanced.Clear();
@@ -137,24 +147,25 @@ internal sealed class TaskPayments
         }
     }
 
-    /// <summary>Takes back a round of the game whose block was not decided; what was advanced stays due.</summary>
+    /// <summary>Undoes the game round of an undecided block. The advances remain due.</summary>
     public void Cancel(RoundSettlement settlement) => _contract.Resume(_task, settlement.Before);
 
-    /// <summary>What is wrong with the books or with what a new block records of them, or null.</summary>
+    /// <summary>Audits the accounts, and compares their new transfers with those in a newly decided block.</summary>
+    /// <returns>A description of the first problem, or null if there is none.</returns>
     public string? Problem(Block block)
     {
         var due = _books.Journal.Skip(_recorded).Select((entry, i) => _world.EntryOf(entry, _recorded + i)).ToArray();
         _recorded = _books.Journal.Count;
+        var recorded = block.Transactions.Where(entry => entry.Kind == TransactionKind.Payment);
         return _audit.Problem(_books)
-            ?? (block.Transactions.Where(entry => entry.Kind == TransactionKind.Payment).SequenceEqual(due)
-                ? null
-                : "the payments in the block are not those in the books");
+            ?? (recorded.SequenceEqual(due) ? null : "the payments in the block are not those in the books");
     }
 
-    private static Account Server(int cell) => new(AccountOwner.EdgeServer, cell);
+    private static Account GetServerAccount(int cell) => new(AccountOwner.EdgeServer, cell);
 }
 
-/// <summary>What a block settles.</summary>
-/// <param name="Before">State of the contract before it.</param>
-/// <param name="Report">For the report of the episode.</param>
+/// <summary>The prepared settlement of one round.</summary>
+/// <param name="Before">The state of the payment game before the round, to which a cancellation returns.</param>
+/// <param name="Bill">The part of the bill that the requestor pays.</param>
+/// <param name="Report">The figures for the episode's report.</param>
 internal sealed record RoundSettlement(PaymentState Before, TaskBill Bill, SettlementReport Report);

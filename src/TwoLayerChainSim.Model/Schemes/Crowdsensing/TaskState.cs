@@ -1,52 +1,55 @@
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
-/// <summary>Where a crowdsensing task stands (Hu et al. 2021, Algorithm 2; a round passes through the states from collecting on).</summary>
+/// <summary>
+/// The state of a crowdsensing task (Hu et al. 2021, Algorithm 2). Each round passes from <see cref="LocalTraining"/>
+/// to <see cref="Committed"/> or <see cref="Undecided"/>.
+/// </summary>
 public enum TaskState
 {
-    /// <summary>On the chain; the initial model is the requestor's.</summary>
+    /// <summary>The task is on the chain with its initial model, and no round has begun.</summary>
     Published,
 
-    /// <summary>Edge servers buy data and train on what they hold.</summary>
+    /// <summary>Edge servers buy sensing data and train on all data they hold.</summary>
     LocalTraining,
 
-    /// <summary>The leader verifies submitted updates, until all are there or the deadline is over.</summary>
+    /// <summary>The leader verifies submitted updates until all have arrived or the deadline passes.</summary>
     Verifying,
 
     /// <summary>The leader has aggregated the valid updates.</summary>
     Aggregated,
 
-    /// <summary>The committee decides about the block; view changes belong here.</summary>
+    /// <summary>The committee runs its consensus on the block, including any view changes.</summary>
     BlockProposed,
 
     /// <summary>The block is stored and the round settled.</summary>
     Committed,
 
-    /// <summary>The committee came to no decision; the round left nothing.</summary>
+    /// <summary>The committee reached no decision, so the round has no block and no settlement.</summary>
     Undecided,
 
     /// <summary>The last round is over.</summary>
     Final,
 }
 
-/// <summary>Follows a task through its states and lets no step be left out.</summary>
+/// <summary>The state machine of a crowdsensing task; it rejects invalid transitions.</summary>
 public sealed class TaskProgress
 {
-    /// <summary>Where the task stands.</summary>
+    /// <summary>The task's current state.</summary>
     public TaskState State { get; private set; } = TaskState.Published;
 
-    /// <summary>Rounds that began.</summary>
+    /// <summary>Number of rounds that have begun.</summary>
     public int Rounds { get; private set; }
 
-    /// <summary>Goes to the next state.</summary>
-    /// <exception cref="InvariantException">The state cannot follow the present one.</exception>
+    /// <summary>Moves to the next state.</summary>
+    /// <exception cref="InvariantException">That state cannot follow the current one.</exception>
     public void Advance(TaskState next)
     {
-        Require.That(Follows(next), $"a task cannot go from {State} to {next}");
+        Require.That(CanAdvanceTo(next), $"a task cannot go from {State} to {next}");
         Rounds += next == TaskState.LocalTraining ? 1 : 0;
         State = next;
     }
 
-    private bool Follows(TaskState next) => (State, next) switch
+    private bool CanAdvanceTo(TaskState next) => (State, next) switch
     {
         (TaskState.Published or TaskState.Committed or TaskState.Undecided, TaskState.LocalTraining) => true,
         (TaskState.LocalTraining, TaskState.Verifying) => true,

@@ -4,35 +4,40 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes.FlChain;
 
 /// <summary>
-/// FLchain whose blocks do not wait for every device (Wilhelmi, Giupponi and Dini 2022, a-FLchain): updates wait in a
-/// queue at the MEC nodes, the chain takes the first ones as soon as a block is full or due, and old ones count less. An episode is
-/// a block.
+/// Asynchronous FLchain (a-FLchain; Wilhelmi, Giupponi and Dini 2022), whose blocks do not wait for every device.
+/// Updates queue at the MEC nodes, and the chain takes the oldest ones as soon as a block is full or its timeout
+/// expires. Stale updates get less weight. One episode is one block.
 /// </summary>
 /// <remarks>
-/// A device resumes from the latest model when a block has its update, so that no more updates wait than there are devices. Blocks
-/// of all devices are those of the synchronous scheme.
+/// A device starts to train again, on the latest model, only once its update is in a block. So each device has at most
+/// one update in the queue. If a block holds all devices' updates, the scheme equals the synchronous one.
 /// </remarks>
 internal sealed class AsynchronousFlChain : FlChainChannel
 {
     private readonly FlChainOptions _options;
     private readonly BatchQueue<WaitingUpdate> _queue;
+
+    /// <summary>The devices that are training or whose update is not yet on the chain.</summary>
     private readonly HashSet<int> _busy = [];
     private ImmutableArray<WaitingUpdate> _block = [];
-    private Episode? _present;
+    private Episode? _currentEpisode;
 
-    /// <summary>A channel for one task.</summary>
+    /// <summary>Creates the scheme for one task.</summary>
     public AsynchronousFlChain(SimulatedWorld world, FederatedTask task, FlChainOptions options)
         : base(world, task, options.Consensus)
     {
-        var full = Rounding.Up(options.BlockShare * world.DevicesOf(task).Length);
-        (_options, Transfer, _queue) = (options, options.Transfer, new(world.Simulator, new(Math.Max(1, full), options.BlockTimeout)));
+        _options = options;
+        Transfer = options.Transfer;
+        var updatesPerBlock = Math.Max(1, Rounding.Up(options.BlockShare * world.DevicesOf(task).Length));
+        _queue = new BatchQueue<WaitingUpdate>(world.Simulator, new(updatesPerBlock, options.BlockTimeout));
     }
 
     /// <inheritdoc/>
     protected override async Task<IReadOnlyList<LocalUpdate>> Collect(Episode episode, int leader)
     {
-        _present = episode;
-        foreach (var update in episode.ComputeUpdates(Model, [.. SelectDevices(episode).Where(device => !_busy.Contains(device))]))
+        _currentEpisode = episode;
+        int[] idleDevices = [.. SelectDevices(episode).Where(device => !_busy.Contains(device))];
+        foreach (var update in episode.ComputeUpdates(Model, idleDevices))
         {
             _busy.Add(update.Device);
             _ = World.Simulator.Spawn(() => TrainAndQueue(episode, update, Model.Version));
@@ -41,18 +46,18 @@ internal sealed class AsynchronousFlChain : FlChainChannel
         _block = await _queue.Take();
         episode.Clock.Close(Stage.Upload);
 
-        // What waits at a MEC node that has failed since then is lost.
+        // Updates that wait at a MEC node that has since gone down are lost.
         var collected = new List<LocalUpdate>();
-        await World.ForEach(
-            _block.GroupBy(waiting => waiting.Cell).Where(cell => episode.MecNodesUp.Contains(cell.Key)),
-            async cell => collected.AddRange(
-                await Forward(episode, cell.Key, [.. cell.Select(waiting => waiting.Update)], leader)));
+        var waitingByCell = _block.GroupBy(waiting => waiting.Cell);
+        await World.ForEach(waitingByCell.Where(group => episode.MecNodesUp.Contains(group.Key)), async group =>
+            collected.AddRange(
+                await Forward(episode, group.Key, [.. group.Select(waiting => waiting.Update)], leader)));
+
+        // An update's age is the number of model versions that have appeared since its training began.
         var ages = _block.ToDictionary(waiting => waiting.Update.Device, waiting => Model.Version - waiting.Version);
         episode.Counts = episode.Counts with { Staleness = ages.Count > 0 ? ages.Values.Average() : null };
-        return
-        [
-            .. collected.Select(update => update with { Freshness = Math.Pow(1 + ages[update.Device], -_options.StalenessExponent) }),
-        ];
+        double GetWeight(LocalUpdate update) => Math.Pow(1 + ages[update.Device], -_options.StalenessExponent);
+        return [.. collected.Select(update => update with { Freshness = GetWeight(update) })];
     }
 
     /// <inheritdoc/>
@@ -69,26 +74,29 @@ internal sealed class AsynchronousFlChain : FlChainChannel
         }
     }
 
-    /// <summary>Episodes pass while a device trains; what it does counts in the present one.</summary>
-    private async Task TrainAndQueue(Episode begun, LocalUpdate update, int version)
+    /// <summary>
+    /// Lets a device train, upload and join the queue. Training may outlast the episode in which it starts, so later
+    /// steps are counted in the episode that is current by then.
+    /// </summary>
+    private async Task TrainAndQueue(Episode startEpisode, LocalUpdate update, int version)
     {
-        await begun.Train(update.Device);
-        _present!.Clock.Finish(Stage.Train);
+        await startEpisode.Train(update.Device);
+        _currentEpisode!.Clock.Finish(Stage.Train);
         var cell = World.CellOf(update.Device);
-        if (!begun.Handovers.Sends(update.Device) || cell == CellularNetwork.Nowhere)
+        if (!startEpisode.Handovers.Sends(update.Device) || cell == CellularNetwork.Nowhere)
         {
             _busy.Remove(update.Device);
             return;
         }
 
-        await _present.Upload(update.Device, begun.UpdateBits);
-        _present.Arrivals.Add(update.Device);
-        _present.Clock.Finish(Stage.Upload);
-        _queue.Enter(new(update, cell, version));
+        await _currentEpisode.Upload(update.Device, startEpisode.UpdateBits);
+        _currentEpisode.Arrivals.Add(update.Device);
+        _currentEpisode.Clock.Finish(Stage.Upload);
+        _queue.Enter(new WaitingUpdate(update, cell, version));
     }
 
-    /// <summary>An update that no block has yet.</summary>
-    /// <param name="Cell">The MEC node that has it.</param>
+    /// <summary>An update that is not yet in a block.</summary>
+    /// <param name="Cell">The MEC node that holds the update.</param>
     /// <param name="Version">Version of the global model from which it was computed.</param>
     private sealed record WaitingUpdate(LocalUpdate Update, int Cell, int Version);
 }

@@ -3,35 +3,44 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes.FlChain;
 
-/// <summary>The round of FLchain in steps, of which a variant overrides one.</summary>
+/// <summary>
+/// The base class of FLchain (Majeed and Hong 2019) and its variants. In an episode the MEC nodes collect the updates,
+/// agree on a block of them and distribute the new model. A variant overrides single steps.
+/// </summary>
+/// <remarks>A channel is the paper's term for the ledger of one task. All MEC nodes are its members.</remarks>
 public abstract class FlChainChannel : IScheme
 {
     private readonly ImmutableArray<int> _mecNodes;
     private readonly ModelChain _channel;
 
-    /// <summary>A channel for one task.</summary>
+    /// <summary>Creates the channel of one task.</summary>
     /// <param name="consensus">Name of the committee protocol by which the MEC nodes order blocks.</param>
     protected FlChainChannel(SimulatedWorld world, FederatedTask task, string consensus)
     {
-        (World, Task) = (world, task);
-        var nodes = world.Options.MecNodes;
+        World = world;
+        Task = task;
+        var nodeCount = world.Options.MecNodes;
 
-        // Tasks that share all nodes begin with different leaders, or they would wait for the same port.
-        _mecNodes = world.Shared is null ? [.. Enumerable.Range(0, nodes)] : task.WithNeighbours(nodes, nodes);
-        _channel = new(world, _mecNodes, consensus, $"flchain-channel-{task.Index}");
+        // Tasks that share the MEC nodes list them in different orders, so that their leaders use different ports.
+        _mecNodes = world.Shared is null
+            ? [.. Enumerable.Range(0, nodeCount)]
+            : task.WithNeighbours(nodeCount, nodeCount);
+        _channel = new ModelChain(world, _mecNodes, consensus, $"flchain-channel-{task.Index}");
         Model = task.Learning.InitialModel;
     }
 
     /// <inheritdoc/>
     public GlobalModel Model { get; private set; }
 
-    /// <summary>How MEC nodes get the new global model. Default: from its block.</summary>
+    /// <summary>
+    /// The way in which MEC nodes get the new global model. By default they compute it from the block.
+    /// </summary>
     public GlobalTransfer Transfer { get; init; } = GlobalTransfer.Block;
 
     /// <summary>The simulated world.</summary>
     protected SimulatedWorld World { get; }
 
-    /// <summary>The task.</summary>
+    /// <summary>The learning task of this channel.</summary>
     protected FederatedTask Task { get; }
 
     /// <inheritdoc/>
@@ -43,53 +52,58 @@ public abstract class FlChainChannel : IScheme
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var (before, leader) = (Model, _channel.Leader);
+        var previousModel = Model;
+        var leader = _channel.Leader;
         var collected = await Collect(episode, leader);
         var isRecorded = await Record(episode, collected);
-        if (isRecorded)
+        if (isRecorded && Transfer == GlobalTransfer.Separate)
         {
-            if (Transfer == GlobalTransfer.Separate)
-            {
-                await TransferToAllMecNodes(episode, leader);
-            }
+            await TransferToAllMecNodes(episode, leader);
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
         episode.Handovers.Rejoin();
-        await episode.DistributeRecorded(before, episode.ModelBits);
+        await episode.DistributeRecorded(previousModel, episode.ModelBits);
         Ended(isRecorded);
     }
 
-    /// <summary>Lets devices train, and awaits the updates of the next block at the MEC node that leads it.</summary>
-    /// <param name="leader">This node.</param>
+    /// <summary>Lets devices train and upload, and gathers the updates for the next block at its leader.</summary>
+    /// <param name="leader">The MEC node that proposes the next block.</param>
     protected virtual async Task<IReadOnlyList<LocalUpdate>> Collect(Episode episode, int leader)
     {
         episode.ComputeUpdates(Model, SelectDevices(episode));
-        var (collection, collected) = (episode.Collect(), new List<LocalUpdate>());
-        await World.ForEach(episode.MecNodesUp, async cell => collected.AddRange(
-            await Forward(episode, cell, Combine(cell, [.. await collection.At(cell)]), leader)));
+        var collection = episode.Collect();
+        var collected = new List<LocalUpdate>();
+        await World.ForEach(episode.MecNodesUp, async cell =>
+        {
+            var uploaded = await collection.At(cell);
+            collected.AddRange(await Forward(episode, cell, Combine(cell, [.. uploaded]), leader));
+        });
         return collected;
     }
 
-    /// <summary>The devices that are asked to train in an episode. Default all of the task.</summary>
+    /// <summary>Returns the devices that are asked to train in an episode; by default all of the task.</summary>
     protected virtual IReadOnlyList<int> SelectDevices(Episode episode) => World.DevicesOf(Task);
 
     /// <summary>
-    /// What a MEC node sends on of the updates of its devices. Default all of them; <see cref="ILearningTask.Mean"/> makes one of them.
+    /// Returns the updates that a MEC node forwards for its cell; by default all of them, unchanged. An override can
+    /// replace them by their <see cref="ILearningTask.Mean"/>.
     /// </summary>
     protected virtual ImmutableArray<LocalUpdate> Combine(int cell, ImmutableArray<LocalUpdate> updates) => updates;
 
-    /// <summary>The MEC nodes aggregate what was collected, and decide on a block of it.</summary>
-    /// <returns>False when they came to no decision: the model stays as it is.</returns>
+    /// <summary>Lets the MEC nodes aggregate the updates and agree on a block that records them.</summary>
+    /// <returns>False if they reached no decision; the model then stays unchanged.</returns>
     private async Task<bool> Record(Episode episode, IReadOnlyList<LocalUpdate> collected)
     {
+        // Only a device's own MEC node has seen its original update, so a corrupted copy enters the block unnoticed.
         var (next, used) = episode.Aggregate(Model, collected);
-
-        // What a malfunctioning node spoiled when it collected is in the block: nobody else has seen it.
         var payments = episode.Participation.Payments(episode.Work with { Used = used });
-        var size = World.Options.Chain.BlockHeaderBits + collected.Sum(episode.SizeOf) + payments.Sum(payment => payment.PayloadBits);
-        var decided = await _channel.Decide(episode, Model, next, new(
-            [.. _channel.Updates(collected, episode), .. payments], size, _channel.Relayed(collected)));
+        var payloadBits = collected.Sum(episode.SizeOf) + payments.Sum(payment => payment.PayloadBits);
+        var content = new ModelBlock(
+            Entries: [.. _channel.Updates(collected, episode), .. payments],
+            SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,
+            Relayed: _channel.Relayed(collected));
+        var decided = await _channel.Decide(episode, Model, next, content);
         if (decided is null)
         {
             return false;
@@ -100,14 +114,14 @@ public abstract class FlChainChannel : IScheme
         return true;
     }
 
-    /// <summary>Told at the end of an episode.</summary>
-    /// <param name="isRecorded">False when the MEC nodes came to no decision about its block.</param>
+    /// <summary>Notifies a variant that an episode has ended. Does nothing by default.</summary>
+    /// <param name="isRecorded">False if the MEC nodes reached no decision on the episode's block.</param>
     protected virtual void Ended(bool isRecorded)
     {
     }
 
-    /// <summary>A MEC node sends updates to the one that leads the next block.</summary>
-    /// <returns>What arrives.</returns>
+    /// <summary>Sends a MEC node's updates to the leader of the next block.</summary>
+    /// <returns>The updates as they arrive; a malfunctioning MEC node corrupts them.</returns>
     protected static async Task<ImmutableArray<LocalUpdate>> Forward(
         Episode episode, int cell, ImmutableArray<LocalUpdate> updates, int leader)
     {
@@ -116,7 +130,7 @@ public abstract class FlChainChannel : IScheme
         return episode.Forwarding[cell].Forward(updates);
     }
 
-    /// <summary>The new global model goes to every MEC node, which stores it.</summary>
+    /// <summary>Sends the new global model from the leader to every running MEC node, which stores it.</summary>
     private Task TransferToAllMecNodes(Episode episode, int leader) => World.ForEach(
         _mecNodes.Where(node => !World.Faults.IsDown(node, episode.Number, episode.StartedAt)),
         async node =>

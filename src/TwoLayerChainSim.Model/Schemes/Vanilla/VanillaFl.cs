@@ -3,13 +3,14 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.Vanilla;
 
 /// <summary>
-/// Vanilla federated learning (McMahan et al. 2017; the reference of Feng et al. 2022): a central server at one MEC node.
-/// Train, upload to the own base station, forward to the server, FedAvg, download. No ledger.
+/// Vanilla federated learning (McMahan et al. 2017), the baseline of Feng et al. 2022. It has a central server at one
+/// MEC node and no ledger. Devices train and upload to their base station, MEC nodes forward the updates to the server,
+/// the server aggregates them, and devices download the new model.
 /// </summary>
 /// <param name="task">The task; its first MEC node hosts the server.</param>
 public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : IScheme
 {
-    /// <summary>The upper reference.</summary>
+    /// <summary>The catalogue entry of the ideal baseline, which runs without attacks and malfunctions.</summary>
     public static SchemeEntry Ideal { get; } = new(
         "vanilla-ideal", "Vanilla FL, no malicious device and no malfunction: the upper reference",
         "Feng 2022, Fig. 5a; McMahan 2017", Create)
@@ -18,9 +19,10 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         IgnoresAttacks = true,
     };
 
-    /// <summary>The same scheme in the world of the others.</summary>
+    /// <summary>The catalogue entry of the baseline that faces the same attacks as the other schemes.</summary>
     public static SchemeEntry Plain { get; } = new(
-        "vanilla-plain", "Vanilla FL with a central server under the same attacks as the others", "McMahan 2017", Create)
+        "vanilla-plain", "Vanilla FL with a central server under the same attacks as the others", "McMahan 2017",
+        Create)
     {
         Style = new("Vanilla (plain)", PlotStyle.Black, "1.5 1.5", Marker.Square, IsOpen: true),
     };
@@ -37,26 +39,32 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     public async Task Run(Episode episode)
     {
         episode.ComputeUpdates(Model, world.DevicesOf(task));
-        var received = await episode.Collect(server: _server).At(_server);
+        var collection = episode.Collect(server: _server);
+        var received = await collection.At(_server);
 
-        // A malfunctioning MEC node without the server only forwards; the server spoils what it aggregates.
-        var (before, (next, used)) = (Model, episode.Aggregate(Model, received));
-        Model = episode.Forwarding[_server].Publish(before, next);
+        // If the server's MEC node malfunctions, it publishes a corrupt model instead of the aggregate.
+        var previousModel = Model;
+        var aggregate = episode.Aggregate(Model, received);
+        Model = episode.Forwarding[_server].Publish(previousModel, aggregate.Model);
         episode.Clock.Finish(Stage.GlobalChain);
+
         episode.Handovers.Rejoin();
-        await world.ForEach(task.Cells, async cell =>
+        await world.ForEach(task.Cells, cell => DistributeModel(episode, cell, previousModel));
+        episode.Aggregated(aggregate.Used);
+    }
+
+    /// <summary>Sends the new model from the server to a cell's MEC node, and from there to its devices.</summary>
+    private async Task DistributeModel(Episode episode, int cell, GlobalModel previousModel)
+    {
+        await episode.SendBetweenMecNodes(_server, cell, episode.ModelBits);
+        var devices = episode.DevicesIn(cell);
+        await episode.Distribute(cell, devices, episode.ModelBits);
+        episode.Clock.Finish(Stage.Download);
+        if (cell != _server && episode.Forwarding[cell].Malfunctions)
         {
-            await episode.SendBetweenMecNodes(_server, cell, episode.ModelBits);
-            var devices = episode.DevicesIn(cell);
-            await episode.Distribute(cell, devices, episode.ModelBits);
-            episode.Clock.Finish(Stage.Download);
-            if (cell != _server && episode.Forwarding[cell].Malfunctions)
-            {
-                // There is no chain against which they could check what they get.
-                episode.SetHeldModel(devices, episode.Forwarding[cell].Publish(before, Model));
-            }
-        });
-        episode.Aggregated(used);
+            // Without a ledger the devices cannot detect that their MEC node corrupted the model.
+            episode.SetHeldModel(devices, episode.Forwarding[cell].Publish(previousModel, Model));
+        }
     }
 
     private static IEnumerable<VanillaFl> Create(SchemeContext context) =>

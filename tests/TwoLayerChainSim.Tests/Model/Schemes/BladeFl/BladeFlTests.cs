@@ -14,7 +14,10 @@ public class BladeFlTests
     public void One_client_alone_trains_then_mines_for_the_time_that_its_draw_says()
     {
         string[] alone =
-            ["network.mec-nodes=1", "network.devices-per-mec=1", "episodes=1", "blade-fl.block-time=5 s", .. SchemeRuns.Constant];
+            [
+                "network.mec-nodes=1", "network.devices-per-mec=1", "episodes=1", "blade-fl.block-time=5 s",
+                .. SchemeRuns.Constant,
+            ];
         var run = SchemeRuns.Run("blade-fl", alone);
         var race = 5 * run.Run.World.Streams.Stream("mining-client", 0, 1).NextExponential();
 
@@ -30,8 +33,8 @@ public class BladeFlTests
     {
         var run = SchemeRuns.Create("blade-fl", "network.devices-per-mec=9");
         var graph = new PeerGraph(run.World, episode: 1, [.. Enumerable.Range(0, 27)], peers);
-        Assert.Equal(Enumerable.Range(0, 27), graph.TimesFrom(5, 1000).Keys.Order());
-        Assert.All(Enumerable.Range(0, 27), client => Assert.InRange(graph.PeersOf(client).Count, 2, peers));
+        Assert.Equal(Enumerable.Range(0, 27), graph.SampleBlockDelays(5, 1000).Keys.Order());
+        Assert.All(Enumerable.Range(0, 27), client => Assert.InRange(graph.GetPeers(client).Count, 2, peers));
     }
 
     [Fact]
@@ -55,7 +58,9 @@ public class BladeFlTests
         var paid = run.Reports.Sum(report => report.Incentive.Payment.InTokens);
         Assert.Equal(100_000 - paid, books.Balances[new(AccountOwner.Contract, 0)].InTokens, 1e-6);
         Assert.InRange(paid, 2 * (3 + (5 * 2)), 2 * (3 + (5 * 6)));
-        Assert.Equal(7, books.Balances.Count(account => account.Key.Owner == AccountOwner.Device && account.Value.InTokens == 10));
+        Assert.Equal(
+            7,
+            books.Balances.Count(account => account.Key.Owner == AccountOwner.Device && account.Value.InTokens == 10));
     }
 
     [Fact]
@@ -98,7 +103,8 @@ public class BladeFlTests
             row.Number("Kmax"), ResourceSplit.MostRounds(200, 2, row.Number("theta"), (int)row.Number("tau"))));
         Assert.All(reference.At("kstar").EnumerateArray(), row => Assert.Equal(
             row.Number("K_closed"),
-            ResourceSplit.BestRounds(row.Number("t_sum"), row.Number("alpha"), row.Number("beta"), row.Number("etaphi_over_c")), 1e-12));
+            ResourceSplit.BestRounds(
+                row.Number("t_sum"), row.Number("alpha"), row.Number("beta"), row.Number("etaphi_over_c")), 1e-12));
     }
 
     private static ITokenBooks Books(FinishedRun run) => ((BladeFlScheme)run.Run.Tasks[0].Scheme).Books;

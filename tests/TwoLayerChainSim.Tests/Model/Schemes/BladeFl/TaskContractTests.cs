@@ -12,9 +12,10 @@ public class TaskContractTests
     public void What_the_contract_takes_and_pays_adds_up(double deposit)
     {
         var run = SchemeRuns.Create("blade-fl");
-        var options = new BladeFlOptions { Clients = 5, Stake = 10, Deposit = deposit, BlockReward = 3, SampleCost = 0.01 };
+        var options =
+            new BladeFlOptions { Clients = 5, Stake = 10, Deposit = deposit, BlockReward = 3, SampleCost = 0.01 };
         var contract = new TaskContract(run.World, run.Tasks[0].Task, options);
-        var clients = contract.Choose(Enumerable.Range(0, 12));
+        var clients = contract.SelectClients(Enumerable.Range(0, 12));
         Assert.Equal(5, clients.Length);
         Assert.Equal(deposit + 50, contract.Deposit.InTokens);
 
@@ -29,7 +30,7 @@ public class TaskContractTests
         Assert.Equal(0, Balance(caught));
         Assert.Equal(10 + payments[1].Amount.InTokens, Balance(honest[1]), 1e-9);
         Assert.All(Enumerable.Range(0, 12).Except(clients), device => Assert.Equal(10, Balance(device)));
-        Assert.DoesNotContain(caught, contract.Choose(Enumerable.Range(0, 12)));
+        Assert.DoesNotContain(caught, contract.SelectClients(Enumerable.Range(0, 12)));
 
         double Balance(int device) => contract.Books.Balances[new Account(AccountOwner.Device, device)].InTokens;
     }

@@ -23,21 +23,24 @@ public class SubmissionValidatorTests
     {
         var run = SchemeRuns.Create("vanilla-plain", SchemeRuns.Training, "learning.samples-per-device=20");
         var learning = run.Tasks[0].Task.Learning;
-        var updates = learning.Train(learning.InitialModel, [.. Registered.Select(device => new Trainee(device))], episode: 1);
+        var updates =
+            learning.Train(learning.InitialModel, [.. Registered.Select(device => new Trainee(device))], episode: 1);
         Prop.ForAll(Arb.From(Gen.Elements(true, false).ArrayOf(Servers)), isForged =>
         {
-            var intake = Intake();
+            var validator = Intake();
             foreach (var update in updates)
             {
                 // A forger does not have the key of the server in whose name it writes.
                 var signer = isForged[update.Device] ? Servers + 1 : update.Device;
-                intake.Take(SignedUpdate.Sign(Keys, Task, Round, signer, update) with { Sender = update.Device });
+                validator.Take(SignedUpdate.Sign(Keys, Task, Round, signer, update) with { Sender = update.Device });
             }
 
-            var aggregate = learning.Aggregate(learning.InitialModel, [.. intake.Valid.Select(valid => valid.Update)]);
-            var expected = learning.Aggregate(learning.InitialModel, [.. updates.Where(update => !isForged[update.Device])]);
+            var aggregate =
+                learning.Aggregate(learning.InitialModel, [.. validator.Valid.Select(valid => valid.Update)]);
+            var expected =
+                learning.Aggregate(learning.InitialModel, [.. updates.Where(update => !isForged[update.Device])]);
             return aggregate.Model.Digest == expected.Model.Digest
-                && intake.Count(SubmissionVerdict.BadSignature) == isForged.Count(forged => forged);
+                && validator.Count(SubmissionVerdict.BadSignature) == isForged.Count(forged => forged);
         }).QuickCheckThrowOnFailure();
     }
 
@@ -49,7 +52,8 @@ public class SubmissionValidatorTests
         Assert.Equal(SubmissionVerdict.BadSignature, Intake().Take(signed with { Round = Round - 1 }));
         Assert.Equal(SubmissionVerdict.BadSignature, Intake().Take(signed with { Task = Task + 1 }));
         Assert.Equal(SubmissionVerdict.BadSignature, Intake().Take(signed with { Sender = 1 }));
-        Assert.Equal(SubmissionVerdict.BadSignature, Intake().Take(signed with { Update = Update(sender: 0, variant: 1) }));
+        Assert.Equal(
+            SubmissionVerdict.BadSignature, Intake().Take(signed with { Update = Update(sender: 0, variant: 1) }));
     }
 
     [Fact]
@@ -62,18 +66,20 @@ public class SubmissionValidatorTests
     [Fact]
     public void Of_two_updates_of_a_sender_in_a_round_the_first_counts()
     {
-        var intake = Intake();
-        Assert.Equal(SubmissionVerdict.Valid, intake.Take(Signed(2)));
-        Assert.Equal(SubmissionVerdict.Duplicate, intake.Take(SignedUpdate.Sign(Keys, Task, Round, 2, Update(2, variant: 1))));
-        Assert.Equal(Update(2).Digest, Assert.Single(intake.Valid).Update.Digest);
+        var validator = Intake();
+        Assert.Equal(SubmissionVerdict.Valid, validator.Take(Signed(2)));
+        Assert.Equal(
+            SubmissionVerdict.Duplicate,
+            validator.Take(SignedUpdate.Sign(Keys, Task, Round, 2, Update(2, variant: 1))));
+        Assert.Equal(Update(2).Digest, Assert.Single(validator.Valid).Update.Digest);
     }
 
     [Fact]
     public void A_forgery_does_not_use_up_the_place_of_the_server_in_whose_name_it_comes()
     {
-        var intake = Intake();
-        Assert.Equal(SubmissionVerdict.BadSignature, intake.Take(Signed(2) with { Signature = default }));
-        Assert.Equal(SubmissionVerdict.Valid, intake.Take(Signed(2)));
+        var validator = Intake();
+        Assert.Equal(SubmissionVerdict.BadSignature, validator.Take(Signed(2) with { Signature = default }));
+        Assert.Equal(SubmissionVerdict.Valid, validator.Take(Signed(2)));
     }
 
     [Fact]
@@ -83,61 +89,62 @@ public class SubmissionValidatorTests
     [Fact]
     public void A_desk_that_is_closed_takes_nothing()
     {
-        var intake = Intake();
-        intake.Close();
-        Assert.Equal(SubmissionVerdict.Late, intake.Take(Signed(0)));
-        Assert.Empty(intake.Valid);
+        var validator = Intake();
+        validator.Close();
+        Assert.Equal(SubmissionVerdict.Late, validator.Take(Signed(0)));
+        Assert.Empty(validator.Valid);
     }
 
     [Fact]
     public void Invalid_submissions_are_verified_like_valid_ones()
     {
         // Two servers, three forgeries before them and one second each: the leader is through after 5 s.
-        var (simulator, intake) = (new Simulator(), Intake());
-        var desk = new LeaderInbox(simulator, intake, SimDuration.FromSeconds(1), awaited: 2);
+        var (simulator, validator) = (new Simulator(), Intake());
+        var inbox = new LeaderInbox(simulator, validator, SimDuration.FromSeconds(1), awaited: 2);
         var closedAt = SimTime.Zero;
         simulator.Spawn(async () =>
         {
-            desk.Open(SimDuration.FromSeconds(60));
+            inbox.Open(SimDuration.FromSeconds(60));
             for (var i = 0; i < 3; i++)
             {
-                _ = simulator.Spawn(() => desk.Verify(Signed(0) with { Signature = default }));
+                _ = simulator.Spawn(() => inbox.Verify(Signed(0) with { Signature = default }));
             }
 
-            _ = simulator.Spawn(() => desk.Receive(Signed(0)));
-            _ = simulator.Spawn(() => desk.Receive(Signed(1)));
-            await desk.Closed;
+            _ = simulator.Spawn(() => inbox.Receive(Signed(0)));
+            _ = simulator.Spawn(() => inbox.Receive(Signed(1)));
+            await inbox.Closed;
             closedAt = simulator.Now;
         });
         simulator.Run();
         Assert.Equal(5, closedAt.TotalSeconds);
-        Assert.Equal(SimDuration.FromSeconds(5), desk.VerificationTime);
-        Assert.Equal((2, 3), (intake.Valid.Length, intake.Count(SubmissionVerdict.BadSignature)));
+        Assert.Equal(SimDuration.FromSeconds(5), inbox.VerificationTime);
+        Assert.Equal((2, 3), (validator.Valid.Length, validator.Count(SubmissionVerdict.BadSignature)));
     }
 
     [Fact]
     public void At_the_deadline_the_leader_goes_on_without_those_who_are_missing()
     {
-        var (simulator, intake) = (new Simulator(), Intake());
-        var desk = new LeaderInbox(simulator, intake, SimDuration.Zero, awaited: 3);
+        var (simulator, validator) = (new Simulator(), Intake());
+        var inbox = new LeaderInbox(simulator, validator, SimDuration.Zero, awaited: 3);
         var (closedAt, missing) = (SimTime.Zero, 0);
         simulator.Spawn(async () =>
         {
-            desk.Open(SimDuration.FromSeconds(10));
-            _ = simulator.Spawn(() => desk.Receive(Signed(0)));
-            desk.Heard();
-            await desk.Closed;
-            (closedAt, missing) = (simulator.Now, desk.Missing);
-            await desk.Receive(Signed(1));
+            inbox.Open(SimDuration.FromSeconds(10));
+            _ = simulator.Spawn(() => inbox.Receive(Signed(0)));
+            inbox.CountResponse();
+            await inbox.Closed;
+            (closedAt, missing) = (simulator.Now, inbox.Missing);
+            await inbox.Receive(Signed(1));
         });
         simulator.Run();
         Assert.Equal((10, 1), (closedAt.TotalSeconds, missing));
-        Assert.Equal((1, 1), (intake.Valid.Length, intake.Count(SubmissionVerdict.Late)));
+        Assert.Equal((1, 1), (validator.Valid.Length, validator.Count(SubmissionVerdict.Late)));
     }
 
     private static SubmissionValidator Intake() => new(Keys, Task, Round, Registered);
 
-    private static LocalUpdate Update(int sender, int variant = 0) => LocalUpdate.StandIn(sender, samples: 5, Round, variant);
+    private static LocalUpdate Update(int sender, int variant = 0) =>
+        LocalUpdate.StandIn(sender, samples: 5, Round, variant);
 
     private static SignedUpdate Signed(int sender) => SignedUpdate.Sign(Keys, Task, Round, sender, Update(sender));
 }
