@@ -4,35 +4,44 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// A replica that proposes one block and accepts no other content: it computed the entries itself, but the time stamp is the
-/// leader's.
+/// The application of a replica that has computed the next block itself. It proposes that block, and accepts a leader's
+/// proposal only if it is the same block apart from the time stamp.
 /// </summary>
-/// <param name="own">The proposal that this replica computed itself.</param>
-/// <param name="received">Called when it has the proposal of the leader. Default nothing.</param>
-internal sealed class AgreedProposal(Proposal own, Action? received = null) : IReplicaApplication
+/// <param name="own">The proposal that this replica computed.</param>
+/// <param name="onReceived">Called whenever the replica validates a leader's proposal; may be null.</param>
+internal sealed class AgreedProposal(Proposal own, Action? onReceived = null) : IReplicaApplication
 {
     public Proposal Propose(int height) => own;
 
     public bool IsValid(int height, Proposal proposal)
     {
-        received?.Invoke();
-        return proposal.Value == own.Value
-            || (proposal.Content is Block block && own.Content is Block ownBlock
-                && block.Header.ComputeDigest() == proposal.Value
-                && block.Header with { Time = ownBlock.Header.Time } == ownBlock.Header);
+        onReceived?.Invoke();
+        if (proposal.Value == own.Value)
+        {
+            return true;
+        }
+
+        // The digests differ. Accept the block if its digest is genuine and only its time stamp differs from ours.
+        return proposal.Content is Block block && own.Content is Block ownBlock
+            && block.Header.ComputeDigest() == proposal.Value
+            && block.Header with { Time = ownBlock.Header.Time } == ownBlock.Header;
     }
 }
 
-/// <summary>Blocks as proposals.</summary>
+/// <summary>Conversions from ledger blocks to the proposals on which consensus protocols decide.</summary>
 internal static class BlockProposals
 {
     private const long VariantNanoseconds = 1;
 
-    /// <summary>The proposal of a block.</summary>
-    /// <param name="sizeBits">Its size in bit.</param>
-    public static Proposal ToProposal(this Block block, long sizeBits) => new(block.Header.ComputeDigest(), sizeBits, block);
+    /// <summary>Wraps a block as a proposal whose value is the digest of its header.</summary>
+    /// <param name="sizeBits">The size of the proposal on the network.</param>
+    public static Proposal ToProposal(this Block block, long sizeBits) =>
+        new(block.Header.ComputeDigest(), sizeBits, block);
 
-    /// <summary>The same block with a later time stamp: another digest, and just as valid.</summary>
+    /// <summary>
+    /// Returns the block with a later time stamp. It is equally valid but has another digest, so a Byzantine leader can
+    /// use it to equivocate.
+    /// </summary>
     public static Proposal Variant(Proposal proposal)
     {
         if (proposal.Content is not Block block)

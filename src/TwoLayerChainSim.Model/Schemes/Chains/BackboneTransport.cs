@@ -3,13 +3,15 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Messages of a committee over the backbone.</summary>
-/// <param name="nodes">Nodes of the backbone by replica index.</param>
+/// <summary>
+/// A transport that carries a committee's consensus messages over the backbone, one copy per receiver.
+/// </summary>
+/// <param name="nodes">The backbone node of each replica, by replica index.</param>
 public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nodes) : ICommitteeTransport
 {
     /// <summary>
-    /// Whether copies go to the next member first, and so on around the committee: the one who proposes the next block can begin.
-    /// Default false.
+    /// True if a broadcast goes first to the member after the sender and then on around the committee, so that the next
+    /// leader gets the block early. Default false.
     /// </summary>
     public bool IsNextFirst { get; init; }
 
@@ -17,18 +19,25 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
     public virtual void Transmit(in Consensus.Committees.Transmission transmission)
     {
         var count = transmission.Receivers.Length;
-        for (var (k, i) = (0, FirstPlace(transmission)); k < count; k++, i = (i + 1) % count)
+        var first = FirstPlace(transmission);
+        for (var sent = 0; sent < count; sent++)
         {
+            var i = (first + sent) % count;
             var arrival = transmission.ArrivalAt(i);
             Send(transmission.From, transmission.Receivers[i], transmission.SizeBits, arrival.Sink, arrival.Token);
         }
     }
 
-    /// <summary>Place of the receiver that gets its copy first; the others follow in order, around the committee.</summary>
+    /// <summary>Returns the index, in the transmission's list of receivers, of the one that is served first.</summary>
     protected int FirstPlace(in Consensus.Committees.Transmission transmission)
     {
+        if (!IsNextFirst)
+        {
+            return 0;
+        }
+
         var first = 0;
-        while (IsNextFirst && first < transmission.Receivers.Length && transmission.Receivers[first] < transmission.From)
+        while (first < transmission.Receivers.Length && transmission.Receivers[first] < transmission.From)
         {
             first++;
         }
@@ -36,7 +45,9 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
         return first < transmission.Receivers.Length ? first : 0;
     }
 
-    /// <summary>Sends something from one member to another, by their indices; see <see cref="BackboneNetwork.Send"/>.</summary>
+    /// <summary>
+    /// Sends data between two members, given by replica index; see <see cref="BackboneNetwork.Send"/>.
+    /// </summary>
     protected void Send(int from, int to, long sizeBits, IEventHandler done, long token) =>
         backbone.Send(nodes[from], nodes[to], sizeBits, done, token);
 }

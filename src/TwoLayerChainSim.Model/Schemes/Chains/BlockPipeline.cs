@@ -2,34 +2,48 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Feeds the blocks of a chain to a chained protocol. A block that cannot join the current run waits for its end.</summary>
-/// <param name="proposeNext">Hands over the next block before it first awaits, if one is due.</param>
-/// <param name="skipTurn">Called when a leader proposes an empty block.</param>
+/// <summary>
+/// The feeder of a chained (pipelined) consensus protocol such as chained HotStuff, which decides many blocks in one
+/// long run. A block joins the current run if it can; otherwise it waits for that run to end.
+/// </summary>
+/// <param name="proposeNext">
+/// Asks the chain for its next block. If one is due, the chain calls <see cref="Decide"/> synchronously.
+/// </param>
+/// <param name="skipTurn">Called when a leader has no block and proposes an empty one.</param>
 internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext, Action skipTurn)
 {
     private ChainedRun? _run;
+
+    /// <summary>True from a leader's request for a block until the chain supplies one or declines.</summary>
     private bool _isLeaderAsking;
+
+    /// <summary>True while a block waits for the current run to end, or is being decided alone.</summary>
     private bool _isReserved;
 
-    /// <summary>Whether a leader can propose now.</summary>
-    public bool TakesBlock => !_isReserved && (_isLeaderAsking || _run is not { Ended.IsCompleted: false });
+    /// <summary>
+    /// True if <see cref="Decide"/> may be called now: a leader asks for a block, or no run is active.
+    /// </summary>
+    public bool TakesBlock => !_isReserved && (_isLeaderAsking || ActiveRun is null);
 
-    /// <summary>Decides on a block in a run of its own.</summary>
-    public static async Task<BlockOutcome> DecideAlone(Simulator simulator, CommitteeOptions options, CommitteeWiring wiring)
+    private ChainedRun? ActiveRun => _run is { Ended.IsCompleted: false } ? _run : null;
+
+    /// <summary>Decides on a single block in a consensus run of its own.</summary>
+    public static async Task<BlockOutcome> DecideAlone(
+        Simulator simulator, CommitteeOptions options, CommitteeWiring wiring)
     {
         var run = CommitteeRun.Start(simulator, options, wiring);
         await run.Finished;
-        return new(run, 0, run.Outcome);
+        return new BlockOutcome(run, Height: 0, run.Outcome);
     }
 
-    /// <summary>Decides on a block, when the pipeline <see cref="TakesBlock"/>.</summary>
-    /// <param name="isAttacked">Whether Byzantine members lie about this block; it then gets a run of its own.</param>
+    /// <summary>Decides on a block. Call it only while <see cref="TakesBlock"/> is true.</summary>
+    /// <param name="isAttacked">True if Byzantine members attack this block; it then gets a run of its own.</param>
     public async Task<BlockOutcome> Decide(CommitteeOptions options, CommitteeWiring wiring, bool isAttacked)
     {
         _isLeaderAsking = false;
-        if (_run is { Ended.IsCompleted: false } current)
+        if (ActiveRun is { } current)
         {
-            if (!isAttacked && current.Suits(options, wiring))
+            if (!isAttacked && current.CanJoin(options, wiring))
             {
                 return await current.Decide(wiring.Members);
             }
@@ -46,7 +60,9 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
             return outcome;
         }
 
-        var run = _run = new(simulator, options, wiring, AskForBlock);
+        // Start a new run. When it ends, the chain may propose the blocks that have queued up meanwhile.
+        var run = new ChainedRun(simulator, options, wiring, AskForBlock);
+        _run = run;
         _ = simulator.Spawn(async () =>
         {
             await run.Ended;
@@ -55,11 +71,14 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
         return await run.Decide(wiring.Members);
     }
 
+    /// <summary>Handles a leader's request for the next block.</summary>
     private void AskForBlock()
     {
         _isLeaderAsking = true;
         var deciding = proposeNext();
         simulator.Spawn(() => deciding);
+
+        // Decide clears the flag, so it is still set only if the chain had no block.
         if (_isLeaderAsking)
         {
             _isLeaderAsking = false;

@@ -2,58 +2,70 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>
-/// The blocks on which a chain decides at the same time. Each names the one before it, decided or not; they are appended in this
-/// order. A block whose predecessor was lost, or was decided otherwise than proposed, has to be proposed again.
-/// </summary>
-/// <param name="window">Blocks at most, positive.</param>
-/// <param name="full">Blocks with which the chain is fully busy; fewer than the window where its protocol sets the pace.</param>
+/// <summary>The window of blocks that a chain has proposed but not yet appended, and the chain's busy time.</summary>
+/// <remarks>
+/// Each block names its predecessor, decided or not, and blocks are appended in that order. A block is orphaned, and
+/// must be proposed again, if its predecessor is lost or is decided with other content than proposed.
+/// </remarks>
+/// <param name="window">The maximum number of blocks in flight, positive.</param>
+/// <param name="full">
+/// The number of blocks in flight at which the chain is fully busy. It is less than the window if the protocol's own
+/// pipeline is shorter.
+/// </param>
 internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
 {
     private readonly List<BlockInFlight> _blocks = [];
-    private SimDuration _work;
-    private SimTime _since;
-    private Completion? _last;
+    private SimDuration _blockTimeAtLastChange;
+    private SimTime _lastChange;
+    private Completion? _lastBlockEnded;
 
     public int Count => _blocks.Count;
 
+    /// <summary>The number of blocks in flight at which the chain is fully busy.</summary>
     public int Full => full;
 
     public bool HasRoom => _blocks.Count < window;
 
-    /// <summary>How long the window was full until now; a half-full one counts for half the time.</summary>
-    public SimDuration BusyTime => new(Work.Nanoseconds / full);
+    /// <summary>The chain's busy time so far. Time at half of <see cref="Full"/> counts half.</summary>
+    public SimDuration BusyTime => new(BlockTime.Nanoseconds / full);
 
-    private SimDuration Work => _work + ((simulator.Now - _since) * Math.Min(full, _blocks.Count));
+    /// <summary>The integral over time of the number of blocks in flight, capped at <see cref="Full"/>.</summary>
+    private SimDuration BlockTime =>
+        _blockTimeAtLastChange + ((simulator.Now - _lastChange) * Math.Min(full, _blocks.Count));
 
-    /// <summary>The block that the next one names; null: the last one of the chain.</summary>
-    private BlockInFlight? Tip => _blocks.FindLast(block => !block.IsInVain);
+    /// <summary>The parent for the next block; null if that is the last appended block.</summary>
+    private BlockInFlight? Tip => _blocks.FindLast(block => !block.IsOrphaned);
 
-    /// <summary>A place for the next block.</summary>
+    /// <summary>Adds a block to the window.</summary>
     public BlockInFlight Begin()
     {
-        var place = new BlockInFlight(Tip, _last is { IsCompleted: false } ? _last : null, new(simulator));
-        _last = place.Ended;
+        var previousEnded = _lastBlockEnded is { IsCompleted: false } ? _lastBlockEnded : null;
+        var inFlight = new BlockInFlight(Tip, previousEnded, ended: new Completion(simulator));
+        _lastBlockEnded = inFlight.Ended;
         CountTime();
-        _blocks.Add(place);
-        return place;
+        _blocks.Add(inFlight);
+        return inFlight;
     }
 
-    /// <summary>The block is on the chain, or will never be.</summary>
-    public void End(BlockInFlight place)
+    /// <summary>Removes a block that has been appended or lost.</summary>
+    public void End(BlockInFlight inFlight)
     {
         CountTime();
-        _blocks.Remove(place);
+        _blocks.Remove(inFlight);
     }
 
-    private void CountTime() => (_work, _since) = (Work, simulator.Now);
+    private void CountTime()
+    {
+        _blockTimeAtLastChange = BlockTime;
+        _lastChange = simulator.Now;
+    }
 }
 
-/// <summary>A block on which a chain decides, and the one that it names.</summary>
-/// <param name="parent">The undecided block that it follows; null when it follows the last one of the chain.</param>
-/// <param name="before">Completes when the block before it has ended; null when it has.</param>
-/// <param name="ended">Completes when this one is appended, or lost.</param>
-internal sealed class BlockInFlight(BlockInFlight? parent, Completion? before, Completion ended)
+/// <summary>A block that has been proposed but not yet appended or lost.</summary>
+/// <param name="parent">The in-flight block that it names; null if it names the last appended block.</param>
+/// <param name="previousEnded">The end signal of the block proposed before it; null if that has already ended.</param>
+/// <param name="ended">The signal that this block has been appended or lost.</param>
+internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousEnded, Completion ended)
 {
     private BlockInFlight? _parent = parent;
     private bool _isLost;
@@ -63,29 +75,30 @@ internal sealed class BlockInFlight(BlockInFlight? parent, Completion? before, C
     /// <summary>The block as a correct leader proposes it.</summary>
     public Block? Proposed { get; set; }
 
-    /// <summary>The block that it names; null: the last one of the chain.</summary>
+    /// <summary>The parent block as proposed; null if the parent is the last appended block.</summary>
     public Block? Parent => _parent?.Proposed;
 
-    /// <summary>True when a block before it was lost or decided otherwise: this one names what does not exist.</summary>
-    public bool IsInVain => _isLost || _parent is { IsInVain: true };
+    /// <summary>True if this block or an ancestor was lost, or was decided with other content than proposed.</summary>
+    public bool IsOrphaned => _isLost || _parent is { IsOrphaned: true };
 
-    /// <summary>Completes in the order of the chain.</summary>
-    /// <returns>False when the block can't be appended, since it names another one than came before it.</returns>
-    public async Task<bool> IsDue()
+    /// <summary>Waits until all earlier blocks have ended, so that blocks are appended in order.</summary>
+    /// <returns>False if this block is orphaned and cannot be appended.</returns>
+    public async Task<bool> WaitForTurn()
     {
-        if (before is not null)
+        if (previousEnded is not null)
         {
-            await before;
+            await previousEnded;
         }
 
-        return !IsInVain;
+        return !IsOrphaned;
     }
 
-    /// <summary>Says what came of it.</summary>
-    /// <param name="block">The block that was appended; null for none.</param>
+    /// <summary>Records the result and releases the next block.</summary>
+    /// <param name="block">The block that was appended, or null if none was.</param>
     public void End(Block? block)
     {
-        (_isLost, _parent) = (block is null || block.Header != Proposed!.Header, null);
+        _isLost = block is null || block.Header != Proposed!.Header;
+        _parent = null;
         ended.Complete();
     }
 }

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A ledger and who certifies its blocks.</summary>
-/// <param name="Committees">The committee of each block by height; null where a block carries no certificate.</param>
-/// <param name="Audit">What was seen while it grew.</param>
+/// <summary>A blockchain together with the data needed to verify it at the end of a run.</summary>
+/// <param name="Committees">The committee that certified each block, by height; null for a mined block.</param>
+/// <param name="Audit">The safety violations and stalls observed while the chain grew.</param>
 public sealed record CertifiedChain(Blockchain Chain, IReadOnlyList<Committee?> Committees, LedgerAudit Audit);

@@ -1,46 +1,49 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A decision about the next block of a chain: who takes part, how, and what each of them wants.</summary>
+/// <summary>
+/// The input for one consensus decision on a chain's next block: the committee, its protocol and its links.
+/// </summary>
 internal sealed record Ballot
 {
-    /// <summary>The layer of the chain; a single chain counts as global.</summary>
+    /// <summary>The layer of the chain, by which faults are targeted. A scheme's only chain counts as global.</summary>
     public required ChainLayers Layer { get; init; }
 
-    /// <summary>Its place among blocks that are decided at the same time; null where one is decided after the other.</summary>
+    /// <summary>The block's entry in a window of concurrent blocks; null if blocks are decided one at a time.</summary>
     public BlockInFlight? Place { get; init; }
 
-    /// <summary>Decides on it together with other blocks; null where it has a run of the committee to itself.</summary>
+    /// <summary>The pipeline of a chained protocol; null if the block gets a consensus run of its own.</summary>
     public BlockPipeline? Pipeline { get; init; }
 
-    /// <summary>Finds what is wrong with the decided block that its own entries do not show; null for nothing.</summary>
+    /// <summary>An additional audit of the decided block, which returns a problem or null. Optional.</summary>
     public Func<Block, string?>? FurtherCheck { get; init; }
 
     /// <summary>Protocol, timers and limits.</summary>
     public required CommitteeOptions Options { get; init; }
 
-    /// <summary>The committee in order.</summary>
+    /// <summary>The members in replica order, each with the block that it would propose.</summary>
     public required IEnumerable<CommitteeMember> Members { get; init; }
 
-    /// <summary>Carries its messages.</summary>
+    /// <summary>The transport of the consensus messages.</summary>
     public required ICommitteeTransport Transport { get; init; }
 
-    /// <summary>Carries them where no member and no link is at fault; null for the same.</summary>
+    /// <summary>A transport that is faster to simulate, used if no member or link has a fault. Optional.</summary>
     public ICommitteeTransport? PlainLinks { get; init; }
 
-    /// <summary>Who asked for the block. Default nobody.</summary>
+    /// <summary>The client that requested the block and waits for replies. Optional.</summary>
     public ChainClient? Client { get; init; }
 
-    /// <summary>What a coalition wants instead, by its strength.</summary>
+    /// <summary>Builds the proposal of a malicious coalition for a given attack strength.</summary>
     public required Func<double, Proposal> Poisoned { get; init; }
 
-    /// <summary>What a member notes of the others in case they come to no decision. Default nothing.</summary>
+    /// <summary>One member's record of the votes, which names the culprits if the decision stalls. Optional.</summary>
     public VoteRecord? Votes { get; init; }
 
-    /// <summary>What was handed to the chain for this block.</summary>
+    /// <summary>The entries submitted for this block. The audit compares the decided block with them.</summary>
     public required ImmutableArray<RelayedEntry> Relayed { get; init; }
 
     /// <summary>The MEC nodes that store the block. Default none.</summary>
@@ -48,9 +51,12 @@ internal sealed record Ballot
 }
 
 /// <summary>
-/// One chain: decides on its blocks, books what that costs and what is lost, remembers who certified each block, and checks each
-/// as soon as it is there.
+/// A blockchain in the simulation. It runs the consensus on each block, counts the traffic, energy and losses,
+/// remembers the certifying committees, and audits each block as it is appended.
 /// </summary>
+/// <remarks>
+/// Ledgers identify MEC nodes and devices by one node number: the MEC nodes come first, then the devices.
+/// </remarks>
 internal class Chain(SimulatedWorld world, string name)
 {
     private readonly Blockchain _blocks = new(name);
@@ -63,65 +69,38 @@ internal class Chain(SimulatedWorld world, string name)
     /// <summary>The simulated world.</summary>
     protected SimulatedWorld World => world;
 
-    /// <summary>The next block, proposed now.</summary>
-    /// <param name="proposer">Ledger number of the proposing node.</param>
-    public Block Propose(int proposer, params ImmutableArray<Transaction>[] entries) => ProposeAfter(null, proposer, entries);
+    /// <summary>Builds a block on top of the last appended one, with the current time.</summary>
+    /// <param name="proposer">The node number of the proposer.</param>
+    public Block Propose(int proposer, params ImmutableArray<Transaction>[] entries) =>
+        ProposeAfter(null, proposer, entries);
 
-    /// <summary>The same after a block that may not be decided yet.</summary>
-    /// <param name="parent">That block; null: the last one of the chain.</param>
+    /// <summary>Builds a block on top of a parent that may still be undecided.</summary>
+    /// <param name="parent">The parent; null for the last appended block.</param>
     protected Block ProposeAfter(Block? parent, int proposer, params ImmutableArray<Transaction>[] entries) =>
-        Block.Propose(name, parent ?? _blocks.Head, proposer, world.Simulator.Now, Joined(entries));
+        Block.Propose(name, parent ?? _blocks.Head, proposer, world.Simulator.Now, Concatenate(entries));
 
-    /// <summary>Decides on the next block; completes when every awaited member has decided and the block is stored.</summary>
+    /// <summary>Runs the consensus on the next block, then stores and appends it.</summary>
     /// <returns>
-    /// The block with its certificate, or null when the committee came to no decision, or the block names another one than came
-    /// before it.
+    /// The block with its certificate. Null if the committee reached no decision, or if the block is orphaned because
+    /// its parent did not make it onto the chain.
     /// </returns>
     public async Task<Block?> Decide(Episode episode, Ballot ballot)
     {
-        var now = world.Simulator.Now;
-        ballot = world.Checkers.AreUsed ? WithChecks(ballot) : ballot;
-        var members = world.Options.Chain.WithStakes(ballot.Members);
-        var wiring = world.Faults.Apply(
-            new(members, ballot.Transport, world.Keys) { Observer = ballot.Votes },
-            new(name, ballot.Layer, episode.Number, episode.StartedAt, now, now + ballot.Options.LongestWait)
-            {
-                FirstLeader = ballot.Options.FirstLeader,
-                Misbehaves = node => Misbehaves(episode, node),
-                Variant = BlockProposals.Variant,
-                Poisoned = strength => new AgreedProposal(ballot.Poisoned(strength)),
-            });
-        var isFaultless = wiring.Rules.Count == 0 && wiring.Members.All(member => member.Fault is null && member.IsAwaited);
-        wiring = isFaultless ? wiring with { Transport = ballot.PlainLinks ?? ballot.Transport } : wiring;
-        var (run, height, outcome) = await (
-            ballot.Pipeline?.Decide(ballot.Options, wiring, wiring.Members.Where((one, i) => !one.IsCorrect && one != members[i]).Any())
-            ?? BlockPipeline.DecideAlone(world.Simulator, ballot.Options, wiring));
-        episode.Traffic.AddMessages(ballot.Layer, outcome.Messages);
-        var devices = wiring.Members.Count(member => member.Node >= world.Options.MecNodes) / (double)wiring.Members.Count;
-        var processing = outcome.Messages * world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
-        episode.Energy.Process(processing * devices * world.Options.Chain.DeviceProcessing, processing * (1 - devices));
-        if (ballot.Transport is BackboneTransport)
+        if (world.Checkers.AreUsed)
         {
-            // Other transports book the bits that they send.
-            episode.Traffic.BackboneBits += outcome.Bits;
+            ballot = AddEntryChecks(ballot);
         }
 
-        episode.Counts = episode.Counts with { ViewChanges = episode.Counts.ViewChanges + outcome.ViewChanges };
+        // Run the consensus with the scenario's faults.
+        var members = world.Options.Chain.WithStakes(ballot.Members);
+        var wiring = ApplyFaults(episode, ballot, members);
+        var (run, height, outcome) = await RunConsensus(ballot, wiring, members);
+        CountCosts(episode, ballot, wiring, outcome);
         if (outcome.Status != ConsensusStatus.Decided)
         {
-            if (ballot.Place is { } undecided && !await undecided.IsDue())
-            {
-                return null;
-            }
-
-            var isOutvoted = world.Options.Attacks.MaliciousVotes
-                && wiring.Members.Any(member => episode.Attacks.Strikes(member.Node - world.Options.MecNodes));
-
-            // A decision needs no more than half of the first timer.
-            ballot.Votes?.Close(
-                ConsensusCatalog.FindCommittee(ballot.Options.Protocol), run.Voters, ballot.Options.FirstLeader,
-                world.Simulator.Now - ballot.Options.BaseTimeout.Scale(0.5));
-            return Lose(episode, ballot.Relayed, outcome, isOutvoted);
+            // An orphaned block is proposed again, so it does not count as lost.
+            var isOrphaned = ballot.Place is { } undecided && !await undecided.WaitForTurn();
+            return isOrphaned ? null : RecordFailure(episode, ballot, wiring, run, outcome);
         }
 
         if (ballot.Layer == ChainLayers.Global)
@@ -132,41 +111,115 @@ internal class Chain(SimulatedWorld world, string name)
             };
         }
 
+        // Store the block, and append it after all earlier ones.
         await episode.Store(ballot.StoredAt);
-        if (ballot.Place is { } place && !await place.IsDue())
+        if (ballot.Place is { } decided && !await decided.WaitForTurn())
         {
             return null;
         }
 
         var block = (Block)outcome.Decisions[0].Proposal.Content!;
-        return Append(block with { Certificate = run.Certify(height) }, run.Committee, ballot.Relayed, ballot.FurtherCheck);
+        var certified = block with { Certificate = run.Certify(height) };
+        return Append(certified, run.Committee, ballot.Relayed, ballot.FurtherCheck);
     }
 
-    /// <summary>Each member checks the entries of the block once, and the timers leave time for that.</summary>
-    private Ballot WithChecks(Ballot ballot)
+    /// <summary>Makes each member check the block's entries once, and extends the timeouts for that.</summary>
+    private Ballot AddEntryChecks(Ballot ballot)
     {
         CommitteeMember[] members = [.. ballot.Members];
-        var entries = ((Block)members[0].Application.Propose(0).Content!).Transactions.Length;
-        var done = new SimTime?[members.Length];
-        var extra = members.Max(one => world.Checkers.Backlog(one.Node) + world.Checkers.TimeFor(entries * one.ProcessingFactor)) * 2;
+        var block = (Block)members[0].Application.Propose(height: 0).Content!;
+        double CountWork(CommitteeMember member) => block.Transactions.Length * member.ProcessingFactor;
+
+        var slowestCheck = members.Max(
+            member => world.Checkers.Backlog(member.Node) + world.Checkers.TimeFor(CountWork(member)));
+        var checkedAt = new SimTime?[members.Length];
         return ballot with
         {
-            Members = members.Select((one, i) => one with
+            Members = members.Select((member, i) => member with
             {
-                CheckedAt = _ => done[i] ??= world.Checkers.Check(one.Node, entries * one.ProcessingFactor),
+                CheckedAt = _ => checkedAt[i] ??= world.Checkers.Check(member.Node, CountWork(member)),
             }),
-            Options = world.Options.Chain.Extended(ballot.Options, extra),
+            Options = world.Options.Chain.Extended(ballot.Options, slowestCheck * 2),
         };
+    }
+
+    /// <summary>Returns the committee and its links with the faults that are active during this decision.</summary>
+    private CommitteeWiring ApplyFaults(Episode episode, Ballot ballot, ImmutableArray<CommitteeMember> members)
+    {
+        var now = world.Simulator.Now;
+        var scene = new CommitteeScene(
+            name, ballot.Layer, episode.Number, episode.StartedAt, now, LatestEnd: now + ballot.Options.LongestWait)
+        {
+            FirstLeader = ballot.Options.FirstLeader,
+            Misbehaves = node => Misbehaves(episode, node),
+            Variant = BlockProposals.Variant,
+            Poisoned = strength => new AgreedProposal(ballot.Poisoned(strength)),
+        };
+        var wiring = world.Faults.Apply(
+            new CommitteeWiring(members, ballot.Transport, world.Keys) { Observer = ballot.Votes }, scene);
+        var isFaultless = wiring.Rules.Count == 0
+            && wiring.Members.All(member => member.Fault is null && member.IsAwaited);
+        return isFaultless ? wiring with { Transport = ballot.PlainLinks ?? ballot.Transport } : wiring;
+    }
+
+    /// <param name="originalMembers">The members before faults were applied.</param>
+    private Task<BlockOutcome> RunConsensus(
+        Ballot ballot, CommitteeWiring wiring, ImmutableArray<CommitteeMember> originalMembers)
+    {
+        if (ballot.Pipeline is null)
+        {
+            return BlockPipeline.DecideAlone(world.Simulator, ballot.Options, wiring);
+        }
+
+        var isAttacked = wiring.Members.Where((member, i) => !member.IsCorrect && member != originalMembers[i]).Any();
+        return ballot.Pipeline.Decide(ballot.Options, wiring, isAttacked);
+    }
+
+    /// <summary>Adds a decision's messages, energy, traffic and view changes to the episode.</summary>
+    private void CountCosts(Episode episode, Ballot ballot, CommitteeWiring wiring, ConsensusOutcome outcome)
+    {
+        episode.Traffic.AddMessages(ballot.Layer, outcome.Messages);
+
+        // The processing time is divided between devices and MEC nodes by their shares of the committee.
+        var deviceCount = wiring.Members.Count(member => member.Node >= world.Options.MecNodes);
+        var deviceShare = deviceCount / (double)wiring.Members.Count;
+        var processingSeconds = outcome.Messages * world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
+        episode.Energy.Process(
+            deviceSeconds: processingSeconds * deviceShare * world.Options.Chain.DeviceProcessing,
+            mecSeconds: processingSeconds * (1 - deviceShare));
+        if (ballot.Transport is BackboneTransport)
+        {
+            // The other transports count their own traffic.
+            episode.Traffic.BackboneBits += outcome.Bits;
+        }
+
+        episode.Counts = episode.Counts with { ViewChanges = episode.Counts.ViewChanges + outcome.ViewChanges };
+    }
+
+    /// <summary>Records a failed decision and lets the vote record name the culprits. Always returns null.</summary>
+    private Block? RecordFailure(
+        Episode episode, Ballot ballot, CommitteeWiring wiring, CommitteeRun run, ConsensusOutcome outcome)
+    {
+        var hasMaliciousVoters = world.Options.Attacks.MaliciousVotes
+            && wiring.Members.Any(member => episode.Attacks.Strikes(member.Node - world.Options.MecNodes));
+
+        // A decision takes at most half the first timeout. Nobody is blamed for not voting on a later proposal.
+        ballot.Votes?.Close(
+            ConsensusCatalog.FindCommittee(ballot.Options.Protocol),
+            run.Voters,
+            ballot.Options.FirstLeader,
+            latestProposal: world.Simulator.Now - ballot.Options.BaseTimeout.Scale(0.5));
+        return Lose(episode, ballot.Relayed, outcome, isOutvoted: hasMaliciousVoters);
     }
 
     private bool Misbehaves(Episode episode, int node) => node < world.Options.MecNodes
         ? episode.Forwarding[node].Malfunctions
         : episode.Attacks.Strikes(node - world.Options.MecNodes);
 
-    /// <summary>Stores and appends a block that proof of work decided.</summary>
-    /// <param name="block">The block, or null when the miners gave up.</param>
-    /// <param name="relayed">What was handed to the chain for this block.</param>
-    /// <returns>The block.</returns>
+    /// <summary>Stores and appends a block that was decided by proof of work.</summary>
+    /// <param name="block">The block, or null if the miners gave up.</param>
+    /// <param name="relayed">The entries submitted for this block.</param>
+    /// <returns>The appended block, or null if there is none.</returns>
     public async Task<Block?> Record(Episode episode, Block? block, ImmutableArray<RelayedEntry> relayed)
     {
         if (block is null)
@@ -179,37 +232,43 @@ internal class Chain(SimulatedWorld world, string name)
         return Append(block, committee: null, relayed);
     }
 
-    /// <summary>Says that a decision was due and no block came of it.</summary>
-    /// <param name="relayed">What was handed to the chain for it: lost.</param>
-    /// <param name="outcome">How the committee ended; null where none decided.</param>
-    /// <returns>No block.</returns>
-    public Block? Lose(Episode episode, ImmutableArray<RelayedEntry> relayed, ConsensusOutcome? outcome = null, bool isOutvoted = false)
+    /// <summary>Records that a block was due but not decided.</summary>
+    /// <param name="relayed">The entries submitted for the block, which are lost.</param>
+    /// <param name="outcome">The outcome of the consensus; null if no committee ran.</param>
+    /// <param name="isOutvoted">True if malicious devices had a vote.</param>
+    /// <returns>Always null, so that callers can return it in place of the block.</returns>
+    public Block? Lose(
+        Episode episode, ImmutableArray<RelayedEntry> relayed, ConsensusOutcome? outcome = null,
+        bool isOutvoted = false)
     {
         _audit.Undecided(_blocks.Blocks.Count, relayed.Length, outcome, isOutvoted);
         episode.Counts = episode.Counts with { Lost = episode.Counts.Lost + 1 };
         return null;
     }
 
-    /// <summary>What is handed to a chain when updates are, in the order of its entries.</summary>
+    /// <summary>Lists updates as submitted entries for the audit, in the order of <see cref="Updates"/>.</summary>
     public ImmutableArray<RelayedEntry> Relayed(IEnumerable<LocalUpdate> updates) =>
-        [.. updates.OrderBy(update => update.Device).Select(update => new RelayedEntry(SenderOf(update), update.Digest))];
+        [
+            .. updates.OrderBy(update => update.Device)
+                .Select(update => new RelayedEntry(GetSenderNode(update), update.Digest)),
+        ];
 
-    /// <summary>One list of all items; a single list is not copied, it may have a million.</summary>
-    protected static ImmutableArray<T> Joined<T>(ImmutableArray<T>[] lists) =>
+    /// <summary>Concatenates lists. A single list is not copied, because it may have a million items.</summary>
+    protected static ImmutableArray<T> Concatenate<T>(ImmutableArray<T>[] lists) =>
         lists is [var only] ? only : [.. lists.SelectMany(list => list)];
 
-    /// <summary>Entries for updates.</summary>
-    /// <param name="updates">The updates, in any order.</param>
+    /// <summary>Creates a block entry for each update, ordered by device.</summary>
     public ImmutableArray<Transaction> Updates(IEnumerable<LocalUpdate> updates, Episode episode) =>
         [.. updates.OrderBy(update => update.Device).Select(update => new Transaction(
-            TransactionKind.LocalUpdate, SenderOf(update), episode.SizeOf(update), update.Digest))];
+            TransactionKind.LocalUpdate, GetSenderNode(update), episode.SizeOf(update), update.Digest))];
 
-    /// <summary>Ledger number of the device, or of the MEC node that sends a mean.</summary>
-    private int SenderOf(LocalUpdate update) =>
+    /// <summary>Returns the node number of the update's device or, for a cell's mean, of its MEC node.</summary>
+    private int GetSenderNode(LocalUpdate update) =>
         update.MeanOf.IsDefault ? world.NodeOfDevice(update.Device) : SimulatedWorld.NodeOfMec(world.CellOf(update));
 
     private Block Append(
-        Block block, Committee? committee, ImmutableArray<RelayedEntry> relayed, Func<Block, string?>? furtherCheck = null)
+        Block block, Committee? committee, ImmutableArray<RelayedEntry> relayed,
+        Func<Block, string?>? furtherCheck = null)
     {
         _blocks.Append(block);
         _committees.Add(committee);

@@ -5,62 +5,93 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// What a chain of MEC nodes carries at most when it is never idle, known before anything runs: blocks without content, nothing
-/// else at work. Only decisions in a world that is not used for a run may be timed.
+/// The estimate, before a run, of the maximum block rate of a chain of MEC nodes. It assumes empty blocks, a chain that
+/// is never idle, and no other load.
 /// </summary>
+/// <param name="world">
+/// A world that is not used for a run, because the estimate simulates a few decisions in it.
+/// </param>
 /// <param name="nodes">The MEC nodes of the committee, in order.</param>
-/// <param name="window">Blocks on which it decides at the same time.</param>
-/// <param name="options">Its consensus.</param>
-internal sealed class ChainCapacity(SimulatedWorld world, ImmutableArray<int> nodes, int window, CommitteeOptions options)
+/// <param name="window">The number of blocks that the chain decides concurrently.</param>
+/// <param name="options">The protocol and its timeouts.</param>
+internal sealed class ChainCapacity(
+    SimulatedWorld world, ImmutableArray<int> nodes, int window, CommitteeOptions options)
 {
-    private const int Decisions = 5;
+    private const int TimedDecisions = 5;
+    private const int MinHopSamples = 100;
 
     private readonly ChainOptions _chain = world.Options.Chain;
-    private readonly ImmutableArray<int> _places = [.. nodes.Select(world.BackboneNode)];
+    private readonly ImmutableArray<int> _backboneNodes = [.. nodes.Select(world.BackboneNode)];
 
-    /// <summary>The least of what its window, its leaders, the processors, ports and stores of its members allow.</summary>
+    /// <summary>Computes the time per block that each resource needs, and returns the limit of the slowest.</summary>
     public ChainBound Bound()
     {
-        var (members, takesTurns) = (nodes.Length, _chain.Leader == LeaderOrder.Turns);
-        var processing = world.Units(_chain.ProcessingUnits).TotalSeconds;
-        var sending = members > 1 ? _chain.BlockHeaderBits / world.Backbone.BroadcastRate(_places[0], _places) : 0;
+        var members = nodes.Length;
         var protocol = ConsensusCatalog.FindCommittee(options.Protocol);
-        var isChained = protocol.ChainedBlocks > 0 && window > 1;
-        var received = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
-        takesTurns |= isChained;
-        var turn = !takesTurns || window == 1 || members == 1 ? 0
-            : isChained ? (2 * HopSeconds()) + (protocol.Quorum(members) * processing)
-            : HopSeconds() + processing;
+        var messageSeconds = world.Units(_chain.ProcessingUnits).TotalSeconds;
+        var broadcastSeconds =
+            members > 1 ? _chain.BlockHeaderBits / world.Backbone.BroadcastRate(_backboneNodes[0], _backboneNodes) : 0;
 
-        // A block has at least an entry for the model and one for each cell that a task has on the chain.
-        var entries = 1 + (world.Options.Gmuc is { Chains: ChainMembers.Area, Shards: > 1 } ? 1 : world.Options.CellsPerTask);
-        (string What, double SecondsPerBlock)[] bounds =
+        // A chained protocol needs one proposal and one round of votes per block, and always rotates its leader.
+        var isChained = protocol.ChainedBlocks > 0 && window > 1;
+        var messagesPerMember = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
+        var rotatesLeader = _chain.Leader == LeaderOrder.Turns || isChained;
+
+        // A new leader must first receive the previous block and, in a chained protocol, a quorum of votes for it.
+        var handoverSeconds = 0.0;
+        if (rotatesLeader && window != 1 && members != 1)
+        {
+            handoverSeconds = isChained
+                ? (2 * SampleHopSeconds()) + (protocol.Quorum(members) * messageSeconds)
+                : SampleHopSeconds() + messageSeconds;
+        }
+
+        // Rotating leaders spread the broadcasts over the network ports of all members.
+        var senders = rotatesLeader ? members : 1;
+        var portSeconds = world.Options.Backbone.Port == PortSharing.Shared ? broadcastSeconds / senders : 0;
+
+        // A block has at least one entry for the model and one for each cell that a task has on this chain.
+        var hasSeveralAreas = world.Options.Gmuc is { Chains: ChainMembers.Area, Shards: > 1 };
+        var entries = 1 + (hasSeveralAreas ? 1 : world.Options.CellsPerTask);
+        (string Resource, double SecondsPerBlock)[] limits =
         [
-            ("the time of a decision", DecisionSeconds() / window),
-            ("the turns of its leaders", turn),
+            ("the time of a decision", MeasureDecisionSeconds() / window),
+            ("the turns of its leaders", handoverSeconds),
             ("the checking of entries", world.Checkers.TimeFor(entries).TotalSeconds / _chain.Workers),
-            ("the processors of its members", received * processing),
-            ("the ports of its members", world.Options.Backbone.Port == PortSharing.Shared ? sending / (takesTurns ? members : 1) : 0),
+            ("the processors of its members", messagesPerMember * messageSeconds),
+            ("the ports of its members", portSeconds),
             ("the stores of its members", world.Units(_chain.StoreUnits).TotalSeconds),
         ];
-        var (what, seconds) = bounds.MaxBy(bound => bound.SecondsPerBlock);
-        return new(1 / seconds, what, 1 + (int)Math.Clamp(
-            (world.Options.Gmuc.BlockLimitBits - _chain.BlockHeaderBits) / Ledger.Transaction.RecordBits, 0, int.MaxValue - 1));
+        var bottleneck = limits.MaxBy(limit => limit.SecondsPerBlock);
+        return new ChainBound(1 / bottleneck.SecondsPerBlock, bottleneck.Resource, CountMaxTasksPerBlock());
     }
 
-    /// <summary>Mean time of a decision that is alone, until the block is stored; infinite when none succeeds.</summary>
-    private double DecisionSeconds()
+    /// <summary>Returns how many tasks fit into a block if each needs one digest. The first one always fits.</summary>
+    private int CountMaxTasksPerBlock()
     {
-        var transport = new BackboneTransport(world.Backbone, _places);
+        var payloadBits = world.Options.Gmuc.BlockLimitBits - _chain.BlockHeaderBits;
+        return 1 + (int)Math.Clamp(payloadBits / Ledger.Transaction.RecordBits, 0, int.MaxValue - 1);
+    }
+
+    /// <summary>
+    /// Simulates single decisions and returns their mean time including storage; infinite if all fail.
+    /// </summary>
+    private double MeasureDecisionSeconds()
+    {
+        var transport = new BackboneTransport(world.Backbone, _backboneNodes);
         var seconds = new List<double>();
-        for (var turn = 0; turn < Decisions; turn++)
+        for (var turn = 0; turn < TimedDecisions; turn++)
         {
-            var (leader, started) = (turn % nodes.Length, world.Simulator.Now);
-            var proposal = Ledger.Block.Propose("capacity", null, SimulatedWorld.NodeOfMec(nodes[leader]), started, [])
-                .ToProposal(_chain.BlockHeaderBits);
-            var run = CommitteeRun.Start(world.Simulator, options with { FirstLeader = leader }, new(
-                _chain.WithStakes(nodes.Select(node => new CommitteeMember(SimulatedWorld.NodeOfMec(node), new AgreedProposal(proposal)))),
-                transport, world.Keys));
+            var leader = turn % nodes.Length;
+            var started = world.Simulator.Now;
+            var emptyBlock =
+                Ledger.Block.Propose("capacity", null, SimulatedWorld.NodeOfMec(nodes[leader]), started, []);
+            var proposal = emptyBlock.ToProposal(_chain.BlockHeaderBits);
+            var members = _chain.WithStakes(
+                nodes.Select(
+                    node => new CommitteeMember(SimulatedWorld.NodeOfMec(node), new AgreedProposal(proposal))));
+            var wiring = new CommitteeWiring(members, transport, world.Keys);
+            var run = CommitteeRun.Start(world.Simulator, options with { FirstLeader = leader }, wiring);
             world.Simulator.Run();
             seconds.AddRange(run.Outcome.Decisions.Select(decision => (decision.Last - started).TotalSeconds));
         }
@@ -68,11 +99,15 @@ internal sealed class ChainCapacity(SimulatedWorld world, ImmutableArray<int> no
         return seconds.DefaultIfEmpty(double.PositiveInfinity).Average() + world.Units(_chain.StoreUnits).TotalSeconds;
     }
 
-    /// <summary>Mean time from a leader to the next one.</summary>
-    private double HopSeconds()
+    /// <summary>Returns the mean time to send a block header from one leader to the next.</summary>
+    private double SampleHopSeconds()
     {
         var draws = world.Streams.Stream("chain-capacity", nodes[0]);
-        return Enumerable.Range(0, Math.Max(100, nodes.Length)).Average(turn => world.Backbone.SampleTime(
-            _places[turn % nodes.Length], _places[(turn + 1) % nodes.Length], _chain.BlockHeaderBits, draws).TotalSeconds);
+        return Enumerable.Range(0, Math.Max(MinHopSamples, nodes.Length)).Average(turn =>
+        {
+            var leader = _backboneNodes[turn % nodes.Length];
+            var nextLeader = _backboneNodes[(turn + 1) % nodes.Length];
+            return world.Backbone.SampleTime(leader, nextLeader, _chain.BlockHeaderBits, draws).TotalSeconds;
+        });
     }
 }

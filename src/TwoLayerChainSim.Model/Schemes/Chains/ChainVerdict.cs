@@ -1,9 +1,9 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The Choice attributes document the members; "[P]" marks this project's own terms.
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>How a ledger ended, the worst last.</summary>
+/// <summary>The state of a ledger at the end of a run, from best to worst.</summary>
 public enum VerdictKind
 {
     [Choice("All checks passed and the last block was decided", "[P]")]
@@ -19,22 +19,28 @@ public enum VerdictKind
     Diverged,
 }
 
-/// <summary>The verdict on a ledger at the end of a run.</summary>
+/// <summary>The result of checking a ledger's safety and liveness at the end of a run.</summary>
+/// <param name="Chain">The name of the ledger.</param>
+/// <param name="Blocks">The number of blocks on it.</param>
 public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
 {
-    /// <summary>Instant of the last progress before a stall that lasted to the end; null when the ledger was live or diverged.</summary>
+    /// <summary>
+    /// Time of the last block before a stall that lasted to the end; null if the ledger was live or diverged.
+    /// </summary>
     public SimTime? NoProgressSince { get; init; }
 
-    /// <summary>Height at which safety failed first; null when it did not.</summary>
+    /// <summary>Height of the first safety violation; null if there was none.</summary>
     public long? DivergedAt { get; init; }
 
-    /// <summary>Why the ledger diverged, or why its miners gave up; empty otherwise.</summary>
+    /// <summary>The reason why the ledger diverged or its miners gave up; empty otherwise.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>Rows of decisions that were due and not reached, those among them after which progress resumed.</summary>
+    /// <summary>
+    /// Number of stalls, including those that ended. Consecutive failed decisions count as one stall.
+    /// </summary>
     public int Stalls { get; init; }
 
-    /// <summary>Entries that were relayed to the ledger for decisions that were not reached.</summary>
+    /// <summary>Number of entries that were submitted for blocks that were never decided.</summary>
     public int EntriesLost { get; init; }
 
     /// <summary>The verdict in words, e.g. <c>no progress since 12.5 s</c>.</summary>
@@ -46,7 +52,9 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
         _ => "safe and live",
     };
 
-    /// <summary>The words with the reason; null when the ledger is safe and live.</summary>
+    /// <summary>
+    /// The verdict in words, followed by the reason if there is one; null if the ledger is safe and live.
+    /// </summary>
     public string? Problem => Kind switch
     {
         VerdictKind.SafeAndLive => null,
@@ -54,17 +62,21 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
         _ => Words,
     };
 
-    /// <summary>Verifies a finished ledger and judges it by what was seen while it grew.</summary>
+    /// <summary>Verifies a finished ledger and combines the result with the audit kept during the run.</summary>
     /// <param name="chain">The ledger with its committees and its audit.</param>
     public static ChainVerdict Of(CertifiedChain chain, KeyRing keys)
     {
         var verifier = new LedgerVerifier(chain.Chain.Name, keys, header => chain.Committees[(int)header.Height]);
-        var finished = verifier.Verify(chain.Chain);
-        var (height, reason) = chain.Audit.Violation ?? (finished.FirstBadBlock, finished.Reason);
-        var kind = height is not null ? VerdictKind.Diverged
-            : chain.Audit.IsStalled ? chain.Audit.IsOutvoted ? VerdictKind.Outvoted : VerdictKind.NoProgress
-            : VerdictKind.SafeAndLive;
-        return new(chain.Chain.Name, chain.Chain.Blocks.Count, kind)
+        var verification = verifier.Verify(chain.Chain);
+        var (height, reason) = chain.Audit.Violation ?? (verification.FirstBadBlock, verification.Reason);
+        var kind = chain.Audit switch
+        {
+            _ when height is not null => VerdictKind.Diverged,
+            { IsStalled: true, IsOutvoted: true } => VerdictKind.Outvoted,
+            { IsStalled: true } => VerdictKind.NoProgress,
+            _ => VerdictKind.SafeAndLive,
+        };
+        return new ChainVerdict(chain.Chain.Name, chain.Chain.Blocks.Count, kind)
         {
             DivergedAt = height,
             Reason = kind == VerdictKind.NoProgress && chain.Audit.KeptForking

@@ -4,43 +4,60 @@ using TwoLayerChainSim.Model.Consensus.Protocols;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What came of one block.</summary>
-/// <param name="Height">Its place in the run.</param>
-/// <param name="Outcome">The outcome of this block alone.</param>
+/// <summary>The result of the consensus on one block.</summary>
+/// <param name="Run">The consensus run, which may have decided other blocks too.</param>
+/// <param name="Height">The block's height within that run.</param>
+/// <param name="Outcome">The status and the messages of this block alone.</param>
 internal sealed record BlockOutcome(CommitteeRun Run, int Height, ConsensusOutcome Outcome);
 
 /// <summary>
-/// One long run of a chained protocol. Each leader proposes what waits at that moment, or an empty block, until nothing is undecided.
-/// A height keeps its block, so after a view change the next leader proposes the same blocks in the same order.
+/// One long run of a chained (pipelined) protocol such as chained HotStuff, which decides many blocks. Each leader
+/// proposes the next waiting block, or an empty one, until no block is undecided.
 /// </summary>
-/// <param name="options">Those of the first block.</param>
-/// <param name="wiring">That of the first block, whose faults last for the run.</param>
+/// <remarks>
+/// A height keeps its block, so after a view change the new leader proposes the same blocks in the same order.
+/// </remarks>
+/// <param name="options">The protocol and timeouts of the first block, which apply to the whole run.</param>
+/// <param name="wiring">The members, links and faults of the first block, which apply to the whole run.</param>
 /// <param name="askForBlock">Called when a leader is about to propose; may call <see cref="Decide"/>.</param>
-internal sealed class ChainedRun(Simulator simulator, CommitteeOptions options, CommitteeWiring wiring, Action askForBlock)
+internal sealed class ChainedRun(
+    Simulator simulator, CommitteeOptions options, CommitteeWiring wiring, Action askForBlock)
     : ICommitteeObserver
 {
-    /// <summary>A run keeps all its blocks in memory, so a new one begins after this many. That costs about 1 % of the capacity.</summary>
-    private const int MostHeights = 256;
+    /// <summary>
+    /// Maximum number of heights per run. A run keeps all its blocks in memory; restarting costs about 1 % of the
+    /// capacity.
+    /// </summary>
+    private const int MaxHeights = 256;
 
+    /// <summary>The block at each height; null for an empty block.</summary>
     private readonly List<Slot?> _heights = [];
     private readonly Queue<Slot> _undecided = [];
     private CommitteeRun? _run;
-    private ConsensusOutcome? _booked;
-    private int _bookedView;
 
-    /// <summary>Completes when the run takes no more blocks and has answered all that it took.</summary>
+    /// <summary>
+    /// The run's totals when the previous block was completed; the next block is charged the difference.
+    /// </summary>
+    private ConsensusOutcome? _previousTotals;
+    private int _previousView;
+
+    /// <summary>A signal that the run accepts no more blocks and has completed all that it accepted.</summary>
     public Completion Ended { get; } = new(simulator);
 
-    /// <summary>Whether a block has the same faulty members as the run, and is small enough for its timers.</summary>
-    public bool Suits(CommitteeOptions wanted, CommitteeWiring other) =>
-        wanted.BaseTimeout <= options.BaseTimeout.Scale(1.5) && other.Rules.Count == wiring.Rules.Count
-        && other.Members.Select(Health).SequenceEqual(wiring.Members.Select(Health));
+    /// <summary>
+    /// Checks whether a block can join this run: it must have the same faults, and the timeout that it needs may exceed
+    /// the run's by at most half.
+    /// </summary>
+    public bool CanJoin(CommitteeOptions blockOptions, CommitteeWiring blockWiring) =>
+        blockOptions.BaseTimeout <= options.BaseTimeout.Scale(1.5)
+        && blockWiring.Rules.Count == wiring.Rules.Count
+        && blockWiring.Members.Select(GetFaultState).SequenceEqual(wiring.Members.Select(GetFaultState));
 
-    /// <summary>Puts a block at the next height; the first one starts the run.</summary>
-    /// <param name="members">What each member wants there.</param>
+    /// <summary>Assigns a block to the next height and waits for its outcome. The first block starts the run.</summary>
+    /// <param name="members">The members, each with its own version of the block.</param>
     public async Task<BlockOutcome> Decide(IReadOnlyList<CommitteeMember> members)
     {
-        var slot = new Slot(_heights.Count, members, simulator.Now, new(simulator));
+        var slot = new Slot(_heights.Count, members, simulator.Now, new Completion(simulator));
         _heights.Add(slot);
         _undecided.Enqueue(slot);
         if (_run is null)
@@ -50,11 +67,11 @@ internal sealed class ChainedRun(Simulator simulator, CommitteeOptions options, 
 
         if (options.Patience > SimDuration.Zero)
         {
-            simulator.After(options.Patience, () => LosePatience(slot));
+            simulator.After(options.Patience, () => StopIfUndecided(slot));
         }
 
         await slot.Done;
-        return new(_run!, slot.Height, slot.Outcome!);
+        return new BlockOutcome(_run!, slot.Height, slot.Outcome!);
     }
 
     public void Committed(SimTime now, int replica, Decision decision)
@@ -64,54 +81,64 @@ internal sealed class ChainedRun(Simulator simulator, CommitteeOptions options, 
             slot.HasDecided[replica] = true;
         }
 
-        // The run audits the decision after its observer has seen it.
-        simulator.After(SimDuration.Zero, AnswerDecided);
+        // The run checks the decision only after this observer returns, so read the outcome in a later event.
+        simulator.After(SimDuration.Zero, CompleteDecidedBlocks);
     }
 
-    private static (Type?, bool, bool, double) Health(CommitteeMember member) =>
+    private static (Type?, bool, bool, double) GetFaultState(CommitteeMember member) =>
         (member.Fault?.GetType(), member.IsCorrect, member.IsAwaited, member.ProcessingFactor);
 
     private void Start()
     {
-        _run = CommitteeRun.Start(simulator, options with { Heights = MostHeights, Patience = SimDuration.Zero }, wiring with
+        // Each member's application and entry check look up the block that belongs to the height.
+        var members = wiring.Members.Select((member, replica) => member with
         {
-            Observer = this,
-            Members =
-            [
-                .. wiring.Members.Select((member, replica) => member with
-                {
-                    Application = new Application(this, replica),
-                    CheckedAt = height => _heights.ElementAtOrDefault(height)?.Members[replica].CheckedAt?.Invoke(0) ?? simulator.Now,
-                }),
-            ],
+            Application = new Application(this, replica),
+            CheckedAt = height => FindMember(height, replica)?.CheckedAt?.Invoke(0) ?? simulator.Now,
         });
+
+        // The time limit (patience) applies to each block, not to the whole run.
+        _run = CommitteeRun.Start(
+            simulator,
+            options with { Heights = MaxHeights, Patience = SimDuration.Zero },
+            wiring with { Observer = this, Members = [.. members] });
         simulator.Spawn(async () =>
         {
             await _run.Finished;
             var hasDiverged = _run.Outcome.Status == ConsensusStatus.Diverged;
             while (_undecided.TryPeek(out var slot))
             {
-                Answer(!hasDiverged && HasQuorum(slot));
+                CompleteOldest(!hasDiverged && HasQuorum(slot));
             }
 
             Ended.Complete();
         });
     }
 
+    /// <summary>Returns a replica as configured for the block at a height; null if that block is empty.</summary>
+    private CommitteeMember? FindMember(int height, int replica) =>
+        _heights.ElementAtOrDefault(height)?.Members[replica];
+
+    /// <summary>Checks that a quorum of correct members has decided, or all of them if they are fewer.</summary>
     private bool HasQuorum(Slot slot)
     {
-        bool[] correct = [.. slot.HasDecided.Where((_, i) => wiring.Members[i].IsCorrect)];
-        return correct.Count(has => has) >= Math.Clamp(correct.Length, 1, _run!.Committee.Quorum);
+        bool[] correctMembers = [.. slot.HasDecided.Where((_, i) => wiring.Members[i].IsCorrect)];
+        var needed = Math.Clamp(correctMembers.Length, 1, _run!.Committee.Quorum);
+        return correctMembers.Count(hasDecided => hasDecided) >= needed;
     }
 
-    private bool IsAwaited(int replica) => wiring.Members[replica].IsAwaited || wiring.Members[replica].FaultyFrom > simulator.Now;
+    /// <summary>Checks whether a block must wait for this replica: it is correct, or its fault has not begun.</summary>
+    private bool IsAwaited(int replica) =>
+        wiring.Members[replica].IsAwaited || wiring.Members[replica].FaultyFrom > simulator.Now;
 
-    private void AnswerDecided()
+    private bool HaveAllAwaitedDecided(Slot slot) =>
+        slot.HasDecided.Where((_, i) => IsAwaited(i)).DefaultIfEmpty(false).All(hasDecided => hasDecided);
+
+    private void CompleteDecidedBlocks()
     {
-        while (!_run!.Finished.IsCompleted && _undecided.TryPeek(out var slot)
-            && slot.HasDecided.Where((_, i) => IsAwaited(i)).DefaultIfEmpty(false).All(has => has))
+        while (!_run!.Finished.IsCompleted && _undecided.TryPeek(out var slot) && HaveAllAwaitedDecided(slot))
         {
-            Answer(isDecided: true);
+            CompleteOldest(isDecided: true);
         }
 
         if (_undecided.Count == 0)
@@ -120,7 +147,7 @@ internal sealed class ChainedRun(Simulator simulator, CommitteeOptions options, 
         }
     }
 
-    private void LosePatience(Slot slot)
+    private void StopIfUndecided(Slot slot)
     {
         if (slot.Outcome is null)
         {
@@ -128,32 +155,43 @@ internal sealed class ChainedRun(Simulator simulator, CommitteeOptions options, 
         }
     }
 
-    /// <summary>The oldest block gets its outcome, with the messages and view changes since the block before it.</summary>
-    private void Answer(bool isDecided)
+    /// <summary>
+    /// Gives the oldest block its outcome, with the messages and view changes since the previous block.
+    /// </summary>
+    private void CompleteOldest(bool isDecided)
     {
-        var (slot, all) = (_undecided.Dequeue(), _run!.Outcome);
-        var decision = isDecided ? all.Decisions[slot.Height] : null;
-        slot.Outcome = all with
+        var slot = _undecided.Dequeue();
+        var totals = _run!.Outcome;
+        var decision = isDecided ? totals.Decisions[slot.Height] : null;
+        var failure = totals.Status == ConsensusStatus.Diverged ? ConsensusStatus.Diverged : ConsensusStatus.Stalled;
+        var newMessages = totals.MessagesByKind.Select(
+            (count, kind) => count - (_previousTotals?.MessagesByKind[kind] ?? 0));
+        var newBits = totals.BitsByKind.Select((bits, kind) => bits - (_previousTotals?.BitsByKind[kind] ?? 0));
+        slot.Outcome = totals with
         {
-            Status = isDecided ? ConsensusStatus.Decided : all.Status == ConsensusStatus.Diverged ? all.Status : ConsensusStatus.Stalled,
-            Decisions = decision is null ? [] : [decision with { View = decision.View - _bookedView }],
+            Status = isDecided ? ConsensusStatus.Decided : failure,
+            Decisions = decision is null ? [] : [decision with { View = decision.View - _previousView }],
             Started = slot.Since,
-            Proposed = slot.Height == 0 ? all.Proposed : slot.Since,
-            MessagesByKind = [.. all.MessagesByKind.Select((count, kind) => count - (_booked?.MessagesByKind[kind] ?? 0))],
-            BitsByKind = [.. all.BitsByKind.Select((bits, kind) => bits - (_booked?.BitsByKind[kind] ?? 0))],
+            Proposed = slot.Height == 0 ? totals.Proposed : slot.Since,
+            MessagesByKind = [.. newMessages],
+            BitsByKind = [.. newBits],
         };
-        (_booked, _bookedView) = (all, decision?.View ?? _bookedView);
+        _previousTotals = totals;
+        _previousView = decision?.View ?? _previousView;
         slot.Done.Complete();
     }
 
-    /// <summary>The block of a height, which the first leader to reach it takes from the queue; null for an empty one.</summary>
-    private Slot? Fill(int height)
+    /// <summary>
+    /// Returns the block at a height, or null for an empty one. The first leader to reach a height fills it.
+    /// </summary>
+    private Slot? GetOrFillSlot(int height)
     {
         if (height == _heights.Count)
         {
             askForBlock();
         }
 
+        // If the chain had a block, the request has added it. Otherwise this height stays empty.
         if (height == _heights.Count)
         {
             _heights.Add(null);
@@ -162,6 +200,7 @@ internal sealed class ChainedRun(Simulator simulator, CommitteeOptions options, 
         return _heights[height];
     }
 
+    /// <summary>A block at its height, with the time it was submitted and the members that have decided it.</summary>
     private sealed record Slot(int Height, IReadOnlyList<CommitteeMember> Members, SimTime Since, Completion Done)
     {
         public bool[] HasDecided { get; } = new bool[Members.Count];
@@ -169,11 +208,17 @@ internal sealed class ChainedRun(Simulator simulator, CommitteeOptions options, 
         public ConsensusOutcome? Outcome { get; set; }
     }
 
+    /// <summary>
+    /// A replica's application for the whole run. It delegates each height to that block's own application, which knows
+    /// only one block, at height 0.
+    /// </summary>
     private sealed class Application(ChainedRun run, int replica) : IReplicaApplication
     {
-        public Proposal Propose(int height) => run.Fill(height)?.Members[replica].Application.Propose(0) ?? ChainBlock.Empty;
+        public Proposal Propose(int height) =>
+            run.GetOrFillSlot(height)?.Members[replica].Application.Propose(height: 0) ?? ChainBlock.Empty;
 
-        public bool IsValid(int height, Proposal proposal) =>
-            run._heights.ElementAtOrDefault(height)?.Members[replica].Application.IsValid(0, proposal) ?? proposal == ChainBlock.Empty;
+        public bool IsValid(int height, Proposal proposal) => run.FindMember(height, replica) is { } member
+            ? member.Application.IsValid(height: 0, proposal)
+            : proposal == ChainBlock.Empty;
     }
 }

@@ -2,19 +2,27 @@ using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What a consensus is expected to cost one of its members, in processor cycles: the work ψ of an incentive.</summary>
+/// <summary>
+/// Estimates of the processor cycles that one member spends on a consensus decision. Incentives use them as the
+/// member's cost of taking part. Times become cycles at <see cref="DeviceOptions.ReferenceFrequencyHz"/>.
+/// </summary>
 public static class ExpectedWork
 {
-    /// <summary>The messages of one decision without faults that a member receives on average, at the reference frequency.</summary>
-    /// <param name="members">Members of the committee, at least 1.</param>
-    public static double OfMessages(SimulatedWorld world, string protocol, int members) =>
-        (double)ConsensusCatalog.FindCommittee(protocol).Messages(members) / members
-            * world.Units(world.Options.Chain.ProcessingUnits * world.Options.Chain.DeviceProcessing).TotalSeconds
-            * world.Options.Devices.ReferenceFrequencyHz;
+    /// <summary>
+    /// Returns the cycles to process a member's average share of the messages of a fault-free decision.
+    /// </summary>
+    /// <param name="members">The size of the committee, at least 1.</param>
+    public static double OfMessages(SimulatedWorld world, string protocol, int members)
+    {
+        var chain = world.Options.Chain;
+        var messagesPerMember = (double)ConsensusCatalog.FindCommittee(protocol).Messages(members) / members;
+        var secondsPerMessage = world.Units(chain.ProcessingUnits * chain.DeviceProcessing).TotalSeconds;
+        return messagesPerMember * secondsPerMessage * world.Options.Devices.ReferenceFrequencyHz;
+    }
 
-    /// <summary>A race by proof of work, at the reference frequency.</summary>
-    /// <param name="rateHz">Blocks that one member finds per second.</param>
-    /// <param name="members">Members that race, at least 1.</param>
+    /// <summary>Returns the mean cycles that a member spends on proof of work until any member finds a block.</summary>
+    /// <param name="rateHz">The blocks that one member finds per second.</param>
+    /// <param name="members">The number of miners, at least 1.</param>
     public static double OfRace(SimulatedWorld world, double rateHz, int members) =>
         world.Options.Devices.ReferenceFrequencyHz / (rateHz * members);
 }

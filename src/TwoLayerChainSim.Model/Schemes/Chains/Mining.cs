@@ -2,33 +2,42 @@ using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Result of mining the block of an episode.</summary>
-/// <param name="Winner">Position of the miner whose block counts; null when it was given up.</param>
-/// <param name="Forks">Attempts that forked, or stale blocks on the longest chain.</param>
+/// <summary>The result of mining one episode's block.</summary>
+/// <param name="Winner">The index of the miner whose block wins; null if the miners gave up.</param>
+/// <param name="Forks">The number of attempts that forked or, under the longest-chain rule, of stale blocks.</param>
 internal sealed record MiningOutcome(int? Winner, int Forks);
 
-/// <summary>Mining the block of an episode under either policy on forks.</summary>
-/// <param name="attacker">Number of a miner that mines in secret where the longest chain counts. Default none.</param>
+/// <summary>
+/// Proof of work for one episode's block. Depending on the fork policy, a fork restarts the attempt, or miners continue
+/// on the longest chain until the block has enough confirmations.
+/// </summary>
+/// <param name="attacker">
+/// The index of a miner that builds a secret chain under the longest-chain rule; optional.
+/// </param>
 internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attacker = null)
 {
-    /// <summary>Runs until a block counts.</summary>
-    /// <param name="prepare">What comes before an attempt (number from 0); it returns the instant at which each miner starts.</param>
-    /// <param name="attemptsMax">Most attempts, or blocks on the longest chain.</param>
-    public async Task<MiningOutcome> Run(Func<int, Task<IReadOnlyList<SimTime>>> prepare, int attemptsMax)
+    /// <summary>Mines until a block wins or the limit is reached.</summary>
+    /// <param name="prepare">
+    /// Runs the work that precedes an attempt (numbered from 0) and returns the time at which each miner starts.
+    /// </param>
+    /// <param name="maxAttempts">The maximum number of attempts or, under the longest-chain rule, of blocks.</param>
+    public async Task<MiningOutcome> Run(Func<int, Task<IReadOnlyList<SimTime>>> prepare, int maxAttempts)
     {
         if (world.Options.Chain.ForkPolicy == ForkPolicy.Restart)
         {
-            var round = await new PowRound(new(world.Simulator, miners)).Run(prepare, attemptsMax);
-            return new(round.IsDecided ? round.Winner : null, round.Forks);
+            var round = await new PowRound(new PowRace(world.Simulator, miners)).Run(prepare, maxAttempts);
+            return new MiningOutcome(round.IsDecided ? round.Winner : null, round.Forks);
         }
 
         var confirmations = world.Options.Chain.Confirmations;
         var chain = attacker is { } secret
             ? new SecretChain(world.Simulator, miners, secret, confirmations)
             : new LongestChain(world.Simulator, miners);
-        var ready = await prepare(0);
+        var startTimes = await prepare(0);
+
+        // The episode's updates are one transaction, number 0, which must get into a confirmed block.
         chain.Submit(0);
-        var settled = await chain.Settle(ready, confirmations, attemptsMax);
-        return new(settled?.Miner, chain.Count().Stale);
+        var settled = await chain.Settle(startTimes, confirmations, maxAttempts);
+        return new MiningOutcome(settled?.Miner, chain.Count().Stale);
     }
 }

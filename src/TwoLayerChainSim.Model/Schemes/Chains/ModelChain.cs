@@ -6,39 +6,52 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>
-/// A chain on which MEC nodes decide over the backbone on global models; leaders take turns. Tasks that share it queue for it, a
-/// block takes those of them for which it has room, and a window of blocks is decided at the same time.
-/// </summary>
+/// <summary>A chain on which MEC nodes agree on global models over the backbone. Several tasks may share it.</summary>
+/// <remarks>
+/// A task submits a part (<see cref="ModelPart"/>): its next model and the entries that go with it. Parts wait in a
+/// queue, and a block takes as many as fit. Up to a window of blocks are decided concurrently. Each block is a turn; by
+/// default the leader rotates with the turns. A chained protocol, such as chained HotStuff, gets its blocks through a
+/// <see cref="BlockPipeline"/> instead of one consensus run per block.
+/// </remarks>
 internal sealed class ModelChain : Chain, ISharedChain
 {
     private static readonly Dictionary<int, LocalUpdate> NoUpdates = [];
 
     private readonly string _protocol;
-    private readonly ImmutableArray<int> _places;
+    private readonly ImmutableArray<int> _backboneNodes;
     private readonly BackboneTransport _transport;
     private readonly WaitingParts _waiting;
     private readonly BlockPipeline? _pipeline;
     private readonly int _window;
     private readonly int _fixedLeader;
-    private readonly BlocksInFlight _flight;
+    private readonly BlocksInFlight _blocksInFlight;
+
+    /// <summary>The block that the next leader must receive before it can propose; null if it need not wait.</summary>
     private BlockInFlight? _awaitedByNextLeader;
     private int _turn = 1;
 
-    /// <summary>A chain.</summary>
+    /// <summary>Creates an empty chain.</summary>
     /// <param name="nodes">The MEC nodes of the committee, in order.</param>
     public ModelChain(SimulatedWorld world, ImmutableArray<int> nodes, string protocol, string name)
         : base(world, name)
     {
-        (Nodes, _protocol, _places) = (nodes, protocol, [.. nodes.Select(world.BackboneNode)]);
+        Nodes = nodes;
+        _protocol = protocol;
+        _backboneNodes = [.. nodes.Select(world.BackboneNode)];
+
+        // Pipelining pays only if several tasks share the chain. The protocol then limits the blocks in flight itself.
         var committee = ConsensusCatalog.FindCommittee(protocol);
-        var isChained = committee.ChainedBlocks > 0 && world.Shared is not null && world.Options.Gmuc.Window != 1 && nodes.Length > 1;
+        var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
+            && world.Options.Gmuc.Window != 1 && nodes.Length > 1;
         _window = world.Options.Gmuc.Window ?? (isChained ? int.MaxValue : committee.Window);
-        _flight = new(world.Simulator, _window, isChained ? Math.Min(_window, committee.ChainedBlocks) : _window);
-        _pipeline = isChained ? new(world.Simulator, DecideBlock, () => _turn++) : null;
-        _waiting = new(world.Options);
+        var fullLoad = isChained ? Math.Min(_window, committee.ChainedBlocks) : _window;
+        _blocksInFlight = new BlocksInFlight(world.Simulator, _window, fullLoad);
+        _pipeline = isChained ? new BlockPipeline(world.Simulator, DecideBlock, skipTurn: () => _turn++) : null;
+        _waiting = new WaitingParts(world.Options);
+
+        // If the scenario names a leader that is not a member, the first member leads.
         _fixedLeader = world.Options.Chain.LeaderNode is { } leader
-            ? Math.Max(0, _places.IndexOf(world.Topology.Backbone.Find(leader) ?? -1))
+            ? Math.Max(0, _backboneNodes.IndexOf(world.Topology.Backbone.Find(leader) ?? -1))
             : 0;
         _transport = CreateTransport();
         world.Shared?.Add(this);
@@ -47,36 +60,42 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>The MEC nodes of the committee, in order.</summary>
     public ImmutableArray<int> Nodes { get; }
 
-    /// <summary>The MEC node that leads the next decision first.</summary>
-    public int Leader => Nodes[LeaderIn(_turn)];
+    /// <summary>The MEC node that is the first leader of the next block.</summary>
+    public int Leader => Nodes[GetLeaderIndex(_turn)];
 
-    /// <summary>What it did so far.</summary>
+    /// <inheritdoc/>
     public ChainUse Use { get; private set; }
 
-    /// <summary>How long it was deciding and storing as many blocks as it can until now.</summary>
-    public SimDuration BusyTime => _flight.BusyTime;
+    /// <inheritdoc/>
+    public SimDuration BusyTime => _blocksInFlight.BusyTime;
 
     /// <inheritdoc/>
     public ChainBound Bound()
     {
+        // Stop the background transactions, or the simulated decisions would never drain the calendar.
         World.IsOver = true;
-        return new ChainCapacity(World, Nodes, _window, Options(turn: 0, World.Options.Chain.BlockHeaderBits)).Bound();
+        var options = CreateOptions(turn: 0, World.Options.Chain.BlockHeaderBits);
+        return new ChainCapacity(World, Nodes, _window, options).Bound();
     }
 
-    /// <summary>Decides on the next global model of a task, as soon as the chain has time for it.</summary>
-    /// <param name="next">The next one as a correct node computes it.</param>
-    /// <param name="wanted">What the block records beside it.</param>
-    /// <returns>The model that the block records, not always the right one; null without a decision.</returns>
-    public async Task<GlobalModel?> Decide(Episode episode, GlobalModel before, GlobalModel next, ModelBlock wanted)
+    /// <summary>Queues a task's next global model and waits until the chain has decided on it.</summary>
+    /// <param name="before">The task's current model.</param>
+    /// <param name="next">The next model as a correct node computes it.</param>
+    /// <param name="content">The entries that the block records with the model.</param>
+    /// <returns>The recorded model, which is a wrong one if faulty nodes won; null without a decision.</returns>
+    public async Task<GlobalModel?> Decide(Episode episode, GlobalModel before, GlobalModel next, ModelBlock content)
     {
-        var part = new ModelPart(episode, before, next, wanted, new(World.Simulator)) { Since = World.Simulator.Now };
+        var part = new ModelPart(episode, before, next, content, new Completion(World.Simulator))
+        {
+            Since = World.Simulator.Now,
+        };
         _waiting.Add(part);
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
         if (_waiting.BatchTime > SimDuration.Zero)
         {
             _ = World.Simulator.Spawn(async () =>
             {
-                await World.Simulator.Delay(_waiting.BatchTime, new("a block waited for more tasks"));
+                await World.Simulator.Delay(_waiting.BatchTime, new Cause("a block waited for more tasks"));
                 await DecideBlock();
             });
         }
@@ -86,35 +105,37 @@ internal sealed class ModelChain : Chain, ISharedChain
         return part.Decided;
     }
 
-    /// <summary>Decides on those who wait, unless there is nobody, or the chain or its next leader is not ready.</summary>
+    /// <summary>Decides on a block of waiting parts, if a block is due and the chain is ready for it.</summary>
     private async Task DecideBlock()
     {
-        if (!_flight.HasRoom || _awaitedByNextLeader is not null || _pipeline is { TakesBlock: false }
-            || !_waiting.IsBlockDue(World.Simulator.Now))
+        var isReady = _blocksInFlight.HasRoom && _awaitedByNextLeader is null && (_pipeline?.TakesBlock ?? true);
+        if (!isReady || !_waiting.IsBlockDue(World.Simulator.Now))
         {
             return;
         }
 
+        // The first part's episode determines the faults and is charged with the block's messages.
         var (parts, sizeBits) = _waiting.Take();
         var use = ChainUse.Of(parts.Select(part => part.Since), World.Simulator.Now);
         Use = Use.And(use);
-        var place = _flight.Begin();
-        var block = await Decide(parts[0].Episode, Ballot(parts, sizeBits, place));
-        var isInVain = !await place.IsDue();
-        foreach (var (part, entries) in block is null ? [] : Divide(block, parts))
+        var inFlight = _blocksInFlight.Begin();
+        var block = await Decide(parts[0].Episode, BeginTurn(parts, sizeBits, inFlight));
+        var isOrphaned = !await inFlight.WaitForTurn();
+        foreach (var (part, entries) in block is null ? [] : SplitEntries(block, parts))
         {
-            part.Read(entries);
+            part.ReadDecision(entries);
         }
 
-        _flight.End(place);
-        place.End(block);
-        if (_awaitedByNextLeader == place)
+        _blocksInFlight.End(inFlight);
+        inFlight.End(block);
+        if (_awaitedByNextLeader == inFlight)
         {
             _awaitedByNextLeader = null;
         }
 
-        if (isInVain)
+        if (isOrphaned)
         {
+            // The block's parent did not make it onto the chain, so its parts are proposed again.
             Use = Use.Since(use);
             _waiting.PutBack(parts);
         }
@@ -127,11 +148,14 @@ internal sealed class ModelChain : Chain, ISharedChain
             }
         }
 
-        GoOnSoon();
+        ScheduleNextBlock();
     }
 
-    /// <summary>A node sends what it has just stored to others before it proposes the next block.</summary>
-    private void GoOnSoon()
+    /// <summary>
+    /// Schedules an attempt at the next block. It runs after the other events of this instant, so that a node sends the
+    /// model it has just stored before it proposes again.
+    /// </summary>
+    private void ScheduleNextBlock()
     {
         if (!_waiting.IsEmpty)
         {
@@ -139,8 +163,9 @@ internal sealed class ModelChain : Chain, ISharedChain
         }
     }
 
-    /// <summary>What each part has in a block.</summary>
-    private static IEnumerable<(ModelPart Part, ImmutableArray<Transaction> Entries)> Divide(Block block, ImmutableArray<ModelPart> parts)
+    /// <summary>Splits a block's entries among the parts that it was built from.</summary>
+    private static IEnumerable<(ModelPart Part, ImmutableArray<Transaction> Entries)> SplitEntries(
+        Block block, ImmutableArray<ModelPart> parts)
     {
         var first = 0;
         foreach (var part in parts)
@@ -150,111 +175,136 @@ internal sealed class ModelChain : Chain, ISharedChain
         }
     }
 
-    /// <summary>The block belongs to the episode of its first part, which books the messages and has the faults.</summary>
-    private Ballot Ballot(ImmutableArray<ModelPart> parts, long sizeBits, BlockInFlight place)
+    /// <summary>Advances to the next turn and prepares the proposals and the committee for its block.</summary>
+    private Ballot BeginTurn(ImmutableArray<ModelPart> parts, long sizeBits, BlockInFlight inFlight)
     {
-        var (first, leader, turn) = (parts[0], Leader, _turn++);
-        Proposal Proposed(Func<ModelPart, GlobalModel> model, int mec) => ProposeAfter(
-            place.Parent,
-            SimulatedWorld.NodeOfMec(mec),
-            [.. parts.Select(part => part.Record(model(part), SimulatedWorld.NodeOfMec(mec)))]).ToProposal(sizeBits);
-
-        var right = Proposed(part => part.Next, leader);
-        place.Proposed = (Block)right.Content!;
+        var leader = Leader;
+        var turn = _turn++;
         var nextLeader = Leader;
-        _awaitedByNextLeader = _pipeline is null && _window > 1 && nextLeader != leader ? place : null;
-        if (_pipeline is null && _awaitedByNextLeader is null && _flight.HasRoom)
+        var honest = CreateProposal(leader, part => part.Next);
+        inFlight.Proposed = (Block)honest.Content!;
+
+        // Within a window, the same leader proposes again at once. A new leader must first receive this block.
+        _awaitedByNextLeader = _pipeline is null && _window > 1 && nextLeader != leader ? inFlight : null;
+        if (_pipeline is null && _awaitedByNextLeader is null && _blocksInFlight.HasRoom)
         {
-            GoOnSoon();
+            ScheduleNextBlock();
         }
 
-
-        // A leader whose block queues behind the updates of other tasks is busy, not faulty.
-        var backlog = World.Shared is null || _window == 1 || World.Options.Tasks == 1 ? default : _places.Max(World.Backbone.Backlog);
-        var options = World.Options.Chain.Extended(Options(turn, sizeBits), backlog);
-        return new()
+        // Extend the timeouts by the network backlog: a leader that queues behind other tasks' traffic is not faulty.
+        var mayQueue = World.Shared is not null && _window != 1 && World.Options.Tasks != 1;
+        var backlog = mayQueue ? _backboneNodes.Max(World.Backbone.Backlog) : SimDuration.Zero;
+        var options = World.Options.Chain.Extended(CreateOptions(turn, sizeBits), backlog);
+        return new Ballot
         {
             Layer = ChainLayers.Global,
-            Place = place,
+            Place = inFlight,
             Pipeline = _pipeline,
-            FurtherCheck = block => Divide(block, parts)
-                .Select(part => part.Part.Content.FurtherCheck?.Invoke(block with { Transactions = part.Entries }))
-                .FirstOrDefault(problem => problem is not null),
+            FurtherCheck = block => AuditParts(block, parts),
             Options = options,
-            Members = Nodes.Select(node => Member(node) with { Processor = World.Shared?.Processors[node] }),
+            Members = Nodes.Select(node => CreateMember(node) with { Processor = World.Shared?.Processors[node] }),
             Transport = _transport,
-            PlainLinks = PlainLinks(turn, options),
-            Client = Client(turn),
-            Poisoned = strength => Proposed(part => part.RegisterAlternative(Reversed(part, strength), isPoisoned: true), leader),
-            Relayed = Joined([.. parts.Select(part => part.Content.Relayed)]),
+            PlainLinks = CreatePlainLinks(turn, options),
+            Client = CreateClient(turn),
+            Poisoned = strength => CreateProposal(
+                leader, part => part.RegisterAlternative(PoisonModel(part, strength), isPoisoned: true)),
+            Relayed = Concatenate([.. parts.Select(part => part.Content.Relayed)]),
             StoredAt = Nodes,
         };
 
-        // Every MEC node computes the model before it votes, so a malfunctioning one wants another.
-        CommitteeMember Member(int node) => first.Content.IsRecomputed && first.Episode.Forwarding[node].Malfunctions
-            ? new(
-                SimulatedWorld.NodeOfMec(node),
-                Application(Proposed(part => part.RegisterAlternative(part.PublishedBy(node), isPoisoned: false), node), node),
-                new MalfunctioningReplica())
-            : new(SimulatedWorld.NodeOfMec(node), Application(right, node));
-
-        AgreedProposal Application(Proposal own, int node) => new(own, node == nextLeader ? BlockReceived : null);
-
-        // The next leader can propose a block that follows on this one as soon as it has it.
-        void BlockReceived()
+        Proposal CreateProposal(int mecNode, Func<ModelPart, GlobalModel> getModel)
         {
-            if (_awaitedByNextLeader == place)
+            var proposer = SimulatedWorld.NodeOfMec(mecNode);
+            var entries = parts.Select(part => part.CreateEntries(getModel(part), proposer));
+            return ProposeAfter(inFlight.Parent, proposer, [.. entries]).ToProposal(sizeBits);
+        }
+
+        // Every MEC node recomputes the model before it votes, so a malfunctioning one proposes a corrupt model.
+        CommitteeMember CreateMember(int node)
+        {
+            var computesWrongly = parts[0].Content.IsRecomputed && parts[0].Episode.Forwarding[node].Malfunctions;
+            var own = computesWrongly
+                ? CreateProposal(node, part => part.RegisterAlternative(part.ComputeModelAt(node), isPoisoned: false))
+                : honest;
+            var application = new AgreedProposal(own, node == nextLeader ? OnNextLeaderReceivedBlock : null);
+            return new CommitteeMember(
+                SimulatedWorld.NodeOfMec(node), application, computesWrongly ? new MalfunctioningReplica() : null);
+        }
+
+        void OnNextLeaderReceivedBlock()
+        {
+            if (_awaitedByNextLeader == inFlight)
             {
                 _awaitedByNextLeader = null;
-                GoOnSoon();
+                ScheduleNextBlock();
             }
         }
     }
 
-    /// <summary>What a coalition would rather have: the aggregate times minus <paramref name="strength"/>.</summary>
-    private GlobalModel Reversed(ModelPart part, double strength) =>
-        new MalfunctioningForwarding(
-            LearningAttacks.ReversedUpdate.Name, strength, NoUpdates, World.Streams, World.Options.MecNodes, part.Episode.Number)
-            .Publish(part.Before, part.Next);
+    /// <summary>Runs each part's own audit on its entries, and returns the first problem or null.</summary>
+    private static string? AuditParts(Block block, ImmutableArray<ModelPart> parts) => SplitEntries(block, parts)
+        .Select(slice => slice.Part.Content.FurtherCheck?.Invoke(block with { Transactions = slice.Entries }))
+        .FirstOrDefault(problem => problem is not null);
 
-    private CommitteeOptions Options(int turn, long proposalBits)
+    /// <summary>Returns a malicious coalition's model: the aggregate update times minus the strength.</summary>
+    private GlobalModel PoisonModel(ModelPart part, double strength)
     {
-        // A leader that stays may fill the window right after this block.
-        var blocks = _pipeline is not null ? _flight.Full
-            : Math.Max(_flight.Count, World.Options.Chain.Leader == LeaderOrder.First ? Math.Min(_window, World.Options.Load.Tasks) : 0);
+        // The coalition acts like a malfunctioning MEC node with a number that no real node has.
+        var coalition = new MalfunctioningForwarding(
+            LearningAttacks.ReversedUpdate.Name,
+            strength,
+            NoUpdates,
+            World.Streams,
+            mec: World.Options.MecNodes,
+            part.Episode.Number);
+        return coalition.Publish(part.Before, part.Next);
+    }
 
-        // On shared nodes a decision waits for those of the other chains.
-        var chains = (World.Shared?.MostChainsOf(Nodes) ?? 1) * Math.Max(1, blocks);
-        var leader = LeaderIn(turn);
-        return World.Options.Chain.Committee(_protocol, World.Options.TimeUnit, new(
-            chains * ConsensusCatalog.FindCommittee(_protocol).MaxMessagesReceived(Nodes.Length),
-            chains * proposalBits,
-            World.Backbone.BroadcastRate(_places[leader], _places))) with
+    /// <summary>Chooses a turn's leader and seed, and timeouts that allow for all concurrent decisions.</summary>
+    private CommitteeOptions CreateOptions(int turn, long proposalBits)
+    {
+        // A fixed leader may fill the window right after this block.
+        var hasFixedLeader = World.Options.Chain.Leader == LeaderOrder.First;
+        var expectedBlocks = hasFixedLeader ? Math.Min(_window, World.Options.Load.Tasks) : 0;
+        var blocks = _pipeline is not null ? _blocksInFlight.Full : Math.Max(_blocksInFlight.Count, expectedBlocks);
+
+        // On shared MEC nodes a decision also competes with those of their other chains.
+        var decisions = (World.Shared?.MostChainsOf(Nodes) ?? 1) * Math.Max(1, blocks);
+        var leader = GetLeaderIndex(turn);
+        var load = new DecisionLoad(
+            Messages: decisions * ConsensusCatalog.FindCommittee(_protocol).MaxMessagesReceived(Nodes.Length),
+            ProposalBits: decisions * proposalBits,
+            RateBitsPerSecond: World.Backbone.BroadcastRate(_backboneNodes[leader], _backboneNodes));
+        return World.Options.Chain.Committee(_protocol, World.Options.TimeUnit, load) with
         {
             FirstLeader = leader,
             Seed = World.Streams.Key("gmuc-consensus", Nodes[0], turn),
         };
     }
 
+    /// <summary>Creates the transport, and starts the background transactions if the scenario has any.</summary>
     private BackboneTransport CreateTransport()
     {
         var isNextFirst = _window > 1 && World.Options.Chain.Leader == LeaderOrder.Turns;
         if (World.Options.Transactions.Rate == 0)
         {
-            return new(World.Backbone, _places) { IsNextFirst = isNextFirst };
+            return new BackboneTransport(World.Backbone, _backboneNodes) { IsNextFirst = isNextFirst };
         }
 
-        var load = new TransactionLoad(World.Simulator, World.Backbone, _places, World.Options.Transactions, () => World.IsOver)
+        var load = new TransactionLoad(
+            World.Simulator, World.Backbone, _backboneNodes, World.Options.Transactions, () => World.IsOver)
         {
             IsNextFirst = isNextFirst,
             Check = World.Checkers.AreUsed ? (member, entries) => World.Checkers.Check(Nodes[member], entries) : null,
         };
         load.Start();
+
+        // Register the permanent load, so that overloaded workers and links can be reported before the run.
         World.Checkers.Announce(Nodes);
-        var (interval, bits) = World.Options.Transactions.BatchesOf(_places.Length);
-        foreach (var member in _places)
+        var (interval, bits) = World.Options.Transactions.BatchesOf(_backboneNodes.Length);
+        foreach (var member in _backboneNodes)
         {
-            foreach (var other in _places.Where(other => other != member))
+            foreach (var other in _backboneNodes.Where(other => other != member))
             {
                 World.Backbone.Announce(member, other, bits / interval.TotalSeconds, bits);
             }
@@ -263,10 +313,12 @@ internal sealed class ModelChain : Chain, ISharedChain
         return load;
     }
 
-    /// <summary>Index of the member that leads a decision first.</summary>
-    private int LeaderIn(int turn) => World.Options.Chain.Leader == LeaderOrder.First ? _fixedLeader : turn % Nodes.Length;
+    /// <summary>Returns the replica index of a turn's first leader.</summary>
+    private int GetLeaderIndex(int turn) =>
+        World.Options.Chain.Leader == LeaderOrder.First ? _fixedLeader : turn % Nodes.Length;
 
-    private ChainClient? Client(int turn)
+    /// <summary>Creates the client that waits for replies to this block; null if the scenario has none.</summary>
+    private ChainClient? CreateClient(int turn)
     {
         var chain = World.Options.Chain;
         if (chain.Client.Length == 0)
@@ -274,24 +326,37 @@ internal sealed class ModelChain : Chain, ISharedChain
             return null;
         }
 
-        var place = World.Topology.Backbone.Find(chain.Client)!.Value;
-        var ways = World.Streams.Stream("client", Nodes[0], turn);
-        return new(
+        // By default the client waits for f + 1 replies, where f is the number of tolerated faults.
+        var clientNode = World.Topology.Backbone.Find(chain.Client)!.Value;
+        var delays = World.Streams.Stream("client", Nodes[0], turn);
+        return new ChainClient(
             chain.Replies > 0 ? chain.Replies : ConsensusCatalog.FindCommittee(_protocol).Faults(Nodes.Length) + 1,
-            member => World.Backbone.SampleTime(_places[member], place, chain.VoteBits, ways));
+            member => World.Backbone.SampleTime(_backboneNodes[member], clientNode, chain.VoteBits, delays));
     }
 
     /// <summary>
-    /// Links without queues, which take less time to simulate; null where messages wait for each other: at processors, ports or links.
-    /// Those of the full mesh hardly have a queue, one vote behind another.
+    /// Creates links without queues, which are faster to simulate. They stand in for a full mesh, where at most one
+    /// vote queues behind another.
     /// </summary>
-    private DelayTransport? PlainLinks(int turn, CommitteeOptions options) =>
-        options.ProcessingTime != SimDuration.Zero || !World.Topology.Backbone.IsFullMesh || World.Shared is not null
-            || _transport is TransactionLoad || World.Options.Backbone.Port == PortSharing.Shared
-            ? null
-            : new(new DelayLawLinks(
-                World.Options.Backbone.Delay, World.Streams, [.. Nodes.Select(SimulatedWorld.NodeOfMec)], "backbone-round", turn)
-            {
-                RateBitsPerSecond = World.Options.Backbone.RateBitsPerSecond,
-            });
+    /// <returns>Null if messages can queue noticeably at processors, ports or links.</returns>
+    private DelayTransport? CreatePlainLinks(int turn, CommitteeOptions options)
+    {
+        var backbone = World.Options.Backbone;
+        var hasQueues = options.ProcessingTime != SimDuration.Zero
+            || !World.Topology.Backbone.IsFullMesh
+            || World.Shared is not null
+            || _transport is TransactionLoad
+            || backbone.Port == PortSharing.Shared;
+        if (hasQueues)
+        {
+            return null;
+        }
+
+        var links = new DelayLawLinks(
+            backbone.Delay, World.Streams, [.. Nodes.Select(SimulatedWorld.NodeOfMec)], "backbone-round", turn)
+        {
+            RateBitsPerSecond = backbone.RateBitsPerSecond,
+        };
+        return new DelayTransport(links);
+    }
 }

@@ -2,56 +2,70 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What a block records beside the new global model.</summary>
-/// <param name="Entries">Its entries before that of the model.</param>
-/// <param name="SizeBits">Size of the whole block in bit.</param>
-/// <param name="Relayed">What was handed to the chain for it.</param>
-/// <param name="IsRecomputed">False where there is nothing to compute wrongly: a malfunctioning node then votes like the others.</param>
-/// <param name="FurtherCheck">Finds what is wrong in the decided block that its own entries do not show; null for nothing.</param>
+/// <summary>The content that a task wants recorded in a block along with its new global model.</summary>
+/// <param name="Entries">The entries that precede the model's entry.</param>
+/// <param name="SizeBits">The size of a block with only this content, including the header.</param>
+/// <param name="Relayed">
+/// The entries submitted by alternative nodes; the audit compares the decided block with them.
+/// </param>
+/// <param name="FurtherCheck">An additional audit of the decided block, which returns a problem or null.</param>
+/// <param name="IsRecomputed">
+/// True if voters recompute the model. If false, a malfunctioning node has nothing to get wrong and votes correctly.
+/// </param>
 internal sealed record ModelBlock(
     ImmutableArray<Transaction> Entries, long SizeBits, ImmutableArray<RelayedEntry> Relayed,
     Func<Block, string?>? FurtherCheck = null, bool IsRecomputed = true);
 
-/// <summary>What a task wants to have decided: one part of a block, which may hold parts of several tasks.</summary>
+/// <summary>One task's request to a <see cref="ModelChain"/>. A block may combine the parts of several tasks.</summary>
+/// <param name="Before">The task's current model.</param>
 /// <param name="Next">The next model as a correct node computes it.</param>
-internal sealed record ModelPart(Episode Episode, GlobalModel Before, GlobalModel Next, ModelBlock Content, Completion Done)
+/// <param name="Done">The signal that the chain has decided on this part, or failed to.</param>
+internal sealed record ModelPart(
+    Episode Episode, GlobalModel Before, GlobalModel Next, ModelBlock Content, Completion Done)
 {
-    private readonly Dictionary<Digest, (GlobalModel Model, bool IsPoisoned)> _others = [];
+    private readonly Dictionary<Digest, (GlobalModel Model, bool IsPoisoned)> _alternatives = [];
 
-    /// <summary>When it joined the queue of the chain.</summary>
+    /// <summary>The time at which the part joined the chain's queue.</summary>
     public required SimTime Since { get; init; }
 
-    /// <summary>The model that the chain decided on, not always the right one; null without a decision.</summary>
+    /// <summary>The recorded model, which is a wrong one if faulty nodes won; null without a decision.</summary>
     public GlobalModel? Decided { get; private set; }
 
-    /// <summary>Number of its entries in a block.</summary>
+    /// <summary>Number of entries that the part takes in a block, including the model's.</summary>
     public int Entries => Content.Entries.Length + 1;
 
-    /// <summary>Its entries in a block that says that a model comes next.</summary>
-    /// <param name="proposer">Ledger number of the proposing node.</param>
-    public ImmutableArray<Transaction> Record(GlobalModel model, int proposer) =>
-        [.. Content.Entries, new(TransactionKind.Aggregate, proposer, Transaction.RecordBits, model.Digest)];
+    /// <summary>Returns the part's entries for a block that records the given model.</summary>
+    /// <param name="proposer">The ledger's node number of the proposer.</param>
+    public ImmutableArray<Transaction> CreateEntries(GlobalModel model, int proposer) =>
+        [
+            .. Content.Entries,
+            new Transaction(TransactionKind.Aggregate, proposer, Transaction.RecordBits, model.Digest),
+        ];
 
-    /// <summary>The model that a MEC node wants, which may malfunction in this episode.</summary>
-    public GlobalModel PublishedBy(int node) => Episode.Forwarding[node].Publish(Before, Next);
+    /// <summary>Returns the next model as a MEC node computes it; corrupt if that node malfunctions.</summary>
+    public GlobalModel ComputeModelAt(int node) => Episode.Forwarding[node].Publish(Before, Next);
 
-    /// <summary>A model that someone wants instead of the right one.</summary>
+    /// <summary>Remembers a wrong model that a node proposes, so that its digest can be resolved later.</summary>
+    /// <param name="isPoisoned">True for a malicious coalition's model; its win counts as a captured decision.</param>
+    /// <returns>The given model.</returns>
     public GlobalModel RegisterAlternative(GlobalModel model, bool isPoisoned)
     {
-        _others[model.Digest] = (model, isPoisoned);
+        _alternatives[model.Digest] = (model, isPoisoned);
         return model;
     }
 
-    /// <summary>Reads in its entries of a decided block which model it is.</summary>
-    public void Read(ImmutableArray<Transaction> entries)
+    /// <summary>
+    /// Sets <see cref="Decided"/> from this part's entries in a decided block. The last one names the model.
+    /// </summary>
+    public void ReadDecision(ImmutableArray<Transaction> entries)
     {
-        if (!_others.TryGetValue(entries[^1].PayloadDigest, out var other))
+        if (!_alternatives.TryGetValue(entries[^1].PayloadDigest, out var alternative))
         {
             Decided = Next;
             return;
         }
 
-        Episode.Counts = Episode.Counts with { Captured = Episode.Counts.Captured + (other.IsPoisoned ? 1 : 0) };
-        Decided = other.Model;
+        Episode.Counts = Episode.Counts with { Captured = Episode.Counts.Captured + (alternative.IsPoisoned ? 1 : 0) };
+        Decided = alternative.Model;
     }
 }

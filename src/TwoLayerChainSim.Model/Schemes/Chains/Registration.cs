@@ -3,18 +3,23 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// Episode 0 on chains of MEC nodes (Feng et al. 2022, task publishing): all MEC nodes hear of the task, devices with data for it
-/// register, those MEC nodes that have such devices begin its chain with a block of both, and the devices get the first model.
+/// The set-up before a task's first episode (Feng et al. 2022, task publishing), simulated as episode 0. The task is
+/// announced, its devices register, the first block records both, and the devices get the initial model.
 /// </summary>
 internal static class Registration
 {
-    /// <param name="first">The model that the publisher gives.</param>
-    /// <param name="chains">The chains of the task, each with the cells whose devices it registers.</param>
+    /// <summary>Runs the set-up. The task's first MEC node acts as its publisher.</summary>
+    /// <param name="initialModel">The model that the publisher provides.</param>
+    /// <param name="chains">The task's chains, each with the cells whose devices it registers.</param>
     public static async Task Register(
-        this Episode episode, GlobalModel first, params IEnumerable<(ModelChain Chain, ImmutableArray<int> Cells)> chains)
+        this Episode episode,
+        GlobalModel initialModel,
+        params IEnumerable<(ModelChain Chain, ImmutableArray<int> Cells)> chains)
     {
         var world = episode.World;
         var messageBits = Transaction.RecordBits + world.Options.Chain.SignatureSizeBits;
+
+        // Announce the task to all MEC nodes. Its devices hear of it and answer with a registration.
         await world.ForEach(Enumerable.Range(0, world.Options.MecNodes), async cell =>
         {
             await episode.SendBetweenMecNodes(episode.Task.Cells[0], cell, messageBits);
@@ -23,29 +28,35 @@ internal static class Registration
             await episode.UploadAll(cell, devices, messageBits);
             episode.Clock.Finish(Stage.Upload);
         });
+
+        // Send the registrations to each chain's leader and decide on the first block.
         await world.ForEach(chains, async part =>
         {
             await world.ForEach(part.Cells, cell => episode.SendBetweenMecNodes(
                 cell, part.Chain.Leader, episode.DevicesIn(cell).Length * messageBits));
             episode.Clock.Finish(Stage.CrossChain);
-            await part.Chain.Decide(episode, first, first, FirstBlock(episode, first, part.Cells, messageBits));
+            var content = CreateFirstBlock(episode, initialModel, part.Cells, messageBits);
+            await part.Chain.Decide(episode, before: initialModel, next: initialModel, content);
             episode.Clock.Finish(Stage.GlobalChain);
         });
-        await episode.DistributeRecorded(first, episode.ModelBits);
+        await episode.DistributeRecorded(initialModel, episode.ModelBits);
     }
 
-    private static ModelBlock FirstBlock(Episode episode, GlobalModel first, ImmutableArray<int> cells, long messageBits)
+    private static ModelBlock CreateFirstBlock(
+        Episode episode, GlobalModel initialModel, ImmutableArray<int> cells, long messageBits)
     {
         var world = episode.World;
         var publisher = SimulatedWorld.NodeOfMec(episode.Task.Cells[0]);
         ImmutableArray<int> nodes = [.. cells.SelectMany(cell => episode.DevicesIn(cell)).Select(world.NodeOfDevice)];
-        var signatures = world.Keys.SignAll(nodes, first.Digest);
-        Transaction[] devices = [.. nodes.Zip(signatures, (node, signature) => new Transaction(
+        var signatures = world.Keys.SignAll(nodes, initialModel.Digest);
+        Transaction[] registrations = [.. nodes.Zip(signatures, (node, signature) => new Transaction(
             TransactionKind.Registration, node, messageBits, signature))];
-        return new(
-            [new(TransactionKind.TaskPublished, publisher, episode.ModelBits, first.Digest), .. devices],
-            world.Options.Chain.BlockHeaderBits + episode.ModelBits + (devices.Length * messageBits),
-            [.. devices.Select(device => new RelayedEntry(device.Sender, device.PayloadDigest))],
+        var publication =
+            new Transaction(TransactionKind.TaskPublished, publisher, episode.ModelBits, initialModel.Digest);
+        return new ModelBlock(
+            Entries: [publication, .. registrations],
+            SizeBits: world.Options.Chain.BlockHeaderBits + episode.ModelBits + (registrations.Length * messageBits),
+            Relayed: [.. registrations.Select(entry => new RelayedEntry(entry.Sender, entry.PayloadDigest))],
             IsRecomputed: false);
     }
 }

@@ -5,105 +5,124 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The transport of a committee that spreads transactions before it votes on them: blocks name batches, which every member sends
-/// to all others when they are full. A block that names what has not arrived waits for it.
+/// A backbone transport for a committee that also orders background transactions. Every member sends batches of
+/// transactions to all others at a fixed interval, and blocks refer to batches instead of containing them.
 /// </summary>
-/// <param name="nodes">Nodes of the backbone by replica index.</param>
-/// <param name="isOver">When this is true, no further batch is made.</param>
+/// <remarks>A proposal is held back at a receiver until that receiver has every batch that the leader had.</remarks>
+/// <param name="nodes">The backbone node of each replica, by replica index.</param>
+/// <param name="isOver">Returns true once no further batches should be created.</param>
 public sealed class TransactionLoad(
-    Simulator simulator, BackboneNetwork backbone, ImmutableArray<int> nodes, TransactionOptions options, Func<bool> isOver)
+    Simulator simulator, BackboneNetwork backbone, ImmutableArray<int> nodes, TransactionOptions options,
+    Func<bool> isOver)
     : BackboneTransport(backbone, nodes), IEventHandler
 {
     private readonly (SimDuration Interval, long Bits) _batch = options.BatchesOf(nodes.Length);
-    private readonly HashSet<long>[] _onTheWay = [.. nodes.Select(_ => new HashSet<long>())];
-    private readonly List<NamingBlock>[] _waiting = [.. nodes.Select(_ => new List<NamingBlock>())];
-    private long _batches;
 
-    /// <summary>Has a member check some transactions and says when it is done; null where that takes no time.</summary>
+    /// <summary>For each member, the batches sent to it that it has not yet received and checked.</summary>
+    private readonly HashSet<long>[] _pendingBatches = [.. nodes.Select(_ => new HashSet<long>())];
+
+    /// <summary>For each member, the proposals that have arrived and wait for batches.</summary>
+    private readonly List<ProposalInTransit>[] _waiting = [.. nodes.Select(_ => new List<ProposalInTransit>())];
+    private long _batchCount;
+
+    /// <summary>
+    /// Queues a number of transactions for checking at a member and returns the time at which the check ends. Null if
+    /// checking takes no time.
+    /// </summary>
     internal Func<int, double, SimTime>? Check { get; init; }
 
     private double TransactionsPerBatch => (double)_batch.Bits / options.SizeBits;
 
-    private int Members => _onTheWay.Length;
+    private int Members => _pendingBatches.Length;
 
-    /// <summary>Begins to make batches, the members one after the other.</summary>
+    /// <summary>Starts the members' batch timers, staggered evenly over one interval.</summary>
     public void Start()
     {
         for (var i = 0; i < Members; i++)
         {
             var member = i;
-            simulator.After(_batch.Interval.Scale((double)member / Members), () => SpreadBatches(member));
+            simulator.After(_batch.Interval.Scale((double)member / Members), () => SendBatch(member));
         }
     }
 
     /// <inheritdoc/>
     public override void Transmit(in Consensus.Committees.Transmission transmission)
     {
-        if (transmission.Kind is not (MessageKind.PrePrepare or MessageKind.NewView or MessageKind.AppendEntries))
+        var carriesProposal =
+            transmission.Kind is MessageKind.PrePrepare or MessageKind.NewView or MessageKind.AppendEntries;
+        if (!carriesProposal)
         {
             base.Transmit(transmission);
             return;
         }
 
         var count = transmission.Receivers.Length;
-        for (var (k, i) = (0, FirstPlace(transmission)); k < count; k++, i = (i + 1) % count)
+        var first = FirstPlace(transmission);
+        for (var sent = 0; sent < count; sent++)
         {
-            var (from, to) = (transmission.From, transmission.Receivers[i]);
-            long[] named = [.. _onTheWay[to].Except(_onTheWay[from])];
-            Send(from, to, transmission.SizeBits, new NamingBlock(this, to, named, transmission.ArrivalAt(i)), 0);
+            var i = (first + sent) % count;
+            var receiver = transmission.Receivers[i];
+            long[] missing = [.. _pendingBatches[receiver].Except(_pendingBatches[transmission.From])];
+            var proposal = new ProposalInTransit(this, receiver, missing, transmission.ArrivalAt(i));
+            Send(transmission.From, receiver, transmission.SizeBits, proposal, token: 0);
         }
     }
 
-    /// <summary>A batch has arrived.</summary>
+    /// <summary>Handles the arrival of a batch. The token is batch number × members + receiver.</summary>
     void IEventHandler.Handle(long token)
     {
         var (batch, member) = Math.DivRem(token, Members);
         if (Check is null)
         {
-            Hold(batch, member);
+            AcceptBatch(batch, member);
         }
         else
         {
-            simulator.After(Check((int)member, TransactionsPerBatch) - simulator.Now, () => Hold(batch, member));
+            simulator.After(Check((int)member, TransactionsPerBatch) - simulator.Now, () => AcceptBatch(batch, member));
         }
     }
 
-    private void Hold(long batch, long member)
+    /// <summary>Marks a batch as available at a member and delivers the proposals that waited only for it.</summary>
+    private void AcceptBatch(long batch, long member)
     {
-        _onTheWay[member].Remove(batch);
-        foreach (var block in _waiting[member].Where(block => block.HasAll).ToArray())
+        _pendingBatches[member].Remove(batch);
+        foreach (var block in _waiting[member].Where(block => block.HasAllBatches).ToArray())
         {
             _waiting[member].Remove(block);
-            block.Handle(0);
+            block.Handle(token: 0);
         }
     }
 
-    private void SpreadBatches(int member)
+    /// <summary>Sends a member's next batch to all others and schedules the one after it.</summary>
+    private void SendBatch(int member)
     {
         if (isOver())
         {
             return;
         }
 
-        var batch = _batches++;
+        var batch = _batchCount++;
         Check?.Invoke(member, TransactionsPerBatch);
         foreach (var other in Enumerable.Range(0, Members).Where(other => other != member))
         {
-            _onTheWay[other].Add(batch);
+            _pendingBatches[other].Add(batch);
             Send(member, other, _batch.Bits, this, (batch * Members) + other);
         }
 
-        simulator.After(_batch.Interval, () => SpreadBatches(member));
+        simulator.After(_batch.Interval, () => SendBatch(member));
     }
 
-    /// <summary>A block on its way to a member, with the batches that it names and that were not there then.</summary>
-    private sealed class NamingBlock(TransactionLoad load, int member, long[] named, Arrival arrival) : IEventHandler
+    /// <summary>
+    /// A proposal on its way to a member, with the batches that the member still lacked when it was sent.
+    /// </summary>
+    private sealed class ProposalInTransit(TransactionLoad load, int member, long[] missing, Arrival arrival)
+        : IEventHandler
     {
-        public bool HasAll => !load._onTheWay[member].Overlaps(named);
+        public bool HasAllBatches => !load._pendingBatches[member].Overlaps(missing);
 
         public void Handle(long token)
         {
-            if (HasAll)
+            if (HasAllBatches)
             {
                 arrival.Deliver();
             }

@@ -1,53 +1,69 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The parts that wait for a block of a chain, the oldest first.</summary>
+/// <summary>
+/// The first-in, first-out queue of a <see cref="ModelChain"/>. It holds parts, each one task's request to record a
+/// model, and packs them into blocks up to the size limit.
+/// </summary>
 internal sealed class WaitingParts(WorldOptions options)
 {
     private readonly List<ModelPart> _parts = [];
 
     public bool IsEmpty => _parts.Count == 0;
 
-    /// <summary>How long a block with room waits for other tasks.</summary>
+    /// <summary>
+    /// The time for which a block that is not full waits for more tasks; zero unless tasks share chains.
+    /// </summary>
     public SimDuration BatchTime => options.Load.Tasks > 0 ? options.Gmuc.BatchTime : SimDuration.Zero;
 
     public void Add(ModelPart part) => _parts.Add(part);
 
-    /// <summary>Whether the oldest part has waited long enough, or the next block has no room for another part like its last.</summary>
+    /// <summary>
+    /// Checks whether the oldest part has waited for <see cref="BatchTime"/>, or the next block is full.
+    /// </summary>
     public bool IsBlockDue(SimTime now)
     {
-        if (IsEmpty || _parts[0].Since + BatchTime <= now)
+        if (IsEmpty)
         {
-            return !IsEmpty;
+            return false;
         }
 
-        var (count, sizeBits) = NextBlock();
-        return count < _parts.Count || sizeBits + PayloadBits(count - 1) > options.Gmuc.BlockLimitBits;
+        if (_parts[0].Since + BatchTime <= now)
+        {
+            return true;
+        }
+
+        // A block is full if a waiting part does not fit, or if another part as large as its last would not.
+        var (count, sizeBits) = MeasureNextBlock();
+        return count < _parts.Count || sizeBits + GetPayloadBits(count - 1) > options.Gmuc.BlockLimitBits;
     }
 
-    /// <summary>Takes the oldest part, and the next ones in order while the block has room.</summary>
+    /// <summary>Removes the parts of the next block: the oldest, and the following ones while they fit.</summary>
     public (ImmutableArray<ModelPart> Parts, long SizeBits) Take()
     {
-        var (count, sizeBits) = NextBlock();
+        var (count, sizeBits) = MeasureNextBlock();
         ImmutableArray<ModelPart> parts = [.. _parts.Take(count)];
         _parts.RemoveRange(0, count);
         return (parts, sizeBits);
     }
 
-    /// <summary>Returns parts to their places in the queue.</summary>
+    /// <summary>Puts the parts of an abandoned block back into the queue, in order of their arrival.</summary>
     public void PutBack(ImmutableArray<ModelPart> parts)
     {
-        var place = _parts.FindIndex(other => other.Since > parts[0].Since);
-        _parts.InsertRange(place < 0 ? _parts.Count : place, parts);
+        var index = _parts.FindIndex(other => other.Since > parts[0].Since);
+        _parts.InsertRange(index < 0 ? _parts.Count : index, parts);
     }
 
-    private long PayloadBits(int part) => _parts[part].Content.SizeBits - options.Chain.BlockHeaderBits;
+    private long GetPayloadBits(int part) => _parts[part].Content.SizeBits - options.Chain.BlockHeaderBits;
 
-    private (int Count, long SizeBits) NextBlock()
+    /// <summary>Returns the number of parts that the next block would take, and its size.</summary>
+    private (int Count, long SizeBits) MeasureNextBlock()
     {
-        var (count, sizeBits) = (1, options.Chain.BlockHeaderBits + PayloadBits(0));
-        while (count < _parts.Count && sizeBits + PayloadBits(count) <= options.Gmuc.BlockLimitBits)
+        var count = 1;
+        var sizeBits = options.Chain.BlockHeaderBits + GetPayloadBits(0);
+        while (count < _parts.Count && sizeBits + GetPayloadBits(count) <= options.Gmuc.BlockLimitBits)
         {
-            sizeBits += PayloadBits(count++);
+            sizeBits += GetPayloadBits(count);
+            count++;
         }
 
         return (count, sizeBits);

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What becomes of a mined block that competes with another one.</summary>
+/// <summary>The rule for resolving two competing mined blocks.</summary>
 public enum ForkPolicy
 {
     [Choice("A fork restarts the attempt", "Kim 2020, step 5")]
@@ -15,17 +15,18 @@ public enum ForkPolicy
     LongestChain,
 }
 
-/// <summary>How a message goes from one device to several others of the single chain of BlockFL.</summary>
+/// <summary>The way in which MEC nodes relay a device's broadcast in the scheme blockfl-bft.</summary>
 public enum RelayedCopies
 {
     [Choice("The sender sends one copy per receiver", "Feng 2022, as its Fig. 5b counts; [P]")]
     Each,
 
-    [Choice("One copy goes up, one to each MEC node with receivers, and down as radio.downlink says", "[P] as in an LMUC")]
+    [Choice(
+        "One copy goes up, one to each MEC node with receivers, and down as radio.downlink says", "[P] as in an LMUC")]
     Once,
 }
 
-/// <summary>Which MEC node of a chain leads a decision first.</summary>
+/// <summary>The rule that picks the first leader of each decision on a chain of MEC nodes.</summary>
 public enum LeaderOrder
 {
     [Choice("Each in turn", "[P] equal work")]
@@ -35,23 +36,30 @@ public enum LeaderOrder
     First,
 }
 
-/// <summary>A setting that takes a word of an enumeration or any other name.</summary>
+/// <summary>The attribute of a text setting that suggests the members of an enumeration but accepts any name.</summary>
 internal sealed class WordOrNameAttribute(Type words, string meaning, string source) : SettingAttribute(meaning, source)
 {
     public override ImmutableArray<KeyChoice> Choices => KeyChoice.Of(words);
 }
 
-/// <summary>Blocks and consensus of all schemes.</summary>
+/// <summary>The block and consensus settings that all schemes share.</summary>
+/// <remarks>
+/// Each setting states its description, source and range; "[P]" marks an assumption of this project. Properties that
+/// end in <c>Units</c> are multiples of the scenario's time unit t. <c>When</c> is the condition under which a setting
+/// applies, and <c>Before</c> the value that reproduces releases without it.
+/// </remarks>
 public sealed record ChainOptions
 {
     [Setting("Time to process a received consensus message, first come first served at each node",
         "[P] without it a larger committee is not slower", "0 t", "10000 t")]
     public double ProcessingUnits { get; init; } = 0.05;
 
-    [Setting("A device's processing time per message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
+    [Setting(
+        "A device's processing time per message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
     public double DeviceProcessing { get; init; } = 1;
 
-    [Setting("A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
+    [Setting(
+        "A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
     public double RelayProcessing { get; init; } = 1;
 
     [Setting("Time a member needs to check one entry of a block, or one transaction of a batch, before it votes",
@@ -89,17 +97,21 @@ public sealed record ChainOptions
     [Setting("How base stations relay a device's broadcast in blockfl-bft", "[P]", Before = "each")]
     public RelayedCopies Relay { get; init; } = RelayedCopies.Once;
 
-    [Setting("Stake inequality in pos and dpos: member k, from 0, holds (k+1)^-skew; a local chain's MEC node comes last",
+    [Setting(
+        "Stake inequality in pos and dpos: member k, from 0, holds (k+1)^-skew; a local chain's MEC node comes last",
         "[P] Zipf's law", 0, 5,
-        When = "gmuc.consensus=pos|dpos or two-layer.lmuc-consensus=pos|dpos or flchain.consensus=pos|dpos or blockfl.consensus=pos|dpos "
+        When = "gmuc.consensus=pos|dpos or two-layer.lmuc-consensus=pos|dpos or flchain.consensus=pos|dpos or "
+            + "blockfl.consensus=pos|dpos "
             + "or crowdsensing.consensus=pos|dpos")]
     public double StakeSkew { get; init; }
 
-    [WordOrName(typeof(LeaderOrder), "Which MEC node starts as the leader of each decision: turns, first, or the name of its backbone "
-        + "node; a chain without that node takes its first", "[P]", Name = "leader")]
+    [WordOrName(
+        typeof(LeaderOrder),
+        "Which MEC node starts as the leader of each decision: turns, first, or the name of its backbone "
+            + "node; a chain without that node takes its first", "[P]", Name = "leader")]
     public string LeaderName { get; init; } = "turns";
 
-    /// <summary>Whether leaders take turns or one member always starts.</summary>
+    /// <summary>The leader rule that <see cref="LeaderName"/> selects. A named node counts as a fixed leader.</summary>
     public LeaderOrder Leader
     {
         get => LeaderName == "turns" ? LeaderOrder.Turns : LeaderOrder.First;
@@ -109,15 +121,16 @@ public sealed record ChainOptions
     /// <summary>The backbone node that always starts as the leader; null when none is named.</summary>
     public string? LeaderNode => LeaderName is "turns" or "first" ? null : LeaderName;
 
-    [Setting("Backbone node or region of a client that requests each block and waits for replies (metric client_wait); the "
-        + "chain does not wait for it; empty for no client", "[P]", Form = TextForm.Line)]
+    [Setting(
+        "Backbone node or region of a client that requests each block and waits for replies (metric client_wait); the "
+            + "chain does not wait for it; empty for no client", "[P]", Form = TextForm.Line)]
     public string Client { get; init; } = "";
 
     [Setting("Matching replies the client waits for; 0 means f + 1", "Castro & Liskov 1999, Sec. 4.1",
         0, 1000, When = "consensus.client!=none")]
     public int Replies { get; init; }
 
-    // 35 t are 5 times the mean time of a decision over the usual links.
+    // 35 t is five times the mean duration of a decision over the default links.
     [Setting("First leader timeout, extended if a decision needs longer", "Castro & Liskov 1999, Sec. 4.4; [P] length",
         "0.001 t", "1000000 t")]
     public double ViewTimeoutUnits { get; init; } = 35;
@@ -130,43 +143,45 @@ public sealed record ChainOptions
         "[P] at most 511 first timers that double", 1, 20, Before = "8")]
     public int ViewsMax { get; init; } = 8;
 
-    [Setting("A committee gives up for the episode after this multiple of its first timeout; 0 leaves only consensus.views-max",
+    [Setting(
+        "A committee gives up for the episode after this multiple of its first timeout; 0 leaves only "
+            + "consensus.views-max",
         "[P] shortest in which a second leader can propose", 0, 1e6, Before = "0")]
     public double Patience { get; init; } = 2;
 
-    /// <summary>The members of a committee with their stakes.</summary>
+    /// <summary>Assigns stakes by Zipf's law with the exponent <see cref="StakeSkew"/>.</summary>
     /// <param name="members">The members in order.</param>
     public ImmutableArray<CommitteeMember> WithStakes(IEnumerable<CommitteeMember> members) =>
         [.. members.Select((member, k) => member with { Stake = Math.Pow(k + 1, -StakeSkew) })];
 
-    /// <summary>The consensus of a committee with these options.</summary>
-    /// <param name="timeUnit">The unit t.</param>
-    /// <param name="load">What a decision asks of the busiest node.</param>
+    /// <summary>Creates the options for one consensus run, with timeouts that fit its load.</summary>
+    /// <param name="timeUnit">The time unit t.</param>
+    /// <param name="load">The load of one decision on the busiest node.</param>
     public CommitteeOptions Committee(string protocol, SimDuration timeUnit, DecisionLoad load)
     {
-        var first = BaseTimeout(timeUnit, load);
-        return new()
+        var firstTimeout = ComputeFirstTimeout(timeUnit, load);
+        return new CommitteeOptions
         {
             Protocol = protocol,
             ProcessingTime = timeUnit.Scale(ProcessingUnits),
-            BaseTimeout = first,
+            BaseTimeout = firstTimeout,
             Growth = ViewGrowth,
-            Patience = first.Scale(Patience),
+            Patience = firstTimeout.Scale(Patience),
             VoteBits = VoteBits,
             ViewsMax = ViewsMax,
             QuorumSuffices = true,
         };
     }
 
-    /// <summary>The same consensus with a longer first timer.</summary>
+    /// <summary>Returns a copy with a longer first timeout and a correspondingly longer overall time limit.</summary>
     internal CommitteeOptions Extended(CommitteeOptions options, SimDuration extra) =>
         options with { BaseTimeout = options.BaseTimeout + extra, Patience = options.Patience + extra.Scale(Patience) };
 
     /// <summary>
-    /// At least twice the time for which a decision keeps its busiest node and link at work, so that no committee is so large
-    /// that it changes views without a fault.
+    /// Returns the configured timeout, or twice the busiest node's work for one decision if that is longer. Otherwise a
+    /// large committee would change views without any fault.
     /// </summary>
-    private SimDuration BaseTimeout(SimDuration timeUnit, DecisionLoad load)
+    private SimDuration ComputeFirstTimeout(SimDuration timeUnit, DecisionLoad load)
     {
         var bits = (load.Messages * VoteBits) + load.ProposalBits;
         var processing = timeUnit.Scale(ProcessingUnits * load.Messages);
@@ -174,9 +189,9 @@ public sealed record ChainOptions
         return SimDuration.Max(timeUnit.Scale(ViewTimeoutUnits), (processing + sending) * 2);
     }
 
-    /// <summary>Size of a global model on the air, in bit.</summary>
+    /// <summary>Returns the transmitted size of a global model, at 32 bits per parameter.</summary>
     public static long ModelBits(int parameterCount) => parameterCount * 32L;
 
-    /// <summary>Size of the certificate of a block, in bit.</summary>
+    /// <summary>Returns the size of a block's certificate in bits: one signature per signer.</summary>
     public long CertificateBits(Block block) => (block.Certificate?.Signers.Length ?? 0) * SignatureSizeBits;
 }

@@ -1,22 +1,25 @@
-#pragma warning disable CS1591 // Attributes say what choices are.
+#pragma warning disable CS1591 // The Choice attributes document the members; "[P]" marks this project's assumption.
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Which delays count.</summary>
+/// <summary>The set of delays that a simulation includes.</summary>
 public enum CountedDelays
 {
     [Choice("Radio, links, processors and protocols", "[P]")]
     All,
 
-    [Choice("Only those Feng et al. state: propagation, block storage and transmission at the Shannon rate. Bandwidth is "
-        + "unlimited; links, processors and access take almost no time", "Feng 2022, Simulation setting")]
+    [Choice(
+        "Only those Feng et al. state: propagation, block storage and transmission at the Shannon rate. Bandwidth is "
+            + "unlimited; links, processors and access take almost no time", "Feng 2022, Simulation setting")]
     Stated,
 }
 
-/// <summary>A world in which only the delays count that Feng et al. 2022 state.</summary>
+/// <summary>The idealised world that has only the delays that Feng et al. 2022 mention.</summary>
 public static class StatedDelays
 {
-    /// <summary>The same world; every setting that makes other delays is at the fast end of its range.</summary>
+    /// <summary>
+    /// Returns a copy in which all other delays are negligible: their settings are at the fast end of their ranges.
+    /// </summary>
     public static WorldOptions In(WorldOptions world) => world with
     {
         Backbone = world.Backbone with { RateBitsPerSecond = 1e13 },

@@ -1,7 +1,10 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What a decision without faults asks of the busiest node of a committee and of its link.</summary>
-/// <param name="Messages">Messages that the node processes, at most.</param>
-/// <param name="ProposalBits">Size of the proposal in bit, as often as the link carries it.</param>
-/// <param name="RateBitsPerSecond">Rate of the link in bit/s, positive.</param>
+/// <summary>
+/// The load of one fault-free consensus decision on the committee's busiest node and its link. Timeouts are derived
+/// from it.
+/// </summary>
+/// <param name="Messages">The maximum number of messages that the node processes.</param>
+/// <param name="ProposalBits">The proposal's size times the number of copies that the link carries.</param>
+/// <param name="RateBitsPerSecond">The rate of the link, positive.</param>
 public sealed record DecisionLoad(double Messages, long ProposalBits, double RateBitsPerSecond);

@@ -1,29 +1,37 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The workers with which nodes check entries, first come first served. All chains of a node share them.</summary>
+/// <summary>
+/// The workers that check block entries and transactions at each node, first come, first served. All chains of a node
+/// share its workers.
+/// </summary>
+/// <remarks>Nodes have ledger numbers: MEC nodes first, then devices. A device has one worker.</remarks>
 internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
 {
-    private readonly Dictionary<int, FifoServer> _ofNodes = [];
+    private readonly Dictionary<int, FifoServer> _workersByNode = [];
+
+    /// <summary>For each MEC node, the number of its chains that carry background transactions.</summary>
     private readonly int[] _loadedChains = new int[options.MecNodes];
 
-    /// <summary>The share of their time that the busiest node's workers spend on the transactions of others.</summary>
-    public double LastingShare => _loadedChains.Max() * options.Transactions.Rate * TimeFor(1).TotalSeconds / options.Chain.Workers;
+    /// <summary>The utilisation that background transactions alone cause at the busiest node's workers.</summary>
+    public double LastingShare =>
+        _loadedChains.Max() * options.Transactions.Rate * TimeFor(1).TotalSeconds / options.Chain.Workers;
 
-    /// <summary>False where checking takes no time.</summary>
+    /// <summary>False if checking takes no time in this scenario.</summary>
     public bool AreUsed => options.Chain.EntryProcessingUnits > 0;
 
-    /// <summary>How long a worker of each MEC node has been checking, on average.</summary>
+    /// <summary>For each MEC node, the mean time that one of its workers has spent checking so far.</summary>
     public IEnumerable<SimDuration> TimesServed =>
-        Enumerable.Range(0, options.MecNodes).Select(node => Of(node).TimeServed.Scale(1.0 / options.Chain.Workers));
+        Enumerable.Range(0, options.MecNodes)
+            .Select(node => GetWorkers(node).TimeServed.Scale(1.0 / options.Chain.Workers));
 
-    /// <summary>How long one worker needs for some entries.</summary>
+    /// <summary>Returns the time that one worker needs for a number of entries.</summary>
     public SimDuration TimeFor(double entries) => options.TimeUnit.Scale(options.Chain.EntryProcessingUnits * entries);
 
-    /// <summary>Queues a block or batch at a node, given by its number on ledgers.</summary>
-    /// <returns>When it will have been checked.</returns>
-    public SimTime Check(int node, double entries) => Of(node).Enter(TimeFor(entries));
+    /// <summary>Queues a block or batch for checking at a node.</summary>
+    /// <returns>The time at which the check will end.</returns>
+    public SimTime Check(int node, double entries) => GetWorkers(node).Enter(TimeFor(entries));
 
-    /// <summary>Announces a chain whose members check the transactions of others until the end.</summary>
+    /// <summary>Registers a chain whose members check background transactions throughout the run.</summary>
     public void Announce(ImmutableArray<int> members)
     {
         foreach (var member in members)
@@ -32,9 +40,19 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
         }
     }
 
-    /// <summary>The work that waits at a node.</summary>
-    public SimDuration Backlog(int node) => Of(node).BusyTime - Of(node).TimeServed;
+    /// <summary>Returns the checking time that is queued at a node and not yet served.</summary>
+    public SimDuration Backlog(int node) => GetWorkers(node).BusyTime - GetWorkers(node).TimeServed;
 
-    private FifoServer Of(int node) => _ofNodes.TryGetValue(node, out var workers) ? workers : _ofNodes[node] = new(
-        simulator, node < options.MecNodes ? options.Chain.Workers : 1, new("{n0} checked entries", node, With: "the checker of {n0}"));
+    private FifoServer GetWorkers(int node)
+    {
+        if (!_workersByNode.TryGetValue(node, out var workers))
+        {
+            var count = node < options.MecNodes ? options.Chain.Workers : 1;
+            var cause = new Cause("{n0} checked entries", node, With: "the checker of {n0}");
+            workers = new FifoServer(simulator, count, cause);
+            _workersByNode[node] = workers;
+        }
+
+        return workers;
+    }
 }

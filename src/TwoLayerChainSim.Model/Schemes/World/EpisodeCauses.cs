@@ -1,6 +1,13 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What takes time in an episode beside links and messages, in words for those who ask for causes.</summary>
+/// <summary>
+/// The labels for an episode's delays other than message transfers. The command <c>why</c> uses them to explain where
+/// the time went.
+/// </summary>
+/// <remarks>
+/// In a label, <c>{0}</c> stands for the number of the device or MEC node. <c>With</c> names the resource that was
+/// occupied, so that the explanation can add up the delays by resource.
+/// </remarks>
 internal static class EpisodeCauses
 {
     private const string Processor = "the processor of device {0}";
@@ -22,15 +29,17 @@ internal static class EpisodeCauses
     public static Cause ReferenceTrained(int cell) =>
         new("MEC node {0} trained the reference", cell, With: "the processor of MEC node {0}");
 
-    public static Cause StoredAt(int cell) => new("MEC node {0} stored blocks", cell, With: "the store of MEC node {0}");
+    public static Cause StoredAt(int cell) =>
+        new("MEC node {0} stored blocks", cell, With: "the store of MEC node {0}");
 
-    public static Cause Relayed(int cell) => new("MEC node {0} relayed messages", cell, With: "the relay of MEC node {0}");
+    public static Cause Relayed(int cell) =>
+        new("MEC node {0} relayed messages", cell, With: "the relay of MEC node {0}");
 
     public static Cause Moved(int device) => new("because device {0} had moved to another cell", device);
 
     public static Cause NotVerified(int cell) => new("because what MEC node {0} relayed did not verify", cell);
 
-    /// <summary>Awaits something that has just begun, and says why it had to be.</summary>
+    /// <summary>Awaits work that has just started and labels its duration with the reason why it was needed.</summary>
     public static async Task Because(this Simulator simulator, Cause reason, Task work)
     {
         var since = simulator.Causes?.Current;

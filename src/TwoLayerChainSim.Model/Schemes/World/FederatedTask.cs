@@ -4,30 +4,33 @@ using TwoLayerChainSim.Model.Learning.Privacy;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A published learning task: which MEC nodes have devices for it, and the learning itself.</summary>
-/// <param name="Index">Number of the task, from 0.</param>
-/// <param name="Cells">MEC nodes that serve the task, in order.</param>
+/// <summary>A federated learning task: the cells that have devices for it, and the model that they train.</summary>
+/// <param name="Index">The task's number, from 0.</param>
+/// <param name="Cells">The task's cells, in order. A cell has the same number as its MEC node.</param>
+/// <param name="Learning">The training, validation and aggregation of the task's model.</param>
 public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearningTask Learning)
 {
-    /// <summary>How the devices are brought to work. Default none.</summary>
+    /// <summary>The incentive mechanism that pays the devices. Default none.</summary>
     public IIncentive Incentive { get; init; } = NoIncentive.Instance;
 
-    /// <summary>The noise that devices add to their updates. Default none.</summary>
-    public PrivacyBudget Privacy { get; init; } = new(new(), 1);
+    /// <summary>The differential-privacy noise that devices add to their updates. Default none.</summary>
+    public PrivacyBudget Privacy { get; init; } = new(new PrivacyOptions(), 1);
 
-    /// <summary>How senders make their updates smaller. Default not at all.</summary>
-    public UpdateCompression Compression { get; init; } = new(new());
+    /// <summary>The compression of updates. Default none.</summary>
+    public UpdateCompression Compression { get; init; } = new(new CompressionOptions());
 
-    /// <summary>The cells, then the MEC nodes that follow the last one, until there are enough for a chain.</summary>
-    /// <param name="least">Least number of members, at most <paramref name="nodes"/>.</param>
-    /// <param name="nodes">Number of MEC nodes.</param>
-    public ImmutableArray<int> WithNeighbours(int least, int nodes) =>
-    [
-        .. Cells.Concat(Enumerable.Range(1, nodes).Select(i => (Cells[^1] + i) % nodes).Except(Cells))
-            .Take(Math.Max(least, Cells.Length)),
-    ];
+    /// <summary>
+    /// Returns the members of the task's chain: its own MEC nodes, filled up with those that follow the last one.
+    /// </summary>
+    /// <param name="least">The minimum number of members, at most <paramref name="nodes"/>.</param>
+    /// <param name="nodes">The total number of MEC nodes.</param>
+    public ImmutableArray<int> WithNeighbours(int least, int nodes)
+    {
+        var following = Enumerable.Range(1, nodes).Select(i => (Cells[^1] + i) % nodes).Except(Cells);
+        return [.. Cells.Concat(following).Take(Math.Max(least, Cells.Length))];
+    }
 
-    /// <summary>The tasks that have devices in each cell, in order.</summary>
+    /// <summary>Returns, for each cell, the numbers of the tasks that have devices there, ascending.</summary>
     /// <param name="options">Numbers of MEC nodes and tasks.</param>
     public static ImmutableArray<ImmutableArray<int>> TasksOfCells(WorldOptions options)
     {
@@ -39,7 +42,7 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
         ];
     }
 
-    /// <summary>The MEC nodes of each task: consecutive and disjoint, unless tasks share them.</summary>
+    /// <summary>Returns each task's cells. They are consecutive and disjoint unless <c>load.tasks</c> is set.</summary>
     /// <param name="options">Numbers of MEC nodes and tasks.</param>
     public static ImmutableArray<ImmutableArray<int>> CellsOfTasks(WorldOptions options)
     {
@@ -48,8 +51,8 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
             return options.Load.CellsOfTasks(options.MecNodes);
         }
 
-        var each = options.ShardSize;
+        var size = options.ShardSize;
         return [.. Enumerable.Range(0, options.Shards)
-            .Select(task => Enumerable.Range(task * each, each).ToImmutableArray())];
+            .Select(task => Enumerable.Range(task * size, size).ToImmutableArray())];
     }
 }

@@ -1,73 +1,93 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>How many of a random sample are marked, such as Byzantine members of a committee: drawing without replacement.</summary>
-/// <param name="Population">Number of all, at least 1.</param>
-/// <param name="Marked">Number of marked ones, in [0, population].</param>
-/// <param name="Sample">Size of the sample, in [0, population].</param>
+/// <summary>
+/// The hypergeometric distribution: the number of marked items in a sample drawn without replacement, such as the
+/// Byzantine members of a random committee.
+/// </summary>
+/// <param name="Population">The total number of items, at least 1.</param>
+/// <param name="Marked">The number of marked items, in [0, population].</param>
+/// <param name="Sample">The sample size, in [0, population].</param>
 public readonly record struct HypergeometricLaw(int Population, int Marked, int Sample)
 {
-    /// <summary>Probability that at least <paramref name="count"/> of the sample are marked.</summary>
+    /// <summary>Returns the probability that the sample has at least <paramref name="count"/> marked items.</summary>
     public double AtLeast(int count)
     {
-        var probabilities = Probabilities();
-        return count <= Least ? 1 : Math.Min(1, probabilities.Skip(count).Sum());
+        var probabilities = ComputeProbabilities();
+        return count <= MinCount ? 1 : Math.Min(1, probabilities.Skip(count).Sum());
     }
 
-    /// <summary>Probability that one of some samples without common members has more marked ones than it tolerates.</summary>
-    /// <param name="samples">Their sizes, together at most the population, and what each tolerates.</param>
+    /// <summary>
+    /// Returns the probability that at least one of several disjoint samples has more marked items than it tolerates.
+    /// </summary>
+    /// <param name="samples">
+    /// Each sample's size and tolerated count. The sizes add up to at most the population.
+    /// </param>
     public static double SomeHasMore(int population, int marked, IEnumerable<(int Size, int Tolerated)> samples)
     {
-        // By the number of marked ones that are left for the next samples: how probable it is, and that no sample had too many.
-        var left = new double[marked + 1];
-        (left[marked], var exceeded) = (1, 0.0);
+        // Draw the samples one by one. safe[m] is the probability that no sample so far has too many marked items
+        // and that m marked items remain.
+        var safe = new double[marked + 1];
+        safe[marked] = 1;
+        var exceeded = 0.0;
         foreach (var (size, tolerated) in samples)
         {
-            var next = new double[marked + 1];
-            for (var among = 0; among <= marked; among++)
+            var nextSafe = new double[marked + 1];
+            for (var remaining = 0; remaining <= marked; remaining++)
             {
-                var here = left[among] > 0 ? new HypergeometricLaw(population, among, size).Probabilities() : [];
-                for (var count = 0; count < here.Length; count++)
+                var draws = safe[remaining] > 0
+                    ? new HypergeometricLaw(population, remaining, size).ComputeProbabilities()
+                    : [];
+                for (var count = 0; count < draws.Length; count++)
                 {
-                    next[among - count] += count <= tolerated ? left[among] * here[count] : 0;
-                    exceeded += count > tolerated ? left[among] * here[count] : 0;
+                    var probability = safe[remaining] * draws[count];
+                    if (count <= tolerated)
+                    {
+                        nextSafe[remaining - count] += probability;
+                    }
+                    else
+                    {
+                        exceeded += probability;
+                    }
                 }
             }
 
-            (left, population) = (next, population - size);
+            safe = nextSafe;
+            population -= size;
         }
 
         return Math.Min(1, exceeded);
     }
 
-    private int Least => Math.Max(0, Sample + Marked - Population);
+    /// <summary>The smallest possible number of marked items in the sample.</summary>
+    private int MinCount => Math.Max(0, Sample + Marked - Population);
 
     /// <summary>
-    /// Of each number of marked ones up to the largest possible: C(marked, k) C(population - marked, sample - k) /
-    /// C(population, sample), by the ratio of neighbours from the most probable on, so that nothing overflows.
+    /// Returns P(k) = C(marked, k) C(population - marked, sample - k) / C(population, sample) for each k from 0 to its
+    /// maximum. To avoid overflow, it starts at the mode, steps by the ratio of neighbours, and normalises.
     /// </summary>
-    private double[] Probabilities()
+    private double[] ComputeProbabilities()
     {
         Require.That(
             Marked >= 0 && Marked <= Population && Sample >= 0 && Sample <= Population,
             $"{Marked} marked and a sample of {Sample} in {Population}");
         var weights = new double[Math.Min(Sample, Marked) + 1];
-        var likely = (int)((Sample + 1L) * (Marked + 1L) / (Population + 2L));
-        weights[likely] = 1;
-        for (var k = likely + 1; k < weights.Length; k++)
+        var mode = (int)((Sample + 1L) * (Marked + 1L) / (Population + 2L));
+        weights[mode] = 1;
+        for (var k = mode + 1; k < weights.Length; k++)
         {
-            weights[k] = weights[k - 1] * Ratio(k);
+            weights[k] = weights[k - 1] * ComputeRatio(k);
         }
 
-        for (var k = likely; k > Least; k--)
+        for (var k = mode; k > MinCount; k--)
         {
-            weights[k - 1] = weights[k] / Ratio(k);
+            weights[k - 1] = weights[k] / ComputeRatio(k);
         }
 
         var sum = weights.Sum();
         return [.. weights.Select(weight => weight / sum)];
     }
 
-    /// <summary>How much more probable a number of marked ones is than one less.</summary>
-    private double Ratio(int k) =>
+    /// <summary>Returns P(k) / P(k - 1).</summary>
+    private double ComputeRatio(int k) =>
         (Marked - k + 1.0) * (Sample - k + 1.0) / (k * (double)(Population - Marked - Sample + k));
 }

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Where the cells of a task are.</summary>
+/// <summary>The placement of a task's cells among all MEC nodes.</summary>
 public enum TaskPlacement
 {
     [Choice("Side by side", "[P] people who share a task live near each other")]
@@ -10,7 +10,11 @@ public enum TaskPlacement
     Far,
 }
 
-/// <summary>Tasks that run side by side on the same MEC nodes.</summary>
+/// <summary>The settings for concurrent learning tasks that share MEC nodes.</summary>
+/// <remarks>
+/// Each setting states its description, source and range; "[P]" marks an assumption of this project. <c>When</c> is the
+/// condition under which a setting applies.
+/// </remarks>
 public sealed record LoadOptions
 {
     [Setting("Concurrent learning tasks that share MEC nodes and chains; 0 gives each shard its own task and nodes",
@@ -24,15 +28,17 @@ public sealed record LoadOptions
     [Setting("Where a task's cells lie", "[P]", When = "load.tasks!=0")]
     public TaskPlacement Placement { get; init; }
 
-    /// <summary>The cells of each task, in order; the first cells of the tasks divide the MEC nodes evenly.</summary>
-    /// <param name="nodes">Number of MEC nodes, at least as many as cells of a task.</param>
+    /// <summary>Returns each task's cells. The tasks' first cells are spread evenly over the MEC nodes.</summary>
+    /// <param name="nodes">The number of MEC nodes, at least <see cref="TaskCells"/>.</param>
     public ImmutableArray<ImmutableArray<int>> CellsOfTasks(int nodes)
     {
         var step = Placement == TaskPlacement.Near ? 1 : nodes / TaskCells;
-        return
-        [
-            .. Enumerable.Range(0, Tasks).Select(task => Enumerable.Range(0, TaskCells)
-                .Select(i => ((task * nodes / Tasks) + (i * step)) % nodes).ToImmutableArray()),
-        ];
+        return [.. Enumerable.Range(0, Tasks).Select(PlaceTask)];
+
+        ImmutableArray<int> PlaceTask(int task)
+        {
+            var firstCell = task * nodes / Tasks;
+            return [.. Enumerable.Range(0, TaskCells).Select(i => (firstCell + (i * step)) % nodes)];
+        }
     }
 }

@@ -4,29 +4,34 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What a MEC node does with what it forwards; an honest one forwards it as it is.</summary>
+/// <summary>
+/// The behaviour of a MEC node towards the updates that it forwards and the models that it publishes.
+/// </summary>
 public interface IForwarding
 {
-    /// <summary>True for a node that malfunctions in the episode. Default false.</summary>
+    /// <summary>True if the node malfunctions in this episode. Default false.</summary>
     bool Malfunctions => false;
 
     /// <summary>Forwards a device's update.</summary>
-    /// <returns>What leaves the node, or null when it is lost.</returns>
+    /// <returns>The update as it leaves the node, or null if the node drops it.</returns>
     LocalUpdate? Forward(LocalUpdate update);
 
     /// <summary>Forwards several updates.</summary>
-    /// <returns>What leaves the node.</returns>
-    ImmutableArray<LocalUpdate> Forward(IEnumerable<LocalUpdate> updates) => [.. updates.Select(Forward).OfType<LocalUpdate>()];
+    /// <returns>The updates as they leave the node, without the dropped ones.</returns>
+    ImmutableArray<LocalUpdate> Forward(IEnumerable<LocalUpdate> updates) =>
+        [.. updates.Select(Forward).OfType<LocalUpdate>()];
 
     /// <summary>Publishes an aggregated model.</summary>
-    /// <returns>What the node publishes.</returns>
+    /// <param name="before">The previous global model.</param>
+    /// <param name="after">The correctly aggregated model.</param>
+    /// <returns>The model that the node actually publishes.</returns>
     GlobalModel Publish(GlobalModel before, GlobalModel after);
 }
 
-/// <summary>An honest MEC node.</summary>
+/// <summary>The behaviour of an honest MEC node, which passes everything on unchanged.</summary>
 public sealed class HonestForwarding : IForwarding
 {
-    /// <summary>The one honest behaviour.</summary>
+    /// <summary>The shared instance.</summary>
     public static HonestForwarding Instance { get; } = new();
 
     /// <inheritdoc/>
@@ -36,10 +41,16 @@ public sealed class HonestForwarding : IForwarding
     public GlobalModel Publish(GlobalModel before, GlobalModel after) => after;
 }
 
-/// <summary>A MEC node that malfunctions during one episode and spoils every update that it forwards or aggregates.</summary>
-/// <param name="attack">What it does to updates, by its name in the catalogue.</param>
-/// <param name="strength">How strongly, above 0.</param>
-/// <param name="previous">Updates of the episode before by device, for stale forwarding.</param>
+/// <summary>
+/// The behaviour of a MEC node that malfunctions for one episode: it corrupts every update that it forwards and every
+/// model that it publishes.
+/// </summary>
+/// <remarks>
+/// In timing-only runs, updates and models have no parameters, so corruption changes only the digest.
+/// </remarks>
+/// <param name="attack">The catalogue name of the attack that it applies to updates.</param>
+/// <param name="strength">The strength of the attack, above 0.</param>
+/// <param name="previous">The previous episode's updates by device, for the attack that forwards stale ones.</param>
 public sealed class MalfunctioningForwarding(
     string attack,
     double strength,
@@ -54,12 +65,17 @@ public sealed class MalfunctioningForwarding(
     /// <inheritdoc/>
     public LocalUpdate? Forward(LocalUpdate update)
     {
-        var before = previous.TryGetValue(update.Device, out var last) ? last.Delta ?? [] : null;
-        var spoiled = Spoil(update.Delta ?? [], before, streams.Stream("malfunction-of-update", update.Device, episode), update.LearnedRms);
-        return spoiled is null ? null
-            : (update.Delta is null ? LocalUpdate.StandIn(update.Device, update.Samples, episode, variant: mec + 1)
-                : LocalUpdate.Of(update.Device, update.Samples, spoiled)) with
-            { MeanOf = update.MeanOf };
+        var previousDelta = previous.TryGetValue(update.Device, out var last) ? last.Delta ?? [] : null;
+        var stream = streams.Stream("malfunction-of-update", update.Device, episode);
+        if (Corrupt(update.Delta ?? [], previousDelta, stream, update.LearnedRms) is not { } delta)
+        {
+            return null;
+        }
+
+        var corrupted = update.Delta is null
+            ? LocalUpdate.StandIn(update.Device, update.Samples, episode, variant: mec + 1)
+            : LocalUpdate.Of(update.Device, update.Samples, delta);
+        return corrupted with { MeanOf = update.MeanOf };
     }
 
     /// <inheritdoc/>
@@ -67,20 +83,27 @@ public sealed class MalfunctioningForwarding(
     {
         if (before.Parameters is null || after.Parameters is null)
         {
-            return after with { Digest = LocalUpdate.StandIn(mec, 0, episode, variant: mec + 1).Digest };
+            var placeholder = LocalUpdate.StandIn(mec, samples: 0, episode, variant: mec + 1);
+            return after with { Digest = placeholder.Digest };
         }
 
-        var aggregate = new float[after.Parameters.Length];
-        TensorPrimitives.Subtract(after.Parameters, before.Parameters, aggregate);
-        if (Spoil(aggregate, null, streams.Stream("malfunction-of-aggregate", mec, episode)) is not { } spoiled)
+        // The attack applies to the aggregate update, the difference between the two models.
+        var buffer = new float[after.Parameters.Length];
+        TensorPrimitives.Subtract(after.Parameters, before.Parameters, buffer);
+        var stream = streams.Stream("malfunction-of-aggregate", mec, episode);
+        if (Corrupt(buffer, previousDelta: null, stream) is not { } corrupted)
         {
             return before with { Version = after.Version };
         }
 
-        TensorPrimitives.Add(before.Parameters, spoiled, aggregate);
-        return GlobalModel.Of(after.Version, aggregate);
+        TensorPrimitives.Add(before.Parameters, corrupted, buffer);
+        return GlobalModel.Of(after.Version, buffer);
     }
 
-    private float[]? Spoil(float[] update, float[]? before, RandomStream stream, double? learnedRms = null) =>
-        MisbehaviourCatalog.FindAttack(attack).Update!(new(update, before, Heard: null, strength, stream) { LearnedRms = learnedRms });
+    /// <summary>Applies the attack to a parameter difference; returns null if the attack drops it.</summary>
+    private float[]? Corrupt(float[] delta, float[]? previousDelta, RandomStream stream, double? learnedRms = null)
+    {
+        var tamper = MisbehaviourCatalog.FindAttack(attack).Update!;
+        return tamper(new(delta, previousDelta, Heard: null, strength, stream) { LearnedRms = learnedRms });
+    }
 }

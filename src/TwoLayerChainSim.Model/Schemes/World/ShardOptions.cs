@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>How shards and tasks relate (Feng et al. 2022, task sharding).</summary>
+/// <summary>The relation between shards and learning tasks (Feng et al. 2022, task sharding).</summary>
 public enum ShardStrategy
 {
     [Choice("One task per shard", "Feng 2022")]
@@ -12,18 +12,19 @@ public enum ShardStrategy
     Cooperation,
 }
 
-/// <summary>Which MEC nodes decide on the global models of tasks that share them.</summary>
+/// <summary>The way in which chains are formed when several tasks share the MEC nodes.</summary>
 public enum ChainMembers
 {
     [Choice("One chain for each of gmuc.shards areas; a task that spans areas merges their models",
         "Feng 2022, task sharding by area")]
     Area,
 
-    [Choice("One chain per task, run by its MEC nodes and their neighbours", "Feng 2022: a task has its own GMUC shard")]
+    [Choice(
+        "One chain per task, run by its MEC nodes and their neighbours", "Feng 2022: a task has its own GMUC shard")]
     Task,
 }
 
-/// <summary>What a global block says of the updates that were relayed to all members before.</summary>
+/// <summary>The form in which a global block records updates that all members have already received.</summary>
 public enum BlockContent
 {
     [Choice("The full updates", "Feng 2022: the block contains the local updates")]
@@ -33,7 +34,13 @@ public enum BlockContent
     Digests,
 }
 
-/// <summary>The global chain and its shards, each of which is also a learning task.</summary>
+/// <summary>
+/// The settings of the global chain (GMUC) and its shards. By default each shard has its own learning task.
+/// </summary>
+/// <remarks>
+/// Each setting states its description, source and range; "[P]" marks an assumption of this project. <c>When</c> is the
+/// condition under which a setting applies, and <c>Before</c> the value that reproduces releases without it.
+/// </remarks>
 public sealed record ShardOptions
 {
     [ConsensusSetting("Consensus protocol of the global chain (GMUC), among the MEC nodes of a shard",
@@ -51,7 +58,8 @@ public sealed record ShardOptions
     [Setting("How shards and tasks relate", "Feng 2022, task sharding", When = "gmuc.shards!=1")]
     public ShardStrategy Strategy { get; init; } = ShardStrategy.Isolation;
 
-    [Setting("Episodes between two exchanges of cooperating shards", "[P]", 1, 10_000, When = "gmuc.strategy=cooperation")]
+    [Setting(
+        "Episodes between two exchanges of cooperating shards", "[P]", 1, 10_000, When = "gmuc.strategy=cooperation")]
     public int ExchangeInterval { get; init; } = 5;
 
     [Setting("How chains are formed when tasks share MEC nodes (load.tasks)", "[P]", When = "load.tasks!=0")]
@@ -74,11 +82,14 @@ public sealed record ShardOptions
         When = "load.tasks!=0", Before = "0 s")]
     public SimDuration BatchTime { get; init; }
 
-    [Setting("Whether a task's MEC nodes in a shard share the sending of its model to other shards; else the first sends every copy",
+    [Setting(
+        "Whether a task's MEC nodes in a shard share the sending of its model to other shards; else the first "
+            + "sends every copy",
         "[P] all hold the certified model", When = "load.tasks!=0 and gmuc.chains=area", Before = "false")]
     public bool SharedSending { get; init; }
 
-    [Setting("How a global block records updates its members already hold, when tasks share MEC nodes (load.tasks)", "[P]",
+    [Setting(
+        "How a global block records updates its members already hold, when tasks share MEC nodes (load.tasks)", "[P]",
         When = "load.tasks!=0")]
     public BlockContent BlockContent { get; init; } = BlockContent.Digests;
 }

@@ -3,20 +3,23 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What each MEC node has one of for all that it does, beside its port and its cell, and the chains in which it is.</summary>
+/// <summary>
+/// The resources that chains compete for when several tasks share the MEC nodes: one processor and one block store per
+/// node. It also keeps the list of those chains.
+/// </summary>
 /// <param name="nodes">Number of MEC nodes.</param>
 public sealed class SharedNodes(Simulator simulator, int nodes)
 {
     private readonly List<ISharedChain> _chains = [];
     private readonly int[] _memberships = new int[nodes];
 
-    /// <summary>The processor of each node, for the consensus messages of all its chains.</summary>
-    public ImmutableArray<FifoServer> Processors { get; } = Servers(simulator, nodes, ReplicaCauses.Processing);
+    /// <summary>Each node's processor, which handles the consensus messages of all its chains.</summary>
+    public ImmutableArray<FifoServer> Processors { get; } = CreateServers(simulator, nodes, ReplicaCauses.Processing);
 
-    /// <summary>The store of each node, for the blocks and models of all its chains.</summary>
-    public ImmutableArray<FifoServer> Stores { get; } = Servers(simulator, nodes, EpisodeCauses.StoredAt);
+    /// <summary>Each node's store, which writes the blocks and models of all its chains.</summary>
+    public ImmutableArray<FifoServer> Stores { get; } = CreateServers(simulator, nodes, EpisodeCauses.StoredAt);
 
-    /// <summary>The chains on which MEC nodes decide.</summary>
+    /// <summary>The chains whose members are MEC nodes.</summary>
     internal IReadOnlyList<ISharedChain> Chains => _chains;
 
     /// <summary>Adds a chain.</summary>
@@ -29,70 +32,88 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
         }
     }
 
-    /// <summary>What chains carry at most, by their number of members; see <see cref="ISharedChain.Bound"/>.</summary>
+    /// <summary>Returns the capacity of one chain of each size; see <see cref="ISharedChain.Bound"/>.</summary>
+    /// <returns>For each size: the number of such chains, their number of members, and the capacity of one.</returns>
     public IReadOnlyList<(int Chains, int Members, ChainBound Bound)> Bounds() =>
-        [.. _chains.GroupBy(chain => chain.Nodes.Length).Select(same => (same.Count(), same.Key, same.First().Bound()))];
+        [
+            .. _chains.GroupBy(chain => chain.Nodes.Length)
+                .Select(group => (group.Count(), group.Key, group.First().Bound())),
+        ];
 
     /// <summary>True when no two chains have a node in common.</summary>
     internal bool AreChainsApart => Array.TrueForAll(_memberships, chains => chains <= 1);
 
-    /// <summary>Most chains that one of some nodes is a member of.</summary>
+    /// <summary>Returns the maximum number of chains that any of the given nodes belongs to.</summary>
     public int MostChainsOf(ImmutableArray<int> members) => members.Max(node => _memberships[node]);
 
-    /// <summary>Members of the smallest chain; 0 without chains.</summary>
+    /// <summary>Number of members of the smallest chain; 0 if there is no chain.</summary>
     public int SmallestChain => _chains.Select(chain => chain.Nodes.Length).DefaultIfEmpty().Min();
 
     /// <summary>
-    /// How probable it is that some chain has more Byzantine members than it tolerates; where chains have nodes in common,
-    /// that a given one has. Not a number without chains.
+    /// Returns the probability that some chain is captured, that is, has more Byzantine members than it tolerates. If
+    /// chains overlap, returns the probability for the smallest chain alone.
     /// </summary>
-    /// <param name="byzantine">Byzantine MEC nodes, drawn among all.</param>
-    public double CaptureProbabilityOf(int byzantine) =>
-        byzantine > nodes || _chains.Count == 0
-            ? double.NaN
-            : HypergeometricLaw.SomeHasMore(
-                nodes, byzantine,
-                (AreChainsApart ? _chains.Select(chain => chain.Nodes.Length) : [SmallestChain])
-                    .Select(members => (members, BftQuorum.Faults(members))));
+    /// <param name="byzantine">The number of Byzantine MEC nodes, drawn uniformly among all nodes.</param>
+    /// <returns>NaN if there is no chain or <paramref name="byzantine"/> exceeds the number of nodes.</returns>
+    public double CaptureProbabilityOf(int byzantine)
+    {
+        if (byzantine > nodes || _chains.Count == 0)
+        {
+            return double.NaN;
+        }
 
-    private static ImmutableArray<FifoServer> Servers(Simulator simulator, int nodes, Func<int, Cause> name) =>
+        var sizes = AreChainsApart ? _chains.Select(chain => chain.Nodes.Length) : [SmallestChain];
+        return HypergeometricLaw.SomeHasMore(nodes, byzantine, sizes.Select(size => (size, BftQuorum.Faults(size))));
+    }
+
+    private static ImmutableArray<FifoServer> CreateServers(Simulator simulator, int nodes, Func<int, Cause> name) =>
         [.. Enumerable.Range(0, nodes).Select(node => new FifoServer(simulator, name: name(node)))];
 }
 
-/// <summary>A chain whose MEC nodes may be in others too.</summary>
+/// <summary>A chain whose MEC nodes may also belong to other chains.</summary>
 internal interface ISharedChain
 {
     /// <summary>The MEC nodes of the committee, in order.</summary>
     ImmutableArray<int> Nodes { get; }
 
-    /// <summary>What it did so far.</summary>
+    /// <summary>The chain's counts of blocks and waiting time so far.</summary>
     ChainUse Use { get; }
 
-    /// <summary>How long it was deciding and storing as many blocks as it can until now.</summary>
+    /// <summary>
+    /// The chain's busy time so far: time spent deciding and storing, weighted by how full its window of concurrent
+    /// blocks was.
+    /// </summary>
     SimDuration BusyTime { get; }
 
-    /// <summary>What it carries at most. Takes simulated time: for a world in which nothing else happens.</summary>
+    /// <summary>
+    /// Estimates the chain's maximum throughput. This advances simulated time, so the world must not be used for a run.
+    /// </summary>
     ChainBound Bound();
 }
 
-/// <summary>How many blocks a chain decides in a second at most.</summary>
-/// <param name="Binding">What does not allow more.</param>
-/// <param name="PartsPerBlock">Tasks for which a block has room at most.</param>
+/// <summary>The maximum throughput of a chain.</summary>
+/// <param name="BlocksPerSecond">The maximum block rate.</param>
+/// <param name="Binding">The name of the bottleneck.</param>
+/// <param name="PartsPerBlock">The maximum number of tasks whose models fit into one block.</param>
 public sealed record ChainBound(double BlocksPerSecond, string Binding, int PartsPerBlock);
 
-/// <summary>What a chain did.</summary>
-/// <param name="Parts">Parts of its blocks.</param>
-/// <param name="Waited">How long these waited for the chain together.</param>
+/// <summary>The usage counters of a chain.</summary>
+/// <param name="Blocks">The number of blocks proposed.</param>
+/// <param name="Parts">The number of parts in those blocks; a part is one task's model with its entries.</param>
+/// <param name="Waited">The total time that those parts spent in the chain's queue.</param>
 public readonly record struct ChainUse(long Blocks, long Parts, SimDuration Waited)
 {
-    /// <summary>What two chains did together.</summary>
+    /// <summary>Adds two sets of counters.</summary>
     internal ChainUse And(ChainUse other) => new(Blocks + other.Blocks, Parts + other.Parts, Waited + other.Waited);
 
-    /// <summary>What came after an earlier state.</summary>
-    internal ChainUse Since(ChainUse earlier) => new(Blocks - earlier.Blocks, Parts - earlier.Parts, Waited - earlier.Waited);
+    /// <summary>Subtracts earlier counters from these.</summary>
+    internal ChainUse Since(ChainUse earlier) =>
+        new(Blocks - earlier.Blocks, Parts - earlier.Parts, Waited - earlier.Waited);
 
-    /// <summary>A block that begins now.</summary>
-    /// <param name="since">When each of its parts joined the queue.</param>
-    internal static ChainUse Of(IEnumerable<SimTime> since, SimTime now) => new(
-        1, since.Count(), since.Aggregate(SimDuration.Zero, (waited, start) => waited + (now - start)));
+    /// <summary>Returns the counters for one block that is proposed now.</summary>
+    /// <param name="queuedAt">The time at which each of its parts joined the queue.</param>
+    internal static ChainUse Of(IEnumerable<SimTime> queuedAt, SimTime now) => new(
+        Blocks: 1,
+        Parts: queuedAt.Count(),
+        Waited: queuedAt.Aggregate(SimDuration.Zero, (waited, start) => waited + (now - start)));
 }

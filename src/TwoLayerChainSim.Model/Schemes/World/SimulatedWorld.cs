@@ -6,86 +6,112 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The world of one replication: positions, radio, backbone, device frequencies, who is malicious, which MEC nodes
-/// malfunction. All of it is drawn from streams that do not name the scheme, so compared schemes live in the same world.
+/// The world of one replication: positions, radio, backbone, processor speeds, malicious devices and malfunctioning MEC
+/// nodes. No random stream depends on the scheme, so compared schemes run in the same world.
 /// </summary>
+/// <remarks>
+/// A cell, its base station and its MEC node share one number. Ledgers use node numbers that cover both MEC nodes and
+/// devices; see <see cref="NodeOfMec"/> and <see cref="NodeOfDevice"/>.
+/// </remarks>
 public sealed class SimulatedWorld
 {
-    private readonly LinkBudget _budget;
+    private readonly LinkBudget _linkBudget;
     private readonly double _reachMetres;
     private readonly double[] _frequencyHz;
-    private readonly ImmutableArray<int> _taskOf;
-    private readonly Dictionary<(int Task, ImmutableArray<int> Cells), ImmutableArray<int>> _devicesOfTasks = [];
+    private readonly ImmutableArray<int> _taskByDevice;
+    private readonly Dictionary<(int Task, ImmutableArray<int> Cells), ImmutableArray<int>> _devicesByTask = [];
 
-    /// <summary>The world of a replication.</summary>
-    /// <param name="threads">Cells that are simulated at the same time, at least 1; does not change results.</param>
-    /// <param name="topology">Who is where, from another world of the same replication; null to find out.</param>
+    /// <summary>Draws the world of a replication.</summary>
+    /// <param name="threads">The number of cells to simulate in parallel, at least 1; does not change results.</param>
+    /// <param name="topology">The layout of another world of the same replication to reuse; null to draw it.</param>
     public SimulatedWorld(
         WorldOptions options, Simulator simulator, RandomStreams streams, int threads = 1, Topology? topology = null)
     {
-        (Options, Simulator, Streams, Threads) = (options, simulator, streams, threads);
-        var tasks = FederatedTask.TasksOfCells(options);
-        Topology = topology ?? Place(options, [.. tasks.Select(here => here.Length * options.DevicesPerMec)], streams);
-        _reachMetres = options.HasCellsAtSites ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres : double.PositiveInfinity;
-        Checkers = new(simulator, options);
-        _taskOf = [.. Topology.Devices.Select(device => tasks[device.Cell][device.IndexInCell / options.DevicesPerMec])];
-        DevicePositions = new(simulator, Topology, options.Placement, options.Movement, Areas(options), options.Trace, streams);
-        Cellular = new(simulator, Topology, options.Radio, streams, DevicePositions);
-        Backbone = new(simulator, Topology.Backbone, streams, options.Backbone.Port);
-        Shared = options.Load.Tasks > 0 ? new(simulator, options.MecNodes) : null;
-        _budget = new(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
-        Keys = new(streams.Key("signing-keys"));
+        Options = options;
+        Simulator = simulator;
+        Streams = streams;
+        Threads = threads;
+
+        // Layout. Each task in a cell has its own devices there.
+        var tasksByCell = FederatedTask.TasksOfCells(options);
+        int[] devicesPerCell = [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
+        Topology = topology ?? CreateTopology(options, devicesPerCell, streams);
+        _reachMetres = options.HasCellsAtSites
+            ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres
+            : double.PositiveInfinity;
+        _taskByDevice =
+        [
+            .. Topology.Devices.Select(device => tasksByCell[device.Cell][device.IndexInCell / options.DevicesPerMec]),
+        ];
+        DevicePositions = new DevicePositions(
+            simulator, Topology, options.Placement, options.Movement, CreateMovementAreas(options), options.Trace,
+            streams);
+
+        // Networks and the resources of nodes.
+        Checkers = new EntryCheckers(simulator, options);
+        Cellular = new CellularNetwork(simulator, Topology, options.Radio, streams, DevicePositions);
+        Backbone = new BackboneNetwork(simulator, Topology.Backbone, streams, options.Backbone.Port);
+        Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
+        _linkBudget = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
+        Keys = new KeyRing(streams.Key("signing-keys"));
+
+        // Attackers, faults and processor speeds.
         IsMalicious = [.. options.Attacks.DrawMalicious(Topology.Devices.Length, streams)];
         var plan = new FaultPlan([.. options.Faults.Faults, .. options.Attacks.Votes()]);
-        Faults = new(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams);
+        Faults =
+            new FaultSchedule(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams);
         _frequencyHz = ParallelLoop.Array(
-            Topology.Devices.Length, device => DrawFrequency(options.Devices, Topology.Devices[device].StableId, streams));
+            Topology.Devices.Length,
+            device => DrawFrequency(options.Devices, Topology.Devices[device].StableId, streams));
     }
 
-    /// <summary>What the world is like.</summary>
+    /// <summary>The settings from which the world was drawn.</summary>
     public WorldOptions Options { get; }
 
-    /// <summary>The run.</summary>
+    /// <summary>The clock and event calendar of this run.</summary>
     public Simulator Simulator { get; }
 
-    /// <summary>Cells that are simulated at the same time, where nothing connects them.</summary>
+    /// <summary>Number of threads for simulating independent cells in parallel.</summary>
     internal int Threads { get; }
 
     /// <summary>
-    /// True where nothing connects the cells while devices only use their uplinks: none moves, nodes are not shared, and nobody
-    /// asks for causes.
+    /// True if the cells' uploads can be simulated independently: no device moves, no tasks share MEC nodes, and the
+    /// causes of delays are not being traced.
     /// </summary>
     internal bool HasCellsApart => Simulator.Causes is null && Shared is null && DevicePositions.AreFixed;
 
-    /// <summary>The streams of the replication.</summary>
+    /// <summary>The random streams of the replication.</summary>
     public RandomStreams Streams { get; }
 
-    /// <summary>Who is where.</summary>
+    /// <summary>The cells, the devices with their home cells, and the backbone graph.</summary>
     public Topology Topology { get; }
 
-    /// <summary>Where devices are at any time.</summary>
+    /// <summary>The devices' positions over time.</summary>
     public DevicePositions DevicePositions { get; }
 
     /// <summary>The former name of <see cref="DevicePositions"/>.</summary>
     [Obsolete("Use DevicePositions.")]
     public Whereabouts Whereabouts => new(DevicePositions);
 
-    /// <summary>Uplinks and downlinks.</summary>
+    /// <summary>The radio links between devices and base stations.</summary>
     public CellularNetwork Cellular { get; }
 
     /// <summary>The network between MEC nodes.</summary>
     public BackboneNetwork Backbone { get; }
 
-    /// <summary>Processors and stores of the MEC nodes where tasks share them; null where each committee has its own.</summary>
+    /// <summary>The MEC nodes' processors and stores if tasks share them; null if each committee has its own.</summary>
     public SharedNodes? Shared { get; }
 
-    /// <summary>The share of time that the busiest node needs to check the transactions of others; above 1 it falls behind.</summary>
+    /// <summary>
+    /// The utilisation that background transactions cause at the busiest node's checkers. Above 1 the node falls
+    /// behind.
+    /// </summary>
     public double LastingCheckerShare => Checkers.LastingShare;
 
-    /// <summary>What nodes check entries with.</summary>
+    /// <summary>The workers that check block entries at each node.</summary>
     internal EntryCheckers Checkers { get; }
 
-    /// <summary>True when all tasks have had their episodes.</summary>
+    /// <summary>True once all tasks have finished their episodes; background traffic then stops.</summary>
     internal bool IsOver { get; set; }
 
     /// <summary>The signing keys of all nodes.</summary>
@@ -94,66 +120,82 @@ public sealed class SimulatedWorld
     /// <summary>True for each malicious device.</summary>
     public ImmutableArray<bool> IsMalicious { get; }
 
-    /// <summary>What else goes wrong.</summary>
+    /// <summary>The scenario's scheduled faults, such as crashes, partitions and Byzantine validators.</summary>
     public FaultSchedule Faults { get; }
 
-    /// <summary>Runs a process for each item, side by side; completes when all have ended.</summary>
+    /// <summary>Runs one simulated process per item concurrently; completes when all have ended.</summary>
     public Task ForEach<T>(IEnumerable<T> items, Func<T, Task> process) =>
         Simulator.WhenAll([.. items.Select(item => Simulator.Spawn(() => process(item)))]);
 
-    /// <summary>All devices of a task, in order.</summary>
+    /// <summary>Returns all devices of a task, in order.</summary>
     public ImmutableArray<int> DevicesOf(FederatedTask task)
     {
-        if (!_devicesOfTasks.TryGetValue((task.Index, task.Cells), out var devices))
+        if (!_devicesByTask.TryGetValue((task.Index, task.Cells), out var devices))
         {
-            devices = [.. task.Cells.SelectMany(cell => Topology.DevicesOf(cell)).Where(device => IsOf(device, task))];
-            _devicesOfTasks.Add((task.Index, task.Cells), devices);
+            devices =
+                [.. task.Cells.SelectMany(cell => Topology.DevicesOf(cell)).Where(device => BelongsTo(device, task))];
+            _devicesByTask.Add((task.Index, task.Cells), devices);
         }
 
         return devices;
     }
 
-    /// <summary>The cell to which a device is attached: its home cell, unless it moves or its MEC node is down.</summary>
+    /// <summary>
+    /// Returns the cell to which a device is attached: its home cell, unless it moves or its MEC node is down. Returns
+    /// <see cref="CellularNetwork.Nowhere"/> if it has no connection.
+    /// </summary>
     public int CellOf(int device) => Cellular.CellOf(device);
 
-    /// <summary>The cell of the device that computed an update, or of the MEC node that averaged it.</summary>
+    /// <summary>Returns the cell of an update's device or, for a cell's mean update, that cell.</summary>
     internal int CellOf(LocalUpdate update) =>
         update.MeanOf.IsDefault ? CellOf(update.Device) : LocalUpdate.NumberOfMean(update.Device);
 
-    /// <summary>The devices that are attached to a cell, in order.</summary>
+    /// <summary>Returns the devices attached to a cell, in order.</summary>
     public ImmutableArray<int> DevicesIn(int cell) => Cellular.DevicesOf(cell);
 
-    /// <summary>Those of them that belong to a task.</summary>
+    /// <summary>Returns a task's devices that are attached to a cell, in order.</summary>
     public ImmutableArray<int> DevicesIn(int cell, FederatedTask task) =>
-        Shared is null ? DevicesIn(cell) : [.. DevicesIn(cell).Where(device => IsOf(device, task))];
+        Shared is null ? DevicesIn(cell) : [.. DevicesIn(cell).Where(device => BelongsTo(device, task))];
 
     /// <summary>
-    /// Attaches the devices of a task for an episode: those that move and those whose MEC node is down go to the MEC node to which
-    /// they have the best path now, or nowhere when none is in reach or they are away.
+    /// Attaches a task's devices to cells for an episode. A device that moves, or whose MEC node is down, takes the
+    /// cell with the best radio path. A device that is offline or out of reach gets no cell.
     /// </summary>
     /// <returns>The MEC nodes of the task that are up, in order.</returns>
     public ImmutableArray<int> Attach(FederatedTask task, int episode)
     {
-        ImmutableArray<int> up = [.. task.Cells.Where(cell => !Faults.IsDown(cell, episode, Simulator.Now))];
-        var areUp = up.ToHashSet();
+        ImmutableArray<int> runningCells = [.. task.Cells.Where(cell => !Faults.IsDown(cell, episode, Simulator.Now))];
+        var isRunning = runningCells.ToHashSet();
         foreach (var device in DevicesOf(task))
         {
-            var home = Topology.Devices[device].Cell;
-            Cellular.Attach(
-                device,
-                up.IsEmpty || IsAway(device, episode) ? CellularNetwork.Nowhere
-                    : DevicePositions.AreFixed && areUp.Contains(home) ? home
-                    : BestCellInReach(device, up));
+            Cellular.Attach(device, ChooseCell(device));
         }
 
-        return up;
+        return runningCells;
+
+        int ChooseCell(int device)
+        {
+            if (runningCells.IsEmpty || IsOffline(device, episode))
+            {
+                return CellularNetwork.Nowhere;
+            }
+
+            var home = Topology.Devices[device].Cell;
+            return DevicePositions.AreFixed && isRunning.Contains(home) ? home : BestCellInReach(device, runningCells);
+        }
     }
 
-    /// <summary>The cell with the best path from a device, or <see cref="CellularNetwork.Nowhere"/> when none is in reach.</summary>
-    public int BestCellInReach(int device, IEnumerable<int> cells) =>
-        cells.Where(cell => Reaches(device, cell)).ToArray() is [_, ..] near ? Cellular.BestCell(device, near) : CellularNetwork.Nowhere;
+    /// <summary>
+    /// Returns the cell with the best radio path to a device, or <see cref="CellularNetwork.Nowhere"/> if none of the
+    /// given cells is in reach.
+    /// </summary>
+    public int BestCellInReach(int device, IEnumerable<int> cells)
+    {
+        int[] reachable = [.. cells.Where(cell => Reaches(device, cell))];
+        return reachable.Length > 0 ? Cellular.BestCell(device, reachable) : CellularNetwork.Nowhere;
+    }
 
-    /// <summary>How long devices were on the air so far, also to base stations of other cells.</summary>
+    /// <summary>Returns the devices' total uplink airtime so far, including uploads to other cells.</summary>
     public SimDuration UplinkAirtime(IReadOnlyList<int> devices)
     {
         var airtime = SimDuration.Zero;
@@ -165,55 +207,62 @@ public sealed class SimulatedWorld
         return airtime;
     }
 
-    /// <summary>The other cells in radio reach, the nearest first.</summary>
-    public IEnumerable<int> Neighbours(int cell) => Topology.Cells.Where(other => other.Id != cell && AreInReach(cell, other.Id))
-        .OrderBy(other => other.BaseStation.DistanceMetres(Topology.Cells[cell].BaseStation)).ThenBy(other => other.Id)
+    /// <summary>Returns the other cells within radio reach of a cell, nearest first.</summary>
+    public IEnumerable<int> Neighbours(int cell) => Topology.Cells
+        .Where(other => other.Id != cell && AreInReach(cell, other.Id))
+        .OrderBy(other => other.BaseStation.DistanceMetres(Topology.Cells[cell].BaseStation))
+        .ThenBy(other => other.Id)
         .Select(other => other.Id);
 
-    /// <summary>The node of the backbone at which a MEC node is.</summary>
+    /// <summary>Returns the backbone node at which a cell's MEC node is located.</summary>
     public int BackboneNode(int cell) => Topology.Cells[cell].BackboneNode;
 
-    /// <summary>The D2D channels of some devices of a cell during an episode, in the spectrum of the cell's uplink.</summary>
+    /// <summary>Assigns device-to-device (D2D) channels to some of a cell's devices for one episode.</summary>
     public D2dNetwork ScheduleD2d(int cell, ImmutableArray<int> devices, int episode)
     {
-        var group = new D2dGroup(devices, Options.D2d.RangeMetres, _budget);
+        var group = new D2dGroup(devices, Options.D2d.RangeMetres, _linkBudget);
         var schedule = new D2dScheduler(Options.D2d).Assign(group, Streams.Stream("d2d-scheduling", cell, episode));
-        return new(
-            Simulator, Topology, schedule, Options.Radio, Options.D2d, Streams, episode,
-            Options.D2d.Spectrum == D2dSpectrumUse.Uplink ? Cellular.Uplink(cell) : null);
+        var sharedUplink = Options.D2d.Spectrum == D2dSpectrumUse.Uplink ? Cellular.Uplink(cell) : null;
+        return new D2dNetwork(
+            Simulator, Topology, schedule, Options.Radio, Options.D2d, Streams, episode, sharedUplink);
     }
 
-    /// <summary>Stable number of a MEC node on ledgers.</summary>
+    /// <summary>Returns the ledger's node number of a MEC node.</summary>
     public static int NodeOfMec(int cell) => cell;
 
-    /// <summary>Number of a device on ledgers.</summary>
+    /// <summary>Returns the ledger's node number of a device. Devices follow the MEC nodes.</summary>
     public int NodeOfDevice(int device) => Options.MecNodes + device;
 
-    /// <summary>The account of a node on ledgers.</summary>
-    /// <param name="node">From <see cref="NodeOfMec"/> or <see cref="NodeOfDevice"/>.</param>
+    /// <summary>Returns the token account of a node.</summary>
+    /// <param name="node">A number from <see cref="NodeOfMec"/> or <see cref="NodeOfDevice"/>.</param>
     public Account AccountOf(int node) => node < Options.MecNodes
-        ? new(AccountOwner.EdgeServer, node)
-        : new(AccountOwner.Device, node - Options.MecNodes);
+        ? new Account(AccountOwner.EdgeServer, node)
+        : new Account(AccountOwner.Device, node - Options.MecNodes);
 
-    /// <summary>The time unit t times <paramref name="multiple"/>.</summary>
+    /// <summary>Converts a multiple of the scenario's time unit t to a duration.</summary>
     /// <param name="multiple">At least 0.</param>
     public SimDuration Units(double multiple) => Options.TimeUnit.Scale(multiple);
 
-    /// <summary>CPU frequency of a device in Hz.</summary>
+    /// <summary>Returns a device's processor frequency in Hz.</summary>
     public double FrequencyHz(int device) => _frequencyHz[device];
 
-    /// <summary>Which MEC nodes malfunction in <paramref name="episode"/>.</summary>
+    /// <summary>Returns, for each MEC node, whether it malfunctions in an episode.</summary>
     public bool[] Malfunctioning(int episode) => Options.Attacks.DrawMalfunctioning(Options.MecNodes, episode, Streams);
 
-    /// <summary>How each MEC node forwards in <paramref name="episode"/>.</summary>
-    /// <param name="previous">Updates of the episode before, by device.</param>
-    public IForwarding[] Forwarding(int episode, IReadOnlyDictionary<int, LocalUpdate> previous) =>
-        [.. Malfunctioning(episode).Select((malfunctions, mec) => malfunctions
-            ? (IForwarding)new MalfunctioningForwarding(
-                Options.Attacks.Malfunction, Options.Attacks.MalfunctionStrength, previous, Streams, mec, episode)
-            : HonestForwarding.Instance)];
+    /// <summary>Returns each MEC node's forwarding behaviour in an episode: honest or malfunctioning.</summary>
+    /// <param name="previous">The previous episode's updates, by device.</param>
+    public IForwarding[] Forwarding(int episode, IReadOnlyDictionary<int, LocalUpdate> previous)
+    {
+        var attacks = Options.Attacks;
+        IForwarding CreateBehaviour(bool malfunctions, int mec) => malfunctions
+            ? new MalfunctioningForwarding(
+                attacks.Malfunction, attacks.MalfunctionStrength, previous, Streams, mec, episode)
+            : HonestForwarding.Instance;
 
-    /// <summary>See <see cref="Episode.Store"/>.</summary>
+        return [.. Malfunctioning(episode).Select(CreateBehaviour)];
+    }
+
+    /// <summary>Waits until the MEC nodes have stored a block. On shared nodes it queues behind other blocks.</summary>
     internal DelayAwaitable Store(ImmutableArray<int> mecNodes)
     {
         var time = Units(Options.Chain.StoreUnits);
@@ -222,14 +271,17 @@ public sealed class SimulatedWorld
             : Simulator.Until(mecNodes.Max(node => Shared.Stores[node].Enter(time)));
     }
 
-    /// <summary>Whether a device is in radio reach of a base station; on a grid it always is.</summary>
+    /// <summary>
+    /// Checks whether a device can reach a base station. Reach is limited only if cells lie at the sites of a real
+    /// backbone; on the default grid it is unlimited.
+    /// </summary>
     internal bool Reaches(int device, int cell) =>
         double.IsInfinity(_reachMetres) || DevicePositions.ToStation(device, cell) <= _reachMetres;
 
     private bool AreInReach(int cell, int other) =>
         Topology.Cells[cell].BaseStation.DistanceMetres(Topology.Cells[other].BaseStation) <= _reachMetres;
 
-    private static Topology Place(WorldOptions options, int[] devicesPerCell, RandomStreams streams)
+    private static Topology CreateTopology(WorldOptions options, int[] devicesPerCell, RandomStreams streams)
     {
         var graph = options.BackboneGraph ?? BackboneGraph.FullMesh(options.MecNodes, options.Backbone);
         if (!options.HasCellsAtSites)
@@ -237,27 +289,38 @@ public sealed class SimulatedWorld
             return Topology.OnHexagonalGrid(options.Placement, devicesPerCell, graph, streams, options.Sites);
         }
 
-        var cells = SiteLayout.Cells(graph, options.Sites.In(graph, options.MecNodes, streams), options.Placement.CellRadiusMetres);
+        var sites = options.Sites.In(graph, options.MecNodes, streams);
+        var cells = SiteLayout.Cells(graph, sites, options.Placement.CellRadiusMetres);
         return Topology.Create(options.Placement, cells, devicesPerCell, graph, streams);
     }
 
-    private bool IsOf(int device, FederatedTask task) => Shared is null || _taskOf[device] == task.Index;
+    private bool BelongsTo(int device, FederatedTask task) => Shared is null || _taskByDevice[device] == task.Index;
 
-    private bool IsAway(int device, int episode) => Options.Movement.Churn > 0
+    /// <summary>Draws whether a device is offline for an episode (churn).</summary>
+    private bool IsOffline(int device, int episode) => Options.Movement.Churn > 0
         && Streams.Stream("churn", Topology.Devices[device].StableId, episode).NextDouble() < Options.Movement.Churn;
 
-    /// <summary>Each device that moves does so around the base stations of its task that are in reach of its home cell.</summary>
-    private ImmutableArray<Area> Areas(WorldOptions options)
+    /// <summary>
+    /// Returns the area in which each device moves: around its task's base stations in reach of its home cell.
+    /// </summary>
+    private ImmutableArray<Area> CreateMovementAreas(WorldOptions options)
     {
         if (!options.Movement.Moves)
         {
             return [];
         }
 
-        var areas = FederatedTask.CellsOfTasks(options).Select(cells => cells.ToDictionary(home => home, home => Area.Around(
-            [.. cells.Where(cell => AreInReach(home, cell)).Select(cell => Topology.Cells[cell].BaseStation)],
-            options.Placement.CellRadiusMetres))).ToArray();
-        return [.. Topology.Devices.Select(device => areas[_taskOf[device.Id]][device.Cell])];
+        Area CreateArea(int home, ImmutableArray<int> taskCells)
+        {
+            var stations =
+                taskCells.Where(cell => AreInReach(home, cell)).Select(cell => Topology.Cells[cell].BaseStation);
+            return Area.Around([.. stations], options.Placement.CellRadiusMetres);
+        }
+
+        var areasByTaskAndHome = FederatedTask.CellsOfTasks(options)
+            .Select(cells => cells.ToDictionary(home => home, home => CreateArea(home, cells)))
+            .ToArray();
+        return [.. Topology.Devices.Select(device => areasByTaskAndHome[_taskByDevice[device.Id]][device.Cell])];
     }
 
     private static double DrawFrequency(DeviceOptions options, long stableId, RandomStreams streams) =>

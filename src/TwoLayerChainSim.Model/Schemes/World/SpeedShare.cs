@@ -1,31 +1,48 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Devices with processors of one speed.</summary>
-/// <param name="Hz">Their frequency.</param>
-/// <param name="Weight">How many of all they are, relative to the others; above 0.</param>
+/// <summary>A processor speed and the share of devices that have it.</summary>
+/// <param name="Hz">The processor frequency.</param>
+/// <param name="Weight">The share, relative to the weights of the other speeds; above 0.</param>
 public readonly record struct SpeedShare(double Hz, double Weight)
 {
-    /// <summary>How a share is written.</summary>
+    /// <summary>The description of the valid syntax, for error messages.</summary>
     internal const string Form = "a frequency from 1 kHz to 1000 GHz, = and a share above 0, such as 1.76 GHz=46";
 
-    private static readonly Dictionary<string, double> Units = new() { ["Hz"] = 1, ["kHz"] = 1e3, ["MHz"] = 1e6, ["GHz"] = 1e9 };
+    private const double MinHz = 1e3;
+    private const double MaxHz = 1e12;
+    private const double MaxWeight = 1e9;
 
-    /// <summary>The share that a text such as <c>1.76 GHz=46</c> means; null for another text.</summary>
+    private static readonly Dictionary<string, double> Units =
+        new() { ["Hz"] = 1, ["kHz"] = 1e3, ["MHz"] = 1e6, ["GHz"] = 1e9 };
+
+    /// <summary>Parses a text such as <c>1.76 GHz=46</c>; returns null if it is malformed or out of range.</summary>
     public static SpeedShare? Parse(string text)
     {
-        const NumberStyles Decimal = NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent;
-        return text.Split('=', StringSplitOptions.TrimEntries) is [var speed, var weight]
-            && speed.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [var number, var symbol]
-            && Units.TryGetValue(symbol, out var unit)
-            && double.TryParse(number, Decimal, CultureInfo.InvariantCulture, out var value)
-            && double.TryParse(weight, Decimal, CultureInfo.InvariantCulture, out var share)
-            && value * unit is >= 1e3 and <= 1e12 && share is > 0 and <= 1e9
-            ? new(value * unit, share)
-            : null;
+        if (text.Split('=', StringSplitOptions.TrimEntries) is not [var speedText, var weightText]
+            || speedText.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var numberText, var unitText])
+        {
+            return null;
+        }
+
+        if (!Units.TryGetValue(unitText, out var unitHz)
+            || !TryParseNumber(numberText, out var number)
+            || !TryParseNumber(weightText, out var weight))
+        {
+            return null;
+        }
+
+        var hz = number * unitHz;
+        return hz is >= MinHz and <= MaxHz && weight is > 0 and <= MaxWeight ? new SpeedShare(hz, weight) : null;
+    }
+
+    private static bool TryParseNumber(string text, out double number)
+    {
+        const NumberStyles style = NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent;
+        return double.TryParse(text, style, CultureInfo.InvariantCulture, out number);
     }
 }
 
-/// <summary>A setting that lists speeds with their shares.</summary>
+/// <summary>The attribute of a list setting whose items must parse as <see cref="SpeedShare"/>.</summary>
 internal sealed class SpeedShareSettingAttribute(string meaning, string source) : SettingAttribute(meaning, source)
 {
     public override string? Objection(string word) => SpeedShare.Parse(word) is null ? $"not {SpeedShare.Form}" : null;

@@ -8,8 +8,12 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The simulated world in which every compared scheme runs, so that a difference between curves is a difference between schemes.
+/// The settings of the simulated world. All compared schemes run in the same world, so differences in their results
+/// come from the schemes.
 /// </summary>
+/// <remarks>
+/// <c>Section</c> names the section of the scenario file. <c>Setting</c> states a key's description, source and range.
+/// </remarks>
 public sealed record WorldOptions
 {
     /// <summary>The unit t: the time one node needs to store a block (Feng et al. 2022).</summary>
@@ -23,33 +27,44 @@ public sealed record WorldOptions
     [Setting("Devices per MEC node", "Feng 2022, Simulation results (Fig. 5a)", 1, 10_000)]
     public int DevicesPerMec { get; init; } = 10;
 
-    /// <summary>Where devices are.</summary>
+    /// <summary>The placement of cells and devices.</summary>
     [Section("network")]
     public PlacementOptions Placement { get; init; } = new();
 
-    /// <summary>The shards, which are also the learning tasks.</summary>
+    /// <summary>The global chain (GMUC) and its shards. By default each shard has its own learning task.</summary>
     public ShardOptions Gmuc { get; init; } = new();
 
-    /// <summary>Tasks that share MEC nodes.</summary>
+    /// <summary>The concurrent tasks that share MEC nodes, if any.</summary>
     [Section("load")]
     public LoadOptions Load { get; init; } = new();
 
-    /// <summary>Number of shards; of tasks too, unless these share MEC nodes.</summary>
+    /// <summary>Number of shards. It is also the number of tasks, unless tasks share MEC nodes.</summary>
     public int Shards => Gmuc.Shards;
 
-    /// <summary>MEC nodes of a shard.</summary>
+    /// <summary>Number of MEC nodes per shard.</summary>
     public int ShardSize => Gmuc.ShardMecNodes ?? (MecNodes / Shards);
 
     /// <summary>Number of learning tasks.</summary>
     public int Tasks => Load.Tasks > 0 ? Load.Tasks : Shards;
 
-    /// <summary>Cells of a task.</summary>
+    /// <summary>Number of cells per task.</summary>
     public int CellsPerTask => Load.Tasks > 0 ? Load.TaskCells : ShardSize;
 
-    /// <summary>Members of a chain of the global layer, at least.</summary>
-    public int ChainSize => Load.Tasks == 0 ? ShardSize
-        : Gmuc.Chains == ChainMembers.Area ? MecNodes / Shards
-        : Math.Min(MecNodes, Math.Max(Gmuc.Members, Load.TaskCells));
+    /// <summary>Minimum number of members of a chain in the global layer.</summary>
+    public int ChainSize
+    {
+        get
+        {
+            if (Load.Tasks == 0)
+            {
+                return ShardSize;
+            }
+
+            return Gmuc.Chains == ChainMembers.Area
+                ? MecNodes / Shards
+                : Math.Min(MecNodes, Math.Max(Gmuc.Members, Load.TaskCells));
+        }
+    }
 
     [Section("backbone")]
     [Setting("GraphML network between the MEC nodes; its distances and link speeds override backbone.delay-mean, "
@@ -57,11 +72,11 @@ public sealed record WorldOptions
         "Internet Topology Zoo dialect of GraphML", Form = TextForm.File, Name = "file")]
     public string? BackboneFile { get; init; }
 
-    /// <summary>Which nodes of the network carry the MEC nodes.</summary>
+    /// <summary>The backbone nodes at which the MEC nodes are located.</summary>
     [Section("backbone")]
     public MecSites Sites { get; init; } = new();
 
-    /// <summary>How the file is read.</summary>
+    /// <summary>The options for reading <see cref="BackboneFile"/>.</summary>
     [Section("backbone")]
     public BackboneImportOptions Import { get; init; } = new();
 
@@ -69,15 +84,18 @@ public sealed record WorldOptions
     [Section("backbone")]
     public BackboneOptions Backbone { get; init; } = new();
 
-    /// <summary>Whether the MEC nodes are in a network of their own and not in a full mesh of equal links.</summary>
+    /// <summary>
+    /// True if the backbone comes from a file or from named regions, instead of being a uniform full mesh.
+    /// </summary>
     public bool HasNetwork => BackboneFile is not null || Backbone.HasPlaces;
 
     /// <summary>A given network between MEC nodes; null for the full mesh of <see cref="Backbone"/>.</summary>
     public BackboneGraph? BackboneGraph { get; init; }
 
-    /// <summary>Whether cells lie where the network has their sites, and not on a grid.</summary>
+    /// <summary>True if cells lie at the geographic positions of their backbone nodes instead of on a grid.</summary>
     public bool HasCellsAtSites =>
-        Sites.CellsAtSites && Movement.Model != MovementModel.Trace && BackboneGraph is { } graph && SiteLayout.HasPositions(graph);
+        Sites.CellsAtSites && Movement.Model != MovementModel.Trace && BackboneGraph is { } graph
+            && SiteLayout.HasPositions(graph);
 
     /// <summary>Computing power and energy of the devices.</summary>
     [Section("devices")]
@@ -91,30 +109,30 @@ public sealed record WorldOptions
     [Section("d2d")]
     public D2dOptions D2d { get; init; } = new();
 
-    /// <summary>How devices move.</summary>
+    /// <summary>The movement of the devices.</summary>
     [Section("movement")]
     public MovementOptions Movement { get; init; } = new();
 
-    /// <summary>What the movement model <c>trace</c> follows; null for other models.</summary>
+    /// <summary>The recorded positions for the movement model <c>trace</c>; null for other models.</summary>
     public MovementTrace? Trace { get; init; }
 
-    /// <summary>What is learned, and how.</summary>
+    /// <summary>The data, the model and its training.</summary>
     [Section("learning")]
     public LearningOptions Learning { get; init; } = new();
 
-    /// <summary>What devices hide of their data.</summary>
+    /// <summary>The differential-privacy noise on updates.</summary>
     [Section("privacy")]
     public PrivacyOptions Privacy { get; init; } = new();
 
-    /// <summary>How much smaller than the model updates are.</summary>
+    /// <summary>The compression of updates.</summary>
     [Section("compression")]
     public CompressionOptions Compression { get; init; } = new();
 
-    /// <summary>Who misbehaves.</summary>
+    /// <summary>The malicious devices and malfunctioning MEC nodes.</summary>
     [Section("attacks")]
     public AttackOptions Attacks { get; init; } = new();
 
-    /// <summary>How updates become one.</summary>
+    /// <summary>The validation and aggregation of updates.</summary>
     [Section("aggregation")]
     public AggregationOptions Aggregation { get; init; } = new();
 
@@ -122,16 +140,17 @@ public sealed record WorldOptions
     [Section("consensus")]
     public ChainOptions Chain { get; init; } = new();
 
-    /// <summary>What else the chains order.</summary>
+    /// <summary>The background transactions on the chains.</summary>
     [Section("transactions")]
     public TransactionOptions Transactions { get; init; } = new();
 
-    /// <summary>What else goes wrong, and when. Default nothing.</summary>
+    /// <summary>The scheduled faults, such as crashes and partitions. Default none.</summary>
     public FaultPlan Faults { get; init; } = FaultPlan.None;
 
-    /// <summary>Size of one update on the air, with its signature, in bit.</summary>
+    /// <summary>Returns the transmitted size of one update in bits, including its signature.</summary>
     public long UpdateBits(int parameterCount) => Compression.SizeBits(parameterCount) + Chain.SignatureSizeBits;
 
-    /// <summary>Size of a block that carries updates, in bit.</summary>
-    public long BlockBits(int updates, int parameterCount) => Chain.BlockHeaderBits + (updates * UpdateBits(parameterCount));
+    /// <summary>Returns the size in bits of a block that contains a number of full updates.</summary>
+    public long BlockBits(int updates, int parameterCount) =>
+        Chain.BlockHeaderBits + (updates * UpdateBits(parameterCount));
 }
