@@ -17,15 +17,17 @@ internal sealed class PeerFl(SimulatedWorld world, FederatedTask task) : IScheme
 
     public async Task Run(Episode episode)
     {
-        var updates = episode.ComputeUpdates(Model, world.DevicesOf(task));
+        episode.ComputeUpdates(Model, world.DevicesOf(task));
         var collection = episode.Collect();                                       // devices train and upload
+        var received = new List<LocalUpdate>();
         await world.ForEach(task.Cells, async cell =>
         {
-            var own = await collection.At(cell);
-            await episode.SendBetweenMecNodes(cell, task.Cells.Remove(cell), episode.UpdateBits * own.Count);
+            var own = episode.Forwarding[cell].Forward(await collection.At(cell)); // a faulty node corrupts them
+            await episode.SendBetweenMecNodes(cell, task.Cells.Remove(cell), episode.UpdateBits * own.Length);
+            received.AddRange(own);
         });
         episode.Clock.Finish(Stage.CrossChain);                                   // what the delay is made of
-        (Model, var used) = task.Learning.Aggregate(Model, updates);
+        (Model, var used) = episode.Aggregate(Model, received);                   // applies aggregation.check
         await world.ForEach(task.Cells, cell => episode.Distribute(cell, episode.DevicesIn(cell), episode.ModelBits));
         episode.Clock.Finish(Stage.Download);
         episode.Aggregated(used);

@@ -33,6 +33,7 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
             var plan = CreatePlan(StudyFacts.RecordInputs(withPrograms, runs, data));
             return new PreparedCalibration(plan, withPrograms, simulator, file, tolerance)
             {
+                Points = runs,
                 Facts = StudyFacts.Collect(withPrograms, runs, data),
                 Candidates = candidates,
                 AreKeysGiven = keys.Count > 0,
@@ -67,6 +68,8 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
 
         public ResultPlan Plan => plan;
 
+        public required IReadOnlyList<PlannedRun> Points { get; init; }
+
         public required ExperimentFacts Facts { get; init; }
 
         /// <summary>The constants that the fit may change.</summary>
@@ -90,7 +93,8 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
             CalibratedScenario.Write(folder, scenario, _constants, answer.Headline);
             var ledgers = new LedgerVerdicts(folder.Results(), expected: null);
             var facts = Facts with { Verdicts = [answer.Verdict], Ledgers = ledgers.Rows };
-            return new StudyAnalysis(facts, (_, _) => answer.Content(scenario, _fitRemarks, simulator.TrialOf(_constants)));
+            var finalTrial = simulator.TrialOf(_constants);
+            return new StudyAnalysis(facts, (_, _) => answer.Content(scenario, _fitRemarks, finalTrial));
         }
 
         private IEnumerable<PredictedRow> Predict(

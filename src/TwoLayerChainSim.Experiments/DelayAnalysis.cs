@@ -58,7 +58,7 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         return [new StudyFinding("delay-reason", Importance.Detail, text)];
     }
 
-    /// <summary>Returns the largest difference whose confidence interval excludes zero; null if there is none.</summary>
+    /// <summary>Returns the largest difference whose confidence interval excludes zero, or null.</summary>
     private Gap? FindLargestGap(MetricTable table, IReadOnlyList<Figure> figures)
     {
         var gaps =

@@ -26,7 +26,8 @@ internal static class EpisodeSampler
             if (run.Scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario is { } timingOnly)
             {
                 var explainer = new Explainer(timingOnly, run.Key.Replication);
-                recordings.Add(explainer.Record(legend.Label(run.Key.Scheme), 1, null, MaxEvents, CancellationToken.None));
+                var label = legend.Label(run.Key.Scheme);
+                recordings.Add(explainer.Record(label, 1, null, MaxEvents, CancellationToken.None));
             }
         }
 
@@ -51,6 +52,7 @@ internal static class EpisodeSampler
     {
         var environments = point.Select(run => run.Scenario["environment"].Value.Text).Distinct();
         var sweptValues = point[0].Key.Swept.Where(swept => swept.Key != Study.PurposeColumn);
-        return $"environment {string.Join(" or ", environments)}" + string.Concat(sweptValues.Select(value => $", {value}"));
+        var values = string.Concat(sweptValues.Select(value => $", {value}"));
+        return $"environment {string.Join(" or ", environments)}{values}";
     }
 }

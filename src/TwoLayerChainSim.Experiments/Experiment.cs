@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Experiments;
 /// A study whose runs are all known in advance, together with the way its results are reported. Each command creates
 /// one with its own factory method; <see cref="ExperimentRunner"/> runs it.
 /// </summary>
-/// <remarks>A point is one scheme with one combination of swept values. An axis is a swept key with its values.</remarks>
+/// <remarks>A point is one scheme with one combination of swept values. An axis is a key and its values.</remarks>
 internal sealed record Experiment
 {
     private Experiment(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs)
@@ -53,13 +53,13 @@ internal sealed record Experiment
     /// <summary>Comment lines for config.yaml that record command-line input on which the results depend.</summary>
     internal string ConfigComments { get; private init; } = string.Empty;
 
-    /// <summary>True if a ledger verdict that the scenario does not expect is an error; false if it is a result.</summary>
+    /// <summary>True if an unexpected ledger verdict is an error; false if verdicts are the results.</summary>
     internal bool ExpectsVerdicts { get; private init; } = true;
 
     /// <summary>True if the report has an animated episode.</summary>
     internal bool HasPlayer { get; private init; }
 
-    /// <summary>The function that draws the delay figures whose largest gap the answer explains; null for none.</summary>
+    /// <summary>The function that draws the delay figures whose largest gap is explained, or null.</summary>
     internal Func<IReadOnlyList<SummaryRow>, IReadOnlyList<Figure>>? DrawDelays { get; private init; }
 
     /// <summary>The display names of the compared schemes or variants.</summary>
@@ -112,12 +112,12 @@ internal sealed record Experiment
         var metrics = ResolveSweepMetrics(scenario, metric);
         var runs = new Study(scenario, axes, scenario.Settings.Replications).Runs();
         var legend = CreateLegend(scenario);
+        string[] keys = [.. axes.Select(axis => axis.Key)];
         var metricComment = metric is null ? string.Empty : $"# Drawn: {metric}\n";
         return new Experiment(scenario, runs)
         {
             ConfigComments = string.Concat(axes.Select(FormatAxisComment)) + metricComment,
-            BuildContent = (table, _) =>
-                new SweepReport(table, [.. axes.Select(axis => axis.Key)], runs.Select(run => run.Key), legend).Of(metrics),
+            BuildContent = (table, _) => new SweepReport(table, keys, runs.Select(run => run.Key), legend).Of(metrics),
             Legend = legend,
             ExpectsVerdicts = false,
         };
@@ -195,14 +195,15 @@ internal sealed record Experiment
         if (names.FirstOrDefault(name => !known.Contains(MetricCatalog.NameOf(name))) is { } unknown)
         {
             var origin = scenario["sweep.metrics"].Origin;
-            throw new InputException($"{origin}: sweep.metrics: found '{unknown}'; allowed: {string.Join(", ", known)}");
+            throw new InputException(
+                $"{origin}: sweep.metrics: found '{unknown}'; allowed: {string.Join(", ", known)}");
         }
 
         names = given is null ? names : [given];
         return names.IsEmpty ? [Metrics.Delay, Metrics.Accuracy] : [.. names.Select(MetricCatalog.Find)];
     }
 
-    /// <summary>Formats an axis as a YAML comment. Absolute paths are shortened, so it is equal on all machines.</summary>
+    /// <summary>Formats an axis as a YAML comment. Absolute paths become file names, to be portable.</summary>
     private static string FormatAxisComment(Axis axis)
     {
         var values = axis.Values.Select(value => Path.IsPathRooted(value) ? Path.GetFileName(value) : value);

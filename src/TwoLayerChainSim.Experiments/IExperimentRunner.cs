@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Experiments;
 internal interface IExperimentRunner
 {
     /// <summary>Runs an experiment and writes its result folder.</summary>
-    /// <param name="cancellationToken">Stops the runs. Finished runs are kept, and the outcome reports the rest.</param>
+    /// <param name="cancellationToken">Stops the runs. Finished runs are kept and published.</param>
     /// <exception cref="InputException">The input is invalid; nothing was written.</exception>
     Task<ExperimentOutcome> RunAsync(
         Experiment experiment,

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments;
 
@@ -8,6 +10,12 @@ internal interface IPreparedStudy
 {
     /// <summary>The configuration and the planned runs, which identify the result folder.</summary>
     ResultPlan Plan { get; }
+
+    /// <summary>At least one run of each point of the study, that is, of each combination of settings.</summary>
+    IReadOnlyList<PlannedRun> Points { get; }
+
+    /// <summary>The display names of the compared schemes or variants.</summary>
+    Legend Legend => Legend.OfSchemes;
 
     /// <summary>Checks whether <c>--resume</c> may continue runs whose journal does not name its build.</summary>
     /// <returns>The reason against continuing, as part of a sentence; null if there is none.</returns>
@@ -33,7 +41,7 @@ internal sealed record StudyAnalysis(ExperimentFacts Facts, ContentBuilder Build
     /// <summary>An optional analysis that extends the answer. It runs while the files are written.</summary>
     public ReasonFinder? FindReasons { get; init; }
 
-    /// <summary>A collector of means over the runs, filled while the files are written; null if none is needed.</summary>
+    /// <summary>A collector of means over the runs, filled while the files are written, or null.</summary>
     public RunMeans? Means { get; init; }
 
     /// <summary>The function that chooses the terminal's tables. By default they are those of the report.</summary>
@@ -44,6 +52,9 @@ internal sealed record StudyAnalysis(ExperimentFacts Facts, ContentBuilder Build
 
     /// <summary>Findings that the terminal prints after the answer and its footnotes.</summary>
     public IReadOnlyList<StudyFinding> Closing { get; init; } = [];
+
+    /// <summary>Findings that the page shows first and the terminal last, such as failed runs.</summary>
+    public IReadOnlyList<StudyFinding> Warnings { get; init; } = [];
 
     /// <summary>The number of failed runs and the first error; null if no failure counts against the study.</summary>
     public string? Failure { get; init; }

@@ -100,6 +100,8 @@ internal sealed class Planner(TimeProvider clock)
 
         public ResultPlan Plan { get; } = CreatePlan(scenario, study);
 
+        public IReadOnlyList<PlannedRun> Points => study.Points;
+
         public void Run(ResultFolder folder) => _state = search(folder);
 
         public StudyAnalysis Analyse(ResultFolder folder)
@@ -119,8 +121,8 @@ internal sealed class Planner(TimeProvider clock)
                 facts = facts with { Title = OperatorQuestion.Title(scenario) };
             }
 
-            var howToResume =
-                $"Interrupted: finished runs are saved; the same command with --resume --output {folder.Path} continues.";
+            var howToResume = "Interrupted: finished runs are saved; "
+                + $"the same command with --resume --output {folder.Path} continues.";
             var errors = results.Select(run => run.CensoredBecause).OfType<string>();
             return new StudyAnalysis(facts, (table, _) => answer.In(table))
             {

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Programs;
@@ -56,6 +57,10 @@ internal sealed class PreparedExperiment : IPreparedStudy
     }
 
     public ResultPlan Plan { get; }
+
+    public IReadOnlyList<PlannedRun> Points => _experiment.Runs;
+
+    public Legend Legend => _experiment.Legend;
 
     public string? FindResumeObjection(IReadOnlyList<ReplicationResult> keptRuns) =>
         SameModel.Objection(keptRuns, _experiment.Runs, _factories, _settings.Threads, _cancellation);
@@ -147,7 +152,9 @@ internal sealed class PreparedExperiment : IPreparedStudy
     {
         var candidates = _experiment.Runs
             .Where(run => run.Key.Replication == 0 && folder.Find(run.Key) is { CensoredBecause: null });
-        return _experiment.HasPlayer ? EpisodeSampler.Record(_experiment.Scenario, _experiment.Legend, candidates) : null;
+        return _experiment.HasPlayer
+            ? EpisodeSampler.Record(_experiment.Scenario, _experiment.Legend, candidates)
+            : null;
     }
 
     private IEnumerable<StudyFinding> ExplainDelays(

@@ -41,8 +41,6 @@ internal static class StudyFacts
         ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs, IReadOnlyList<DataSource> data) => new()
         {
             Title = scenario.Settings.Description is { Length: > 0 } description ? description : scenario.Name,
-            Setting = Circumstances.Of(
-                [.. runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)]),
             DataSet = string.Join(", ", data.Select(source => source.Name).Distinct()),
             DataSetSha256 = string.Join(", ", data.Select(source => source.Sha256)),
             Notes =
@@ -62,8 +60,8 @@ internal static class StudyFacts
 
         if (settings.World.MecNodes < SmallestTolerantCommittee)
         {
-            yield return "With fewer than 4 MEC nodes a BFT committee of MEC nodes tolerates no Byzantine "
-                + "member (f = 0).";
+            yield return "With fewer than 4 MEC nodes a BFT committee of MEC nodes "
+                + "tolerates no Byzantine member (f = 0).";
         }
     }
 }

@@ -59,7 +59,7 @@ internal sealed class StudyPipeline(
         progress.Report(new ExperimentProgress(0, 0, "writing tables and figures"));
         try
         {
-            return Publish(folder, study.Analyse(folder));
+            return Publish(folder, Analyse(folder, study));
         }
         catch (Exception failure) when (failure is not ResultFolderException)
         {
@@ -67,10 +67,29 @@ internal sealed class StudyPipeline(
         }
     }
 
+    /// <summary>Extends a study's own analysis by the observed setup, inactive settings and failed runs.</summary>
+    private static StudyAnalysis Analyse(ResultFolder folder, IPreparedStudy study)
+    {
+        var analysis = study.Analyse(folder);
+        ReplicationResult[] ended = [.. folder.Results().Where(result => folder.Holds(result.Run))];
+        var points = ObservedPoint.Collect(study.Points, ended, study.Legend);
+        StudyFinding[] inactiveSettings = [.. InactiveSettings.ListWarnings(points)];
+        return analysis with
+        {
+            Facts = analysis.Facts with
+            {
+                Setting = SetupSentence.Describe(points),
+                Notes = [.. inactiveSettings.Select(warning => warning.Text), .. analysis.Facts.Notes],
+            },
+            Warnings = [.. FailedRuns.ListWarnings(ended, study.Legend), .. inactiveSettings],
+        };
+    }
+
     private static ExperimentOutcome Publish(ResultFolder folder, StudyAnalysis analysis)
     {
         var facts = analysis.Facts;
-        var content = Publication.Write(folder, facts, analysis.BuildContent, analysis.FindReasons, analysis.Means);
+        var content = Publication.Write(
+            folder, facts, analysis.BuildContent, analysis.FindReasons, analysis.Means, analysis.Warnings);
         var optional = new Salvage();
         var tables = optional.Make(
             "the tables on the screen", () => analysis.BuildTables(content), new OutcomeTables([], []));
@@ -84,6 +103,7 @@ internal sealed class StudyPipeline(
                 .. content.ListFootnotes(facts),
                 .. StudyFinding.From("left-out", Importance.Caveat, [.. content.LeftOut, .. optional.LeftOut]),
                 .. analysis.Closing,
+                .. analysis.Warnings,
             ],
             Tables = tables.Exact,
             Digest = tables.Digest,
@@ -110,7 +130,8 @@ internal sealed class StudyPipeline(
     /// <summary>Returns the outcome of a stopped study that has no partial answer.</summary>
     private static ExperimentOutcome DescribeInterruption(string path)
     {
-        var text = $"Interrupted. Finished runs are saved; repeat the command with --resume --output {path} to continue.";
+        var text = "Interrupted. Finished runs are saved; "
+            + $"repeat the command with --resume --output {path} to continue.";
         return new ExperimentOutcome
         {
             Folder = path,

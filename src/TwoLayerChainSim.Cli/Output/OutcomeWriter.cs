@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Cli.Output;
 
@@ -8,6 +9,8 @@ internal static class OutcomeWriter
     /// <summary>Findings and tables for people, everything as JSON, or the main table as CSV.</summary>
     public static void Print(ExperimentOutcome outcome, ParseResult parsed)
     {
+        StudyFinding[] warnings = [.. outcome.TypedFindings.Where(finding => finding.Importance == Importance.Warning)];
+        StudyFinding[] answer = [.. outcome.TypedFindings.Where(finding => finding.Importance != Importance.Warning)];
         TableWriter.Write(
             parsed.GetValue(SharedOptions.Format)!,
             new JsonObject
@@ -20,18 +23,25 @@ internal static class OutcomeWriter
             outcome.Tables.FirstOrDefault(),
             () =>
             {
-                foreach (var finding in outcome.Findings)
+                foreach (var finding in answer)
                 {
-                    TableWriter.WriteSentence(finding);
+                    TableWriter.WriteSentence(finding.Text);
                 }
 
-                if (outcome.Findings.Length > 0)
+                if (answer.Length > 0)
                 {
                     Console.Out.WriteLine();
                 }
 
                 TableWriter.WriteForPeople(outcome.Digest);
             });
+
+        // Failed runs have the error line below.
+        foreach (var warning in warnings.Where(warning => warning.Id != FailedRuns.FindingId))
+        {
+            Console.Error.WriteLine($"warning: {warning.Text}");
+        }
+
         if (outcome.Failure is { } failure)
         {
             Console.Error.WriteLine($"error: {failure}");

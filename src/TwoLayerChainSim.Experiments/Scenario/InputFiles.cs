@@ -10,6 +10,9 @@ internal static class InputFiles
 {
     public const string Key = "input-files";
 
+    /// <summary>The subfolder in which a result folder keeps copies of input files, as <c>KEY/FILE</c>.</summary>
+    public const string CopyFolder = "inputs";
+
     /// <summary>How far above a result folder its study may lie.</summary>
     private const int MostLevels = 8;
 
@@ -22,13 +25,25 @@ internal static class InputFiles
     public static string? HashOf(string name, IEnumerable<string> items) =>
         items.Select(item => item.Split(' ', 2)).FirstOrDefault(item => item[^1] == Short(name))?[0];
 
-    /// <summary>The file of a name with the recorded content, in a folder or in one above it; null when it is not there.</summary>
+    /// <summary>Returns the path of a file with the recorded content; null if there is none.</summary>
+    /// <remarks>It looks in the folder, in the folders above it, and among the folder's own copies.</remarks>
     public static string? Find(string folder, string name, string sha256) =>
-        Candidates(folder, name).FirstOrDefault(path => HashOfFile(path) == sha256);
+        Candidates(folder, name).Concat(ListCopies(folder, name)).FirstOrDefault(path => HashOfFile(path) == sha256);
 
     /// <summary>Whether files of this name are there, but none with the recorded content.</summary>
     public static bool IsChanged(string folder, string item) =>
-        item.Split(' ', 2) is [var sha256, var name] && Candidates(folder, name).Any() && Find(folder, name, sha256) is null;
+        item.Split(' ', 2) is [var sha256, var name]
+        && Candidates(folder, name).Any()
+        && Candidates(folder, name).All(path => HashOfFile(path) != sha256);
+
+    private static IEnumerable<string> ListCopies(string folder, string name)
+    {
+        var copies = Path.GetFullPath(Path.Combine(folder, CopyFolder));
+        var keyFolders = Directory.Exists(copies) ? Directory.GetDirectories(copies, "*", new EnumerationOptions()) : [];
+        return keyFolders.Order(StringComparer.Ordinal)
+            .Select(keyFolder => Path.Combine(keyFolder, Path.GetFileName(name)))
+            .Where(File.Exists);
+    }
 
     private static IEnumerable<string> Candidates(string folder, string name)
     {

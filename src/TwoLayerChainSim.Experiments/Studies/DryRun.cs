@@ -5,20 +5,22 @@ using TwoLayerChainSim.Experiments.Studies.Planning;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// All that happens before the first run, for the verb <c>run</c> and for those verbs of which the scenario has keys.
+/// The checks of the command <c>validate</c>. It prepares, without running, the study of <c>run</c> and the study of
+/// each other command for which the scenario sets a key.
 /// </summary>
 internal static class DryRun
 {
-    /// <summary>Adds what a run would refuse to what reading found.</summary>
+    /// <summary>Adds the errors and warnings of preparing the studies to those of reading the scenario.</summary>
     public static ScenarioReadResult Check(ScenarioReadResult read)
     {
         try
         {
+            // Turn the question of plan --devices, if there is one, into a full scenario.
             read = OperatorQuestion.Expand(read);
         }
         catch (InputException exception) when (exception.Diagnostics.Count > 0)
         {
-            return new(null, [.. exception.Diagnostics]);
+            return new ScenarioReadResult(null, [.. exception.Diagnostics]);
         }
 
         if (read.Scenario is not { } scenario)
@@ -27,52 +29,56 @@ internal static class DryRun
         }
 
         var runs = new List<PlannedRun>();
-        var problems = Plans(scenario).SelectMany(plan => Problems(scenario, plan, runs)).Distinct().ToArray();
+        var problems = ListStudies(scenario).SelectMany(plan => Prepare(scenario, plan, runs)).Distinct().ToArray();
         ScenarioDiagnostic[] errors = [.. problems.Where(problem => problem.Severity == Severity.Error)];
         return errors.Length > 0
-            ? new(null, [.. errors])
+            ? new ScenarioReadResult(null, [.. errors])
             : read with { Diagnostics = [.. WithoutEffect.Remarks(read, runs), .. problems] };
     }
 
-    private static IEnumerable<Func<IReadOnlyList<PlannedRun>>> Plans(ResolvedScenario scenario)
+    /// <summary>Returns, for each study that the scenario asks for, a function that plans its runs.</summary>
+    private static IEnumerable<Func<IReadOnlyList<PlannedRun>>> ListStudies(ResolvedScenario scenario)
     {
         yield return () => Study.OfScheme(scenario).Runs();
-        if (HasKeysOf(scenario, "compare"))
+        if (SetsKeyOf(scenario, "compare"))
         {
             yield return () => Comparison.Runs(scenario);
         }
 
-        if (HasKeysOf(scenario, "map"))
+        if (SetsKeyOf(scenario, "map"))
         {
             yield return () => new MapStudy(scenario).Runs;
         }
 
-        if (HasKeysOf(scenario, "plan"))
+        if (SetsKeyOf(scenario, "plan"))
         {
             yield return () => new PlanStudy(scenario).Points;
         }
 
-        if (HasKeysOf(scenario, "sweep"))
+        if (SetsKeyOf(scenario, "sweep"))
         {
             yield return () => new Study(scenario, Axis.OfSweep(scenario), scenario.Settings.Replications).Runs();
         }
 
-        if (HasKeysOf(scenario, "stress"))
+        if (SetsKeyOf(scenario, "stress"))
         {
             yield return () => new StressPlan(scenario).Runs;
         }
     }
 
-    /// <summary>Whether a verb is asked for; the configuration of a result has every key, so there defaults say nothing.</summary>
-    private static bool HasKeysOf(ResolvedScenario scenario, string verb)
+    /// <summary>Returns true if the user set a key in a command's section.</summary>
+    private static bool SetsKeyOf(ResolvedScenario scenario, string command)
     {
-        var hasAll = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.KeysOfPeople;
-        return scenario.Values.Any(value => value.Key.Section == verb && value.Origin != ValueOrigin.Default
-            && !(hasAll && value.Value.Yaml == ResolvedScenario.Default[value.Key.Path].Value.Yaml));
+        // The config.yaml of a result lists every key, so only values that differ from the default count there.
+        var isGenerated = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.KeysOfPeople;
+        return scenario.Values
+            .Where(value => value.Key.Section == command && value.Origin != ValueOrigin.Default)
+            .Any(value => !isGenerated || value.Value.Yaml != ResolvedScenario.Default[value.Key.Path].Value.Yaml);
     }
 
-    /// <param name="runs">Takes the runs of the plan.</param>
-    private static IReadOnlyList<ScenarioDiagnostic> Problems(
+    /// <summary>Plans and prepares one study, and returns its errors or warnings.</summary>
+    /// <param name="runs">The list to which the runs of a valid study are added.</param>
+    private static IReadOnlyList<ScenarioDiagnostic> Prepare(
         ResolvedScenario scenario, Func<IReadOnlyList<PlannedRun>> plan, List<PlannedRun> runs)
     {
         try

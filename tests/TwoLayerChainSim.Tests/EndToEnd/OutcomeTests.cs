@@ -144,6 +144,9 @@ public class OutcomeTests(TinyStudy study)
         Assert.Equal(1, result.ExitCode);
         Assert.Matches(@"error: 2 of 6 runs failed; tiny, vanilla-ideal, [^\n]*replication \d, seed 1: [^\n]+\n\S+\n\z", result.Error);
         Assert.DoesNotContain("   at ", result.Error, StringComparison.Ordinal);
+        Assert.Matches(
+            @"<main>\n<section><h2>Warnings</h2>.*\n<li[^>]*>Vanilla \(ideal\): \d of 6 runs failed; tiny, [^\n]*seed 1: \S",
+            File.ReadAllText(Path.Combine(folder, "report.html")));
         Assert.Contains("Delay by number of devices", result.Out, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(folder));
         var manifest = ResultFolderCheck.Manifest(folder);

@@ -36,7 +36,10 @@ public class PlanTests(TinyStudy study)
         Assert.Equal(["1", "2", "3", "4"], rows.Select(row => row["gmuc.shards"]));
         Assert.Single(rows, row => row["verdict"] == "answer");
         Assert.Equal(
-            ["busy-by-shards", "capture-by-shards", "load-delay-p80-by-shards", "throughput-by-shards"],
+            [
+                "busy-by-shards", "capture-by-shards", "load-delay-p80-by-shards", "load-delay-p95-by-shards",
+                "throughput-by-shards",
+            ],
             Directory.EnumerateFiles(Path.Combine(folder, "figures"), "*.svg").Select(Path.GetFileNameWithoutExtension).Order());
         var report = File.ReadAllText(Path.Combine(folder, "report.html"));
         Assert.Contains("<caption>Candidates, the cheapest first</caption>", report, StringComparison.Ordinal);

@@ -30,7 +30,7 @@ internal static class ReplicationJournal
         return Encode(new JournalLine(
             run.Configuration, run.Scenario, run.Scheme, run.Swept, run.Replication, run.Seed, result.CensoredBecause,
             [.. result.Measurements.Select(m => new JournalValue(m.Task, m.Episode, m.Metric.Name, m.Value))],
-            result.Ledgers, result.Captured, result.Remark, result.Delays));
+            result.Ledgers, result.Captured, result.Remark, result.Delays, result.Activity));
     }
 
     /// <summary>The first line of a journal; null when this is none.</summary>
@@ -127,6 +127,7 @@ internal static class ReplicationJournal
             Captured = line.Captured,
             Remark = line.Remark,
             Delays = line.Delays,
+            Activity = line.Activity,
         };
     }
 }
@@ -138,7 +139,8 @@ internal sealed record JournalHead([property: JsonRequired] string Basis, ToolBu
 internal sealed record JournalLine(
     string Configuration, string Scenario, string Scheme, IReadOnlyList<SweptValue> Swept, int Replication, ulong Seed,
     string? CensoredBecause, IReadOnlyList<JournalValue> Values,
-    IReadOnlyList<ChainVerdict> Ledgers, int Captured, string Remark, ImmutableArray<double> Delays);
+    IReadOnlyList<ChainVerdict> Ledgers, int Captured, string Remark, ImmutableArray<double> Delays,
+    RunActivity? Activity = null);
 
 internal readonly record struct JournalValue(string Task, int? Episode, string Metric, double? Value);
 

@@ -42,6 +42,9 @@ internal sealed record ReplicationResult
     /// <summary>The duration of each episode in seconds. Only the command <c>plan</c> keeps them.</summary>
     public ImmutableArray<double> Delays { get; init; } = [];
 
+    /// <summary>The attacks and defences that acted; null if the run failed or an earlier release made it.</summary>
+    public RunActivity? Activity { get; init; }
+
     /// <summary>The first case in which an incentive did not win all devices at once; empty if there is none.</summary>
     public string Remark { get; init; } = string.Empty;
 

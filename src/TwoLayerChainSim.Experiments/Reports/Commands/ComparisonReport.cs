@@ -36,7 +36,8 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
         var headline = optional.Make("the ranking of the schemes", () => Headline.Of(table, curves), []);
         var pairs = optional.Make(
             "the comparison of the schemes in pairs", () => ReportAnswer.Of(table, curves, _legend), []);
-        var incentives = optional.Make("the answer about incentives", () => ParetoAnswer.Of(table, pareto, _legend), []);
+        var incentives =
+            optional.Make("the answer about incentives", () => ParetoAnswer.Of(table, pareto, _legend), []);
         var scores = optional.Make(
             "the time to an accuracy", () => curves.Count == 0 ? [] : SchemeScores.Of(table, _legend), []);
         var whatIf = optional.Make(
@@ -75,11 +76,13 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
     public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) =>
         [.. ComparisonFigures.Delay(summary, edge).Select(_legend.Apply)];
 
-    /// <summary>Draws accuracy and delay; nothing if incentives are compared, which would need too many curves.</summary>
+    /// <summary>Draws accuracy and delay; nothing for incentives, which would need too many curves.</summary>
     private IReadOnlyList<Figure> DrawCurves(IReadOnlyList<SummaryRow> summary)
     {
         var hasIncentives = summary.Any(row => row.ValueOf(ParetoFigures.Incentive).Length > 0);
-        return hasIncentives ? [] : [.. ComparisonFigures.Accuracy(summary).Select(_legend.Apply), .. DrawDelays(summary)];
+        return hasIncentives
+            ? []
+            : [.. ComparisonFigures.Accuracy(summary).Select(_legend.Apply), .. DrawDelays(summary)];
     }
 
     /// <summary>Tells a delay figure, whose x axis is a swept key, from an accuracy figure over episodes.</summary>

@@ -13,13 +13,14 @@ internal static class PlanFigures
 
     /// <param name="table">The numbers of all runs.</param>
     /// <param name="axes">What varies; that with the most values is drawn as x.</param>
-    /// <param name="targets">Their quantities are drawn; where none has one, the delay of 95 % of the episodes.</param>
+    /// <param name="targets">Their quantities are drawn first. The 95th percentile of the delay is always drawn.</param>
     public static ImmutableArray<Figure> Of(
         MetricTable table, ImmutableArray<Axis> axes, ImmutableArray<PlanTarget> targets, ImmutableArray<PlanCandidate> candidates)
     {
         string[] keys = [.. axes.OrderByDescending(axis => axis.Values.Length).Select(axis => axis.Key)];
         Metric[] asked = [.. targets.Select(target => target.Shown).OfType<Metric>().Distinct()];
-        var speed = Swept(table.Rows, [.. asked.Length > 0 ? asked : [LoadMetrics.DelayOfMost], LoadMetrics.Throughput]);
+        var delays = asked.Append(LoadMetrics.DelayOfMost).DistinctBy(metric => metric.Name);
+        var speed = Swept(table.Rows, [.. delays, LoadMetrics.Throughput]);
         if (speed.Length < 2)
         {
             return Swept(table.Rows, [Metrics.Delay, LoadMetrics.Throughput]);

@@ -19,6 +19,7 @@ internal static class Publication
     /// <summary>Writes all files. A figure or sentence that cannot be computed is left out and named.</summary>
     /// <param name="findReasons">Extends the answer; runs while the files are written. Null for no reasons.</param>
     /// <param name="means">Receives the numbers of each run as they are written; null if no table needs them.</param>
+    /// <param name="warnings">Findings for the top of the page, shown even if the content cannot be built.</param>
     /// <returns>The content as it was published.</returns>
     /// <exception cref="ResultFolderException">A file cannot be written.</exception>
     public static ReportContent Write(
@@ -26,7 +27,8 @@ internal static class Publication
         ExperimentFacts facts,
         ContentBuilder buildContent,
         ReasonFinder? findReasons = null,
-        RunMeans? means = null)
+        RunMeans? means = null,
+        IReadOnlyList<StudyFinding>? warnings = null)
     {
         var optional = new Salvage();
         var reasons = Task.Run(
@@ -53,8 +55,14 @@ internal static class Publication
         var dataPackage = DataPackage.Write(folder.Plan.Scenario, tables, summary.Select(row => row.Metric));
         folder.Write(DataPackage.FileName, dataPackage);
 
-        content = content with { Figures = figures, Findings = [.. content.Findings, .. reasons.GetAwaiter().GetResult()] };
-        content = content with { LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
+        var foundReasons = reasons.GetAwaiter().GetResult();
+        content = content with
+        {
+            Figures = figures,
+            Findings = [.. content.Findings, .. foundReasons],
+            Warnings = warnings ?? [],
+            LeftOut = [.. content.LeftOut, .. optional.LeftOut],
+        };
         content = WritePage(folder, facts, metrics, summary, content);
         folder.Finish(facts);
         return content;

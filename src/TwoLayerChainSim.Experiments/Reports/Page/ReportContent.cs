@@ -14,6 +14,9 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>The texts of <see cref="Findings"/>.</summary>
     public IReadOnlyList<string> Answer => [.. Findings.Select(finding => finding.Text)];
 
+    /// <summary>Findings that appear above everything else, such as failed runs.</summary>
+    public IReadOnlyList<StudyFinding> Warnings { get; init; } = [];
+
     /// <summary>Findings that appear in small print below the answer.</summary>
     public IReadOnlyList<StudyFinding> Remarks { get; init; } = [];
 

@@ -7,8 +7,8 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// report.html: one file without network, whose content security policy proves it. It begins with the answer; a verdict that is not
-/// as expected comes before it.
+/// report.html: one file without network, whose content security policy proves it. It begins with the
+/// answer; only warnings and verdicts that are not as expected come before it.
 /// </summary>
 internal static class ReportPage
 {
@@ -43,6 +43,7 @@ internal static class ReportPage
         var html = Begin(facts.Title, content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script]);
         AddHeader(html, plan, facts, table);
         html.Add($"<main>");
+        AddWarnings(html, content.Warnings);
         var isAsExpected = facts.Verdicts.All(verdict => verdict.IsAsExpected != false);
         if (!isAsExpected)
         {
@@ -75,6 +76,22 @@ internal static class ReportPage
         html.Add($"<header><h1>{facts.Title}</h1>");
         html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.")
             .Add($"{state}{share} {completed.Length} planned runs completed.</p></header>");
+    }
+
+    private static void AddWarnings(Html html, IReadOnlyList<StudyFinding> warnings)
+    {
+        if (warnings.Count == 0)
+        {
+            return;
+        }
+
+        html.Add($"<section><h2>Warnings</h2><ul class=\"verdicts\">");
+        foreach (var warning in warnings)
+        {
+            html.Add($"<li class=\"unexpected\">{warning.Text}</li>");
+        }
+
+        html.Add($"</ul></section>");
     }
 
     private static void AddVerdicts(Html html, ExperimentFacts facts)

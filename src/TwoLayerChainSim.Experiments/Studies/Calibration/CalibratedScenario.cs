@@ -32,7 +32,8 @@ internal static class CalibratedScenario
     private static string Relocated(ResultFolder folder, ScenarioKey key, ScenarioValue value) => key.Kind switch
     {
         KeyKind.File when value.Text != "none" =>
-            Quoted(folder.Write($"inputs/{key.Leaf}/{Path.GetFileName(value.Text)}", File.ReadAllBytes(value.Text)).Path),
+            Quoted(folder.Write(
+                $"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(value.Text)}", File.ReadAllBytes(value.Text)).Path),
         KeyKind.Folder when value.Text != "none" => Quoted(Path.GetFullPath(value.Text)),
         KeyKind.Command => $"[{string.Join(", ", value.Items.Select(word =>
             Quoted(Path.Combine(value.Folder, word) is var path && File.Exists(path) ? Path.GetFullPath(path) : word)))}]",

@@ -52,6 +52,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             {
                 Delays = [.. load.Delays.Select(delay => delay.TotalSeconds)],
                 Ledgers = [.. ledgers],
+                Activity = RunActivity.Count(run),
             }
             : ReplicationResult.Finished(
                 key,
@@ -63,6 +64,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             {
                 Delays = [.. reports.Select(report => report.Delay.Total.TotalSeconds)],
                 Ledgers = [.. ledgers],
+                Activity = RunActivity.Count(run),
             };
     }
 

@@ -121,6 +121,7 @@ internal sealed class RunBatch
         var load = run.Load is null ? [] : Measurement.Of(LoadMetrics.All, run.Load);
         return ReplicationResult.Finished(planned.Key, [.. setUp, .. Measurement.Of(reports), .. targets, .. load]) with
         {
+            Activity = RunActivity.Count(run),
             Ledgers = [.. verdicts],
             Captured = reports.Sum(report => report.Counts.Captured),
             Remark = Divergence.CreateRemark(run) + Remark(planned.Key.Replication, reports) + StandingStill(run.World),

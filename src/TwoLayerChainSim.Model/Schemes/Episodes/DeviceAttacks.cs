@@ -5,7 +5,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>What the malicious devices of a task do in one episode.</summary>
 /// <param name="previous">Updates of the episode before, by device.</param>
-internal sealed class DeviceAttacks(SimulatedWorld world, int episode, IReadOnlyDictionary<int, LocalUpdate> previous)
+/// <param name="activity">The counter of the devices that attack in this run.</param>
+internal sealed class DeviceAttacks(
+    SimulatedWorld world, int episode, IReadOnlyDictionary<int, LocalUpdate> previous, ActivityCounter activity)
 {
     private readonly AttackOptions _options = world.Options.Attacks;
     private readonly HashSet<int> _striking = [];
@@ -13,8 +15,17 @@ internal sealed class DeviceAttacks(SimulatedWorld world, int episode, IReadOnly
 
     /// <summary>Those who take part decide whether they strike: as soon as they are trusted enough.</summary>
     /// <param name="reputation">Recorded reputation of a device; null where none is recorded.</param>
-    public void Decide(IEnumerable<int> devices, Func<int, double>? reputation) => _striking.UnionWith(devices.Where(
-        device => world.IsMalicious[device] && (reputation is null || reputation(device) >= _options.StrikeReputation)));
+    public void Decide(IEnumerable<int> devices, Func<int, double>? reputation)
+    {
+        foreach (var device in devices)
+        {
+            if (world.IsMalicious[device] && (reputation is null || reputation(device) >= _options.StrikeReputation))
+            {
+                _striking.Add(device);
+                activity.AddAttacker(device);
+            }
+        }
+    }
 
     /// <summary>True for a malicious device that tampers in this episode.</summary>
     public bool Strikes(int device) => _striking.Contains(device);
@@ -34,6 +45,7 @@ internal sealed class DeviceAttacks(SimulatedWorld world, int episode, IReadOnly
 
     private LocalUpdate? Tamper(LocalUpdate update, IReadOnlyList<LocalUpdate> updates, Func<int, SimDuration> trainingTime)
     {
+        activity.AddUpdateFalsifier(update.Device);
         var attack = MisbehaviourCatalog.FindAttack(_options.UpdateAttack);
         LocalUpdate[] others = !attack.NeedsOthers ? [] :
             [.. updates.Where(other => !Strikes(other.Device) && world.CellOf(other.Device) == world.CellOf(update.Device))];

@@ -27,9 +27,11 @@ public sealed class Episode
         (_airtimeBefore, Handovers) = (world.UplinkAirtime(_devices), new(world, task, number));
         (StartedAt, Clock) = (world.Simulator.Now, new(world.Simulator));
         Participation = new(world, task, number);
-        (Attacks, Energy) = (new(world, number, previous), new(world.Options.Devices));
+        var activity = (task.Learning as ICountsActivity)?.Activity ?? new ActivityCounter();
+        Attacks = new DeviceAttacks(world, number, previous, activity);
+        Energy = new EnergyMeter(world.Options.Devices);
         Work = new(number, [], []);
-        Forwarding = world.Forwarding(number, previous);
+        Forwarding = CountedMalfunction.Wrap(world.Forwarding(number, previous), activity);
         ModelBits = ChainOptions.ModelBits(task.Learning.ParameterCount);
         UpdateBits = world.Options.UpdateBits(task.Learning.ParameterCount);
     }

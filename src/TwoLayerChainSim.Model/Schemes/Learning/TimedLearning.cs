@@ -9,8 +9,12 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>Learning without parameters: the sizes and times of the real thing, for runs that measure delay only.</summary>
 /// <param name="validationSamples">Validation samples of each MEC node.</param>
 public sealed class TimedLearning(
-    IModelSize model, int samplesPerDevice, int validationSamples, int localEpochs) : ILearningTask
+    IModelSize model, int samplesPerDevice, int validationSamples, int localEpochs) : ILearningTask, ICountsActivity
 {
+    private readonly ActivityCounter _activity = new();
+
+    ActivityCounter ICountsActivity.Activity => _activity;
+
     /// <summary>Keeps programs running that were compiled against the first release.</summary>
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public TimedLearning(IModel model, int samplesPerDevice, int validationSamples, int localEpochs)
@@ -56,8 +60,11 @@ public sealed class TimedLearning(
         LocalUpdate.StandIn(collected.MecNode, collected.Samples, episode);
 
     /// <inheritdoc/>
-    public bool[] Judge(QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode) =>
-        [.. updates.Select(update => Verdicts?.Passes(update, check, model, episode) ?? true)];
+    public bool[] Judge(QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode)
+    {
+        _activity.AddCheck(check, updates.Count);
+        return [.. updates.Select(update => Verdicts?.Passes(update, check, model, episode) ?? true)];
+    }
 
     /// <inheritdoc/>
     public LocalUpdate Join(int sender, IReadOnlyList<LocalUpdate> updates) =>

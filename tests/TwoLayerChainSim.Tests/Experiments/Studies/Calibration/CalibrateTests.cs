@@ -42,6 +42,20 @@ public class CalibrateTests : ResultScratch
         Assert.Contains($"(ms) | {string.Join(" | ", waits)} |", page, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("config.yaml")]
+    [InlineData("calibrated.yaml")]
+    public void A_moved_folder_finds_its_own_copies_of_the_input_files(string scenario)
+    {
+        Calibrate($"{Header}\nclient_wait,90,ms");
+        var moved = Path.Combine(Scratch, "moved");
+        Directory.Move(Output, moved);
+
+        var result = InProcessCli.RunReal("run", Path.Combine(moved, scenario), "--output", Output);
+
+        Assert.True(result.ExitCode == 0, result.Error);
+    }
+
     [Fact]
     public void Two_planted_constants_are_found_again()
     {

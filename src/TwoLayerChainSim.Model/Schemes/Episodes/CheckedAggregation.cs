@@ -3,14 +3,22 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Where updates meet an aggregate in schemes that do not judge them on a chain before.</summary>
-internal static class JudgedAggregation
+/// <summary>The aggregation step of schemes that do not validate updates on a chain beforehand.</summary>
+public static class CheckedAggregation
 {
-    /// <summary>The next global model from the updates that pass <c>aggregation.check</c>; a MEC node judges in no time.</summary>
+    /// <summary>Computes the next global model from the updates that pass <c>aggregation.check</c>.</summary>
+    /// <remarks>Each MEC node validates the updates of its own devices. This takes no simulated time.</remarks>
+    /// <param name="episode">The episode, which records the rejected updates.</param>
     /// <param name="model">The global model from which the updates start.</param>
-    /// <param name="judge">The MEC node that judges all of them; null when each judges those of its own devices.</param>
+    /// <param name="updates">The updates that reached the aggregator.</param>
     public static AggregatedModel Aggregate(
-        this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int? judge = null)
+        this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates) =>
+            episode.Aggregate(model, updates, judge: null);
+
+    /// <summary>Computes the next global model from the updates that pass the check at a given MEC node.</summary>
+    /// <param name="judge">The MEC node that validates all updates; null if each validates its own devices'.</param>
+    internal static AggregatedModel Aggregate(
+        this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int? judge)
     {
         var (world, learning) = (episode.World, episode.Task.Learning);
         var check = world.Options.Aggregation.Check;

@@ -1,0 +1,43 @@
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Measurements;
+
+/// <summary>Counts of the attacks and defences that acted in one finished run. The journal stores them.</summary>
+/// <param name="Devices">The number of all devices.</param>
+/// <param name="MaliciousDevices">The number of devices drawn as malicious, whether or not they acted.</param>
+/// <param name="Attackers">The number of malicious devices that took part without pretending to be honest.</param>
+/// <param name="LabelTamperers">The number of devices whose changed labels were trained on.</param>
+/// <param name="UpdateFalsifiers">The number of devices that changed or withheld an update.</param>
+/// <param name="MalfunctioningNodes">Malfunctioning MEC nodes per episode; 0 if the scheme never relied on one.</param>
+/// <param name="Checks">The names of the quality checks that validated at least one update.</param>
+/// <param name="Aggregations">The number of global models that the aggregation rule computed.</param>
+internal sealed record RunActivity(
+    int Devices,
+    int MaliciousDevices,
+    int Attackers,
+    int LabelTamperers,
+    int UpdateFalsifiers,
+    int MalfunctioningNodes,
+    IReadOnlyList<string> Checks,
+    int Aggregations)
+{
+    /// <summary>Adds up the counts of all learning tasks of a run that has ended.</summary>
+    public static RunActivity Count(SchemeRun run)
+    {
+        // Tasks may share one counter.
+        var learningTasks = run.Tasks.Select(entry => entry.Task.Learning).OfType<ICountsActivity>();
+        ActivityCounter[] counters = [.. learningTasks.Select(task => task.Activity).Distinct()];
+        int CountDevices(Func<ActivityCounter, IEnumerable<int>> select) =>
+            counters.SelectMany(select).Distinct().Count();
+        var checks = counters.SelectMany(counter => counter.Checks).Distinct().Order();
+        return new RunActivity(
+            Devices: run.World.IsMalicious.Length,
+            MaliciousDevices: run.World.IsMalicious.Count(isMalicious => isMalicious),
+            Attackers: CountDevices(counter => counter.Attackers),
+            LabelTamperers: CountDevices(counter => counter.LabelTamperers),
+            UpdateFalsifiers: CountDevices(counter => counter.UpdateFalsifiers),
+            MalfunctioningNodes: counters.Max(counter => counter.MalfunctioningNodes),
+            Checks: [.. checks.Select(check => KeyChoice.Word(check.ToString()))],
+            Aggregations: counters.Sum(counter => counter.Aggregations));
+    }
+}

@@ -1,0 +1,65 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>
+/// One point of a study (a scheme or variant with one combination of swept values): its settings, and the attacks
+/// and defences that were counted in its finished runs.
+/// </summary>
+/// <param name="Label">The display name of the scheme or variant.</param>
+/// <param name="Run">Any run of the point.</param>
+/// <param name="Counts">The counts of each run. Empty if an earlier release, which kept none, made all runs.</param>
+internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArray<RunActivity> Counts)
+{
+    public ScenarioSettings Settings => Run.Scenario.Settings;
+
+    public SchemeEntry Scheme => SchemeCatalog.Find(Settings.Scheme);
+
+    public AttackOptions Attacks => Settings.World.Attacks;
+
+    /// <summary>True if the scenario asks malicious devices to train on changed labels.</summary>
+    public bool HasLabelAttack => Run.Trains && Attacks.MaliciousFraction > 0 && IsAttack(Attacks.LabelAttack);
+
+    /// <summary>True if the scenario asks malicious devices to change their trained updates.</summary>
+    public bool HasUpdateAttack =>
+        Run.Trains && Attacks is { MaliciousFraction: > 0, UpdateStrength: > 0 } && IsAttack(Attacks.UpdateAttack);
+
+    /// <summary>True if the scenario asks for attackers without training, where checks draw their results.</summary>
+    public bool HasTimedAttack =>
+        !Run.Trains && Attacks is { MaliciousFraction: > 0, SpoilsUpdates: true, StrikesUntrained: true };
+
+    /// <summary>True if the scenario asks MEC nodes to malfunction.</summary>
+    public bool HasMalfunction =>
+        Attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 } && IsAttack(Attacks.Malfunction);
+
+    /// <summary>Returns the points on which the answer rests and that have a finished run.</summary>
+    /// <remarks>
+    /// These are the points that train, or all points if none trains. What-if runs, which only test the answer, and
+    /// trials of isolated committees are left out.
+    /// </remarks>
+    /// <param name="planned">At least one run of each point.</param>
+    public static ImmutableArray<ObservedPoint> Collect(
+        IEnumerable<PlannedRun> planned, IEnumerable<ReplicationResult> results, Legend legend)
+    {
+        PlannedRun[] points =
+            [.. planned.Where(run => run.Trials is null && !run.IsWhatIf).DistinctBy(run => Identify(run.Key))];
+        var anyTrains = points.Any(point => point.Trains);
+        var finished = results.Where(result => result.CensoredBecause is null).ToLookup(result => Identify(result.Run));
+        return
+        [
+            .. from point in points
+               where point.Trains == anyTrains && finished.Contains(Identify(point.Key))
+               let counts = finished[Identify(point.Key)].Select(result => result.Activity).OfType<RunActivity>()
+               select new ObservedPoint(legend.Label(point.Key.Scheme), point, [.. counts]),
+        ];
+    }
+
+    private static string Identify(RunKey run) => $"{run.Scheme}: {string.Join(", ", run.Swept)}";
+
+    private static bool IsAttack(string name) => name != LearningAttack.None.Name;
+}

@@ -1,0 +1,136 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>
+/// The "Setup:" sentence below an answer. Its attacks and checks come from counts taken in the runs, not from the
+/// scenario. A count that varies is given as a range, and a scheme in which it is always 0 is named as an exception.
+/// </summary>
+internal static class SetupSentence
+{
+    /// <summary>Returns the sentence; empty if no run finished, or if nothing trains and no attack is set.</summary>
+    public static string Describe(ImmutableArray<ObservedPoint> points)
+    {
+        if (!points.Any(point => point.Run.Trains || point.HasTimedAttack || point.HasMalfunction))
+        {
+            return string.Empty;
+        }
+
+        var trains = points[0].Run.Trains;
+        var environment = DescribeIfEqual(points, point => $"environment {point.Settings.Environment}");
+        var data = trains ? DescribeIfEqual(points, DescribeDataSplit) : "timing only, without training";
+        string?[] clauses = points.Any(point => point.Counts.IsEmpty)
+            ? [environment, data, "attacks and checks were not counted, because an earlier release made the runs"]
+            : [environment, DescribeDevices(points, trains), DescribeNodes(points), data, DescribeChecks(points)];
+        return $"Setup: {string.Join("; ", clauses.OfType<string>())}.";
+    }
+
+    /// <summary>Returns the description that all points share; null if they differ.</summary>
+    private static string? DescribeIfEqual(
+        ImmutableArray<ObservedPoint> points, Func<ObservedPoint, string> describe) =>
+            points.Select(describe).Distinct().ToArray() is [var shared] ? shared : null;
+
+    private static string DescribeDataSplit(ObservedPoint point) =>
+        $"the data split is {KeyChoice.Word(point.Settings.World.Learning.Partition.ToString())}";
+
+    private static string DescribeDevices(ImmutableArray<ObservedPoint> points, bool trains)
+    {
+        if (!trains)
+        {
+            return MeasureAttack(points, run => run.Attackers, _ => "check results are drawn") is { } attack
+                ? $"{attack.Percent} % of devices count as attackers ({attack.Names}){attack.Exceptions}"
+                : "no device attacks";
+        }
+
+        var labels = MeasureAttack(points, run => run.LabelTamperers, point => point.Attacks.LabelAttack);
+        var updates = MeasureAttack(points, run => run.UpdateFalsifiers, point => point.Attacks.UpdateAttack);
+        (DeviceAttack? Attack, string Action)[] kinds =
+            [(labels, "tamper with their labels"), (updates, "falsify their updates")];
+
+        // Attacks with the same extent share a subject: "30 % of devices tamper ... and falsify ...".
+        var clauses =
+            from kind in kinds
+            where kind.Attack is not null
+            group $"{kind.Action} ({kind.Attack!.Names})" by (kind.Attack!.Percent, kind.Attack.Exceptions) into actions
+            select $"{actions.Key.Percent} % of devices {string.Join(" and ", actions)}{actions.Key.Exceptions}";
+        return string.Join("; ", clauses.DefaultIfEmpty("no device tampers with its labels"));
+    }
+
+    /// <summary>Returns the extent of one kind of attack by devices; null if it acted in no run.</summary>
+    private static DeviceAttack? MeasureAttack(
+        ImmutableArray<ObservedPoint> points, Func<RunActivity, int> countDevices, Func<ObservedPoint, string> getName)
+    {
+        bool HasActed(ObservedPoint point) => point.Counts.Any(run => countDevices(run) > 0);
+        var (affected, exceptions) = SplitBySchemes(points, HasActed);
+        if (affected.Length == 0)
+        {
+            return null;
+        }
+
+        var percentages =
+            affected.SelectMany(point => point.Counts).Select(run => 100.0 * countDevices(run) / run.Devices);
+        return new DeviceAttack(
+            FormatRange(percentages), JoinNames(affected.Where(HasActed).Select(getName)), exceptions);
+    }
+
+    private static string DescribeNodes(ImmutableArray<ObservedPoint> points)
+    {
+        static int CountNodes(ObservedPoint point) => point.Counts.Max(run => run.MalfunctioningNodes);
+        var (affected, exceptions) = SplitBySchemes(points, point => CountNodes(point) > 0);
+        if (affected.Length == 0)
+        {
+            return "no MEC node malfunctions";
+        }
+
+        var count = FormatRange(affected.Select(point => (double)CountNodes(point)));
+        var total = FormatRange(affected.Select(point => (double)point.Settings.World.MecNodes));
+        var verb = count == "1" ? "malfunctions" : "malfunction";
+        var names =
+            JoinNames(affected.Where(point => CountNodes(point) > 0).Select(point => point.Attacks.Malfunction));
+        return $"{count} of {total} MEC nodes {verb} in each episode ({names}){exceptions}";
+    }
+
+    private static string DescribeChecks(ImmutableArray<ObservedPoint> points)
+    {
+        // A reference scheme without attacks needs no check, so it does not make a comparison unequal.
+        if (points.Any(point => !point.Scheme.IgnoresAttacks))
+        {
+            points = points.RemoveAll(point => point.Scheme.IgnoresAttacks);
+        }
+
+        static IEnumerable<string> ListChecks(ObservedPoint point) => point.Counts.SelectMany(run => run.Checks);
+        var (checking, exceptions) = SplitBySchemes(points, point => ListChecks(point).Any());
+        string[] names = [.. checking.SelectMany(point => ListChecks(point).DefaultIfEmpty("none")).Distinct()];
+        return (names.Length, exceptions.Length) switch
+        {
+            (0, _) => "no update is checked",
+            (1, 0) => $"all updates are checked alike ({names[0]})",
+            _ => $"updates are checked ({JoinNames(names)}){exceptions}",
+        };
+    }
+
+    /// <summary>Splits the schemes into those in which something acted at any point, and the others.</summary>
+    /// <returns>All points of the former, and a phrase that names the latter (empty if there are none).</returns>
+    private static (ObservedPoint[] Affected, string Exceptions) SplitBySchemes(
+        ImmutableArray<ObservedPoint> points, Func<ObservedPoint, bool> hasActed)
+    {
+        var affected = points.Where(hasActed).Select(point => point.Label).ToHashSet();
+        string[] others = [.. points.Select(point => point.Label).Except(affected)];
+        var exceptions = others.Length == 0 ? string.Empty : $", except in {string.Join(" and ", others)}";
+        return ([.. points.Where(point => affected.Contains(point.Label))], exceptions);
+    }
+
+    private static string JoinNames(IEnumerable<string> names) => string.Join(" or ", names.Distinct());
+
+    private static string FormatRange(IEnumerable<double> values)
+    {
+        string[] texts = [.. values.Order().Select(value => value.ToString("0.##", CultureInfo.InvariantCulture))];
+        return texts[0] == texts[^1] ? texts[0] : $"{texts[0]} to {texts[^1]}";
+    }
+
+    /// <summary>The extent of an attack by devices, in words.</summary>
+    /// <param name="Percent">The percentage of devices that attacked, or its range over the runs.</param>
+    /// <param name="Names">The names of the attacks.</param>
+    /// <param name="Exceptions">A phrase that names the schemes in which it never acted; empty for none.</param>
+    private sealed record DeviceAttack(string Percent, string Names, string Exceptions);
+}

@@ -1,0 +1,37 @@
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>
+/// A wrapper around a malfunctioning MEC node that records whether the scheme relies on the node: by passing an update
+/// or a model through it, or by asking whether it works. A scheme that does neither is not affected by it.
+/// </summary>
+/// <param name="nodesInEpisode">The number of MEC nodes that malfunction in the episode.</param>
+internal sealed class CountedMalfunction(IForwarding node, ActivityCounter activity, int nodesInEpisode) : IForwarding
+{
+    private bool _isCounted;
+
+    public bool Malfunctions => Use().Malfunctions;
+
+    /// <summary>Returns the behaviours of an episode's MEC nodes, with each malfunctioning one wrapped.</summary>
+    public static IForwarding[] Wrap(IForwarding[] nodes, ActivityCounter activity)
+    {
+        var count = nodes.Count(node => node.Malfunctions);
+        return [.. nodes.Select(node => node.Malfunctions ? new CountedMalfunction(node, activity, count) : node)];
+    }
+
+    public LocalUpdate? Forward(LocalUpdate update) => Use().Forward(update);
+
+    public GlobalModel Publish(GlobalModel before, GlobalModel after) => Use().Publish(before, after);
+
+    private IForwarding Use()
+    {
+        if (!_isCounted)
+        {
+            _isCounted = true;
+            activity.AddMalfunction(nodesInEpisode);
+        }
+
+        return node;
+    }
+}

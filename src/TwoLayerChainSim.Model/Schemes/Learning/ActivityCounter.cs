@@ -1,0 +1,81 @@
+using TwoLayerChainSim.Model.Learning.Quality;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>A learning task that counts the attacks and defences of its run.</summary>
+internal interface ICountsActivity
+{
+    ActivityCounter Activity { get; }
+}
+
+/// <summary>
+/// The attacks and defences that acted in one run, as opposed to those that the scenario configured. Counting never
+/// changes the run. Several threads may add at once; read the counts after the run has ended.
+/// </summary>
+internal sealed class ActivityCounter
+{
+    private readonly Lock _gate = new();
+    private readonly HashSet<int> _attackers = [];
+    private readonly HashSet<int> _labelTamperers = [];
+    private readonly HashSet<int> _updateFalsifiers = [];
+    private readonly HashSet<QualityCheck> _checks = [];
+
+    /// <summary>Malicious devices that took part in an episode without pretending to be honest.</summary>
+    public IReadOnlySet<int> Attackers => _attackers;
+
+    /// <summary>Devices with at least one changed label among the samples that were trained on.</summary>
+    public IReadOnlySet<int> LabelTamperers => _labelTamperers;
+
+    /// <summary>Devices that changed or withheld an update after training.</summary>
+    public IReadOnlySet<int> UpdateFalsifiers => _updateFalsifiers;
+
+    /// <summary>The quality checks that validated at least one update.</summary>
+    public IReadOnlySet<QualityCheck> Checks => _checks;
+
+    /// <summary>The number of malfunctioning MEC nodes per episode; 0 if the scheme never relied on one.</summary>
+    public int MalfunctioningNodes { get; private set; }
+
+    /// <summary>The number of global models that the aggregation rule computed from trained updates.</summary>
+    public int Aggregations { get; private set; }
+
+    public void AddAttacker(int device) => Add(_attackers, device);
+
+    public void AddLabelTamperer(int device) => Add(_labelTamperers, device);
+
+    public void AddUpdateFalsifier(int device) => Add(_updateFalsifiers, device);
+
+    /// <summary>Records that a check was applied to a number of updates.</summary>
+    public void AddCheck(QualityCheck check, int updates)
+    {
+        if (check != QualityCheck.None && updates > 0)
+        {
+            Add(_checks, check);
+        }
+    }
+
+    /// <summary>Records that the scheme relied on a malfunctioning MEC node.</summary>
+    /// <param name="nodesInEpisode">The number of MEC nodes that malfunction in that episode.</param>
+    public void AddMalfunction(int nodesInEpisode)
+    {
+        lock (_gate)
+        {
+            MalfunctioningNodes = Math.Max(MalfunctioningNodes, nodesInEpisode);
+        }
+    }
+
+    public void AddAggregation()
+    {
+        lock (_gate)
+        {
+            Aggregations++;
+        }
+    }
+
+    private void Add<T>(HashSet<T> set, T item)
+    {
+        lock (_gate)
+        {
+            set.Add(item);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The setup and its warnings reach the terminal and the page, also from runs that a journal kept.</summary>
+[Collection(InProcessCli.Collection)]
+public class WarningTests(TinyStudy study)
+{
+    private const string Warning = "The label attack (flip) never acted in FLchain";
+
+    [Fact]
+    public void An_inactive_attack_is_reported_on_standard_error_and_above_the_answer()
+    {
+        var folder = study.NewFolder();
+
+        var result = Run(folder);
+
+        Assert.Equal(0, result.ExitCode);
+        Assert.StartsWith($"warning: {Warning}", result.Error, StringComparison.Ordinal);
+        Assert.Matches($"<main>\n<section><h2>Warnings</h2>.*\n<li[^>]*>{Regex.Escape(Warning)}", ReadPage(folder));
+        Assert.Contains(Warning, File.ReadAllText(Path.Combine(folder, "manifest.json")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Collected_parts_give_the_same_setup_and_warnings_as_one_command()
+    {
+        var whole = study.NewFolder();
+        Run(whole);
+
+        var page = ReadPage(RunAsPartAndCollect(journal => journal));
+
+        Assert.Contains("no device tampers with its labels; 1 of 4 MEC nodes", page, StringComparison.Ordinal);
+        Assert.Equal(ReadPage(whole), page);
+    }
+
+    [Fact]
+    public void A_journal_without_counts_gives_no_claim_about_attacks()
+    {
+        var page = ReadPage(RunAsPartAndCollect(journal => Regex.Replace(journal, ",\"Activity\":\\{[^}]*\\}", "")));
+
+        Assert.Contains("attacks and checks were not counted", page, StringComparison.Ordinal);
+        Assert.DoesNotMatch("never acted|tampers? with", page);
+    }
+
+    private static string ReadPage(string folder) => File.ReadAllText(Path.Combine(folder, "report.html"));
+
+    private string RunAsPartAndCollect(Func<string, string> changeJournal)
+    {
+        var parts = study.NewFolder();
+        var collected = study.NewFolder();
+        Assert.Equal(0, Run(parts, "--part", "1/1").ExitCode);
+        var journal = Path.Combine(parts, "part-1-of-1", "journal.ndjson");
+        File.WriteAllText(journal, changeJournal(File.ReadAllText(journal)));
+        var result = InProcessCli.RunReal("collect", parts, "--output", collected);
+        Assert.True(result.ExitCode == 0, result.Error);
+        return collected;
+    }
+
+    /// <summary>Runs a study in which the malicious share of the 12 devices rounds to none.</summary>
+    private CliResult Run(string output, params string[] options) => InProcessCli.RunReal(
+    [
+        "run", study.Scenario, "--output", output, "--scheme", "flchain", "--set", "attacks.malicious-fraction=0.01",
+        "--progress", "off", .. options,
+    ]);
+}

@@ -1,0 +1,157 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
+
+namespace TwoLayerChainSim.Tests.Experiments.Reports;
+
+/// <summary>The "Setup:" sentence and the warnings state what happened in the runs, not what was configured.</summary>
+public class SetupTests
+{
+    private const string TimingOnly = "learning.mode=timing-only";
+
+    /// <summary>4 of 12 devices flip their labels, and 1 of 3 MEC nodes malfunctions.</summary>
+    private static readonly string[] Attacked =
+    [
+        SchemeRuns.Training, "scheme=vanilla-plain", "replications=1", "attacks.malicious-fraction=0.3",
+        "attacks.malfunctioning-mec-nodes=1", "attacks.malfunction=absolute",
+    ];
+
+    public static TheoryData<string> AttackedSchemes =>
+        [.. SchemeCatalog.Entries.Where(scheme => !scheme.IgnoresAttacks).Select(scheme => scheme.Name)];
+
+    [Theory]
+    [InlineData("33.33 % of devices tamper with their labels (flip); 1 of 3 MEC nodes malfunctions in each episode")]
+    [InlineData(
+        "% of devices falsify their updates (absolute);", "attacks.label-attack=none",
+        "attacks.update-attack=absolute")]
+    [InlineData("their labels (flip) and falsify their updates (absolute);", "attacks.update-attack=absolute")]
+    [InlineData("no device tampers with its labels;", "attacks.label-attack=none")]
+    [InlineData("no MEC node malfunctions;", "attacks.malfunction-strength=0")]
+    [InlineData("; no update is checked.", "aggregation.rule=median")]
+    [InlineData("; all updates are checked alike (cosine).", "aggregation.check=cosine")]
+    [InlineData("33.33 % of devices count as attackers", TimingOnly)]
+    [InlineData("no device attacks;", TimingOnly, "attacks.detected=0", "attacks.detected-first=0")]
+    public void Attacks_and_checks_that_acted_are_stated_without_a_warning(string expected, params string[] settings)
+    {
+        var points = Observe(settings);
+
+        Assert.Contains(expected, SetupSentence.Describe(points), StringComparison.Ordinal);
+        Assert.Empty(InactiveSettings.ListWarnings(points));
+    }
+
+    [Theory]
+    [MemberData(nameof(AttackedSchemes))]
+    public void Every_built_in_scheme_counts_its_attacks_and_defences(string scheme)
+    {
+        var points = Observe([$"scheme={scheme}", "aggregation.check=cosine", "aggregation.rule=median"]);
+
+        Assert.Matches("devices tamper.*1 of 3 MEC nodes.*checked alike", SetupSentence.Describe(points));
+        Assert.Empty(InactiveSettings.ListWarnings(points));
+    }
+
+    [Theory]
+    [InlineData("Vanilla (ideal): this scheme ignores attacks", "scheme=vanilla-ideal")]
+    [InlineData("attacks.malicious-fraction 0.02 rounds to no device", "attacks.malicious-fraction=0.02")]
+    [InlineData("rounds to no device", "attacks.malicious-fraction=0.02", TimingOnly)]
+    [InlineData("attacks.strike-reputation", "scheme=two-layer", "attacks.strike-reputation=1")]
+    [InlineData("it changed no label", "attacks.label-attack=targeted", "learning.samples-per-device=1")]
+    public void An_attack_that_never_acted_is_not_claimed_and_gets_a_warning(string cause, params string[] settings)
+    {
+        var points = Observe(settings);
+
+        Assert.DoesNotContain("% of devices", SetupSentence.Describe(points), StringComparison.Ordinal);
+        Assert.Contains(cause, Assert.Single(InactiveSettings.ListWarnings(points)).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_reference_scheme_is_named_as_an_exception_without_a_warning()
+    {
+        ImmutableArray<ObservedPoint> points = [.. Observe([]), .. Observe(["scheme=vanilla-ideal"])];
+
+        var sentence = SetupSentence.Describe(points);
+
+        Assert.Contains("(flip), except in Vanilla (ideal); 1 of 3", sentence, StringComparison.Ordinal);
+        Assert.Contains("(absolute), except in Vanilla (ideal);", sentence, StringComparison.Ordinal);
+        Assert.Empty(InactiveSettings.ListWarnings(points));
+    }
+
+    [Fact]
+    public void A_share_that_varies_is_stated_as_a_range()
+    {
+        ImmutableArray<ObservedPoint> points =
+            [.. Observe(["attacks.malicious-fraction=0"]), .. Observe(["attacks.malicious-fraction=0.5"])];
+
+        Assert.Contains("0 to 50 % of devices tamper", SetupSentence.Describe(points), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_users_scheme_that_skips_the_check_and_the_malfunction_gets_warnings()
+    {
+        string[] settings = ["aggregation.check=cosine"];
+        var builtIn = Observe(settings)[0];
+        var activity = RunOwnScheme(settings, (world, task) => new UncheckedScheme(world, task));
+        ImmutableArray<ObservedPoint> points = [builtIn, builtIn with { Label = "Mine", Counts = [activity] }];
+
+        Assert.EndsWith("updates are checked (cosine), except in Mine.", SetupSentence.Describe(points));
+        Assert.Equal(
+            [
+                "The malfunction of MEC nodes (absolute) never acted in Mine",
+                "The quality check (cosine) never acted in Mine",
+            ],
+            InactiveSettings.ListWarnings(points).Select(warning => warning.Text.Split(':')[0]));
+    }
+
+    [Fact]
+    public void The_example_scheme_applies_the_check_and_the_malfunction()
+    {
+        var activity = RunOwnScheme(["aggregation.check=cosine"], (world, task) => new PeerFl(world, task));
+
+        Assert.Equal(["cosine"], activity.Checks);
+        Assert.Equal(1, activity.MalfunctioningNodes);
+    }
+
+    [Fact]
+    public void Timing_only_runs_without_attacks_have_no_setup_sentence() => Assert.Empty(SetupSentence.Describe(
+        Observe([TimingOnly, "attacks.malicious-fraction=0", "attacks.malfunctioning-mec-nodes=0"])));
+
+    private static ImmutableArray<ObservedPoint> Observe(string[] settings)
+    {
+        var scenario = SchemeRuns.Scenario([.. Attacked, .. settings]);
+        var runs = Study.OfScheme(scenario).Runs();
+        var results = new ConcurrentBag<ReplicationResult>();
+        var batch = new RunBatch(Preparation.Of(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
+        batch.Execute(_ => false, results.Add, threads: 1, CancellationToken.None);
+        Assert.All(results, result => Assert.Null(result.CensoredBecause));
+        return ObservedPoint.Collect(runs, results, Legend.OfSchemes);
+    }
+
+    private static RunActivity RunOwnScheme(string[] settings, Func<SimulatedWorld, FederatedTask, IScheme> create)
+    {
+        var host = SchemeRuns.Create("vanilla-plain", [.. Attacked, .. settings]);
+        var task = host.Tasks[0].Task;
+        var run = new SchemeRun(host.World, [(task, create(host.World, task))], host.Episodes);
+        run.Execute(CancellationToken.None);
+        return RunActivity.Count(run);
+    }
+
+    /// <summary>A scheme that aggregates the updates as the devices computed them.</summary>
+    private sealed class UncheckedScheme(SimulatedWorld world, FederatedTask task) : IScheme
+    {
+        public GlobalModel Model { get; private set; } = task.Learning.InitialModel;
+
+        public IReadOnlyList<CertifiedChain> Chains => [];
+
+        public async Task Run(Episode episode)
+        {
+            var updates = episode.ComputeUpdates(Model, world.DevicesOf(task));
+            await world.ForEach(updates, update => episode.Train(update.Device));
+            Model = task.Learning.Aggregate(Model, updates).Model;
+        }
+    }
+}
