@@ -1,22 +1,31 @@
 namespace TwoLayerChainSim.Model.Incentives;
 
-/// <summary>Where a condition ceases to hold, to the last bit.</summary>
+/// <summary>Bisection search for the point where a condition stops holding, to full double precision.</summary>
 public static class Bisection
 {
-    /// <summary>The neighbouring numbers between which it ceases.</summary>
-    /// <param name="low">A number at which it holds.</param>
-    /// <param name="high">A greater number; doubled while the condition holds there too.</param>
-    /// <param name="holds">Holds up to some number and not beyond.</param>
+    /// <summary>Finds the two adjacent doubles between which the condition changes from true to false.</summary>
+    /// <param name="low">A number at which the condition holds.</param>
+    /// <param name="high">A greater number; it is doubled until the condition fails there.</param>
+    /// <param name="holds">The condition: true up to some number and false beyond it.</param>
+    /// <returns>The last number at which the condition holds and the first at which it fails.</returns>
     public static (double Last, double First) Of(double low, double high, Func<double, bool> holds)
     {
         while (holds(high))
         {
-            (low, high) = (high, 2 * high);
+            low = high;
+            high *= 2;
         }
 
         for (var middle = 0.5 * (low + high); middle > low && middle < high; middle = 0.5 * (low + high))
         {
-            (low, high) = holds(middle) ? (middle, high) : (low, middle);
+            if (holds(middle))
+            {
+                low = middle;
+            }
+            else
+            {
+                high = middle;
+            }
         }
 
         return (low, high);

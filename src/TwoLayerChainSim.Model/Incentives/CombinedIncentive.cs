@@ -3,43 +3,57 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Model.Incentives;
 
-/// <summary>
-/// Both incentives at once: the contract admits devices and rewards their type, and the Stackelberg game prices the CPU time of those
-/// admitted. A device honours both: it trains at the higher of the two frequencies, within the game's deadline, and both pay it.
-/// </summary>
+/// <summary>The contract and the Stackelberg incentive applied together.</summary>
+/// <remarks>
+/// The contract admits devices and rewards each by its type. The Stackelberg pricing game then prices the CPU time of
+/// the admitted devices. A device trains at the higher of the two agreed frequencies, must meet the game's deadline,
+/// and is paid by both incentives.
+/// </remarks>
 public sealed class CombinedIncentive : IIncentive
 {
     private readonly IIncentive _contract;
-    private readonly IIncentive _prices;
+    private readonly IIncentive _game;
 
-    private CombinedIncentive(IncentiveContext context) =>
-        (_contract, _prices) = (ContractIncentive.Entry.Create(context), StackelbergIncentive.Entry.Create(context));
+    private CombinedIncentive(IncentiveContext context)
+    {
+        _contract = ContractIncentive.Entry.Create(context);
+        _game = StackelbergIncentive.Entry.Create(context);
+    }
 
-    /// <summary>The entry in the catalogue.</summary>
+    /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
         "combined", "The contract admits and rewards devices; the Stackelberg game prices their CPU time",
         "[P] Kang 2019 with arXiv:2202.10938", context => new CombinedIncentive(context))
     {
-        Style = new("Combined", PlotStyle.Green, "4 2", Marker.Triangle, IsOpen: false),
+        Style = new PlotStyle("Combined", PlotStyle.Green, "4 2", Marker.Triangle, IsOpen: false),
     };
 
     /// <inheritdoc/>
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs)
     {
-        var items = _contract.Offer(episode, jobs);
-        var priced = _prices.Offer(episode, [.. jobs.Where((_, i) => items[i].TakesPart)]).ToDictionary(terms => terms.Device);
-        return [.. items.Select(item => item.TakesPart ? Join(item, priced[item.Device]) : item)];
+        var contractTerms = _contract.Offer(episode, jobs);
+        DeviceJob[] admitted = [.. jobs.Where((_, i) => contractTerms[i].TakesPart)];
+        var gameTerms = _game.Offer(episode, admitted).ToDictionary(terms => terms.Device);
+        return [.. contractTerms.Select(terms => terms.TakesPart ? Merge(terms, gameTerms[terms.Device]) : terms)];
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<Payment> Due(EpisodeWork work) => [.. _contract.Due(work), .. _prices.Due(work)];
+    public IReadOnlyList<Payment> Due(EpisodeWork work) => [.. _contract.Due(work), .. _game.Due(work)];
 
     /// <inheritdoc/>
-    public IReadOnlyList<Payment> Settle(EpisodeWork work) => [.. _contract.Settle(work), .. _prices.Settle(work)];
+    public IReadOnlyList<Payment> Settle(EpisodeWork work) => [.. _contract.Settle(work), .. _game.Settle(work)];
 
-    private static DeviceTerms Join(DeviceTerms item, DeviceTerms priced) => !priced.TakesPart ? priced : priced with
+    private static DeviceTerms Merge(DeviceTerms contract, DeviceTerms game)
     {
-        TrainingHz = priced.TrainingHz > item.TrainingHz ? priced.TrainingHz : item.TrainingHz,
-        Reason = priced.Reason.Length > 0 ? priced.Reason : item.Reason,
-    };
+        if (!game.TakesPart)
+        {
+            return game;
+        }
+
+        return game with
+        {
+            TrainingHz = game.TrainingHz > contract.TrainingHz ? game.TrainingHz : contract.TrainingHz,
+            Reason = game.Reason.Length > 0 ? game.Reason : contract.Reason,
+        };
+    }
 }

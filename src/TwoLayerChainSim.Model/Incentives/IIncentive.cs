@@ -4,48 +4,52 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>
-/// How an incentive acts on the devices of a task: before each episode it agrees with them on what they do, after it they are
-/// paid. One instance serves one task of one run, so it may remember what happened.
+/// An incentive mechanism for the devices of a learning task. Before each episode it agrees terms with them; after the
+/// episode it pays them. One instance serves one task of one run, so it may keep state.
 /// </summary>
 public interface IIncentive
 {
-    /// <summary>What is agreed on; called once an episode, before its training.</summary>
+    /// <summary>Agrees terms with the candidate devices; called once per episode, before training.</summary>
     /// <param name="episode">Episode number, from 1.</param>
-    /// <param name="jobs">What each candidate would have to do.</param>
+    /// <param name="jobs">The work that each candidate would have to do.</param>
     /// <returns>The terms of each candidate, in the same order.</returns>
     IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs);
 
-    /// <summary>What is to be paid for work once a chain has recorded it; changes nothing.</summary>
-    /// <param name="work">The work, as far as the block knows it.</param>
+    /// <summary>Computes the payments due for work that a chain has recorded, without changing any state.</summary>
+    /// <param name="work">The work that the block records.</param>
     IReadOnlyList<Payment> Due(EpisodeWork work);
 
-    /// <summary>Books what is due after the episode; called once an episode.</summary>
-    /// <returns>What was paid, all of it positive.</returns>
+    /// <summary>Makes the payments that are due; called once, after each episode.</summary>
+    /// <returns>The payments made, all positive.</returns>
     IReadOnlyList<Payment> Settle(EpisodeWork work);
 }
 
-/// <summary>What a device would have to do in an episode.</summary>
-/// <param name="ConsensusCycles">Processor cycles that its part in the consensus is expected to take; 0 when it has none.</param>
+/// <summary>The work that a candidate device would have to do in an episode.</summary>
+/// <param name="ConsensusCycles">
+/// Processor cycles that its part in the consensus is expected to take; 0 when it has none.
+/// </param>
 /// <param name="FrequencyMaxHz">Its highest CPU frequency in Hz.</param>
-/// <param name="Reputation">Its recorded reputation, [0, 1]; 0.5, like that of a stranger, where the scheme records none.</param>
+/// <param name="Reputation">Its recorded reputation, [0, 1]; the neutral 0.5 if the scheme records none.</param>
 public readonly record struct DeviceJob(
     int Device, double TrainingCycles, double ConsensusCycles, double FrequencyMaxHz, double Reputation = 0.5);
 
-/// <summary>What was agreed on with a device for an episode. Defaults: as without an incentive.</summary>
+/// <summary>The terms agreed with a device for an episode. The defaults are the terms without an incentive.</summary>
 public sealed record DeviceTerms(int Device)
 {
-    /// <summary>False when the device abstains or is not wanted.</summary>
+    /// <summary>False when the device abstains or the incentive excludes it.</summary>
     public bool TakesPart { get; init; } = true;
 
-    /// <summary>Why it is out, or why it works on other terms than those first offered; empty otherwise.</summary>
+    /// <summary>
+    /// The reason why the device does not take part, or works on other terms than first offered; otherwise empty.
+    /// </summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>CPU frequency while it trains, in Hz; null for its own.</summary>
+    /// <summary>CPU frequency for training, in Hz; null for the device's own frequency.</summary>
     public double? TrainingHz { get; init; }
 
     /// <summary>
-    /// CPU frequency while it judges updates and processes consensus messages, in Hz; null for its own, and for messages the time
-    /// of the scenario.
+    /// CPU frequency for validating updates and processing consensus messages, in Hz. If null, the device validates at
+    /// its own frequency and messages take the time that the scenario sets.
     /// </summary>
     public double? ConsensusHz { get; init; }
 
@@ -53,48 +57,50 @@ public sealed record DeviceTerms(int Device)
     public double TrainingShare { get; init; } = 1;
 
     /// <summary>
-    /// Computing time in s within which its training and the expected work of consensus must end; a device that cannot is late:
-    /// its update is not used and it leaves the episode. Null without a deadline.
+    /// Limit in seconds on the computing time for training and the expected consensus work; null for no limit. A device
+    /// that exceeds it is late: its update is not used and it leaves the episode.
     /// </summary>
     public double? DeadlineSeconds { get; init; }
 }
 
-/// <summary>What the devices of a task did in an episode.</summary>
+/// <summary>The work that the devices of a task did in an episode.</summary>
 /// <param name="Episode">Episode number, from 1.</param>
 /// <param name="Used">Devices whose update went into the new global model; none when no block was decided.</param>
 /// <param name="Late">Devices that took part and missed their deadline.</param>
 public sealed record EpisodeWork(int Episode, IReadOnlyList<int> Used, IReadOnlyList<int> Late)
 {
-    /// <summary>Devices whose update the quality check refused, where a block says so.</summary>
+    /// <summary>Devices whose update a block records as rejected by the quality check.</summary>
     public IReadOnlyList<int> Refused { get; init; } = [];
 
-    /// <summary>The updates of all that took part, also of those who were late.</summary>
+    /// <summary>The updates of all participants, including the late ones.</summary>
     public IReadOnlyList<LocalUpdate> Updates { get; init; } = [];
 
-    /// <summary>How long each of these devices trained, in s, in the same order.</summary>
+    /// <summary>Training time in seconds for each entry of <see cref="Updates"/>.</summary>
     public IReadOnlyList<double> TrainingSeconds { get; init; } = [];
 
-    /// <summary>Who proposed a local block that is in the global chain; once for each block.</summary>
+    /// <summary>The proposer of each local block that reached the global chain.</summary>
     public IReadOnlyList<Account> Proposers { get; init; } = [];
 
-    /// <summary>Bits that devices of these blocks' cells broadcast to devices, in the order of devices.</summary>
+    /// <summary>
+    /// Bits that each device in the cells of those blocks broadcast over device-to-device links, ordered by device.
+    /// </summary>
     public IReadOnlyList<(int Device, long Bits)> D2dBits { get; init; } = [];
 }
 
-/// <summary>A payment to somebody.</summary>
+/// <summary>An amount paid to an account.</summary>
 public readonly record struct Payment(Account Payee, Tokens Amount);
 
 /// <summary>No incentive: every device works at its own frequency and nobody is paid.</summary>
 public sealed class NoIncentive : IIncentive
 {
-    /// <summary>The entry in the catalogue.</summary>
+    /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
         "none", "Every device works at its own frequency and nobody is paid", "[P]", _ => Instance!)
     {
-        Style = new("No incentive", PlotStyle.Black, "2 2", Marker.Circle, IsOpen: true),
+        Style = new PlotStyle("No incentive", PlotStyle.Black, "2 2", Marker.Circle, IsOpen: true),
     };
 
-    /// <summary>The only instance; it remembers nothing.</summary>
+    /// <summary>The shared, stateless instance.</summary>
     public static NoIncentive Instance { get; } = new();
 
     /// <inheritdoc/>

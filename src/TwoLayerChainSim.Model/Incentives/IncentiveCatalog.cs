@@ -6,26 +6,28 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// <summary>Parameters of the incentives.</summary>
 public sealed record IncentiveOptions
 {
-    /// <summary>The Stackelberg game.</summary>
+    /// <summary>Settings of the Stackelberg incentive, which prices the devices' CPU time.</summary>
     [Section("stackelberg", When = "incentive=stackelberg|combined")]
     public StackelbergIncentiveOptions Stackelberg { get; init; } = new();
 
-    /// <summary>The contract.</summary>
+    /// <summary>Settings of the contract incentive, which rewards devices by their type.</summary>
     [Section("contract", When = "incentive=contract|combined")]
     public ContractIncentiveOptions Contract { get; init; } = new();
 }
 
-/// <summary>What an incentive is made of.</summary>
+/// <summary>The inputs from which an incentive is created.</summary>
 /// <param name="Task">Number of the task that it serves.</param>
 public sealed record IncentiveContext(int Task, IncentiveOptions Options, RandomStreams Streams);
 
 /// <summary>A selectable incentive.</summary>
 /// <param name="Name">Name in scenario files, tables and figures.</param>
-/// <param name="Description">What it is, in a sentence.</param>
-/// <param name="Create">Makes an instance for one task of one run.</param>
-public sealed record IncentiveEntry(string Name, string Description, string Source, Func<IncentiveContext, IIncentive> Create)
+/// <param name="Description">A one-sentence description for users.</param>
+/// <param name="Source">The paper that the incentive comes from; "[P]" for this project.</param>
+/// <param name="Create">Creates an instance for one task of one run.</param>
+public sealed record IncentiveEntry(
+    string Name, string Description, string Source, Func<IncentiveContext, IIncentive> Create)
 {
-    /// <summary>How it looks in figures.</summary>
+    /// <summary>The incentive's label, colour, dash pattern and marker in figures.</summary>
     public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, "3 2", Marker.Diamond, IsOpen: true);
 
     /// <summary>The former name of <see cref="Style"/>.</summary>

@@ -1,13 +1,19 @@
 namespace TwoLayerChainSim.Model.Incentives;
 
-/// <summary>The direct opinion of one publisher about one worker over time slots, Eq. (7) of Kang et al. 2019.</summary>
+/// <summary>
+/// The direct opinion of one task publisher about one worker, averaged over time slots (Kang et al. 2019, Eq. (7)).
+/// </summary>
 /// <remarks>
-/// The weights z^(Y-y) of slot y are kept as a running sum. Deviation: the paper is silent about slots without interaction;
-/// they are skipped, and a worker without any has the vacuous opinion.
+/// An interaction is one update, accepted (positive) or rejected (negative). Each slot yields one opinion, whose weight
+/// shrinks by the freshness factor with every later slot. The paper does not cover slots without interactions: here
+/// they add no opinion, and a worker without any interaction has the vacuous (fully uncertain) opinion.
 /// </remarks>
 public sealed class OpinionHistory(SubjectiveLogicOptions options)
 {
+    /// <summary>Weighted sums of the opinions of all closed slots, and the sum of their weights.</summary>
     private (double Belief, double Disbelief, double Uncertainty, double Weight) _closed;
+
+    /// <summary>The interactions of the slot that is still open.</summary>
     private (int Positive, int Negative, double SuccessProbability) _open;
 
     /// <summary>True once there was an interaction.</summary>
@@ -19,13 +25,18 @@ public sealed class OpinionHistory(SubjectiveLogicOptions options)
         get
         {
             var (belief, disbelief, uncertainty, weight) = _open.Positive + _open.Negative > 0
-                ? With(_open.Positive, _open.Negative, _open.SuccessProbability)
+                ? SumWithSlot(_open.Positive, _open.Negative, _open.SuccessProbability)
                 : _closed;
-            return weight > 0 ? new(belief / weight, disbelief / weight, uncertainty / weight) : Opinion.Vacuous;
+            return weight > 0
+                ? new Opinion(belief / weight, disbelief / weight, uncertainty / weight)
+                : Opinion.Vacuous;
         }
     }
 
-    /// <summary>Adds an interaction to the open slot, which closes when it has as many as the options say.</summary>
+    /// <summary>
+    /// Adds an interaction to the open slot, which closes at <see cref="SubjectiveLogicOptions.SlotInteractions"/>
+    /// interactions.
+    /// </summary>
     /// <param name="positive">True for a positive interaction.</param>
     /// <param name="successProbability">Probability q that a packet of this worker arrives, [0, 1].</param>
     public void Add(bool positive, double successProbability)
@@ -38,22 +49,25 @@ public sealed class OpinionHistory(SubjectiveLogicOptions options)
         }
     }
 
-    /// <summary>Closes a time slot.</summary>
+    /// <summary>Adds a complete time slot.</summary>
     /// <param name="positive">Number of positive interactions in it.</param>
     /// <param name="negative">Number of negative interactions in it.</param>
     /// <param name="successProbability">Probability q that a packet of this worker arrives, [0, 1].</param>
     public void AddSlot(int positive, int negative, double successProbability) =>
-        _closed = With(positive, negative, successProbability);
+        _closed = SumWithSlot(positive, negative, successProbability);
 
-    private (double Belief, double Disbelief, double Uncertainty, double Weight) With(
+    /// <summary>Returns the sums of the closed slots, aged by one slot, plus the given slot.</summary>
+    private (double Belief, double Disbelief, double Uncertainty, double Weight) SumWithSlot(
         int positive, int negative, double successProbability)
     {
-        var slot = positive + negative == 0
+        var isEmpty = positive + negative == 0;
+        var slot = isEmpty
             ? default
             : Opinion.FromInteractions(positive, negative, successProbability, options);
         return (
-            (options.Freshness * _closed.Belief) + slot.Belief, (options.Freshness * _closed.Disbelief) + slot.Disbelief,
+            (options.Freshness * _closed.Belief) + slot.Belief,
+            (options.Freshness * _closed.Disbelief) + slot.Disbelief,
             (options.Freshness * _closed.Uncertainty) + slot.Uncertainty,
-            (options.Freshness * _closed.Weight) + (positive + negative == 0 ? 0 : 1));
+            (options.Freshness * _closed.Weight) + (isEmpty ? 0 : 1));
     }
 }

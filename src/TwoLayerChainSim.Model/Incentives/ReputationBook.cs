@@ -1,83 +1,100 @@
 namespace TwoLayerChainSim.Model.Incentives;
 
-/// <summary>
-/// The reputations that the global chain records: the direct opinion of every MEC node about every device it worked with,
-/// and the final reputation after fusion with the recommendations of the other MEC nodes (Kang et al. 2019, Eqs. (5)-(9)).
-/// </summary>
+/// <summary>The reputations that the global chain records (Kang et al. 2019, Eqs. (5)-(9)).</summary>
+/// <remarks>
+/// Each MEC node (edge server; the paper's publisher) has a direct opinion of every device (worker) whose updates it
+/// has validated. The final reputation fuses that opinion with the opinions of the other MEC nodes, the
+/// recommendations. A recommendation counts more, the more similarly the two nodes rate devices.
+/// </remarks>
 public sealed class ReputationBook
 {
     private readonly SubjectiveLogicOptions _options;
 
-    /// <summary>The MEC nodes that met a device, in order: few do.</summary>
-    private readonly (int Mec, OpinionHistory History)[][] _met;
+    /// <summary>
+    /// Per device, the opinion history of each MEC node that has worked with it, ordered by MEC node.
+    /// </summary>
+    private readonly (int Mec, OpinionHistory History)[][] _histories;
 
     private readonly double[] _successProbability;
-    private readonly double[]?[] _judgements;
+
+    /// <summary>Cache, per MEC node: its direct rating of each device, NaN for an unknown device.</summary>
+    private readonly double[]?[] _ratings;
+
+    /// <summary>Cache, per MEC node: the weight that it gives to the recommendations of each MEC node.</summary>
     private readonly double[]?[] _trust;
 
-    /// <summary>An empty book.</summary>
+    /// <summary>Creates a book without any interactions.</summary>
     /// <param name="mecNodes">Number of MEC nodes (publishers).</param>
     /// <param name="successProbability">Probability q that a packet arrives, per device (worker).</param>
     public ReputationBook(int mecNodes, double[] successProbability, SubjectiveLogicOptions options)
     {
         _options = options;
         _successProbability = successProbability;
-        _met = [.. successProbability.Select(_ => Array.Empty<(int, OpinionHistory)>())];
-        (_judgements, _trust) = (new double[]?[mecNodes], new double[]?[mecNodes]);
-    }
-
-    /// <summary>Records one judged update of <paramref name="device"/> at <paramref name="mec"/>: an interaction.</summary>
-    /// <param name="accepted">True for a positive interaction.</param>
-    public void Record(int mec, int device, bool accepted)
-    {
-        Met(mec, device).Add(accepted, _successProbability[device]);
-        Forget(mec);
+        _histories = [.. successProbability.Select(_ => Array.Empty<(int, OpinionHistory)>())];
+        _ratings = new double[]?[mecNodes];
+        _trust = new double[]?[mecNodes];
     }
 
     /// <summary>
-    /// MEC nodes take over what is recorded about devices that came from others. A device has one history, as if it had never moved:
-    /// publishers without a common worker would not trust each other's recommendations.
+    /// Records one interaction: an update of <paramref name="device"/> validated at <paramref name="mec"/>.
     /// </summary>
-    /// <param name="mec">Where the devices are now.</param>
+    /// <param name="accepted">True for a positive interaction.</param>
+    public void Record(int mec, int device, bool accepted)
+    {
+        FindOrAdd(mec, device).Add(accepted, _successProbability[device]);
+        InvalidateCaches(mec);
+    }
+
+    /// <summary>Transfers the histories of devices that have moved to their new MEC node.</summary>
+    /// <remarks>
+    /// A device keeps one history, as if it had never moved. Recommendations could not carry its reputation over,
+    /// because MEC nodes without a common device give each other's recommendations no weight.
+    /// </remarks>
+    /// <param name="mec">The MEC node that now serves the devices.</param>
     public void Follow(IEnumerable<int> devices, int mec)
     {
         foreach (var device in devices)
         {
-            var first = Array.FindIndex(_met[device], known => known.History.HasInteractions);
-            if (first >= 0 && _met[device][first].Mec is var former && former != mec)
+            var first = Array.FindIndex(_histories[device], known => known.History.HasInteractions);
+            if (first >= 0 && _histories[device][first].Mec is var former && former != mec)
             {
-                _met[device] = [.. _met[device]
-                    .Select(known => (Mec: known.Mec == former ? mec : known.Mec == mec ? former : known.Mec, known.History))
+                // Swap the two MEC nodes in the device's entries.
+                int SwapNode(int node) => node == mec ? former : node;
+                _histories[device] = [.. _histories[device]
+                    .Select(known => (Mec: known.Mec == former ? mec : SwapNode(known.Mec), known.History))
                     .OrderBy(known => known.Mec)];
-                Forget(former);
-                Forget(mec);
+                InvalidateCaches(former);
+                InvalidateCaches(mec);
             }
         }
     }
 
-    /// <summary>Records all interactions of <paramref name="device"/> with <paramref name="mec"/> in a time slot.</summary>
+    /// <summary>
+    /// Records all interactions of <paramref name="device"/> with <paramref name="mec"/> in a time slot.
+    /// </summary>
     /// <param name="positive">Number of positive interactions.</param>
     public void RecordSlot(int mec, int device, int positive, int negative)
     {
-        Met(mec, device).AddSlot(positive, negative, _successProbability[device]);
-        Forget(mec);
+        FindOrAdd(mec, device).AddSlot(positive, negative, _successProbability[device]);
+        InvalidateCaches(mec);
     }
 
     /// <summary>
-    /// The final reputation of <paramref name="device"/> as <paramref name="mec"/> sees it, [0, 1]. It has 12 decimals, so that what
-    /// is equal on paper is equal here: to the threshold, and to the reputation of another device.
+    /// Returns the final reputation of <paramref name="device"/> as <paramref name="mec"/> sees it, [0, 1]. It is
+    /// rounded to 12 decimals, so that rounding errors do not decide comparisons with a threshold or another device.
     /// </summary>
     public double Reputation(int mec, int device)
     {
         var direct = Find(mec, device)?.Current ?? Opinion.Vacuous;
-        var recommended = _options.Recommendations == Recommendations.Ignored ? null : Recommended(mec, device);
+        var recommended =
+            _options.Recommendations == Recommendations.Ignored ? null : AverageRecommendations(mec, device);
         var final = recommended is { } others ? Opinion.Fuse(direct, others) : direct;
         return Math.Round(final.Reputation(_options.UncertaintyWeight), 12);
     }
 
     private OpinionHistory? Find(int mec, int device)
     {
-        foreach (var known in _met[device])
+        foreach (var known in _histories[device])
         {
             if (known.Mec == mec)
             {
@@ -88,7 +105,7 @@ public sealed class ReputationBook
         return null;
     }
 
-    private OpinionHistory Met(int mec, int device)
+    private OpinionHistory FindOrAdd(int mec, int device)
     {
         if (Find(mec, device) is { } known)
         {
@@ -96,34 +113,35 @@ public sealed class ReputationBook
         }
 
         var history = new OpinionHistory(_options);
-        _met[device] = [.. _met[device].Append((Mec: mec, History: history)).OrderBy(known => known.Mec)];
+        _histories[device] = [.. _histories[device].Append((Mec: mec, History: history)).OrderBy(known => known.Mec)];
         return history;
     }
 
-    private Opinion? Recommended(int mec, int device) => Opinion.WeightedMean(
-        from other in _met[device]
+    private Opinion? AverageRecommendations(int mec, int device) => Opinion.WeightedMean(
+        from other in _histories[device]
         where other.Mec != mec && other.History.HasInteractions
-        select (other.History.Current, Trust(mec)[other.Mec]));
+        select (other.History.Current, GetTrust(mec)[other.Mec]));
 
-    // Deviation: a negative similarity would leave the simplex in Eq. (8); it counts as no recommendation. The weight δ is the
-    // same for all recommenders, so it cancels there.
-    private double[] Trust(int mec) => _trust[mec] ??=
+    // Deviation: a negative similarity would give an invalid opinion in Eq. (8), so it counts as weight 0. The paper's
+    // factor δ is the same for all recommenders and cancels.
+    private double[] GetTrust(int mec) => _trust[mec] ??=
     [
         .. Enumerable.Range(0, _trust.Length).Select(other => _options.Recommendations == Recommendations.Equally
             ? 1
-            : Math.Max(0, Opinion.Similarity(Judgements(mec), Judgements(other)))),
+            : Math.Max(0, Opinion.Similarity(GetRatings(mec), GetRatings(other)))),
     ];
 
-    private void Forget(int mec)
+    private void InvalidateCaches(int mec)
     {
-        _judgements[mec] = null;
+        _ratings[mec] = null;
         Array.Clear(_trust);
     }
 
-    private double[] Judgements(int mec) => _judgements[mec] ??=
+    private double[] GetRatings(int mec) => _ratings[mec] ??=
     [
-        .. Enumerable.Range(0, _met.Length).Select(device => Find(mec, device) is { HasInteractions: true } history
-            ? history.Current.Reputation(_options.UncertaintyWeight)
-            : double.NaN),
+        .. Enumerable.Range(0, _histories.Length)
+            .Select(device => Find(mec, device) is { HasInteractions: true } history
+                ? history.Current.Reputation(_options.UncertaintyWeight)
+                : double.NaN),
     ];
 }

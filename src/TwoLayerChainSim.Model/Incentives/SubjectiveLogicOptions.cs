@@ -1,6 +1,11 @@
 namespace TwoLayerChainSim.Model.Incentives;
 
-/// <summary>Parameters of the multi-weight subjective logic of Kang et al. 2019, Table II.</summary>
+/// <summary>Parameters of the reputation model of Kang et al. 2019 (multi-weight subjective logic), Table II.</summary>
+/// <remarks>
+/// An interaction is one update of a device: positive if accepted, negative if rejected. The interactions of a time
+/// slot give an opinion made of belief, disbelief and uncertainty; the uncertainty is the probability of packet loss.
+/// The source "[P]" marks a choice made by this project.
+/// </remarks>
 public sealed record SubjectiveLogicOptions
 {
     private const string Kang = "Kang 2019, Table II";
@@ -27,24 +32,25 @@ public sealed record SubjectiveLogicOptions
     [Setting("Highest packet success probability", Kang, 0, 1)]
     public double SuccessProbabilityMax { get; init; } = 1;
 
-    /// <summary>Whose recommendations count.</summary>
+    /// <summary>The weighting of the opinions that other task publishers recommend.</summary>
     public Recommendations Recommendations { get; init; } = Recommendations.BySimilarity;
 
-    /// <summary>The probability with which packets of a device arrive.</summary>
-    /// <param name="streams">The streams of the replication; "packet-success" is used.</param>
+    /// <summary>Draws the probability that a packet of a device arrives.</summary>
+    /// <param name="stableId">The device's identifier, which selects its random stream.</param>
+    /// <param name="streams">The run's random streams; "packet-success" is used.</param>
     public double PacketSuccess(long stableId, RandomStreams streams) => SuccessProbabilityMin
         + ((SuccessProbabilityMax - SuccessProbabilityMin) * streams.Stream("packet-success", stableId).NextDouble());
 }
 
-/// <summary>How the opinions of others are weighed, Eq. (8) of Kang et al. 2019.</summary>
+/// <summary>The weighting of other publishers' opinions, Eq. (8) of Kang et al. 2019.</summary>
 public enum Recommendations
 {
-    /// <summary>By how alike they and the own opinions are: the multi-weight logic of the paper.</summary>
+    /// <summary>Weighted by the similarity of the two publishers' ratings: the paper's multi-weight logic.</summary>
     BySimilarity,
 
-    /// <summary>All the same.</summary>
+    /// <summary>All recommendations have the same weight.</summary>
     Equally,
 
-    /// <summary>Not at all: own opinions only.</summary>
+    /// <summary>Recommendations are ignored; a publisher uses only its own opinions.</summary>
     Ignored,
 }

@@ -1,32 +1,36 @@
 namespace TwoLayerChainSim.Model.Incentives.Clustering;
 
 /// <summary>
-/// A small network d-8-2-8-d that learns to reproduce points from two numbers each, their code: the trained network of Feng et
-/// al. 2022, of which the paper gives neither layers nor loss.
+/// A small dense autoencoder (layer widths d-8-2-8-d) that compresses a point of d coordinates to a code of two
+/// numbers.
 /// </summary>
+/// <remarks>
+/// It stands in for the network with which Feng et al. 2022 cluster devices; the paper gives neither its layers nor its
+/// loss.
+/// </remarks>
 internal sealed class Autoencoder
 {
-    private const int Hidden = 8;
+    private const int HiddenWidth = 8;
     private const int CodeLength = 2;
     private const double LearningRate = 0.02;
 
     private readonly AutoencoderLayer[] _layers;
 
-    /// <summary>A network that has learned nothing.</summary>
+    /// <summary>Creates an untrained network.</summary>
     /// <param name="dimensions">Number d of coordinates of a point, at least 1.</param>
-    /// <param name="stream">For its first weights.</param>
+    /// <param name="stream">Random stream for the initial weights.</param>
     public Autoencoder(int dimensions, RandomStream stream) => _layers =
     [
-        new(dimensions, Hidden, isTanh: true, stream),
-        new(Hidden, CodeLength, isTanh: false, stream),
-        new(CodeLength, Hidden, isTanh: true, stream),
-        new(Hidden, dimensions, isTanh: false, stream),
+        new AutoencoderLayer(dimensions, HiddenWidth, isTanh: true, stream),
+        new AutoencoderLayer(HiddenWidth, CodeLength, isTanh: false, stream),
+        new AutoencoderLayer(CodeLength, HiddenWidth, isTanh: true, stream),
+        new AutoencoderLayer(HiddenWidth, dimensions, isTanh: false, stream),
     ];
 
-    /// <summary>Its layers, for tests of the gradient.</summary>
+    /// <summary>The two encoder layers and the two decoder layers; exposed for gradient tests.</summary>
     public IReadOnlyList<AutoencoderLayer> Layers => _layers;
 
-    /// <summary>Learns from all points at once, several times.</summary>
+    /// <summary>Trains the network with the given number of full-batch gradient steps.</summary>
     public void Learn(IReadOnlyList<double[]> points, int steps)
     {
         for (var step = 1; step <= steps; step++)
@@ -39,12 +43,10 @@ internal sealed class Autoencoder
         }
     }
 
-    /// <summary>The code of a point.</summary>
+    /// <summary>Returns the two-number code of a point.</summary>
     public double[] Code(double[] point) => _layers[1].Forward(_layers[0].Forward(point));
 
-    /// <summary>
-    /// Adds the gradient of the mean squared distance between points and what is made of their codes.
-    /// </summary>
+    /// <summary>Adds the gradient of the mean squared reconstruction error to the gradients of the layers.</summary>
     public void AddGradient(IReadOnlyList<double[]> points)
     {
         var outputs = new double[_layers.Length + 1][];
@@ -56,10 +58,11 @@ internal sealed class Autoencoder
                 outputs[l + 1] = _layers[l].Forward(outputs[l]);
             }
 
-            double[] slope = [.. outputs[^1].Zip(point, (made, wanted) => 2 * (made - wanted) / points.Count)];
+            double[] gradient =
+                [.. outputs[^1].Zip(point, (reconstructed, target) => 2 * (reconstructed - target) / points.Count)];
             for (var l = _layers.Length - 1; l >= 0; l--)
             {
-                slope = _layers[l].Backward(outputs[l], outputs[l + 1], slope);
+                gradient = _layers[l].Backward(outputs[l], outputs[l + 1], gradient);
             }
         }
     }

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Incentives.Clustering;
 
-/// <summary>In which space devices are clustered by k-means.</summary>
+/// <summary>The feature space in which k-means clusters the devices.</summary>
 public enum ClusteringMethod
 {
     [Choice("By z-scores of six features of reputation and behaviour", "[P]")]
@@ -10,7 +10,8 @@ public enum ClusteringMethod
     Autoencoder,
 }
 
-/// <summary>How devices are clustered. The papers give none of it.</summary>
+/// <summary>Settings for clustering devices into the types of the contract incentive.</summary>
+/// <remarks>The papers do not specify the clustering. The source "[P]" marks a choice made by this project.</remarks>
 public sealed record ClusteringOptions
 {
     [Setting("Maximum number of device types, clustered by reputation and behaviour",

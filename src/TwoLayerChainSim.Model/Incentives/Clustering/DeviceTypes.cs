@@ -1,32 +1,36 @@
 namespace TwoLayerChainSim.Model.Incentives.Clustering;
 
-/// <summary>
-/// Which type of the contract each device is of. Stands in for the learned clustering of Feng et al. 2022, whose network the
-/// paper does not give: k-means on the z-scores of the six features, or on what an autoencoder makes of them; clusters are ranked
-/// by their mean reputation.
-/// </summary>
-/// <param name="TypeOf">Type of each device, from 0 for the worst reputation; null for a rejected one.</param>
-/// <param name="Shares">Share of each type in the devices that have one; all positive, sum 1. Empty when all are rejected.</param>
+/// <summary>The assignment of devices to the types for which the contract incentive offers one item each.</summary>
+/// <remarks>
+/// It stands in for the learned clustering of Feng et al. 2022, whose network the paper does not give. Devices below
+/// the minimum reputation are rejected. The others are clustered by k-means, on the z-scores of their features or on
+/// an autoencoder's codes of these scores. The clusters, ranked by mean reputation, are the types.
+/// </remarks>
+/// <param name="TypeOf">Type of each device, from 0 for the lowest reputation; null for a rejected device.</param>
+/// <param name="Shares">
+/// Each type's share of the devices that are not rejected; positive, with sum 1. Empty when all are rejected.
+/// </param>
 public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<double> Shares)
 {
-    /// <summary>Times that the autoencoder goes through all devices.</summary>
+    /// <summary>Number of full-batch training steps of the autoencoder.</summary>
     private const int LearningSteps = 500;
 
     /// <summary>Restarts of k-means.</summary>
     private const int Restarts = 10;
 
-    /// <summary>Clusters devices.</summary>
+    /// <summary>Clusters the devices into types.</summary>
     public static DeviceTypes Of(IReadOnlyList<DeviceFeatures> devices, ClusteringOptions options, RandomStream stream)
     {
         var types = new int?[devices.Count];
-        int[] trusted = [.. Enumerable.Range(0, devices.Count).Where(n => devices[n].Reputation >= options.ReputationMin)];
+        int[] trusted =
+            [.. Enumerable.Range(0, devices.Count).Where(n => devices[n].Reputation >= options.ReputationMin)];
         if (trusted.Length == 0)
         {
-            return new(types, []);
+            return new DeviceTypes(types, []);
         }
 
-        var scores = KMeans.ZScores([.. trusted.Select(n => Vector(devices[n]))]);
-        var points = options.Method == ClusteringMethod.Autoencoder ? Codes(scores, stream) : scores;
+        var scores = KMeans.ZScores([.. trusted.Select(n => ToVector(devices[n]))]);
+        var points = options.Method == ClusteringMethod.Autoencoder ? Encode(scores, stream) : scores;
         var clusters = KMeans.Of(points, options.Types, Restarts, stream);
         int[][] ranked =
         [
@@ -43,16 +47,16 @@ public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<doubl
             }
         }
 
-        return new(types, [.. ranked.Select(cluster => (double)cluster.Length / trusted.Length)]);
+        return new DeviceTypes(types, [.. ranked.Select(cluster => (double)cluster.Length / trusted.Length)]);
     }
 
-    private static double[] Vector(DeviceFeatures device) =>
+    private static double[] ToVector(DeviceFeatures device) =>
     [
         device.Reputation, device.AcceptedRate, device.Similarity, device.ElapsedRatio, device.RelativeSamples,
         device.CompletionRate,
     ];
 
-    private static IReadOnlyList<double[]> Codes(IReadOnlyList<double[]> scores, RandomStream stream)
+    private static IReadOnlyList<double[]> Encode(IReadOnlyList<double[]> scores, RandomStream stream)
     {
         var network = new Autoencoder(scores[0].Length, stream);
         network.Learn(scores, LearningSteps);
@@ -60,15 +64,16 @@ public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<doubl
     }
 }
 
-/// <summary>
-/// What is known about a device when it is clustered. Feng et al. 2022 name "historical statistics of reputations" and "behaviors
-/// of devices" and give no list; these six stand for them.
-/// </summary>
-/// <param name="Reputation">Final reputation T, [0, 1].</param>
+/// <summary>The features by which a device is clustered.</summary>
+/// <remarks>
+/// Feng et al. 2022 name "historical statistics of reputations" and "behaviors of devices" but give no list, so this
+/// project chose these six.
+/// </remarks>
+/// <param name="Reputation">The device's recorded reputation, [0, 1].</param>
 /// <param name="AcceptedRate">Share of its updates of the last rounds that were accepted, [0, 1].</param>
 /// <param name="Similarity">Cosine of the angle between its update and the median of the round, [-1, 1].</param>
-/// <param name="ElapsedRatio">Training time times frequency over the work: 1 for a device as fast as it says.</param>
-/// <param name="RelativeSamples">Samples relative to the mean of all devices, positive.</param>
+/// <param name="ElapsedRatio">Actual over expected training time: 1 for a device that is as fast as agreed.</param>
+/// <param name="RelativeSamples">Number of samples relative to the mean of all devices, positive.</param>
 /// <param name="CompletionRate">Share of the rounds it was selected for in which it delivered, [0, 1].</param>
 public readonly record struct DeviceFeatures(
     double Reputation, double AcceptedRate, double Similarity, double ElapsedRatio, double RelativeSamples,

@@ -1,33 +1,35 @@
 namespace TwoLayerChainSim.Model.Incentives.Clustering;
 
 /// <summary>
-/// Lloyd's k-means from k-means++ beginnings (Arthur and Vassilvitskii 2007), the best of several restarts. Ties go to the lower
-/// number, so that the result depends on the points and the stream only.
+/// Lloyd's k-means with k-means++ seeding (Arthur and Vassilvitskii 2007), keeping the best of several restarts. Ties
+/// go to the lower index, so the result depends only on the points and the random stream.
 /// </summary>
 public static class KMeans
 {
-    /// <summary>Most passes of one restart; every pass that changes something lowers the distances, so few are needed.</summary>
-    private const int PassesMax = 1_000;
+    /// <summary>Maximum number of passes per restart; k-means normally converges much earlier.</summary>
+    private const int MaxPasses = 1_000;
 
     /// <summary>Clusters points.</summary>
-    /// <param name="points">The points, all with as many coordinates, at least one point.</param>
-    /// <param name="clusters">Number of clusters wanted, at least 1; there are fewer where there are fewer different points.</param>
+    /// <param name="points">At least one point; all have the same number of coordinates.</param>
+    /// <param name="clusters">Number of clusters, at least 1; reduced if there are fewer distinct points.</param>
     /// <param name="restarts">Number of restarts, at least 1.</param>
-    /// <returns>The clustering with the least sum of squared distances; no cluster is empty.</returns>
+    /// <returns>The clustering with the smallest sum of squared distances; no cluster is empty.</returns>
     public static Clusters Of(IReadOnlyList<double[]> points, int clusters, int restarts, RandomStream stream)
     {
         Require.That(points.Count > 0 && clusters > 0 && restarts > 0, $"{clusters} clusters of {points.Count} points");
-        var best = Improve(points, Begin(points, clusters, stream));
+        var best = Improve(points, SeedCentres(points, clusters, stream));
         for (var restart = 1; restart < restarts; restart++)
         {
-            var next = Improve(points, Begin(points, clusters, stream));
+            var next = Improve(points, SeedCentres(points, clusters, stream));
             best = next.SquaredDistances < best.SquaredDistances ? next : best;
         }
 
         return best;
     }
 
-    /// <summary>Each coordinate less its mean, over its standard deviation; 0 where it does not vary.</summary>
+    /// <summary>
+    /// Standardises each coordinate to mean 0 and standard deviation 1; a constant coordinate becomes 0.
+    /// </summary>
     public static IReadOnlyList<double[]> ZScores(IReadOnlyList<double[]> points)
     {
         var scores = points.Select(point => new double[point.Length]).ToArray();
@@ -36,7 +38,7 @@ public static class KMeans
             var mean = points.Sum(point => point[i]) / points.Count;
             var deviation = Math.Sqrt(points.Sum(point => (point[i] - mean) * (point[i] - mean)) / points.Count);
 
-            // What is left of rounding on average of equal values must not be blown up to a difference.
+            // Equal values can have a tiny deviation from rounding. Dividing by it would create differences.
             var varies = deviation > 1e-12 * Math.Abs(mean);
             for (var n = 0; n < scores.Length; n++)
             {
@@ -47,8 +49,11 @@ public static class KMeans
         return scores;
     }
 
-    /// <summary>k-means++: every next centre is a point drawn with the square of its distance to the centres so far.</summary>
-    private static List<double[]> Begin(IReadOnlyList<double[]> points, int clusters, RandomStream stream)
+    /// <summary>
+    /// Chooses initial centres by k-means++: each next centre is a point drawn with probability proportional to its
+    /// squared distance from the nearest centre so far.
+    /// </summary>
+    private static List<double[]> SeedCentres(IReadOnlyList<double[]> points, int clusters, RandomStream stream)
     {
         List<double[]> centres = [points[stream.NextInt(points.Count)]];
         var distances = points.Select(point => SquaredDistance(point, centres[0])).ToArray();
@@ -65,7 +70,10 @@ public static class KMeans
         return centres;
     }
 
-    /// <summary>The point in whose interval of the running sum of weights the number lies; never one of weight 0.</summary>
+    /// <summary>
+    /// Returns the index at which the running sum of weights exceeds <paramref name="number"/>. An index with weight 0
+    /// is never returned.
+    /// </summary>
     private static int Draw(double[] weights, double number)
     {
         var last = 0;
@@ -85,22 +93,23 @@ public static class KMeans
         return last;
     }
 
-    /// <summary>Passes of Lloyd's algorithm until nothing changes.</summary>
-    /// <param name="centres">Where to begin; not more than there are different points.</param>
+    /// <summary>Runs Lloyd's algorithm until no point changes its cluster.</summary>
+    /// <param name="centres">The initial centres, at most one per distinct point; updated in place.</param>
     internal static Clusters Improve(IReadOnlyList<double[]> points, List<double[]> centres)
     {
         var members = new int[points.Count];
         Array.Fill(members, -1);
-        for (var pass = 0; Assign(points, centres, members) && pass < PassesMax; pass++)
+        for (var pass = 0; Assign(points, centres, members) && pass < MaxPasses; pass++)
         {
-            Refill(points, centres, members);
+            FillEmptyClusters(points, centres, members);
             for (var cluster = 0; cluster < centres.Count; cluster++)
             {
                 centres[cluster] = Mean(points, members, cluster);
             }
         }
 
-        return new(members, centres, points.Select((point, n) => SquaredDistance(point, centres[members[n]])).Sum());
+        var squaredDistances = points.Select((point, n) => SquaredDistance(point, centres[members[n]])).Sum();
+        return new Clusters(members, centres, squaredDistances);
     }
 
     /// <summary>Moves every point to its nearest centre.</summary>
@@ -119,8 +128,11 @@ public static class KMeans
         return moved;
     }
 
-    /// <summary>Gives every empty cluster the point that is farthest from its centre, of a cluster that has others.</summary>
-    private static void Refill(IReadOnlyList<double[]> points, List<double[]> centres, int[] members)
+    /// <summary>
+    /// Moves one point into each empty cluster: the point farthest from its centre, among the clusters with more than
+    /// one point.
+    /// </summary>
+    private static void FillEmptyClusters(IReadOnlyList<double[]> points, List<double[]> centres, int[] members)
     {
         for (var cluster = 0; cluster < centres.Count; cluster++)
         {
@@ -136,8 +148,8 @@ public static class KMeans
 
     private static double[] Mean(IReadOnlyList<double[]> points, int[] members, int cluster)
     {
-        var own = points.Where((_, n) => members[n] == cluster).ToArray();
-        return [.. Enumerable.Range(0, own[0].Length).Select(i => own.Average(point => point[i]))];
+        var clusterPoints = points.Where((_, n) => members[n] == cluster).ToArray();
+        return [.. Enumerable.Range(0, clusterPoints[0].Length).Select(i => clusterPoints.Average(point => point[i]))];
     }
 
     private static double SquaredDistance(double[] a, double[] b)
@@ -152,7 +164,7 @@ public static class KMeans
     }
 }
 
-/// <summary>A clustering.</summary>
+/// <summary>The result of k-means.</summary>
 /// <param name="Members">Cluster of each point, from 0.</param>
 /// <param name="Centres">Centre of each cluster; none is empty.</param>
 /// <param name="SquaredDistances">Sum of the squared distances of the points from their centres.</param>

@@ -1,87 +1,103 @@
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
 /// <summary>
-/// A menu of one item for each type of workers, the best for the publisher among those that every worker accepts and that make
-/// every type choose its own item (Kang et al. 2019, Eqs. (10)-(38)).
+/// The optimal contract of Kang et al. 2019, Eqs. (10)-(38): a menu with one item (CPU frequency and reward) for each
+/// type of worker.
 /// </summary>
+/// <remarks>
+/// The task publisher pays workers to train and cannot see their types. The menu maximises the publisher's profit,
+/// given that every worker accepts an item and every type prefers its own. Frequencies must not decrease with the type;
+/// "ironing" enforces this by giving adjacent types one common frequency.
+/// </remarks>
 public sealed class Contract
 {
     private Contract(ContractOptions options, bool isIroned)
     {
         Options = options;
         (Blocks, BudgetMultiplier) = new FrequencyProgram(options).Solve(isIroned);
-        Items = Rewarded([.. Blocks.SelectMany(block => Enumerable.Repeat(block.Frequency, block.Last - block.First + 1))]);
+        Items = CreateItems(
+            [.. Blocks.SelectMany(block => Enumerable.Repeat(block.Frequency, block.Last - block.First + 1))]);
     }
 
-    /// <summary>The parameters.</summary>
+    /// <summary>The parameters of the contract problem.</summary>
     public ContractOptions Options { get; }
 
     /// <summary>The item of each type, in the order of types.</summary>
     public IReadOnlyList<ContractItem> Items { get; }
 
-    /// <summary>Types that share a frequency, in order.</summary>
+    /// <summary>The groups of adjacent types that share a frequency, in the order of types.</summary>
     public IReadOnlyList<FrequencyBlock> Blocks { get; }
 
-    /// <summary>Multiplier ν of the budget: what another unit of budget would bring the publisher; 0 where it does not bind.</summary>
+    /// <summary>
+    /// Lagrange multiplier ν of the budget: the publisher's gain from one more unit of budget; 0 if the budget does not
+    /// bind.
+    /// </summary>
     public double BudgetMultiplier { get; }
 
     /// <summary>True when the publisher would gain from a larger budget.</summary>
     public bool IsBudgetBinding => BudgetMultiplier > 0;
 
     /// <summary>Rewards of all workers together.</summary>
-    public double TotalReward => OverWorkers(n => Items[n].Reward);
+    public double TotalReward => SumOverWorkers(n => Items[n].Reward);
 
     /// <summary>Utility of all workers together.</summary>
-    public double TotalWorkerUtility => OverWorkers(n => Options.WorkerUtility(n, Items[n]));
+    public double TotalWorkerUtility => SumOverWorkers(n => Options.WorkerUtility(n, Items[n]));
 
-    /// <summary>Profit of the publisher, U_TP = Σ N p_n (ω ln(T_max − T_n) − l R_n).</summary>
-    public double PublisherProfit => OverWorkers(n =>
+    /// <summary>Profit of the publisher, Σ N p_n (ω ln(T_max − T_n) − l R_n).</summary>
+    /// <remarks>
+    /// N is the number of workers; p_n, T_n and R_n are the share, time and reward of type n; ω is the satisfaction
+    /// weight, T_max the time limit and l the cost of a unit of reward.
+    /// </remarks>
+    public double PublisherProfit => SumOverWorkers(n =>
         (Options.SatisfactionWeight * Math.Log(Options.LongestTime - Options.Time(n, Items[n].Frequency)))
             - (Options.RewardCost * Items[n].Reward));
 
-    /// <summary>The best contract, verified: see <see cref="ContractCheck"/>.</summary>
+    /// <summary>Computes the optimal contract and verifies it with <see cref="ContractCheck"/>.</summary>
     /// <exception cref="ArgumentException">
-    /// The parameters leave no contract, or what was found breaks a condition; the message says all that is wrong.
+    /// No contract is feasible, or the result violates a condition; the message lists all violations.
     /// </exception>
     public static Contract Make(ContractOptions options)
     {
-        var contract = new Contract(Valid(options), isIroned: true);
+        var contract = new Contract(Validate(options), isIroned: true);
         var violations = ContractCheck.Violations(contract.Items, options);
         return violations.Count == 0
             ? contract
             : throw new ArgumentException($"contract: {string.Join("; ", violations)}", nameof(options));
     }
 
-    /// <summary>
-    /// The contract of the paper, which takes for granted that frequencies come out in order; where they do not, workers gain by
-    /// choosing items of other types. Not verified: for comparison.
-    /// </summary>
-    /// <exception cref="ArgumentException">The parameters leave no contract.</exception>
-    public static Contract MakeUnironed(ContractOptions options) => new(Valid(options), isIroned: false);
+    /// <summary>Computes the contract as the paper does, without ironing and unverified, for comparison.</summary>
+    /// <remarks>
+    /// The paper assumes that the frequencies come out in order. If they do not, some workers gain by choosing the item
+    /// of another type.
+    /// </remarks>
+    /// <exception cref="ArgumentException">No contract is feasible.</exception>
+    public static Contract MakeUnironed(ContractOptions options) => new(Validate(options), isIroned: false);
 
     /// <summary>
-    /// Eq. (36): the first type is just compensated ((35) prints that for every type: erratum), each further one is paid so much
-    /// that it gains nothing by choosing the item below its own.
+    /// Adds the rewards of Eq. (36) to the frequencies. The first type is paid exactly its cost; each higher type is
+    /// paid just enough not to prefer the item below its own.
     /// </summary>
-    private ContractItem[] Rewarded(double[] frequencies)
+    /// <remarks>Erratum: Eq. (35) prints the rule of the first type for every type.</remarks>
+    private ContractItem[] CreateItems(double[] frequencies)
     {
         var items = new ContractItem[frequencies.Length];
-        var (reward, energy) = (Options.EnergyCost * Options.CommunicationEnergy, 0.0);
+        var reward = Options.EnergyCost * Options.CommunicationEnergy;
+        var previousEnergy = 0.0;
         for (var n = 0; n < items.Length; n++)
         {
-            var next = Options.IterationEnergy(frequencies[n]);
-            reward += Options.EnergyCost * Options.Iterations(n) * (next - energy);
-            energy = next;
-            items[n] = new(frequencies[n], reward);
+            var energy = Options.IterationEnergy(frequencies[n]);
+            reward += Options.EnergyCost * Options.Iterations(n) * (energy - previousEnergy);
+            previousEnergy = energy;
+            items[n] = new ContractItem(frequencies[n], reward);
         }
 
         return items;
     }
 
-    private double OverWorkers(Func<int, double> amount) =>
-        Options.Workers * Options.Types.Select((type, n) => type.Share * amount(n)).Sum();
+    private double SumOverWorkers(Func<int, double> amountOfType) =>
+        Options.Workers * Options.Types.Select((type, n) => type.Share * amountOfType(n)).Sum();
 
-    private static ContractOptions Valid(ContractOptions options) => options.Objection is var (key, allowed)
+    private static ContractOptions Validate(ContractOptions options) => options.Objection is var (key, allowed)
         ? throw new ArgumentException($"contract: {key} must be {allowed}", nameof(options))
         : options;
 }

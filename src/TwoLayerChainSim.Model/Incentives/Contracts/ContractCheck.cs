@@ -3,40 +3,52 @@ using static System.FormattableString;
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
 /// <summary>
-/// What a contract must satisfy, tried out for every type and every item: individual rationality (18), incentive compatibility
-/// (19), order, budget and time.
+/// Exhaustive check of a contract, a menu with one item (CPU frequency and reward) for each type of worker.
 /// </summary>
+/// <remarks>
+/// The conditions are those of Kang et al. 2019. Individual rationality (IR), Eq. (18): no type loses by its own item.
+/// Incentive compatibility (IC), Eq. (19): no type gains by another item. Frequencies and rewards do not decrease with
+/// the type, and the budget and the time limit T_max are kept.
+/// </remarks>
 public static class ContractCheck
 {
-    /// <summary>Relative rounding that is forgiven.</summary>
-    private const double Slack = 1e-9;
+    /// <summary>Relative tolerance for rounding errors.</summary>
+    private const double RelativeTolerance = 1e-9;
 
-    /// <summary>The violated conditions, each naming the types; empty when there are none.</summary>
+    /// <summary>
+    /// Returns one message per violated condition, with types numbered from 1; empty for a valid contract.
+    /// </summary>
     public static IReadOnlyList<string> Violations(IReadOnlyList<ContractItem> items, ContractOptions options)
     {
-        var slack = Slack * items.Max(item => Math.Abs(item.Reward));
+        var tolerance = RelativeTolerance * items.Max(item => Math.Abs(item.Reward));
         var violations = new List<string>();
         for (var n = 0; n < items.Count; n++)
         {
-            var (own, time) = (options.WorkerUtility(n, items[n]), options.Time(n, items[n].Frequency));
+            var own = options.WorkerUtility(n, items[n]);
+            var time = options.Time(n, items[n].Frequency);
             var iteration = options.IterationCycles / items[n].Frequency;
-            Check(own >= -slack, $"IR: type {n + 1} would lose {-own:g6}");
+            Check(own >= -tolerance, $"IR: type {n + 1} would lose {-own:g6}");
             Check(time < options.LongestTime, $"type {n + 1} would need {time:g6}, T_max is {options.LongestTime}");
             Check(
-                iteration <= options.LongestTime * (1 + Slack),
+                iteration <= options.LongestTime * (1 + RelativeTolerance),
                 $"a local iteration of type {n + 1} would take {iteration:g6}, T_max is {options.LongestTime}");
+            var isInOrder = n == 0
+                || (items[n].Frequency >= items[n - 1].Frequency && items[n].Reward >= items[n - 1].Reward - tolerance);
             Check(
-                n == 0 || (items[n].Frequency >= items[n - 1].Frequency && items[n].Reward >= items[n - 1].Reward - slack),
-                $"order: type {n + 1} has frequency {items[n].Frequency:g6} and reward {items[n].Reward:g6}, less than type {n}");
+                isInOrder,
+                $"order: type {n + 1} has frequency {items[n].Frequency:g6} and reward {items[n].Reward:g6}, less "
+                    + $"than type {n}");
             for (var m = 0; m < items.Count; m++)
             {
                 var gain = options.WorkerUtility(n, items[m]) - own;
-                Check(gain <= slack, $"IC: type {n + 1} would gain {gain:g6} by choosing the item of type {m + 1}");
+                Check(gain <= tolerance, $"IC: type {n + 1} would gain {gain:g6} by choosing the item of type {m + 1}");
             }
         }
 
         var paid = options.Workers * items.Select((item, n) => options.Types[n].Share * item.Reward).Sum();
-        Check(paid <= options.Budget * (1 + Slack), $"budget: rewards are {paid:g10}, the budget is {options.Budget}");
+        Check(
+            paid <= options.Budget * (1 + RelativeTolerance),
+            $"budget: rewards are {paid:g10}, the budget is {options.Budget}");
         return violations;
 
         void Check(bool holds, FormattableString violation)

@@ -3,15 +3,20 @@ using TwoLayerChainSim.Model.Incentives.Clustering;
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
 /// <summary>
-/// The reputation-based contract of Kang et al. 2019 on the simulated network, with the reward factors of Feng et al. 2022.
+/// Settings of the contract incentive: the reputation-based contract of Kang et al. 2019, with the block and relay
+/// rewards of Feng et al. 2022.
 /// </summary>
+/// <remarks>
+/// Devices are grouped into types by data quality ("local accuracy"). The task publisher offers each type an item: a
+/// CPU frequency and a reward. The source "[P]" marks a choice made by this project.
+/// </remarks>
 public sealed record ContractIncentiveOptions
 {
     private const string Kang = "Kang 2019, Table II";
 
-    private static readonly ContractOptions Paper = new();
+    private static readonly ContractOptions PaperDefaults = new();
 
-    /// <summary>How devices are divided into types.</summary>
+    /// <summary>Settings for clustering devices into types.</summary>
     [Section]
     public ClusteringOptions Clustering { get; init; } = new();
 
@@ -22,24 +27,25 @@ public sealed record ContractIncentiveOptions
     public double AccuracyHigh { get; init; } = 0.92;
 
     [Setting("Logarithm in the local iterations log(1/accuracy) of a type", "[P]; not given")]
-    public IterationLogarithm Logarithm { get; init; } = Paper.Logarithm;
+    public IterationLogarithm Logarithm { get; init; } = PaperDefaults.Logarithm;
 
     [Setting("Time limit of a global iteration", Kang, 10.001, 1e9)]
-    public double LongestTime { get; init; } = Paper.LongestTime;
+    public double LongestTime { get; init; } = PaperDefaults.LongestTime;
 
     [Setting("Budget per episode and device under contract", Kang, 1e-6, 1e9)]
     public double BudgetPerDevice { get; init; } = 100;
 
     [Setting("Weight of the publisher's satisfaction with short times", Kang, 1e-6, 1e9)]
-    public double Satisfaction { get; init; } = Paper.SatisfactionWeight;
+    public double Satisfaction { get; init; } = PaperDefaults.SatisfactionWeight;
 
     [Setting("Cost of a unit of reward to the publisher", Kang, 1e-6, 1e9)]
-    public double RewardCost { get; init; } = Paper.RewardCost;
+    public double RewardCost { get; init; } = PaperDefaults.RewardCost;
 
     [Setting("Energy per cycle divided by the squared frequency", Kang, 1e-9, 1e9)]
-    public double EnergyCoefficient { get; init; } = Paper.EnergyCoefficient;
+    public double EnergyCoefficient { get; init; } = PaperDefaults.EnergyCoefficient;
 
-    [Setting("CPU frequency per frequency unit of the contract; items of 0.5 to 0.7 then fit devices of 1 to 3 GHz", "[P]",
+    [Setting(
+        "CPU frequency per frequency unit of the contract; items of 0.5 to 0.7 then fit devices of 1 to 3 GHz", "[P]",
         "1 kHz", "1000 GHz")]
     public double FrequencyUnitHz { get; init; } = 2e9;
 
@@ -50,13 +56,19 @@ public sealed record ContractIncentiveOptions
         "[P]", 1, 1e6)]
     public double Patience { get; init; } = 2;
 
-    [Setting("Tokens for the proposer of a local block; changes incomes, not what devices do", "Feng 2022, Table 1; [P] value", 0, 1e6)]
+    [Setting(
+        "Tokens for the proposer of a local block; changes incomes, not what devices do",
+        "Feng 2022, Table 1; [P] value", 0, 1e6)]
     public double BlockReward { get; init; } = 1;
 
-    [Setting("Tokens per megabyte sent to other devices; changes incomes, not what devices do", "Feng 2022, Table 1; [P] value", 0, 1e6)]
+    [Setting(
+        "Tokens per megabyte sent to other devices; changes incomes, not what devices do",
+        "Feng 2022, Table 1; [P] value", 0, 1e6)]
     public double RelayReward { get; init; } = 1;
 
-    /// <summary>The contract problem of an episode.</summary>
+    /// <summary>
+    /// Creates the contract problem of an episode from the shares of the types and the number of devices.
+    /// </summary>
     public ContractOptions ProblemFor(IReadOnlyList<double> shares, int devices) => new()
     {
         Types = ContractOptions.WithShares(shares, AccuracyLow, AccuracyHigh),

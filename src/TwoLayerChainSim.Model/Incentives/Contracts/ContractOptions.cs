@@ -3,14 +3,21 @@ using static System.FormattableString;
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
 /// <summary>
-/// Parameters of the contract problem of Kang et al. 2019 ("Incentive mechanism for reliable federated learning"), Table II.
-/// Units are those of the paper, which gives numbers only; they have to be consistent with each other.
+/// Parameters and cost model of the contract problem of Kang et al. 2019 ("Incentive mechanism for reliable federated
+/// learning"), Table II.
 /// </summary>
+/// <remarks>
+/// A task publisher offers each type of worker an item: a CPU frequency f and a reward R. A type with local accuracy ε
+/// needs log(1/ε) local iterations (ψ/θ in the paper) per global iteration. The paper gives numbers without units, so
+/// any consistent units will do. The source "[P]" marks a choice made by this project.
+/// </remarks>
 public sealed record ContractOptions
 {
     private const string Kang = "Kang 2019, Table II";
 
-    /// <summary>The types in order of increasing accuracy. Default: ten of equal share, ε evenly spaced over [0.2, 0.92].</summary>
+    /// <summary>
+    /// The types in order of increasing accuracy. Default: ten of equal share, ε evenly spaced over [0.2, 0.92].
+    /// </summary>
     public IReadOnlyList<ContractType> Types { get; init; } = EvenTypes(10);
 
     [Setting("Logarithm of the number log(1/epsilon) of local iterations", "[P] the paper does not say")]
@@ -49,26 +56,33 @@ public sealed record ContractOptions
     /// <summary>Cost μ of a unit of energy to a worker, positive.</summary>
     public double EnergyCost { get; init; } = 1;
 
-    /// <summary>Cycles c s of one local iteration.</summary>
+    /// <summary>CPU cycles of one local iteration.</summary>
     internal double IterationCycles => CyclesPerSample * Samples;
 
-    /// <summary>Types of equal share with accuracies evenly spaced over a range, a single one in its middle.</summary>
-    /// <param name="count">How many, at least 1.</param>
+    /// <summary>Creates types of equal share with evenly spaced accuracies; a single type gets the midpoint.</summary>
+    /// <param name="count">Number of types, at least 1.</param>
     /// <param name="low">Lowest accuracy, (0, 1).</param>
     /// <param name="high">Highest accuracy, (<paramref name="low"/>, 1).</param>
     public static IReadOnlyList<ContractType> EvenTypes(int count, double low = 0.2, double high = 0.92) =>
         WithShares([.. Enumerable.Repeat(1.0 / count, count)], low, high);
 
-    /// <summary>Types of given shares with accuracies evenly spaced over a range, a single one in its middle.</summary>
+    /// <summary>
+    /// Creates types with the given shares and evenly spaced accuracies; a single type gets the midpoint.
+    /// </summary>
     /// <param name="shares">Share of each type, worst data first.</param>
     /// <param name="low">Lowest accuracy, (0, 1).</param>
     /// <param name="high">Highest accuracy, (<paramref name="low"/>, 1).</param>
-    public static IReadOnlyList<ContractType> WithShares(IReadOnlyList<double> shares, double low = 0.2, double high = 0.92) =>
-        shares.Count == 1
-            ? [new(0.5 * (low + high), shares[0])]
-            : [.. shares.Select((share, n) => new ContractType(low + ((high - low) * n / (shares.Count - 1)), share))];
+    public static IReadOnlyList<ContractType> WithShares(
+        IReadOnlyList<double> shares, double low = 0.2, double high = 0.92) =>
+            shares.Count == 1
+                ? [new ContractType(0.5 * (low + high), shares[0])]
+                :
+                [
+                    .. shares.Select(
+                        (share, n) => new ContractType(low + ((high - low) * n / (shares.Count - 1)), share)),
+                ];
 
-    /// <summary>Local iterations log(1/ε) = ψ/θ of a type.</summary>
+    /// <summary>Returns the number log(1/ε) of local iterations of a type.</summary>
     /// <param name="type">Number of the type, from 0.</param>
     public double Iterations(int type) => Logarithm switch
     {
@@ -78,41 +92,48 @@ public sealed record ContractOptions
         _ => throw new InvalidOperationException($"no logarithm {Logarithm}"),
     };
 
-    /// <summary>Time T_n = (ψ/θ_n) c s / f + T_com of a global iteration.</summary>
-    /// <param name="type">Who works, from 0.</param>
+    /// <summary>Returns the time of a global iteration: all local iterations plus sending the update.</summary>
+    /// <param name="type">The worker's type, from 0.</param>
     public double Time(int type, double frequency) =>
         (Iterations(type) * IterationCycles / frequency) + CommunicationTime;
 
-    /// <summary>
-    /// Utility U_D = R − μ E of a worker, E = (ψ/θ_n) ζ c s f² + E_com. Eq. (19) prints the θ of the chosen item in the cost of
-    /// the worker who chooses: erratum, its lemmas have the worker's own, as here.
-    /// </summary>
-    /// <param name="type">Who works, from 0.</param>
-    /// <param name="item">The item it chose, whosever it is.</param>
+    /// <summary>Returns a worker's utility: the reward minus the cost of the energy to train and to send.</summary>
+    /// <remarks>
+    /// The cost depends on the worker's own type, as in the paper's lemmas. Erratum: Eq. (19) prints the type of the
+    /// chosen item instead.
+    /// </remarks>
+    /// <param name="type">The worker's type, from 0.</param>
+    /// <param name="item">The chosen item, which may be meant for another type.</param>
     public double WorkerUtility(int type, ContractItem item) => item.Reward
         - (EnergyCost * (CommunicationEnergy + (Iterations(type) * IterationEnergy(item.Frequency))));
 
-    /// <summary>Energy ζ c s f² of one local iteration.</summary>
+    /// <summary>Returns the energy of one local iteration at the given frequency.</summary>
     public double IterationEnergy(double frequency) => EnergyCoefficient * IterationCycles * frequency * frequency;
 
     /// <summary>
-    /// The frequency that no type may go below: one local iteration takes at most T_max, and the type with most iterations
-    /// finishes all of them and the transmission by then (the others follow because frequencies must not decrease).
+    /// Returns the minimum feasible frequency. At this frequency one local iteration fits the time limit, and so does a
+    /// global iteration of the lowest type. Higher types need fewer iterations and never get a lower frequency.
     /// </summary>
     public double LeastFrequency() => Math.Max(
         IterationCycles / LongestTime, Iterations(0) * IterationCycles / (LongestTime - CommunicationTime));
 
-    /// <summary>What the rewards of all workers come to when everybody works at <see cref="LeastFrequency"/>.</summary>
+    /// <summary>Returns the total reward needed when all workers train at <see cref="LeastFrequency"/>.</summary>
     public double LeastBudget() => Workers * EnergyCost
         * (CommunicationEnergy + (Iterations(0) * IterationEnergy(LeastFrequency())));
 
-    /// <summary>
-    /// The setting that leaves no contract, by its key, with the feasible region; null when none does.
-    /// </summary>
-    public (string Key, string Allowed)? Objection =>
-        LongestTime <= CommunicationTime
-            ? ("longest-time", Invariant($"greater than the communication time {CommunicationTime}"))
-        : Budget <= LeastBudget() * (1 + 1e-9)
-            ? ("budget", Invariant($"greater than {LeastBudget():g6}: what type 1 needs to finish by T_max"))
-        : null;
+    /// <summary>The key of a setting that makes the problem infeasible, and its allowed range; else null.</summary>
+    public (string Key, string Allowed)? Objection
+    {
+        get
+        {
+            if (LongestTime <= CommunicationTime)
+            {
+                return ("longest-time", Invariant($"greater than the communication time {CommunicationTime}"));
+            }
+
+            return Budget <= LeastBudget() * (1 + 1e-9)
+                ? ("budget", Invariant($"greater than {LeastBudget():g6}: what type 1 needs to finish by T_max"))
+                : null;
+        }
+    }
 }

@@ -2,7 +2,7 @@
 
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
-/// <summary>A type of workers: all whose data allow the same local accuracy.</summary>
+/// <summary>A type of worker in the contract of Kang et al. 2019: all workers with the same data quality.</summary>
 /// <param name="Accuracy">
 /// Local accuracy ε, (0, 1): a worker needs log(1/ε) local iterations, so types with a higher ε have better data
 /// (θ = ψ / log(1/ε) in the paper; ψ cancels from every equation).
@@ -10,12 +10,16 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// <param name="Share">Share p of the workers that are of this type, (0, 1]; all shares sum to 1.</param>
 public readonly record struct ContractType(double Accuracy, double Share);
 
-/// <summary>What a contract offers for one type: whoever trains at this frequency is paid this reward.</summary>
-/// <param name="Frequency">CPU frequency f in the unit of the cycles per sample a unit of time, positive.</param>
+/// <summary>A contract's offer to one type: a reward for training at a given CPU frequency.</summary>
+/// <param name="Frequency">CPU frequency f in cycles per time unit of the contract, positive.</param>
 /// <param name="Reward">Reward R for one global iteration.</param>
 public readonly record struct ContractItem(double Frequency, double Reward);
 
-/// <summary>The logarithm in the number log(1/ε) of local iterations. The paper does not say which.</summary>
+/// <summary>The base of the logarithm in log(1/ε), which the paper leaves open.</summary>
+/// <remarks>
+/// With some bases, adjacent types must be pooled at one frequency to keep the frequencies in increasing order. The
+/// source "[P]" marks a choice made by this project.
+/// </remarks>
 public enum IterationLogarithm
 {
     [Choice("Frequencies of items come out in order", "[P]")]

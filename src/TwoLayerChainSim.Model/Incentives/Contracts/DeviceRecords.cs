@@ -4,17 +4,19 @@ using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
-/// <summary>What a task publisher remembers of how devices behaved in their last rounds.</summary>
-/// <param name="rounds">How many rounds of a device it remembers, at least 1.</param>
+/// <summary>The recent behaviour of each device, from which the contract incentive derives its type.</summary>
+/// <param name="rounds">Number of rounds (episodes) kept per device, at least 1.</param>
 internal sealed class DeviceRecords(int rounds)
 {
     private readonly Dictionary<int, Queue<Round>> _rounds = [];
 
-    /// <summary>Remembers an episode.</summary>
-    /// <param name="expectedSeconds">How long a device would train at the frequency it was given.</param>
+    /// <summary>Records an episode for every device that took part.</summary>
+    /// <param name="expectedSeconds">Returns a device's expected training time at its agreed frequency.</param>
     public void Add(EpisodeWork work, Func<int, double> expectedSeconds)
     {
-        var (used, refused, late) = (work.Used.ToHashSet(), work.Refused.ToHashSet(), work.Late.ToHashSet());
+        var used = work.Used.ToHashSet();
+        var rejected = work.Refused.ToHashSet();
+        var late = work.Late.ToHashSet();
         ImmutableArray<ModelUpdate> deltas =
         [
             .. from update in work.Updates
@@ -25,44 +27,49 @@ internal sealed class DeviceRecords(int rounds)
         foreach (var (i, update) in work.Updates.Index())
         {
             var device = update.Device;
-            if (!_rounds.TryGetValue(device, out var remembered))
+            if (!_rounds.TryGetValue(device, out var history))
             {
-                _rounds[device] = remembered = new();
+                _rounds[device] = history = new Queue<Round>();
             }
 
-            remembered.Enqueue(new(
-                used.Contains(device) ? true : refused.Contains(device) ? false : null,
-                !late.Contains(device),
-                double.IsNaN(similarities[i]) ? 0 : similarities[i],
-                late.Contains(device) ? null : work.TrainingSeconds[i] / expectedSeconds(device)));
-            if (remembered.Count > rounds)
+            var wasValidated = used.Contains(device) || rejected.Contains(device);
+            history.Enqueue(new Round(
+                IsAccepted: wasValidated ? used.Contains(device) : null,
+                IsComplete: !late.Contains(device),
+                Similarity: double.IsNaN(similarities[i]) ? 0 : similarities[i],
+                ElapsedRatio: late.Contains(device) ? null : work.TrainingSeconds[i] / expectedSeconds(device)));
+            if (history.Count > rounds)
             {
-                remembered.Dequeue();
+                history.Dequeue();
             }
         }
     }
 
-    /// <summary>The features of candidates. Where nothing is remembered they are in the middle, or as promised.</summary>
+    /// <summary>
+    /// Returns the clustering features of each candidate. A device without history gets neutral values and is assumed
+    /// to be on time.
+    /// </summary>
     public IReadOnlyList<DeviceFeatures> Features(IReadOnlyList<DeviceJob> jobs)
     {
-        var cycles = jobs.Average(job => job.TrainingCycles);
+        var meanCycles = jobs.Average(job => job.TrainingCycles);
         return [.. jobs.Select(job =>
         {
-            IEnumerable<Round> known = _rounds.TryGetValue(job.Device, out var remembered) ? remembered : [];
+            IEnumerable<Round> known = _rounds.TryGetValue(job.Device, out var history) ? history : [];
             return new DeviceFeatures(
                 Reputation: job.Reputation,
                 AcceptedRate: known.Where(round => round.IsAccepted is not null)
                     .Select(round => round.IsAccepted == true ? 1.0 : 0).DefaultIfEmpty(0.5).Average(),
                 Similarity: known.Select(round => round.Similarity).DefaultIfEmpty(0).Average(),
                 ElapsedRatio: known.Select(round => round.ElapsedRatio).OfType<double>().DefaultIfEmpty(1).Average(),
-                RelativeSamples: job.TrainingCycles / cycles,
+                RelativeSamples: job.TrainingCycles / meanCycles,
                 CompletionRate: known.Select(round => round.IsComplete ? 1.0 : 0).DefaultIfEmpty(1).Average());
         })];
     }
 
-    /// <summary>A round of a device.</summary>
-    /// <param name="IsAccepted">Whether its update was used or refused; null where neither was recorded.</param>
-    /// <param name="Similarity">Cosine of its update and the median of the round; 0 where nothing is learned.</param>
-    /// <param name="ElapsedRatio">Time that it trained over the time that was expected; null where it gave up.</param>
+    /// <summary>The behaviour of one device in one round.</summary>
+    /// <param name="IsAccepted">True if its update was used, false if it was rejected, otherwise null.</param>
+    /// <param name="IsComplete">True if the device met its deadline.</param>
+    /// <param name="Similarity">Cosine between its update and the round's median; 0 if no model is trained.</param>
+    /// <param name="ElapsedRatio">Actual over expected training time; null if it missed its deadline.</param>
     private readonly record struct Round(bool? IsAccepted, bool IsComplete, double Similarity, double? ElapsedRatio);
 }

@@ -1,22 +1,29 @@
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
-/// <summary>Types that share one frequency because they would be out of order with frequencies of their own.</summary>
+/// <summary>One or more adjacent worker types to which a contract assigns the same CPU frequency.</summary>
 /// <param name="First">Number of the first type, from 0.</param>
 /// <param name="Last">Number of the last type.</param>
 public readonly record struct FrequencyBlock(int First, int Last, double Frequency);
 
 /// <summary>
-/// The frequencies that maximise the publisher's profit, Eq. (38) of Kang et al. 2019. The Lagrangian with a multiplier ν of the
-/// budget is separable and concave in the frequencies, so each is the root of a decreasing function, and pooling adjacent
-/// violators keeps them in order exactly.
+/// The optimisation problem that gives a contract its CPU frequencies: maximise the task publisher's profit within the
+/// budget (Kang et al. 2019, Eq. (38)).
 /// </summary>
+/// <remarks>
+/// With a multiplier ν for the budget, the Lagrangian is separable and concave in the frequencies, so each frequency is
+/// the root of a decreasing function. Frequencies must not decrease with the worker type. "Ironing" enforces this
+/// exactly with the pool-adjacent-violators algorithm.
+/// </remarks>
 internal sealed class FrequencyProgram
 {
     private readonly ContractOptions _options;
+
+    /// <summary>CPU cycles of a global iteration, per type.</summary>
     private readonly double[] _cycles;
+
+    /// <summary>Weight g_n of each type's squared frequency in the total reward, Eq. (37).</summary>
     private readonly double[] _weights;
 
-    /// <summary>The program of a contract problem.</summary>
     public FrequencyProgram(ContractOptions options)
     {
         _options = options;
@@ -24,33 +31,34 @@ internal sealed class FrequencyProgram
         var iterations = Enumerable.Range(0, types.Count).Select(options.Iterations).ToArray();
         _cycles = [.. iterations.Select(count => count * options.IterationCycles)];
 
-        // Eq. (37): g_n = ψp_n/θ_n + (ψ/θ_n − ψ/θ_{n+1}) Σ_{i>n} p_i. The conference version prints 1/θ_{n+1}: erratum.
+        // Eq. (37): g_n = p_n I_n + (I_n − I_{n+1}) Σ_{i>n} p_i, where p_n is the share of type n and I_n = ψ/θ_n its
+        // number of local iterations. Erratum: the conference version prints 1/θ_{n+1} for ψ/θ_{n+1}.
         _weights = new double[types.Count];
-        double above = 0;
+        double higherShare = 0;
         for (var n = types.Count - 1; n >= 0; n--)
         {
             var step = n + 1 < types.Count ? iterations[n] - iterations[n + 1] : 0;
-            _weights[n] = (types[n].Share * iterations[n]) + (step * above);
-            above += types[n].Share;
+            _weights[n] = (types[n].Share * iterations[n]) + (step * higherShare);
+            higherShare += types[n].Share;
         }
     }
 
-    /// <summary>The optimum: the least multiplier at which the rewards stay within the budget.</summary>
-    /// <param name="isIroned">True to keep the frequencies in order; the paper holds that they always are.</param>
+    /// <summary>Finds the optimum: the frequencies at the smallest multiplier that keeps the budget.</summary>
+    /// <param name="isIroned">True to keep the frequencies in order; the paper assumes that they always are.</param>
     /// <returns>Blocks in the order of types, and the multiplier ν, 0 where the budget does not bind.</returns>
     public (FrequencyBlock[] Blocks, double Multiplier) Solve(bool isIroned)
     {
-        var blocks = Blocks(0, isIroned);
+        var blocks = SolveBlocks(multiplier: 0, isIroned);
         if (TotalReward(blocks) <= _options.Budget)
         {
             return (blocks, 0);
         }
 
-        var multiplier = Bisection.Of(0, 1, above => TotalReward(Blocks(above, isIroned)) > _options.Budget).First;
-        return (Blocks(multiplier, isIroned), multiplier);
+        var multiplier = Bisection.Of(0, 1, trial => TotalReward(SolveBlocks(trial, isIroned)) > _options.Budget).First;
+        return (SolveBlocks(multiplier, isIroned), multiplier);
     }
 
-    /// <summary>Eq. (37) without the factor l: what is paid to all workers.</summary>
+    /// <summary>Returns the total reward of all workers: Eq. (37) without the cost per unit of reward.</summary>
     private double TotalReward(FrequencyBlock[] blocks)
     {
         var energy = blocks.Sum(block =>
@@ -59,15 +67,15 @@ internal sealed class FrequencyProgram
             * (_options.CommunicationEnergy + (_options.EnergyCoefficient * _options.IterationCycles * energy));
     }
 
-    private FrequencyBlock[] Blocks(double multiplier, bool isIroned)
+    private FrequencyBlock[] SolveBlocks(double multiplier, bool isIroned)
     {
         var blocks = new List<FrequencyBlock>();
         for (var n = 0; n < _cycles.Length; n++)
         {
-            var block = Block(n, n, multiplier);
+            var block = SolveBlock(n, n, multiplier);
             while (isIroned && blocks.Count > 0 && blocks[^1].Frequency > block.Frequency)
             {
-                block = Block(blocks[^1].First, n, multiplier);
+                block = SolveBlock(blocks[^1].First, n, multiplier);
                 blocks.RemoveAt(blocks.Count - 1);
             }
 
@@ -77,21 +85,23 @@ internal sealed class FrequencyProgram
         return [.. blocks];
     }
 
-    /// <summary>The frequency of types that share one, at least one local iteration within T_max.</summary>
-    private FrequencyBlock Block(int first, int last, double multiplier) => new(
-        first, last, Math.Max(_options.IterationCycles / _options.LongestTime, Root(first, last, multiplier)));
+    /// <summary>
+    /// Returns the best common frequency of a range of types; one local iteration must fit the time limit.
+    /// </summary>
+    private FrequencyBlock SolveBlock(int first, int last, double multiplier) => new(
+        first, last, Math.Max(_options.IterationCycles / _options.LongestTime, FindRoot(first, last, multiplier)));
 
     /// <summary>
-    /// Where Σ p_n ω k_n / (f² (T_max − T_com − k_n/f)) = 2 (l+ν) μ ζ c s f Σ g_n, k_n = (ψ/θ_n) c s: the left side falls from
-    /// infinity, the right side rises from 0.
+    /// Returns the frequency at which the publisher's marginal satisfaction with shorter times equals the marginal cost
+    /// of the rewards. The former falls from infinity and the latter rises from 0, so the root is unique.
     /// </summary>
-    private double Root(int first, int last, double multiplier)
+    private double FindRoot(int first, int last, double multiplier)
     {
-        var time = _options.LongestTime - _options.CommunicationTime;
+        var computingTime = _options.LongestTime - _options.CommunicationTime;
         var cost = 2 * (_options.RewardCost + multiplier) * _options.EnergyCost * _options.EnergyCoefficient
             * _options.IterationCycles * _weights[first..(last + 1)].Sum();
-        var least = _cycles[first] / time;
-        return Bisection.Of(least, 2 * least, frequency => Slope(frequency) > 0).First;
+        var minimum = _cycles[first] / computingTime;
+        return Bisection.Of(minimum, 2 * minimum, frequency => Slope(frequency) > 0).First;
 
         double Slope(double frequency)
         {
@@ -99,7 +109,7 @@ internal sealed class FrequencyProgram
             for (var n = first; n <= last; n++)
             {
                 slope += _options.Types[n].Share * _options.SatisfactionWeight * _cycles[n]
-                    / (frequency * ((frequency * time) - _cycles[n]));
+                    / (frequency * ((frequency * computingTime) - _cycles[n]));
             }
 
             return slope;

@@ -1,9 +1,13 @@
 namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 /// <summary>
-/// Parameters of the negotiation between a device and its edge server about one sensing datum (Hu et al. 2021, Sec. IV-B and
-/// V-A). Money has no unit there.
+/// Parameters of the negotiation between a device and its edge server about one sensing datum (Hu et al. 2021, Sec.
+/// IV-B and V-A).
 /// </summary>
+/// <remarks>
+/// The server pays the device two amounts: a "profit", which the server offers, and a "value", which the device asks in
+/// return for its loss of privacy. The server earns extra by leaking the datum. Money has no unit.
+/// </remarks>
 public sealed record DataSubmissionOptions
 {
     private const string Hu = "Hu 2021, Sec. V-A";
@@ -18,7 +22,7 @@ public sealed record DataSubmissionOptions
     [Setting("Constant term beta of the reward for leaking", Hu, 0, 1e6)]
     public double LeakageConstant { get; init; } = 2;
 
-    /// <summary>Privacy leakage degree θ of the server, its private information, [0, 1]. Default 0.5.</summary>
+    /// <summary>Degree θ to which the server leaks data, [0, 1]; known only to the server. Default 0.5.</summary>
     public double PrivacyLeakage { get; init; } = 0.5;
 
     [Setting("Highest value a device may ask for a datum", Hu, 1e-6, 1e6)]
@@ -37,6 +41,6 @@ public sealed record DataSubmissionOptions
     [Setting("Weight epsilon of the value in the probability that a datum is submitted", "Hu 2021, Fig. 3", 0, 1)]
     public double ValueWeight { get; init; } = 0.9;
 
-    /// <summary>What the datum is worth to the server: K = R + αθ + β.</summary>
+    /// <summary>The datum's worth to the server, K = R + αθ + β.</summary>
     public double Worth => Reward + (LeakageSlope * PrivacyLeakage) + LeakageConstant;
 }

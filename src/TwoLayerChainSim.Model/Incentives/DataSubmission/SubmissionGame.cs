@@ -1,61 +1,66 @@
 namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 /// <summary>
-/// The data submission mechanism of Hu et al. 2021, Sec. IV-B: the device commits to a rule v(s), the server answers with the
-/// profit s that is best for it, or is silent when no offer pays. The device declines an offer at which it would lose.
+/// The game in which an edge server buys a sensing datum from a device (Hu et al. 2021, Sec. IV-B).
 /// </summary>
 /// <remarks>
-/// Utilities are per period: the integrands of Eqs. (1) and (3) at the constant strategies, i.e. U / T. The prose of the paper
-/// exchanges the names of the two curves of its Fig. 3. Values v are in [0, v̄], profits s in [0, s̄].
+/// The server pays v + s: a "profit" s in [0, s̄], which it offers, and a "value" v in [0, v̄], which the device asks.
+/// The device first commits to a rule v(s). The server then makes its best offer, or none if no offer pays.
 /// <para>
-/// Deviation: the paper has no outside option for the device. The server does not foresee that a device may decline: as in the
-/// paper it answers the rule v(s) alone.
+/// Utilities are per period: the integrands of Eqs. (1) and (3) at constant strategies. The paper's text swaps the
+/// names of the two curves of its Fig. 3.
+/// </para>
+/// <para>
+/// Deviation: the device declines an offer at which it would lose; the paper gives it no such option. As in the paper,
+/// the server responds to the rule alone and does not anticipate this.
 /// </para>
 /// </remarks>
 public sealed class SubmissionGame(DataSubmissionOptions options)
 {
-    /// <summary>The rule of the device.</summary>
+    /// <summary>The device's optimal rule v(s).</summary>
     public SubmissionRule Rule { get; } = SubmissionRule.Best(options);
 
-    /// <summary>Probability that the datum is submitted, Eq. (2).</summary>
+    /// <summary>Returns the probability g that the datum is submitted, Eq. (2).</summary>
     public double Probability(double value, double profit) =>
         (options.ValueWeight * value / options.MaxValue) + ((1 - options.ValueWeight) * profit / options.MaxProfit);
 
-    /// <summary>Utility of the server per period, integrand of Eq. (1).</summary>
+    /// <summary>Returns the server's utility per period, the integrand of Eq. (1).</summary>
     public double ServerUtility(double value, double profit) =>
         (options.Worth - value - profit) * Probability(value, profit);
 
-    /// <summary>Utility of the device per period, integrand of Eq. (3) with C = c_d + ηξ v.</summary>
+    /// <summary>
+    /// Returns the device's utility per period, the integrand of Eq. (3). Its costs are sensing and a privacy loss
+    /// proportional to the value.
+    /// </summary>
     public double DeviceUtility(double value, double profit) =>
         (value + profit - options.SensingCost - (options.LossPerValue * value)) * Probability(value, profit);
 
     /// <summary>
-    /// The optimum within 0 ≤ v ≤ v̄ and 0 ≤ s ≤ s̄. This is the default: it equals <see cref="Published"/> where that stays
-    /// within the bounds and cannot be improved anywhere else.
+    /// Finds the server's optimal offer within the bounds on v and s. The result is at least as good as any other offer
+    /// within the bounds, including that of <see cref="Published"/>.
     /// </summary>
-    /// <returns>The best offer, the smaller one of equals, and whether both sides gain by it.</returns>
+    /// <returns>The best offer (the smaller one in a tie), and whether it is made and accepted.</returns>
     public SubmissionOutcome Solve()
     {
         var bestProfit = 0.0;
         var bestUtility = ServerUtility(Rule.Value(0), 0);
-        foreach (var candidate in Candidates())
+        foreach (var candidate in ListCandidateOffers())
         {
             var profit = Math.Clamp(candidate, 0, options.MaxProfit);
             var utility = ServerUtility(Rule.Value(profit), profit);
             if (utility > bestUtility || (utility == bestUtility && profit < bestProfit))
             {
-                (bestProfit, bestUtility) = (profit, utility);
+                bestProfit = profit;
+                bestUtility = utility;
             }
         }
 
-        return Outcome(Rule.Value(bestProfit), bestProfit);
+        return CreateOutcome(Rule.Value(bestProfit), bestProfit);
     }
 
-    /// <summary>
-    /// The pair (s*, v*) as published, without the bounds. Kept for comparison: outside the bounds it means nothing, and below
-    /// a + 1 = 0 its s* is a minimum.
-    /// </summary>
-    /// <returns>The pair, or null for ηξ ≤ 1 or ε = 0, where it is undefined.</returns>
+    /// <summary>Returns the paper's solution (s*, v*), which ignores the bounds, for comparison.</summary>
+    /// <remarks>It is meaningless outside the bounds, and a minimum if the rule's slope is below -1.</remarks>
+    /// <returns>The pair, or null if the rule is not linear, where the paper's formula is undefined.</returns>
     public PublishedSubmission? Published()
     {
         if (!Rule.IsLinear)
@@ -66,10 +71,11 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
         var profit = LinearVertex();
         var value = (Rule.Slope * profit) - Rule.Offset;
         var isWithin = profit >= 0 && profit <= options.MaxProfit && value >= 0 && value <= options.MaxValue;
-        return new(profit, value, isWithin);
+        return new PublishedSubmission(profit, value, isWithin);
     }
 
-    private IEnumerable<double> Candidates()
+    /// <summary>Lists the offers at which the server's piecewise quadratic utility can have its maximum.</summary>
+    private IEnumerable<double> ListCandidateOffers()
     {
         yield return options.MaxProfit;
 
@@ -98,38 +104,44 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
         }
     }
 
-    /// <summary>s* of Hu et al. 2021 (below Eq. (4)), with G1 the slope of g along the rule.</summary>
+    /// <summary>
+    /// Returns the paper's s* (below Eq. (4)): the vertex of the server's utility along the linear rule.
+    /// </summary>
     private double LinearVertex()
     {
-        var g1 = (options.ValueWeight / (2 * (options.LossPerValue - 1) * options.MaxValue))
+        var probabilitySlope = (options.ValueWeight / (2 * (options.LossPerValue - 1) * options.MaxValue))
             + ((1 - options.ValueWeight) / (2 * options.MaxProfit));
         return ((options.Worth + Rule.Offset) / (2 * (Rule.Slope + 1)))
-            + (options.ValueWeight * Rule.Offset / (2 * options.MaxValue * g1));
+            + (options.ValueWeight * Rule.Offset / (2 * options.MaxValue * probabilitySlope));
     }
 
-    private SubmissionOutcome Outcome(double value, double profit)
+    private SubmissionOutcome CreateOutcome(double value, double profit)
     {
-        var (serverUtility, deviceUtility) = (ServerUtility(value, profit), DeviceUtility(value, profit));
+        var serverUtility = ServerUtility(value, profit);
+        var deviceUtility = DeviceUtility(value, profit);
         var isOffered = serverUtility > 0;
         var isAccepted = isOffered && deviceUtility >= 0;
-        return new(
-            isOffered, isAccepted, profit, value, Probability(value, profit), isAccepted ? serverUtility : 0,
-            isAccepted ? deviceUtility : 0);
+        return new SubmissionOutcome(
+            isOffered, isAccepted, profit, value, Probability(value, profit),
+            ServerUtility: isAccepted ? serverUtility : 0, DeviceUtility: isAccepted ? deviceUtility : 0);
     }
 }
 
-/// <summary>What a negotiation comes to.</summary>
+/// <summary>The result of a negotiation about one datum.</summary>
 /// <param name="IsOffered">True when the server answers; false when it is silent because no offer pays.</param>
-/// <param name="IsAccepted">True when the device takes the offer; false when there is none or it would lose by it.</param>
+/// <param name="IsAccepted">
+/// True when the device takes the offer; false when there is none or it would lose by it.
+/// </param>
 /// <param name="Profit">Best offer s of the server, [0, s̄].</param>
 /// <param name="Value">Value v that the device asks for, [0, v̄].</param>
 /// <param name="Probability">Probability g that the datum is submitted after an accepted negotiation, [0, 1].</param>
 /// <param name="ServerUtility">Utility of the server per period; 0 when nothing is accepted.</param>
 /// <param name="DeviceUtility">Utility of the device per period, at least 0; 0 when nothing is accepted.</param>
 public readonly record struct SubmissionOutcome(
-    bool IsOffered, bool IsAccepted, double Profit, double Value, double Probability, double ServerUtility, double DeviceUtility)
+    bool IsOffered, bool IsAccepted, double Profit, double Value, double Probability, double ServerUtility,
+    double DeviceUtility)
 {
-    /// <summary>What the server pays at once for a submitted datum: v + s.</summary>
+    /// <summary>The server's immediate payment for a submitted datum: v + s.</summary>
     public double Payment => Value + Profit;
 }
 

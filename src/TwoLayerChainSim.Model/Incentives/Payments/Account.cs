@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
-/// <summary>Who owns an account.</summary>
+/// <summary>The kind of owner of an account.</summary>
 public enum AccountOwner
 {
     /// <summary>A requestor of learning tasks, who pays.</summary>
@@ -15,7 +15,7 @@ public enum AccountOwner
     /// <summary>A node that proposes blocks.</summary>
     BlockchainNode,
 
-    /// <summary>A contract that holds money in trust.</summary>
+    /// <summary>A smart contract that holds money in escrow.</summary>
     Contract,
 }
 
@@ -23,7 +23,7 @@ public enum AccountOwner
 /// <param name="Number">Stable number of the owner among its kind.</param>
 public readonly record struct Account(AccountOwner Owner, int Number)
 {
-    /// <summary>The order of books: by kind of owner, then by number.</summary>
+    /// <summary>The order in which ledgers list accounts: by kind of owner, then by number.</summary>
     public static Comparer<Account> Order { get; } = Comparer<Account>.Create(
         (a, b) => (a.Owner, a.Number).CompareTo((b.Owner, b.Number)));
 }

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
 /// <summary>
-/// Pays what an incentive owes, from the account of the requestor of its task, who brings the money of each episode. The books
-/// are audited after every episode.
+/// Makes an incentive's payments for one task. The amount of each episode is minted into the account of the task's
+/// requestor and transferred from there. The ledger is audited after every episode.
 /// </summary>
 public sealed class Payroll(int task)
 {
@@ -10,31 +10,32 @@ public sealed class Payroll(int task)
     private readonly TokenAudit _audit = new();
     private readonly Account _requestor = new(AccountOwner.Requestor, task);
 
-    /// <summary>The books.</summary>
+    /// <summary>A read-only view of the ledger.</summary>
     public ITokenBooks Books => _ledger;
 
-    /// <summary>Pays at once all that is due after an episode.</summary>
-    /// <param name="dues">What is due to whom, at least 0 each.</param>
-    /// <returns>Those that are not 0.</returns>
+    /// <summary>Makes all payments of an episode.</summary>
+    /// <param name="dues">The payments that are due, at least 0 each.</param>
+    /// <returns>The payments that are not 0.</returns>
     public IReadOnlyList<Payment> Pay(IEnumerable<Payment> dues)
     {
         var positive = dues.Where(due => due.Amount != Tokens.Zero).ToArray();
         var total = positive.Aggregate(Tokens.Zero, (sum, due) => sum + due.Amount);
         if (positive.Length > 0)
         {
-            Demand(_ledger.Mint(_requestor, total), _requestor, total);
+            RequireAccepted(_ledger.Mint(_requestor, total), _requestor, total);
             foreach (var (payee, amount) in positive)
             {
-                Demand(_ledger.Transfer(_requestor, payee, amount), payee, amount);
+                RequireAccepted(_ledger.Transfer(_requestor, payee, amount), payee, amount);
             }
         }
 
         var problem = _audit.Problem(_ledger);
         Require.That(problem is null, $"the books of task {task} are wrong: {problem}");
-        Require.That(_ledger.Balance(_requestor) == Tokens.Zero, $"the requestor of task {task} kept money that was due");
+        Require.That(
+            _ledger.Balance(_requestor) == Tokens.Zero, $"the requestor of task {task} kept money that was due");
         return positive;
     }
 
-    private static void Demand(LedgerReply reply, Account account, Tokens amount) =>
+    private static void RequireAccepted(LedgerReply reply, Account account, Tokens amount) =>
         Require.That(reply == LedgerReply.Accepted, $"{account} did not get {amount}: {reply}");
 }

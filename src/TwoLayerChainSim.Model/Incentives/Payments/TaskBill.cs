@@ -3,7 +3,8 @@
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
 /// <summary>
-/// Flat rates of a learning task, in tokens. Hu et al. 2021 pay for learning, aggregation and blocks (Sec. IV-D) but give no rates.
+/// Flat rewards of a learning task, in tokens. Hu et al. 2021 pay for learning, aggregation and blocks (Sec. IV-D) but
+/// give no rates, so this project chose them (source "[P]").
 /// </summary>
 public sealed record TaskRates
 {
@@ -18,17 +19,17 @@ public sealed record TaskRates
 }
 
 /// <summary>
-/// What a requestor owes for a task: W = Σ(v+s) + w_l E rounds + w_a rounds + w_b blocks, entry by entry, so that the total is
-/// the sum of what is paid to the last micro-token.
+/// The bill of a task's requestor: the sensing payments plus the rewards for learning, aggregation and blocks. It is
+/// summed entry by entry, so the total equals the sum of the payments to the micro-token.
 /// </summary>
 public sealed class TaskBill(TaskRates rates)
 {
     private readonly SortedDictionary<Account, Tokens> _dues = new(Account.Order);
 
-    /// <summary>What is due to each payee, in the order of accounts.</summary>
+    /// <summary>The amount due to each payee, in the order of accounts.</summary>
     public IReadOnlyDictionary<Account, Tokens> Dues => _dues;
 
-    /// <summary>The total W.</summary>
+    /// <summary>The sum of all amounts due.</summary>
     public Tokens Total { get; private set; }
 
     /// <summary>Adds a sensing payment that an edge server advanced to a device.</summary>
@@ -45,8 +46,8 @@ public sealed class TaskBill(TaskRates rates)
     public void AddBlock(Account proposer) => Add(proposer, Tokens.FromTokens(rates.BlockReward));
 
     /// <summary>
-    /// The bill that is left when only a share of each due is paid, each rounded down to a whole micro-token, so that the parts add
-    /// up to the new total.
+    /// Returns a bill for a share of each amount, rounded down to whole micro-tokens. Its total is the sum of the
+    /// rounded amounts.
     /// </summary>
     /// <param name="share">Share that is paid, [0, 1]; 1 leaves the bill as it is.</param>
     public TaskBill Part(double share)
@@ -55,14 +56,17 @@ public sealed class TaskBill(TaskRates rates)
         var part = new TaskBill(rates);
         foreach (var (payee, due) in _dues)
         {
-            part.Add(payee, share == 1 ? due : new((long)Math.Floor(due.Micro * share)));
+            part.Add(payee, share == 1 ? due : new Tokens((long)Math.Floor(due.Micro * share)));
         }
 
         return part;
     }
 
-    /// <summary>Moves the total into the contract and from there to the payees; nothing moves when that is refused.</summary>
-    /// <param name="contract">The account of the contract; no payee of this bill.</param>
+    /// <summary>
+    /// Transfers the total from the payer to a smart contract and from there to the payees. Nothing moves if the ledger
+    /// rejects the first transfer.
+    /// </summary>
+    /// <param name="contract">The account of the smart contract; must not be a payee of this bill.</param>
     /// <returns>The reply to the first transfer; the others cannot fail.</returns>
     public LedgerReply Settle(TokenLedger ledger, Account payer, Account contract)
     {

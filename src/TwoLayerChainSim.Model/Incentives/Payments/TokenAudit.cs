@@ -1,46 +1,51 @@
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
 /// <summary>
-/// Checks a ledger time and again against its journal, of which it reads each entry once, with bookkeeping of its own:
-/// what each account received less what it spent is its balance and was never negative, and the supply is what was
-/// minted. So the balances add up to the supply.
+/// An incremental audit of a token ledger. It replays each journal entry once and checks that no account was ever
+/// overdrawn, that every balance matches the journal, and that the supply equals the amount minted.
 /// </summary>
 public sealed class TokenAudit
 {
-    private readonly SortedDictionary<Account, Int128> _own = new(Account.Order);
+    private readonly SortedDictionary<Account, Int128> _expectedBalances = new(Account.Order);
     private Int128 _supply;
-    private int _read;
+    private int _nextEntry;
 
-    /// <summary>What is wrong, or null.</summary>
-    /// <param name="ledger">The books, the same ones each time.</param>
+    /// <summary>Audits the ledger and returns a description of the first problem, or null if there is none.</summary>
+    /// <param name="ledger">The ledger; must be the same one on every call.</param>
     public string? Problem(ITokenBooks ledger)
     {
-        for (; _read < ledger.Journal.Count; _read++)
+        for (; _nextEntry < ledger.Journal.Count; _nextEntry++)
         {
-            var (payer, to, amount) = ledger.Journal[_read];
+            var (payer, to, amount) = ledger.Journal[_nextEntry];
             if (amount.Micro <= 0 || payer == to)
             {
-                return $"entry {_read} moves {amount} from {payer} to {to}";
+                return $"entry {_nextEntry} moves {amount} from {payer} to {to}";
             }
 
-            if (payer is { } from && (_own[from] = _own.GetValueOrDefault(from) - amount.Micro) < 0)
+            if (payer is { } from)
             {
-                return $"entry {_read} overdraws {from}";
+                _expectedBalances[from] = _expectedBalances.GetValueOrDefault(from) - amount.Micro;
+                if (_expectedBalances[from] < 0)
+                {
+                    return $"entry {_nextEntry} overdraws {from}";
+                }
             }
 
+            // An entry without a payer mints money.
             _supply += payer is null ? amount.Micro : 0;
-            _own[to] = _own.GetValueOrDefault(to) + amount.Micro;
+            _expectedBalances[to] = _expectedBalances.GetValueOrDefault(to) + amount.Micro;
         }
 
-        return Differences(ledger.Balances).FirstOrDefault()
+        return DescribeMismatches(ledger.Balances).FirstOrDefault()
             ?? (ledger.Supply.Micro == _supply
                 ? null
-                : FormattableString.Invariant($"the supply is {ledger.Supply.Micro} micro-tokens; minted is {_supply}"));
+                : FormattableString.Invariant(
+                    $"the supply is {ledger.Supply.Micro} micro-tokens; minted is {_supply}"));
     }
 
-    private IEnumerable<string> Differences(IReadOnlyDictionary<Account, Tokens> balances) =>
-        from account in _own.Keys.Union(balances.Keys)
-        let expected = _own.GetValueOrDefault(account)
+    private IEnumerable<string> DescribeMismatches(IReadOnlyDictionary<Account, Tokens> balances) =>
+        from account in _expectedBalances.Keys.Union(balances.Keys)
+        let expected = _expectedBalances.GetValueOrDefault(account)
         let actual = balances.TryGetValue(account, out var balance) ? balance.Micro : 0
         where expected != actual
         select FormattableString.Invariant($"{account} has {actual} micro-tokens; the journal gives {expected}");

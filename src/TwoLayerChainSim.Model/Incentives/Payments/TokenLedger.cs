@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
-/// <summary>What a token ledger says to an operation; everything but <see cref="Accepted"/> leaves it unchanged.</summary>
+/// <summary>
+/// The result of a ledger operation; any result but <see cref="Accepted"/> leaves the ledger unchanged.
+/// </summary>
 public enum LedgerReply
 {
     /// <summary>The operation was booked.</summary>
@@ -20,26 +22,26 @@ public enum LedgerReply
 }
 
 /// <summary>A booked operation.</summary>
-/// <param name="From">Who paid; null for minted money.</param>
-/// <param name="Amount">How much, positive.</param>
+/// <param name="From">The payer; null for minted money.</param>
+/// <param name="Amount">The amount, positive.</param>
 public readonly record struct LedgerEntry(Account? From, Account To, Tokens Amount);
 
-/// <summary>The books of a token ledger, to be read.</summary>
+/// <summary>A read-only view of a token ledger.</summary>
 public interface ITokenBooks
 {
     /// <summary>Accounts that were ever paid, in order, with their balances.</summary>
     IReadOnlyDictionary<Account, Tokens> Balances { get; }
 
-    /// <summary>Everything booked, in order.</summary>
+    /// <summary>All booked operations, oldest first.</summary>
     IReadOnlyList<LedgerEntry> Journal { get; }
 
-    /// <summary>All that was minted: the sum of all balances.</summary>
+    /// <summary>The total amount minted, which equals the sum of all balances.</summary>
     Tokens Supply { get; }
 }
 
 /// <summary>
-/// Balances in whole micro-tokens. Money comes into being by minting only, and an accepted transfer changes exactly two
-/// balances by the amount; an account that was never paid has nothing. The journal alone is enough to check all of this.
+/// A ledger of balances in whole micro-tokens. Only minting creates money, a transfer changes exactly two balances, and
+/// an unknown account has balance 0. The journal suffices to verify all balances.
 /// </summary>
 public sealed class TokenLedger : ITokenBooks
 {
@@ -55,11 +57,11 @@ public sealed class TokenLedger : ITokenBooks
     /// <inheritdoc/>
     public Tokens Supply { get; private set; }
 
-    /// <summary>The balance of an account.</summary>
+    /// <summary>Returns the balance of an account.</summary>
     public Tokens Balance(Account account) => _balances.GetValueOrDefault(account);
 
     /// <summary>Creates money.</summary>
-    /// <param name="amount">How much; refused when it is not positive or the supply would overflow.</param>
+    /// <param name="amount">The amount; rejected if it is not positive or the supply would overflow.</param>
     public LedgerReply Mint(Account to, Tokens amount)
     {
         if (amount.Micro <= 0 || amount.Micro > long.MaxValue - Supply.Micro)
@@ -68,22 +70,30 @@ public sealed class TokenLedger : ITokenBooks
         }
 
         Supply += amount;
-        return Book(new(null, to, amount));
+        return Book(new LedgerEntry(From: null, to, amount));
     }
 
     /// <summary>Moves money.</summary>
-    /// <param name="amount">How much; refused when it is not positive, more than the balance, or goes to the payer itself.</param>
+    /// <param name="amount">The amount; rejected if it is not positive or exceeds the payer's balance.</param>
     public LedgerReply Transfer(Account from, Account to, Tokens amount)
     {
-        if (amount.Micro <= 0 || from == to || amount > Balance(from))
+        if (amount.Micro <= 0)
         {
-            return amount.Micro <= 0 ? LedgerReply.NotPositive
-                : from == to ? LedgerReply.SelfTransfer
-                : LedgerReply.InsufficientBalance;
+            return LedgerReply.NotPositive;
+        }
+
+        if (from == to)
+        {
+            return LedgerReply.SelfTransfer;
+        }
+
+        if (amount > Balance(from))
+        {
+            return LedgerReply.InsufficientBalance;
         }
 
         _balances[from] -= amount;
-        return Book(new(from, to, amount));
+        return Book(new LedgerEntry(from, to, amount));
     }
 
     private LedgerReply Book(LedgerEntry entry)

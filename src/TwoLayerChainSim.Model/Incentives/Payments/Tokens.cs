@@ -13,27 +13,28 @@ public readonly record struct Tokens(long Micro)
     /// <summary>No money.</summary>
     public static Tokens Zero => default;
 
-    /// <summary>The amount nearest to <paramref name="tokens"/> (the one place where prices become micro-tokens).</summary>
+    /// <summary>Rounds an amount in tokens to the nearest micro-token. All prices are converted here.</summary>
     /// <param name="tokens">Amount in tokens; finite.</param>
     public static Tokens FromTokens(double tokens)
     {
         var micro = Math.Round(tokens * MicroPerToken);
         Require.That(Math.Abs(micro) < 9.2e18, $"{tokens} tokens do not fit an amount");
-        return new((long)micro);
+        return new Tokens((long)micro);
     }
 
-    /// <summary>Sum.</summary>
+    /// <summary>Adds two amounts.</summary>
     public static Tokens operator +(Tokens a, Tokens b) => new(a.Micro + b.Micro);
 
-    /// <summary>Difference; may be negative.</summary>
+    /// <summary>Subtracts two amounts; the result may be negative.</summary>
     public static Tokens operator -(Tokens a, Tokens b) => new(a.Micro - b.Micro);
 
-    /// <summary>True when less.</summary>
+    /// <summary>Returns whether the first amount is smaller.</summary>
     public static bool operator <(Tokens a, Tokens b) => a.Micro < b.Micro;
 
-    /// <summary>True when more.</summary>
+    /// <summary>Returns whether the first amount is larger.</summary>
     public static bool operator >(Tokens a, Tokens b) => a.Micro > b.Micro;
 
     /// <inheritdoc/>
-    public override string ToString() => ((decimal)Micro / MicroPerToken).ToString("0.######", CultureInfo.InvariantCulture);
+    public override string ToString() =>
+        ((decimal)Micro / MicroPerToken).ToString("0.######", CultureInfo.InvariantCulture);
 }

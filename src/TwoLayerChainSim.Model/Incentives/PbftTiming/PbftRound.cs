@@ -1,12 +1,14 @@
 namespace TwoLayerChainSim.Model.Incentives.PbftTiming;
 
 /// <summary>
-/// Timing of one fault-free PBFT round over the blockchain nodes of the edge (Hu et al. 2021, Sec. IV-C and Fig. 6), message
-/// by message, with first-in-first-out processors and uplinks. Superlinear growth comes from what the replicas share.
+/// A message-by-message timing model of one fault-free PBFT round among the blockchain nodes of Hu et al. 2021 (Sec.
+/// IV-C and Fig. 6). It is independent of the simulator's PBFT protocol.
 /// </summary>
 /// <remarks>
-/// It is a stand-alone model of one figure: n = 3f+1, no faults, a leader that verifies, aggregates and hashes, blocks and votes
-/// sent one receiver after the other. Replies go to the requestor over a channel of their own and cost the replicas nothing.
+/// There are n = 3f+1 replicas. The leader (replica 0) verifies and aggregates the updates of the edge servers and
+/// hashes the block. Blocks and votes are sent to one receiver after another. Processors and uplinks are FIFO queues;
+/// the delay grows faster than linearly when replicas share them. Replies to the task's requestor use a separate
+/// channel and cost the replicas nothing.
 /// </remarks>
 public sealed class PbftRound
 {
@@ -23,17 +25,22 @@ public sealed class PbftRound
     private readonly FifoServer[] _uplinks;
     private readonly ReplicaProgress[] _progress;
     private readonly List<SimTime> _replies = [];
+
+    /// <summary>The time to send a block, and the receiver's time to check it.</summary>
     private readonly (SimDuration Sending, SimDuration Check) _block;
+
+    /// <summary>The time to send a vote, and the receiver's time to check it.</summary>
     private readonly (SimDuration Sending, SimDuration Check) _vote;
     private long _messages;
 
     private PbftRound(int replicas, int edgeServers, PbftTimingOptions options)
     {
-        (_options, _replicas) = (options, replicas);
+        _options = options;
+        _replicas = replicas;
         _progress = new ReplicaProgress[replicas];
         var isShared = options.Mode != PbftTimingMode.Dedicated;
-        _processors = Stations(isShared);
-        _uplinks = isShared ? _processors : Stations(isShared: false);
+        _processors = CreateQueues(isShared);
+        _uplinks = isShared ? _processors : CreateQueues(isShared: false);
 
         var block = options.BlockBits(edgeServers);
         var votesCarryBlock = options.Mode == PbftTimingMode.SingleHostFullVotes;
@@ -53,9 +60,10 @@ public sealed class PbftRound
         Commit,
     }
 
+    /// <summary>The number f of faulty replicas that PBFT tolerates.</summary>
     private int Faults => (_replicas - 1) / 3;
 
-    /// <summary>Times one block.</summary>
+    /// <summary>Simulates the agreement on one block and returns its times.</summary>
     /// <param name="replicas">Number n of replicas, at least 4.</param>
     /// <param name="edgeServers">Number E of edge servers whose updates the block holds, at least 1.</param>
     public static PbftTimes Time(int replicas, int edgeServers, PbftTimingOptions options)
@@ -70,7 +78,7 @@ public sealed class PbftRound
             (edgeServers * _options.VerifyTimeSeconds)
             + (edgeServers * _options.UpdateSizeBits / AggregationBitsPerSecond)
             + (_options.BlockBits(edgeServers) / HashBitsPerSecond));
-        At(_processors[0].Enter(leaderWork), () =>
+        ScheduleAt(_processors[0].Enter(leaderWork), () =>
         {
             _progress[0].HasBlock = true;
             Broadcast(0, Phase.PrePrepare);
@@ -79,7 +87,8 @@ public sealed class PbftRound
 
         _replies.Sort();
         var commits = _progress.Select(replica => replica.CommittedAt ?? SimTime.MaxValue).ToArray();
-        return new(_replies[Faults], commits.Max(), commits[0], _messages);
+        return new PbftTimes(
+            ReplyQuorum: _replies[Faults], LastCommit: commits.Max(), LeaderCommit: commits[0], _messages);
     }
 
     private void Broadcast(int sender, Phase phase)
@@ -89,8 +98,12 @@ public sealed class PbftRound
         {
             _messages++;
             var sent = _uplinks[sender].Enter(sending);
-            At(sent + SimDuration.FromSeconds(_options.PropagationSeconds), () => At(
-                _processors[receiver].Enter(check), () => Handle(receiver, phase)));
+            var arrival = sent + SimDuration.FromSeconds(_options.PropagationSeconds);
+            ScheduleAt(arrival, () =>
+            {
+                var checkedAt = _processors[receiver].Enter(check);
+                ScheduleAt(checkedAt, () => Handle(receiver, phase));
+            });
         }
     }
 
@@ -117,7 +130,7 @@ public sealed class PbftRound
 
     private void Advance(int replica, ref ReplicaProgress progress)
     {
-        // Prepared: the block and 2f prepares of backups, the own one included.
+        // A replica is prepared once it has the block and 2f prepares of backups, including its own.
         if (!progress.IsPrepared && progress.HasBlock && progress.Prepares >= 2 * Faults)
         {
             progress.IsPrepared = true;
@@ -125,7 +138,7 @@ public sealed class PbftRound
             Broadcast(replica, Phase.Commit);
         }
 
-        // Committed: 2f+1 commits, the own one included. The leader's leaves its uplink only behind its blocks.
+        // A replica commits once it has 2f+1 commits, including its own. The leader's commit queues behind its blocks.
         if (progress.IsPrepared && progress.CommittedAt is null && progress.Commits >= (2 * Faults) + 1)
         {
             progress.CommittedAt = _simulator.Now;
@@ -135,11 +148,11 @@ public sealed class PbftRound
         }
     }
 
-    private void At(SimTime time, Action action) => _simulator.After(time - _simulator.Now, action);
+    private void ScheduleAt(SimTime time, Action action) => _simulator.After(time - _simulator.Now, action);
 
     private SimDuration Sending(long bits) => SimDuration.FromSeconds(bits / _options.UplinkBitsPerSecond);
 
-    private FifoServer[] Stations(bool isShared)
+    private FifoServer[] CreateQueues(bool isShared)
     {
         var host = new FifoServer(_simulator);
         return [.. Enumerable.Range(0, _replicas).Select(_ => isShared ? host : new FifoServer(_simulator))];

@@ -2,7 +2,7 @@
 
 namespace TwoLayerChainSim.Model.Incentives.PbftTiming;
 
-/// <summary>What the replicas of the timing model share.</summary>
+/// <summary>The hardware that the replicas of the PBFT timing model share.</summary>
 public enum PbftTimingMode
 {
     [Choice("Every node has its own processor and uplink", "[P]")]
@@ -16,8 +16,8 @@ public enum PbftTimingMode
 }
 
 /// <summary>
-/// Sizes and speeds of the PBFT round that agrees on a global model (Hu et al. 2021, Fig. 6). The paper gives no absolute times;
-/// the defaults are those of the reference values.
+/// Sizes and speeds of the PBFT round that agrees on a global model (Hu et al. 2021, Fig. 6). The paper gives no
+/// absolute times; the source "[P]" marks a value chosen by this project.
 /// </summary>
 public sealed record PbftTimingOptions
 {
@@ -25,7 +25,7 @@ public sealed record PbftTimingOptions
     private const long HeaderBits = 8_000;
     private const long SignatureBits = 512;
 
-    /// <summary>What the replicas share.</summary>
+    /// <summary>The hardware that the replicas share.</summary>
     public PbftTimingMode Mode { get; init; } = PbftTimingMode.Dedicated;
 
     [Setting("Size of a local update", Hu + " (300 KB)", "1 B", "10 GB")]
@@ -50,9 +50,9 @@ public sealed record PbftTimingOptions
     public double HandlingTimeSeconds { get; init; } = 0.002;
 
     /// <summary>
-    /// Size of the block with the updates of all edge servers and the global model: B = E (S_u + 64) + S_g + 1000
-    /// bytes.
+    /// Returns the size in bits of a block: one signed update per edge server, the global model and a header.
     /// </summary>
     /// <param name="edgeServers">Number E of edge servers, at least 1.</param>
-    public long BlockBits(int edgeServers) => (edgeServers * (UpdateSizeBits + SignatureBits)) + ModelSizeBits + HeaderBits;
+    public long BlockBits(int edgeServers) =>
+        (edgeServers * (UpdateSizeBits + SignatureBits)) + ModelSizeBits + HeaderBits;
 }

@@ -2,50 +2,60 @@ using static TwoLayerChainSim.Model.Incentives.ReputationTrials.ReputationTrialO
 
 namespace TwoLayerChainSim.Model.Incentives.ReputationTrials;
 
-/// <summary>
-/// Publishers give tasks to workers they trust, judge the updates, share opinions and pay for accepted updates, week by week
-/// (Kang et al. 2019, Sec. VII-A, without the network and the chain). Trials with the same streams differ by the scheme only:
-/// what a worker would do for a publisher in a week does not depend on whether it is asked.
-/// </summary>
+/// <summary>The reputation experiment of Kang et al. 2019, Sec. VII-A, without the network and the chain.</summary>
+/// <remarks>
+/// Each week, publishers give tasks to the workers they trust, validate the updates, share their opinions and pay for
+/// accepted updates. Compromised publishers, which have the highest numbers, report the opposite of what they saw.
+/// Random draws are keyed by publisher, worker and week, so trials with the same streams differ only by their
+/// reputation scheme.
+/// </remarks>
 public sealed class ReputationTrial
 {
+    private const int HonestPublishers = Publishers - CompromisedPublishers;
+
     private static readonly int Groups = Enum.GetValues<WorkerGroup>().Length;
 
     private readonly ReputationTrialOptions _options;
     private readonly RandomStreams _streams;
     private readonly ReputationBook _book;
 
-    /// <summary>A trial before its first week.</summary>
-    /// <param name="streams">"reputation-link" by worker, "reputation-tasks" by pair and week.</param>
+    /// <summary>Creates a trial before its first week.</summary>
+    /// <param name="streams">
+    /// The random streams; uses "reputation-link" by worker and "reputation-tasks" by pair and week.
+    /// </param>
     public ReputationTrial(ReputationTrialOptions options, ReputationScheme scheme, RandomStreams streams)
     {
-        (_options, _streams) = (options, streams);
+        _options = options;
+        _streams = streams;
         var success = Enumerable.Range(0, Workers).Select(worker =>
             SuccessProbabilityMin
             + ((1 - SuccessProbabilityMin) * streams.Stream("reputation-link", worker).NextDouble()));
-        _book = new(Publishers, [.. success], scheme.Logic);
+        _book = new ReputationBook(Publishers, [.. success], scheme.Logic);
     }
 
-    private const int HonestPublishers = Publishers - CompromisedPublishers;
-
     /// <summary>Runs all weeks.</summary>
-    public IReadOnlyList<ReputationWeek> Run() => [.. Enumerable.Range(1, _options.Weeks).Select(Week)];
+    public IReadOnlyList<ReputationWeek> Run() => [.. Enumerable.Range(1, _options.Weeks).Select(RunWeek)];
 
-    private ReputationWeek Week(int week)
+    private ReputationWeek RunWeek(int week)
     {
-        var (selected, paid, reputation) = (new int[Groups], new long[Groups], new double[Groups]);
-        foreach (var (publisher, worker) in Selection())
+        // Totals per worker group, over the honest publishers.
+        var selected = new int[Groups];
+        var paid = new long[Groups];
+        var reputation = new double[Groups];
+        foreach (var (publisher, worker) in SelectPairs())
         {
             var group = GroupOf(worker);
-            var (accepted, rejected) = Tasks(publisher, worker, week);
+            var (accepted, rejected) = SimulateTasks(publisher, worker, week);
             if (publisher < HonestPublishers)
             {
                 _book.RecordSlot(publisher, worker, accepted, rejected);
-                (selected[(int)group], paid[(int)group]) = (selected[(int)group] + 1, paid[(int)group] + accepted);
+                selected[(int)group]++;
+                paid[(int)group] += accepted;
             }
             else
             {
-                _book.RecordSlot(publisher, worker, rejected, accepted);
+                // A compromised publisher reports the opposite.
+                _book.RecordSlot(publisher, worker, positive: rejected, negative: accepted);
             }
         }
 
@@ -54,27 +64,33 @@ public sealed class ReputationTrial
             reputation[(int)GroupOf(worker)] += _book.Reputation(publisher, worker);
         }
 
-        return new(week, Of(WorkerGroup.Honest), Of(WorkerGroup.LowQuality), Of(WorkerGroup.LabelFlipper));
+        return new ReputationWeek(
+            week, Summarise(WorkerGroup.Honest), Summarise(WorkerGroup.LowQuality),
+            Summarise(WorkerGroup.LabelFlipper));
 
-        GroupWeek Of(WorkerGroup group)
+        GroupWeek Summarise(WorkerGroup group)
         {
             var workers = Enumerable.Range(0, Workers).Count(worker => GroupOf(worker) == group);
             var pairs = (double)workers * HonestPublishers;
-            return new(
+            return new GroupWeek(
                 reputation[(int)group] / pairs, selected[(int)group] / pairs, (double)paid[(int)group] / workers);
         }
     }
 
-    /// <summary>Who works for whom, settled before anybody works. Compromised publishers take everybody.</summary>
-    private List<(int Publisher, int Worker)> Selection() => [.. Pairs(Publishers).Where(pair =>
-        pair.Publisher >= HonestPublishers || _book.Reputation(pair.Publisher, pair.Worker) >= _options.SelectionThreshold)];
+    /// <summary>
+    /// Selects all pairs that work together this week, before any opinion changes. Compromised publishers select every
+    /// worker.
+    /// </summary>
+    private List<(int Publisher, int Worker)> SelectPairs() => [.. Pairs(Publishers).Where(pair =>
+        pair.Publisher >= HonestPublishers
+            || _book.Reputation(pair.Publisher, pair.Worker) >= _options.SelectionThreshold)];
 
     private static IEnumerable<(int Publisher, int Worker)> Pairs(int publishers) =>
         from publisher in Enumerable.Range(0, publishers)
         from worker in Enumerable.Range(0, Workers)
         select (publisher, worker);
 
-    private (int Accepted, int Rejected) Tasks(int publisher, int worker, int week)
+    private (int Accepted, int Rejected) SimulateTasks(int publisher, int worker, int week)
     {
         var draws = _streams.Stream("reputation-tasks", ((long)publisher * Workers) + worker, week);
         var tasks = _options.TasksMin + draws.NextInt(_options.TasksMax - _options.TasksMin + 1);
@@ -89,39 +105,47 @@ public sealed class ReputationTrial
     }
 }
 
-/// <summary>A way to make reputations of opinions, to compare.</summary>
+/// <summary>A named way of computing reputations from opinions.</summary>
 public sealed record ReputationScheme(string Name, SubjectiveLogicOptions Logic)
 {
-    /// <summary>The multi-weight subjective logic of Kang et al. 2019: fresh opinions and those of similar publishers count more.</summary>
+    /// <summary>
+    /// The multi-weight subjective logic of Kang et al. 2019: fresh opinions and those of similar publishers count
+    /// more.
+    /// </summary>
     public static ReputationScheme MultiWeight { get; } = new("multi-weight", new());
 
-    /// <summary>As multi-weight, but publishers believe only what they saw themselves.</summary>
-    public static ReputationScheme DirectOnly { get; } = new("direct-only", new() { Recommendations = Recommendations.Ignored });
+    /// <summary>The multi-weight logic without recommendations: publishers use only their own opinions.</summary>
+    public static ReputationScheme DirectOnly { get; } =
+        new("direct-only", new() { Recommendations = Recommendations.Ignored });
 
-    /// <summary>Traditional subjective logic, which the paper compares with: all slots and all recommenders count the same.</summary>
+    /// <summary>
+    /// Traditional subjective logic, which the paper compares with: all slots and all recommenders count the same.
+    /// </summary>
     public static ReputationScheme Unweighted { get; } = new(
         "unweighted", new() { Freshness = 1, Recommendations = Recommendations.Equally });
 
-    /// <summary>All of them.</summary>
+    /// <summary>All schemes that a trial compares.</summary>
     public static IReadOnlyList<ReputationScheme> All { get; } = [MultiWeight, DirectOnly, Unweighted];
 }
 
 /// <summary>Kind of a worker.</summary>
 public enum WorkerGroup
 {
-    /// <summary>Good data, no ill will.</summary>
+    /// <summary>An honest worker with good data.</summary>
     Honest,
 
-    /// <summary>Few classes of data.</summary>
+    /// <summary>A worker whose data cover only a few classes.</summary>
     LowQuality,
 
-    /// <summary>Flips labels on purpose.</summary>
+    /// <summary>A worker that flips labels on purpose.</summary>
     LabelFlipper,
 }
 
-/// <summary>How a group of workers fared in a week with the honest publishers.</summary>
+/// <summary>The weekly results of a group of workers, as seen by the honest publishers.</summary>
 /// <param name="Reputation">Mean final reputation at the end of the week, [0, 1].</param>
-/// <param name="SelectionRate">Share of pairs of an honest publisher and a worker of the group that worked together, [0, 1].</param>
+/// <param name="SelectionRate">
+/// Share of pairs of an honest publisher and a worker of the group that worked together, [0, 1].
+/// </param>
 /// <param name="Income">Mean income of a worker in tokens: one for each accepted update.</param>
 public readonly record struct GroupWeek(double Reputation, double SelectionRate, double Income);
 

@@ -2,7 +2,10 @@
 
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
-/// <summary>How the contribution of a set of clients is read from Eq. (5) of arXiv:2202.10938.</summary>
+/// <summary>
+/// The interpretations of Eq. (5) of Wang et al. 2022 (arXiv:2202.10938), which values a set of clients. The source
+/// "[P]" marks a variant proposed by this project.
+/// </summary>
 public enum ContributionReading
 {
     [Choice("By the distance of its mean training work from the target", "arXiv:2202.10938, (5)")]
@@ -15,37 +18,42 @@ public enum ContributionReading
     Squared,
 }
 
-/// <summary>How the contribution of a set of clients is valued.</summary>
+/// <summary>Settings for valuing a set of clients. Work is in GHz min: one minute of computing at 1 GHz.</summary>
 public sealed record ContributionOptions
 {
     [Setting("Target g of the contribution in GHz min", "arXiv:2202.10938 (10)", 1e-9, 1e9,
         Name = "contribution-target-ghz-min")]
     public double TargetGhzMin { get; init; } = 10;
 
-    [Setting("How to value a set of clients; the resulting Shapley shares cap payments for training", "arXiv:2202.10938",
+    [Setting(
+        "How to value a set of clients; the resulting Shapley shares cap payments for training", "arXiv:2202.10938",
         Name = "shapley-reading")]
     public ContributionReading Reading { get; init; } = ContributionReading.Mean;
 }
 
 /// <summary>
-/// The contribution of a set of clients by how close its work is to a target. It depends on the number of its members and the
-/// sum of their works only. As printed, G in Eq. (5) does not depend on S at all and every Shapley value would be 0.
+/// The cooperative game whose Shapley values divide the training budget among clients. A set of clients is worth more,
+/// the closer its training work is to a target.
 /// </summary>
+/// <remarks>
+/// The value depends only on the size of the set and the sum of its work. Eq. (5) as printed does not depend on the set
+/// at all, so every Shapley value would be 0; <see cref="ContributionReading"/> lists the repairs.
+/// </remarks>
 /// <param name="works">Work μ of each client in GHz min, at least 0; at least one client.</param>
 public sealed class ContributionGame(IReadOnlyList<double> works, ContributionOptions options)
 {
     /// <summary>Work μ of each client.</summary>
     public IReadOnlyList<double> Works => works;
 
-    /// <summary>Target g.</summary>
+    /// <summary>The target work g in GHz min.</summary>
     public double Target => options.TargetGhzMin;
 
-    /// <summary>How a set is valued.</summary>
+    /// <summary>The interpretation of Eq. (5) that values a set.</summary>
     public ContributionReading Reading => options.Reading;
 
     /// <summary>
-    /// W, the greatest distance from the target over all sets, so that no value is negative. Deviation: the empty set is
-    /// included; without it identical clients would have shares of 0/0.
+    /// The maximum distance W from the target over all sets. A set's value is W minus its distance, so it is never
+    /// negative. Deviation: the maximum includes the empty set; otherwise identical clients would have shares of 0/0.
     /// </summary>
     public double Ceiling { get; } = options.Reading switch
     {
@@ -54,15 +62,18 @@ public sealed class ContributionGame(IReadOnlyList<double> works, ContributionOp
         _ => Math.Max(options.TargetGhzMin, works.Max() - options.TargetGhzMin),
     };
 
-    /// <summary>v(S) for a set of <paramref name="size"/> clients with <paramref name="work"/> in sum.</summary>
+    /// <summary>
+    /// Returns the value of a set of <paramref name="size"/> clients with a total of <paramref name="work"/>.
+    /// </summary>
     public double Value(int size, double work)
     {
-        var reached = Reading == ContributionReading.Sum ? work / Works.Count : size == 0 ? 0 : work / size;
+        var meanWork = size == 0 ? 0 : work / size;
+        var reached = Reading == ContributionReading.Sum ? work / Works.Count : meanWork;
         var distance = Math.Abs(reached - Target);
         return Ceiling - (Reading == ContributionReading.Squared ? distance * distance : distance);
     }
 
-    /// <summary>v(S) for the clients whose bits are set; at most 31 clients.</summary>
+    /// <summary>Returns the value of the set of clients given as a bit mask; at most 31 clients.</summary>
     public double Value(uint members)
     {
         double work = 0;

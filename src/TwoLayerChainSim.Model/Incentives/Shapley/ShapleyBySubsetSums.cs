@@ -1,44 +1,48 @@
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
 /// <summary>
-/// Exact Shapley values of a <see cref="ContributionGame"/> whose works are whole numbers, by counting for each client the sets
-/// of the others by size and sum: O(K N^2 Σμ) for K different works.
+/// Exact Shapley values of a <see cref="ContributionGame"/> in which every client's work is a whole number.
 /// </summary>
 /// <remarks>
-/// The counts of the others are built anew for each different work from positive terms only. Taking one client out of the counts
-/// of all would save the factor K, but its differences need integers of many words.
+/// A set's value depends only on its size and its total work, so it suffices to count the subsets of the other clients
+/// by size and sum. This takes O(K N² S) steps for N clients, K distinct amounts of work and total work S. The counts
+/// are rebuilt for each distinct amount. Removing one client from shared counts would save the factor K, but the
+/// subtractions would need arbitrary-precision integers.
 /// </remarks>
 public static class ShapleyBySubsetSums
 {
-    /// <summary>Most players: their binomial coefficients still fit a double.</summary>
+    /// <summary>Maximum number of players (clients) for which the binomial coefficients fit a double.</summary>
     public const int MostPlayers = 1000;
 
-    /// <summary>Elementary steps that are still done when a method is chosen automatically: a fraction of a second.</summary>
-    private const double MostSteps = 3e8;
+    /// <summary>
+    /// Maximum number of elementary steps for which this method is chosen; they take a fraction of a second.
+    /// </summary>
+    private const double MaxSteps = 3e8;
 
-    /// <summary>True when the works are whole and the counts are affordable.</summary>
+    /// <summary>Returns whether all amounts of work are whole numbers and the counting is fast enough.</summary>
     public static bool Suits(ContributionGame game)
     {
         double players = game.Works.Count;
         return players <= MostPlayers
             && game.Works.All(work => work == Math.Floor(work) && work < int.MaxValue)
-            && game.Works.Distinct().Count() * players * players * (game.Works.Sum() + 1) <= MostSteps;
+            && game.Works.Distinct().Count() * players * players * (game.Works.Sum() + 1) <= MaxSteps;
     }
 
-    /// <summary>The Shapley values.</summary>
-    /// <param name="game">A game that <see cref="Suits"/>.</param>
+    /// <summary>Computes the Shapley value of each client.</summary>
+    /// <param name="game">A game for which <see cref="Suits"/> is true.</param>
     public static double[] Of(ContributionGame game)
     {
-        var byWork = game.Works.Distinct().ToDictionary(work => work, work => OfWork(game, (int)work));
+        var byWork = game.Works.Distinct().ToDictionary(work => work, work => ComputeClientValue(game, (int)work));
         return [.. game.Works.Select(work => byWork[work])];
     }
 
-    private static double OfWork(ContributionGame game, int own)
+    private static double ComputeClientValue(ContributionGame game, int ownWork)
     {
         var others = game.Works.Select(work => (int)work).ToList();
-        others.Remove(own);
-        var counts = Count(others);
-        var (value, combinations) = (0.0, 1.0);
+        others.Remove(ownWork);
+        var counts = CountSubsets(others);
+        var value = 0.0;
+        var combinations = 1.0; // Number of subsets of the current size.
         for (var size = 0; size <= others.Count; size++)
         {
             double marginals = 0;
@@ -47,7 +51,7 @@ public static class ShapleyBySubsetSums
                 if (counts[size][sum] > 0)
                 {
                     marginals += counts[size][sum] / combinations
-                        * (game.Value(size + 1, (double)sum + own) - game.Value(size, sum));
+                        * (game.Value(size + 1, (double)sum + ownWork) - game.Value(size, sum));
                 }
             }
 
@@ -58,24 +62,25 @@ public static class ShapleyBySubsetSums
         return value;
     }
 
-    // counts[s][x] is the number of sets of s of the works whose sum is x.
-    private static double[][] Count(List<int> works)
+    // counts[s][x] is the number of subsets with s members and total work x.
+    private static double[][] CountSubsets(List<int> works)
     {
         var total = works.Sum();
         double[][] counts = [.. Enumerable.Range(0, works.Count + 1).Select(_ => new double[total + 1])];
         counts[0][0] = 1;
-        var (seen, reached) = (0, 0);
+        var seen = 0;
+        var maxSum = 0;
         foreach (var work in works)
         {
             for (var size = seen++; size >= 0; size--)
             {
-                for (var sum = 0; sum <= reached; sum++)
+                for (var sum = 0; sum <= maxSum; sum++)
                 {
                     counts[size + 1][sum + work] += counts[size][sum];
                 }
             }
 
-            reached += work;
+            maxSum += work;
         }
 
         return counts;

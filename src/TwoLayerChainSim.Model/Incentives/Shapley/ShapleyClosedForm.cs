@@ -1,56 +1,66 @@
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
 /// <summary>
-/// Shapley values of a <see cref="ContributionGame"/> in closed form, where there is one: works on one side of the target O(N),
-/// squared distance O(N^2), sums below the target O(N).
+/// Closed-form Shapley values of a <see cref="ContributionGame"/>, in which a set of clients is valued by the distance
+/// of its work from a target.
 /// </summary>
+/// <remarks>
+/// A formula exists for three cases: the distance of the mean when all clients are on one side of the target, O(N); the
+/// squared distance of the mean, O(N²); and the distance of the sum when the sum stays below the target, O(N). The
+/// helpers return N times a client's value, for N clients.
+/// </remarks>
 public static class ShapleyClosedForm
 {
-    /// <summary>The Shapley values, or null when the game has no closed form.</summary>
+    /// <summary>Computes the Shapley value of each client, or returns null if the game has no closed form.</summary>
     public static double[]? Of(ContributionGame game)
     {
         var total = game.Works.Sum();
         return game.Reading switch
         {
-            ContributionReading.Squared => Each(game, work => Squared(game, work, Others(game, work, total))),
-            ContributionReading.Sum when total <= game.Works.Count * game.Target => Each(game, work => work),
+            ContributionReading.Squared =>
+                MapClients(game, work => ValueForSquared(game, work, MeanOfOthers(game, work, total))),
+            ContributionReading.Sum when total <= game.Works.Count * game.Target => MapClients(game, work => work),
             ContributionReading.Mean when game.Works.Max() <= game.Target =>
-                Each(game, work => Below(game, work, Others(game, work, total))),
+                MapClients(game, work => ValueBelowTarget(game, work, MeanOfOthers(game, work, total))),
             ContributionReading.Mean when game.Works.Min() >= game.Target =>
-                Each(game, work => Above(game, work, Others(game, work, total))),
+                MapClients(game, work => ValueAboveTarget(game, work, MeanOfOthers(game, work, total))),
             _ => null,
         };
     }
 
-    private static double[] Each(ContributionGame game, Func<double, double> timesPlayers) =>
-        [.. game.Works.Select(work => timesPlayers(work) / game.Works.Count)];
+    private static double[] MapClients(ContributionGame game, Func<double, double> scaledValue) =>
+        [.. game.Works.Select(work => scaledValue(work) / game.Works.Count)];
 
-    // The mean of the others; a lone client has none, and its value does not depend on it.
-    private static double Others(ContributionGame game, double work, double total) =>
+    // The mean work of the other clients. A single client's value does not depend on it, so 0 will do.
+    private static double MeanOfOthers(ContributionGame game, double work, double total) =>
         game.Works.Count == 1 ? 0 : (total - work) / (game.Works.Count - 1);
 
-    // A client that joins s ≥ 1 others moves the mean by (μ_i - mean) / (s+1); E mean is the mean of the others.
-    private static double Below(ContributionGame game, double work, double others)
+    // A client that joins s ≥ 1 others moves their mean by (work - mean) / (s+1). In expectation, that mean is the mean
+    // of all other clients.
+    private static double ValueBelowTarget(ContributionGame game, double work, double othersMean)
     {
         var harmonic = Harmonic(game.Works.Count);
-        return (harmonic * work) - ((harmonic - 1) * others);
+        return (harmonic * work) - ((harmonic - 1) * othersMean);
     }
 
-    private static double Above(ContributionGame game, double work, double others) =>
-        (2 * game.Target) - work - ((Harmonic(game.Works.Count) - 1) * (work - others));
+    private static double ValueAboveTarget(ContributionGame game, double work, double othersMean) =>
+        (2 * game.Target) - work - ((Harmonic(game.Works.Count) - 1) * (work - othersMean));
 
-    private static double Squared(ContributionGame game, double work, double others)
+    private static double ValueForSquared(ContributionGame game, double work, double othersMean)
     {
-        var (n, target) = (game.Works.Count - 1, game.Target);
-        var variance = n == 0 ? 0 : Math.Max(0, ((SumOfSquares(game, others) - Square(work - others)) / n));
+        var n = game.Works.Count - 1; // Number of other clients.
+        var target = game.Target;
+        var variance = n == 0 ? 0 : Math.Max(0, (SumOfSquares(game, othersMean) - Square(work - othersMean)) / n);
+
+        // Sum the expected marginal contributions to sets of 0 to n other clients.
         var sum = Square(target) - Square(work - target);
         for (var size = 1; size <= n; size++)
         {
             // Variance of the mean of a sample of s out of n without replacement.
-            var ofMean = n == 1 ? 0 : variance / size * (n - size) / (n - 1);
-            sum += ofMean + Square(others - target)
-                - (Square(size / (size + 1.0)) * ofMean)
-                - Square((((size * others) + work) / (size + 1)) - target);
+            var varianceOfMean = n == 1 ? 0 : variance / size * (n - size) / (n - 1);
+            sum += varianceOfMean + Square(othersMean - target)
+                - (Square(size / (size + 1.0)) * varianceOfMean)
+                - Square((((size * othersMean) + work) / (size + 1)) - target);
         }
 
         return sum;

@@ -2,26 +2,30 @@ using System.Numerics;
 
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
-/// <summary>Shapley values by the definition, Eq. (4) of arXiv:2202.10938, over all sets: O(2^N N), for any game.</summary>
+/// <summary>
+/// Shapley values of any game with N players, computed from the definition by enumerating all sets in O(2^N N) (Eq. (4)
+/// of arXiv:2202.10938).
+/// </summary>
 public static class ShapleyEnumeration
 {
-    /// <summary>Most players that are enumerated.</summary>
+    /// <summary>Maximum number of players for enumeration.</summary>
     public const int MostPlayers = 20;
 
-    /// <summary>The Shapley values.</summary>
+    /// <summary>Computes the Shapley value of each player.</summary>
     /// <param name="players">Number of players, 1 to <see cref="MostPlayers"/>.</param>
-    /// <param name="value">Value v(S) of the set whose bits are set.</param>
+    /// <param name="value">Returns the value of a set of players, given as a bit mask.</param>
     public static double[] Of(int players, Func<uint, double> value)
     {
         Require.That(players is >= 1 and <= MostPlayers, $"{players} players cannot be enumerated");
         double[] values = [.. Enumerable.Range(0, 1 << players).Select(set => value((uint)set))];
         var weights = SizeWeights(players);
-        return [.. Enumerable.Range(0, players).Select(player => OfPlayer(player, values, weights))];
+        return [.. Enumerable.Range(0, players).Select(player => ComputePlayerValue(player, values, weights))];
     }
 
-    private static double OfPlayer(int player, double[] values, double[] weights)
+    private static double ComputePlayerValue(int player, double[] values, double[] weights)
     {
-        var (bit, sum) = (1 << player, 0.0);
+        var bit = 1 << player;
+        var sum = 0.0;
         for (var set = 0; set < values.Length; set++)
         {
             if ((set & bit) == 0)
@@ -33,7 +37,7 @@ public static class ShapleyEnumeration
         return sum;
     }
 
-    // s! (N-s-1)! / N! = 1 / (N C(N-1, s))
+    // The weight of a set of s other players is s! (N-s-1)! / N! = 1 / (N C(N-1, s)).
     private static double[] SizeWeights(int players)
     {
         var weights = new double[players];

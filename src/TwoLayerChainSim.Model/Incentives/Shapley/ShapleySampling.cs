@@ -1,32 +1,41 @@
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
 /// <summary>
-/// Shapley values of a <see cref="ContributionGame"/> as means over random orders in which the clients join. Unbiased; their sum
-/// is exact. Orders are not cut short: the game is not monotone, so that would be biased.
+/// Monte Carlo estimates of the Shapley values of a <see cref="ContributionGame"/>: each client's mean marginal
+/// contribution over random joining orders.
 /// </summary>
+/// <remarks>
+/// The estimates are unbiased and their sum is exact. Orders are never truncated: the game is not monotone, so
+/// truncation would bias the estimates.
+/// </remarks>
 public static class ShapleySampling
 {
-    /// <summary>The estimates and their standard errors.</summary>
+    /// <summary>Estimates each client's Shapley value and its standard error.</summary>
     /// <param name="orders">Number of random orders, at least 2.</param>
-    /// <param name="stream">Where the orders come from.</param>
+    /// <param name="stream">Random stream for the orders.</param>
     public static (double[] Values, double[] StandardErrors) Of(ContributionGame game, int orders, RandomStream stream)
     {
         Require.That(orders >= 2, $"a standard error needs at least 2 orders, not {orders}");
         var players = game.Works.Count;
         var order = Enumerable.Range(0, players).ToArray();
-        var (means, squares) = (new double[players], new double[players]);
+        var means = new double[players];
+        var squares = new double[players];
         for (var count = 1; count <= orders; count++)
         {
             stream.Shuffle(order.AsSpan());
-            var (work, before) = (0.0, game.Value(0, 0));
+            var work = 0.0;
+            var before = game.Value(size: 0, work: 0);
             for (var size = 0; size < players; size++)
             {
                 var player = order[size];
                 work += game.Works[player];
                 var after = game.Value(size + 1, work);
-                var deviation = after - before - means[player];
+                var marginal = after - before;
+
+                // Welford's update of the mean and the sum of squared deviations.
+                var deviation = marginal - means[player];
                 means[player] += deviation / count;
-                squares[player] += deviation * (after - before - means[player]);
+                squares[player] += deviation * (marginal - means[player]);
                 before = after;
             }
         }

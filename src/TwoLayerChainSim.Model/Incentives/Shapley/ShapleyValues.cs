@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
-/// <summary>By what the Shapley values were found.</summary>
+/// <summary>The method that computed a set of Shapley values.</summary>
 public enum ShapleyMethod
 {
     /// <summary>A formula, see <see cref="ShapleyClosedForm"/>.</summary>
@@ -16,39 +16,46 @@ public enum ShapleyMethod
     Sampling,
 }
 
-/// <summary>The Shapley values of clients and what they are entitled to.</summary>
-/// <param name="Values">Values SV in the order of the clients; a value may be negative, since the game is not monotone.</param>
+/// <summary>The Shapley values of clients and their resulting shares of the training budget.</summary>
+/// <param name="Values">The value of each client; may be negative, because the game is not monotone.</param>
 /// <param name="StandardErrors">Standard errors of the values; 0 when they are exact.</param>
 public sealed record ShapleyValues(
     IReadOnlyList<double> Values, IReadOnlyList<double> StandardErrors, ShapleyMethod Method)
 {
-    /// <summary>The values of a game by the first method that suits it: formula, enumeration, subset sums, sampling.</summary>
+    /// <summary>
+    /// Computes the values with the first applicable method: closed form, enumeration, subset sums, sampling.
+    /// </summary>
     /// <param name="orders">Number of random orders if it comes to sampling, at least 2.</param>
     public static ShapleyValues Of(ContributionGame game, int orders, RandomStream stream)
     {
         if (ShapleyClosedForm.Of(game) is { } formula)
         {
-            return Exact(game, formula, ShapleyMethod.ClosedForm);
+            return FromExactValues(game, formula, ShapleyMethod.ClosedForm);
         }
 
         if (game.Works.Count <= ShapleyEnumeration.MostPlayers)
         {
-            return Exact(game, ShapleyEnumeration.Of(game.Works.Count, game.Value), ShapleyMethod.Enumeration);
+            return FromExactValues(
+                game, ShapleyEnumeration.Of(game.Works.Count, game.Value), ShapleyMethod.Enumeration);
         }
 
         if (ShapleyBySubsetSums.Suits(game))
         {
-            return Exact(game, ShapleyBySubsetSums.Of(game), ShapleyMethod.SubsetSums);
+            return FromExactValues(game, ShapleyBySubsetSums.Of(game), ShapleyMethod.SubsetSums);
         }
 
         var (values, errors) = ShapleySampling.Of(game, orders, stream);
-        return new(values, errors, ShapleyMethod.Sampling);
+        return new ShapleyValues(values, errors, ShapleyMethod.Sampling);
     }
 
     /// <summary>
-    /// The share of each client in the budget for training: max(SV, 0) over their sum, and 1/N each if all are 0.
-    /// Deviation: Eq. (6) divides the raw value by v(N), which gives negative payments and shares that need not sum to 1.
+    /// Each client's share of the training budget, proportional to its value with negative values counted as 0; equal
+    /// shares if no value is positive.
     /// </summary>
+    /// <remarks>
+    /// Deviation: Eq. (6) of Wang et al. 2022 (arXiv:2202.10938) divides the raw value by the value of all clients
+    /// together, which gives negative payments and shares that need not sum to 1.
+    /// </remarks>
     public IReadOnlyList<double> Shares
     {
         get
@@ -58,11 +65,15 @@ public sealed record ShapleyValues(
         }
     }
 
-    /// <summary>What rounding alone leaves of a value of 0 is 0: it would be the only claim to a budget.</summary>
-    private static ShapleyValues Exact(ContributionGame game, double[] values, ShapleyMethod method)
+    /// <summary>
+    /// Wraps exact values and sets those within rounding error of 0 to 0. Otherwise one tiny positive value among zeros
+    /// would receive the whole budget.
+    /// </summary>
+    private static ShapleyValues FromExactValues(ContributionGame game, double[] values, ShapleyMethod method)
     {
         var isLinear = method == ShapleyMethod.ClosedForm && game.Reading != ContributionReading.Squared;
         var rounding = 1e-12 * (isLinear ? game.Works.Max() : game.Ceiling);
-        return new([.. values.Select(value => Math.Abs(value) > rounding ? value : 0)], new double[values.Length], method);
+        double[] cleaned = [.. values.Select(value => Math.Abs(value) > rounding ? value : 0)];
+        return new ShapleyValues(cleaned, StandardErrors: new double[values.Length], method);
     }
 }

@@ -1,43 +1,52 @@
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
-/// <summary>What became of a client in a round, in the order in which the model owner tries to keep it.</summary>
+/// <summary>
+/// The decision about a client in a round of the Stackelberg pricing game, in which a model owner quotes prices for CPU
+/// time. The values are in the order in which the model owner tries them.
+/// </summary>
 public enum ClientDecision
 {
-    /// <summary>It works at the prices of the model owner's rule.</summary>
+    /// <summary>The client works at the prices first quoted.</summary>
     AsQuoted,
 
-    /// <summary>Those prices did not suit it; it works at the prices of <see cref="LeaderOptimum"/>.</summary>
+    /// <summary>The client declined the first prices and works at those of <see cref="LeaderOptimum"/>.</summary>
     Requoted,
 
-    /// <summary>It works with part of its training, at the prices of <see cref="LeaderOptimum"/>.</summary>
+    /// <summary>The client does only part of its training, at the prices of <see cref="LeaderOptimum"/>.</summary>
     WorkCut,
 
-    /// <summary>It takes the outside option: utility 0. Its share of the budget goes to the others.</summary>
+    /// <summary>The client stays out and has utility 0. Its share of the budget goes to the others.</summary>
     Abstains,
 
-    /// <summary>It would work, but it adds less value than it costs.</summary>
+    /// <summary>The client would work, but the model owner turns it away because it costs more than it adds.</summary>
     NotTaken,
 }
 
-/// <summary>What became of a client in a round.</summary>
-/// <param name="Decision">Whether and how it takes part.</param>
-/// <param name="Reason">Why it is not simply <see cref="ClientDecision.AsQuoted"/>; empty then.</param>
-/// <param name="Work">The work it does, after a cut.</param>
-/// <param name="Bounds">The most it could be paid.</param>
-/// <param name="Prices">The last prices it was offered; null when there were none.</param>
+/// <summary>The result of a round for one client.</summary>
+/// <param name="Decision">Whether and how the client takes part.</param>
+/// <param name="Reason">The reason for the decision; empty for <see cref="ClientDecision.AsQuoted"/>.</param>
+/// <param name="Work">The client's work, after any cut.</param>
+/// <param name="Bounds">The upper bounds on its payments.</param>
+/// <param name="Prices">The last prices offered to it; null if there were none.</param>
+/// <param name="Reply">Its CPU frequencies, payments and utility.</param>
 public sealed record ClientOutcome(
     ClientDecision Decision, string Reason, ClientWork Work, PaymentBounds Bounds, Prices? Prices, ClientReply Reply)
 {
-    /// <summary>True when it works.</summary>
+    /// <summary>True if the client works in this round.</summary>
     public bool TakesPart => Decision < ClientDecision.Abstains;
 }
 
-/// <summary>A played round.</summary>
-/// <param name="Clients">The clients in their order.</param>
-/// <param name="ModelOwnerUtility">Value of the model less weighted time and money, Eq. (2), over those who take part.</param>
+/// <summary>The result of a round for all clients and the model owner.</summary>
+/// <param name="Clients">The outcome of each client, in input order.</param>
+/// <param name="ModelOwnerUtility">
+/// Value of the model minus the weighted time and payments of the participants, Eq. (2) of arXiv:2202.10938.
+/// </param>
 public sealed record StackelbergOutcome(IReadOnlyList<ClientOutcome> Clients, double ModelOwnerUtility)
 {
-    /// <summary>All payments in money. Above the budget only where uncapped clients meet published or posted prices.</summary>
+    /// <summary>
+    /// Sum of all payments. It can exceed the budget only if payments are not capped and the prices come from a
+    /// published theorem or a posted price.
+    /// </summary>
     public double Payment => Clients.Where(client => client.TakesPart).Sum(client => client.Reply.Payment);
 
     /// <summary>Sum of the clients' utilities in money.</summary>

@@ -1,15 +1,23 @@
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
-/// <summary>Where the reply of a client lies, or why it takes no part.</summary>
+/// <summary>The kind of a client's best response to prices, or the reason why it takes no part.</summary>
+/// <remarks>
+/// In the Stackelberg game of Wang et al. 2022 (arXiv:2202.10938), a client splits its deadline between training and
+/// mining. It is paid per minute of each and pays for its energy. Equation numbers refer to that paper.
+/// </remarks>
 public enum ReplyKind
 {
-    /// <summary>Trains as fast as the price pays for or the chip can: Eq. (8) or q_max binds. The point of Theorem 3.1.</summary>
+    /// <summary>
+    /// The client trains as fast as the price covers, Eq. (8), or its CPU allows. This is the solution of Theorem 3.1.
+    /// </summary>
     ShortestTraining,
 
-    /// <summary>pt + 2ρ qt^3 = pm + 2ρ qm^3, or a kink where a capped payment is reached.</summary>
+    /// <summary>
+    /// The marginal gains of training time and mining time are equal, or a capped payment is just reached.
+    /// </summary>
     Interior,
 
-    /// <summary>Mines as fast as the price pays for or the chip can: Eq. (9) or q_max binds.</summary>
+    /// <summary>The client mines as fast as the price covers, Eq. (9), or its CPU allows.</summary>
     ShortestMining,
 
     /// <summary>There is nothing to mine.</summary>
@@ -18,23 +26,29 @@ public enum ReplyKind
     /// <summary>There is nothing to train.</summary>
     OnlyMining,
 
-    /// <summary>No part: what the prices pay for, or the chip can do, does not end before the deadline.</summary>
+    /// <summary>
+    /// The client stays out: at the speeds that the prices cover and its CPU allows, it would miss the deadline.
+    /// </summary>
     OutOfTime,
 
-    /// <summary>No part: the energy costs more than the payment.</summary>
+    /// <summary>The client stays out: the energy would cost more than the payment.</summary>
     AtALoss,
 
-    /// <summary>No part: the published formula asks for more than the highest frequency, which it does not know.</summary>
+    /// <summary>
+    /// The client stays out: Theorem 3.1, which ignores the CPU limit, asks for more than the maximum frequency.
+    /// </summary>
     TooFast,
 }
 
-/// <summary>What a client does at given prices.</summary>
-/// <param name="Kind">Where the reply lies, or why the client takes no part.</param>
+/// <summary>A client's response to given prices: durations, CPU frequencies, payments and utility.</summary>
+/// <param name="Kind">The kind of response, or the reason why the client takes no part.</param>
 /// <param name="TrainingGhz">CPU frequency qt while training; 0 without work.</param>
 /// <param name="MiningGhz">CPU frequency qm while mining; 0 without work.</param>
-/// <param name="Utility">Payments less the cost of energy, Eq. (1), in money; at least 0 (to rounding) when the client takes part.</param>
+/// <param name="Utility">
+/// Payments less the cost of energy, Eq. (1), in money; at least 0 (to rounding) when the client takes part.
+/// </param>
 /// <remarks>
-/// When the client takes no part all amounts are 0, except under the published formula, which shows what it would have done.
+/// When the client takes no part all amounts are 0, except under Theorem 3.1, whose infeasible solution is kept.
 /// </remarks>
 public readonly record struct ClientReply(
     ReplyKind Kind, double TrainingMinutes, double MiningMinutes, double TrainingGhz, double MiningGhz,
@@ -43,27 +57,29 @@ public readonly record struct ClientReply(
     /// <summary>True when the client takes part.</summary>
     public bool TakesPart => Kind < ReplyKind.OutOfTime;
 
-    /// <summary>Both payments in money.</summary>
+    /// <summary>Sum of the payments for training and mining.</summary>
     public double Payment => TrainingPaid + MiningPaid;
 
     internal static ClientReply NoPart(ReplyKind kind) => new(kind, 0, 0, 0, 0, 0, 0, 0);
 
+    /// <summary>Creates a reply in which each task is paid its price times its duration.</summary>
     internal static ClientReply Uncapped(
         ReplyKind kind, ClientWork work, Prices prices, double trainingMinutes, double miningMinutes) =>
         Paid(
             kind, work, trainingMinutes, miningMinutes, prices.TrainingPerMinute * trainingMinutes,
             prices.MiningPerMinute * miningMinutes);
 
-    /// <summary>A reply with given durations and payments; the rest follows from them.</summary>
+    /// <summary>Creates a reply from durations and payments, and derives the frequencies and the utility.</summary>
     public static ClientReply Paid(
-        ReplyKind kind, ClientWork work, double trainingMinutes, double miningMinutes, double trainingPaid, double miningPaid) =>
+        ReplyKind kind, ClientWork work, double trainingMinutes, double miningMinutes, double trainingPaid,
+        double miningPaid) =>
         new(
             kind,
             trainingMinutes,
             miningMinutes,
-            work.TrainingGhzMinutes == 0 ? 0 : work.TrainingGhzMinutes / trainingMinutes,
-            work.MiningGhzMinutes == 0 ? 0 : work.MiningGhzMinutes / miningMinutes,
+            TrainingGhz: work.TrainingGhzMinutes == 0 ? 0 : work.TrainingGhzMinutes / trainingMinutes,
+            MiningGhz: work.MiningGhzMinutes == 0 ? 0 : work.MiningGhzMinutes / miningMinutes,
             trainingPaid,
             miningPaid,
-            trainingPaid + miningPaid - work.TrainingCost(trainingMinutes) - work.MiningCost(miningMinutes));
+            Utility: trainingPaid + miningPaid - work.TrainingCost(trainingMinutes) - work.MiningCost(miningMinutes));
 }

@@ -2,7 +2,10 @@
 
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
-/// <summary>How a client, the follower, answers prices: it chooses its CPU frequencies or takes no part.</summary>
+/// <summary>
+/// The rule by which a client, the follower of the Stackelberg game, responds to prices: it chooses its CPU frequencies
+/// or takes no part. The source "[P]" marks a rule of this project.
+/// </summary>
 public enum ClientRule
 {
     [Choice("Best frequencies, neither task at a loss: Problem 1", "[P] numerical optimum")]
@@ -18,29 +21,36 @@ public enum ClientRule
     Capped,
 }
 
-/// <summary>The replies that follow from the rules of clients.</summary>
+/// <summary>Computes a client's response to prices under each <see cref="ClientRule"/>.</summary>
+/// <remarks>
+/// Equations refer to Wang et al. 2022 (arXiv:2202.10938). A client trains and then mines within a deadline. It is paid
+/// per minute of each task and pays for its energy, which costs more at higher frequencies. Problem 1 is to maximise
+/// its utility, Eq. (1), with no loss in training, Eq. (8), or in mining, Eq. (9).
+/// </remarks>
 public static class ClientStrategy
 {
-    /// <summary>Relative tolerance below which a loss is rounding: published prices leave a client exactly nothing.</summary>
+    /// <summary>
+    /// Relative tolerance within which a loss counts as rounding; the paper's prices leave a client exactly 0.
+    /// </summary>
     private const double RelativeTolerance = 1e-9;
 
-    /// <summary>The reply to prices.</summary>
+    /// <summary>Returns the client's response to the prices.</summary>
     /// <param name="work">Work, deadline and chip of the client.</param>
-    /// <param name="bounds">The most it pays; only the rule that knows of capped payments looks at them.</param>
-    public static ClientReply Reply(this ClientRule rule, ClientWork work, Prices prices, PaymentBounds bounds) => rule switch
-    {
-        ClientRule.Published => Published(work, prices),
-        ClientRule.JointIr => Joint(work, prices),
-        ClientRule.Capped => Capped(work, prices, bounds),
-        _ => Exact(
-            work, prices, work.ShortestPaidMinutes(work.TrainingGhzMinutes, prices.TrainingPerMinute),
-            work.ShortestPaidMinutes(work.MiningGhzMinutes, prices.MiningPerMinute)),
-    };
+    /// <param name="bounds">Upper bounds on the payments; only <see cref="ClientRule.Capped"/> uses them.</param>
+    public static ClientReply Reply(this ClientRule rule, ClientWork work, Prices prices, PaymentBounds bounds) =>
+        rule switch
+        {
+            ClientRule.Published => ReplyByTheorem(work, prices),
+            ClientRule.JointIr => ReplyWithJointRationality(work, prices),
+            ClientRule.Capped => ReplyToCappedPayments(work, prices, bounds),
+            _ => MaximiseUtility(
+                work, prices, work.ShortestPaidMinutes(work.TrainingGhzMinutes, prices.TrainingPerMinute),
+                work.ShortestPaidMinutes(work.MiningGhzMinutes, prices.MiningPerMinute)),
+        };
 
-    /// <summary>
-    /// The maximiser of utility (1) between shortest durations: those of (8), (9) and q ≤ q_max give that of Problem 1.
-    /// </summary>
-    private static ClientReply Exact(ClientWork work, Prices prices, double shortestTraining, double shortestMining)
+    /// <summary>Maximises the client's utility, given a minimum duration for each task.</summary>
+    private static ClientReply MaximiseUtility(
+        ClientWork work, Prices prices, double shortestTraining, double shortestMining)
     {
         var (kind, training, mining) = DeadlineSplit.Best(
             work, shortestTraining, shortestMining, _ => prices.TrainingPerMinute - prices.MiningPerMinute);
@@ -50,23 +60,23 @@ public static class ClientStrategy
     }
 
     /// <summary>
-    /// For a client that accepts a loss in one task when the other makes up for it: only the joint rationality (17) U ≥
-    /// 0 is asked for, not (8) and (9) one by one.
+    /// Responds as a client that accepts a loss in one task if the other makes up for it: only the total utility must
+    /// be at least 0 (joint individual rationality, Eq. (17)).
     /// </summary>
-    private static ClientReply Joint(ClientWork work, Prices prices)
+    private static ClientReply ReplyWithJointRationality(ClientWork work, Prices prices)
     {
-        var reply = Exact(
+        var reply = MaximiseUtility(
             work, prices, work.TrainingGhzMinutes / work.FrequencyMaxGhz, work.MiningGhzMinutes / work.FrequencyMaxGhz);
         return IsLoss(reply.Utility, reply.Payment) ? ClientReply.NoPart(ReplyKind.AtALoss) : reply;
     }
 
     /// <summary>
-    /// The maximiser of Problem 1 when the model owner pays min(p t, bound): needed wherever published prices meet rational
-    /// clients, which otherwise stretch their training and overrun the budget many times over.
+    /// Solves Problem 1 when each payment is capped at its bound. Without a cap, rational clients respond to the
+    /// paper's prices by stretching their training, which exceeds the budget many times over.
     /// </summary>
-    private static ClientReply Capped(ClientWork work, Prices prices, PaymentBounds bounds)
+    private static ClientReply ReplyToCappedPayments(ClientWork work, Prices prices, PaymentBounds bounds)
     {
-        // min(p t, R) ≥ cost holds when both p t and R are at least the cost.
+        // A capped payment covers the cost only if both the uncapped payment and the bound do.
         var (kind, training, mining) = DeadlineSplit.Best(
             work,
             Math.Max(
@@ -82,17 +92,21 @@ public static class ClientStrategy
                 kind, work, training, mining, Math.Min(prices.TrainingPerMinute * training, bounds.Training),
                 Math.Min(prices.MiningPerMinute * mining, bounds.Mining));
 
+        // Derivative of the total payment with respect to the training time t; mining takes the rest of the deadline.
         double PaymentSlope(double t) =>
             (prices.TrainingPerMinute * t < bounds.Training ? prices.TrainingPerMinute : 0)
             - (prices.MiningPerMinute * (work.DeadlineMinutes - t) < bounds.Mining ? prices.MiningPerMinute : 0);
     }
 
     /// <summary>
-    /// Theorem 3.1: qt = (pt/ρ)^(1/3) by Eq. (11), qm = ψ / (T - μ (ρ/pt)^(1/3)) by Eq. (12). It is the corner where
-    /// training pays nothing, optimal only where pm + 2ρ qm^3 ≥ 3 pt. Deviation: the theorem ignores (9) and q_max; a
-    /// reply that breaks them takes no part, and its figures are shown.
+    /// Responds by Theorem 3.1, Eqs. (11) and (12): train at the speed at which the payment just covers the energy, and
+    /// mine for the rest of the deadline. This is optimal only if a minute of mining gains at least as much there.
     /// </summary>
-    private static ClientReply Published(ClientWork work, Prices prices)
+    /// <remarks>
+    /// Deviation: the theorem ignores Eq. (9) and the maximum frequency. A client whose reply violates them takes no
+    /// part, but the reply keeps its numbers.
+    /// </remarks>
+    private static ClientReply ReplyByTheorem(ClientWork work, Prices prices)
     {
         var training = work.TrainingGhzMinutes == 0
             ? 0
@@ -104,10 +118,13 @@ public static class ClientStrategy
         }
 
         var reply = ClientReply.Uncapped(ReplyKind.ShortestTraining, work, prices, training, mining);
+        if (IsLoss(reply.MiningPaid - work.MiningCost(mining), reply.MiningPaid))
+        {
+            return reply with { Kind = ReplyKind.AtALoss };
+        }
+
         var limit = work.FrequencyMaxGhz * (1 + RelativeTolerance);
-        return IsLoss(reply.MiningPaid - work.MiningCost(mining), reply.MiningPaid) ? reply with { Kind = ReplyKind.AtALoss }
-            : reply.TrainingGhz > limit || reply.MiningGhz > limit ? reply with { Kind = ReplyKind.TooFast }
-            : reply;
+        return reply.TrainingGhz > limit || reply.MiningGhz > limit ? reply with { Kind = ReplyKind.TooFast } : reply;
     }
 
     private static bool IsLoss(double payoff, double payment) => payoff < -RelativeTolerance * payment;

@@ -1,15 +1,18 @@
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
-/// What one client has to do in a round of the Stackelberg game of arXiv:2202.10938, and with what chip: first train, then
-/// mine, both before the deadline. Frequencies are in GHz, times in minutes, work in GHz minutes (1 GHz min is 6e10 cycles).
+/// The work, deadline and CPU of one client in a round of the Stackelberg game of Wang et al. 2022 (arXiv:2202.10938).
+/// The client first trains and then mines, both before the deadline.
 /// </summary>
+/// <remarks>
+/// Frequencies q are in GHz, durations t in minutes, and work w in GHz min (6e10 cycles), so q = w / t.
+/// </remarks>
 public readonly record struct ClientWork
 {
     /// <summary>Work of training μ in GHz min, at least 0: iterations times cycles per sample times samples.</summary>
     public required double TrainingGhzMinutes { get; init; }
 
-    /// <summary>Work of mining ψ in GHz min, at least 0; not both works are 0.</summary>
+    /// <summary>Work of mining ψ in GHz min, at least 0. Training and mining must not both be 0.</summary>
     public required double MiningGhzMinutes { get; init; }
 
     /// <summary>Deadline T in min, positive.</summary>
@@ -21,20 +24,25 @@ public readonly record struct ClientWork
     /// <summary>Highest CPU frequency in GHz, positive. Default: none, as in Problem 1 of the paper.</summary>
     public double FrequencyMaxGhz { get; init; } = double.PositiveInfinity;
 
-    /// <summary>A client without a highest frequency.</summary>
+    /// <summary>Creates a client without a frequency limit.</summary>
     public ClientWork()
     {
     }
 
-    /// <summary>Why nobody could do this, with the feasible region; null when somebody can.</summary>
+    /// <summary>
+    /// A message that explains why the work is infeasible and gives the allowed range; null if it is feasible.
+    /// </summary>
     public string? Problem
     {
         get
         {
+            if (TrainingGhzMinutes + MiningGhzMinutes == 0)
+            {
+                return "works are 0 and 0 GHz min, must be at least 0 and not both 0";
+            }
+
             var shortest = (TrainingGhzMinutes + MiningGhzMinutes) / FrequencyMaxGhz;
-            return TrainingGhzMinutes + MiningGhzMinutes == 0
-                ? "works are 0 and 0 GHz min, must be at least 0 and not both 0"
-                : DeadlineMinutes >= shortest
+            return DeadlineMinutes >= shortest
                 ? null
                 : string.Create(
                     CultureInfo.InvariantCulture,
@@ -43,17 +51,17 @@ public readonly record struct ClientWork
         }
     }
 
-    /// <summary>Energy cost of training in <paramref name="minutes"/>: ρ μ q^2 = ρ μ^3 / t^2.</summary>
+    /// <summary>Returns the energy cost of training in <paramref name="minutes"/>: ρ μ q^2 = ρ μ^3 / t^2.</summary>
     /// <param name="minutes">Duration of the training, positive when there is work.</param>
     public double TrainingCost(double minutes) => Cost(TrainingGhzMinutes, minutes);
 
-    /// <summary>Energy cost of mining in <paramref name="minutes"/>: ρ ψ q^2 = ρ ψ^3 / t^2.</summary>
+    /// <summary>Returns the energy cost of mining in <paramref name="minutes"/>: ρ ψ q^2 = ρ ψ^3 / t^2.</summary>
     /// <param name="minutes">Duration of the mining, positive when there is work.</param>
     public double MiningCost(double minutes) => Cost(MiningGhzMinutes, minutes);
 
     /// <summary>
-    /// Shortest duration of a task that a price per minute pays for: p t ≥ ρ w^3 / t^2 and q ≤ q_max, so
-    /// t ≥ max(w (ρ/p)^(1/3), w / q_max). Infinite when there is work and the price is 0.
+    /// Returns the shortest duration at which the payment covers the energy, p t ≥ ρ w^3 / t^2, within the frequency
+    /// limit. Infinite when there is work and the price is 0.
     /// </summary>
     /// <param name="pricePerMinute">The price p, at least 0.</param>
     internal double ShortestPaidMinutes(double workGhzMinutes, double pricePerMinute) => workGhzMinutes == 0
@@ -61,15 +69,15 @@ public readonly record struct ClientWork
         : Math.Max(workGhzMinutes * Math.Cbrt(ChipConstant / pricePerMinute), workGhzMinutes / FrequencyMaxGhz);
 
     /// <summary>
-    /// Shortest duration of a task that costs no more than <paramref name="bound"/>: max(sqrt(ρ w^3 / R), w / q_max).
-    /// Infinite when there is work and the bound is 0.
+    /// Returns the shortest duration at which the energy costs at most <paramref name="bound"/>, within the frequency
+    /// limit. Infinite when there is work and the bound is 0.
     /// </summary>
     /// <param name="bound">The bound R on the payment, at least 0.</param>
     internal double ShortestAffordableMinutes(double workGhzMinutes, double bound) => workGhzMinutes == 0
         ? 0
         : Math.Max(Math.Sqrt(ChipConstant * Cube(workGhzMinutes) / bound), workGhzMinutes / FrequencyMaxGhz);
 
-    /// <summary>The price per minute that just pays the energy of <paramref name="workGhzMinutes"/>: ρ (w / t)^3.</summary>
+    /// <summary>Returns the price per minute that exactly covers the energy of the work: ρ (w / t)^3.</summary>
     internal double PriceAtCost(double workGhzMinutes, double minutes) =>
         workGhzMinutes == 0 ? 0 : ChipConstant * Cube(workGhzMinutes / minutes);
 

@@ -1,16 +1,23 @@
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
-/// How a client that maximises its utility splits the deadline. Utility grows with both durations, so Tt + Tm = T binds, and on
-/// that line it is strictly concave: one bisection on its slope finds the best Tt between the shortest durations.
+/// The utility-maximising split of a client's deadline between training and mining in the Stackelberg game.
 /// </summary>
+/// <remarks>
+/// Utility grows with both durations (more paid minutes, less energy), so the client uses the whole deadline. Utility
+/// is then strictly concave in the training time, and a bisection on its slope finds the optimum.
+/// </remarks>
 internal static class DeadlineSplit
 {
-    /// <summary>Relative slack with which shortest durations still fit the deadline: at optimal prices they just do.</summary>
+    /// <summary>
+    /// Relative tolerance for fitting the deadline; at optimal prices the shortest durations fill it exactly.
+    /// </summary>
     private const double RelativeSlack = 1e-12;
 
-    /// <summary>The best durations.</summary>
-    /// <param name="paymentSlope">Derivative of both payments in Tt on Tt + Tm = T; it must not increase.</param>
+    /// <summary>Returns the optimal durations in minutes, given a minimum duration for each task.</summary>
+    /// <param name="paymentSlope">
+    /// Derivative of the total payment with respect to the training time; must be non-increasing.
+    /// </param>
     public static (ReplyKind Kind, double TrainingMinutes, double MiningMinutes) Best(
         ClientWork work, double shortestTraining, double shortestMining, Func<double, double> paymentSlope)
     {
@@ -30,22 +37,23 @@ internal static class DeadlineSplit
             return (ReplyKind.OnlyTraining, deadline, 0);
         }
 
-        var longest = deadline - shortestMining;
-        if (longest <= shortestTraining || Slope(shortestTraining) <= 0)
+        var longestTraining = deadline - shortestMining;
+        if (longestTraining <= shortestTraining || Slope(shortestTraining) <= 0)
         {
             return (ReplyKind.ShortestTraining, shortestTraining, deadline - shortestTraining);
         }
 
-        if (Slope(longest) >= 0)
+        if (Slope(longestTraining) >= 0)
         {
-            return (ReplyKind.ShortestMining, longest, shortestMining);
+            return (ReplyKind.ShortestMining, longestTraining, shortestMining);
         }
 
-        var (last, first) = Bisection.Of(shortestTraining, longest, t => Slope(t) > 0);
+        var (last, first) = Bisection.Of(shortestTraining, longestTraining, t => Slope(t) > 0);
         var training = 0.5 * (last + first);
         return (ReplyKind.Interior, training, deadline - training);
 
-        // d(payments - ρ μ^3 / t^2 - ρ ψ^3 / (T-t)^2)/dt
+        // Derivative of the utility with respect to the training time t. Doing work w in time t costs ChipConstant w^3
+        // / t^2 in energy.
         double Slope(double t) => paymentSlope(t)
             + (2 * work.ChipConstant * ClientWork.Cube(work.TrainingGhzMinutes / t))
             - (2 * work.ChipConstant * ClientWork.Cube(work.MiningGhzMinutes / (deadline - t)));

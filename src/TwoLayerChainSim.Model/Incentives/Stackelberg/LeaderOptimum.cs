@@ -1,19 +1,25 @@
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
-/// The least that a client can be brought to work for, in closed form. A rational client always uses the whole deadline, so the
-/// model owner minimises the payment; a payment is at least the energy cost, whose least is at qt = qm; and prices that just
-/// pay that cost leave the client this one feasible point. Same answer if clients play Theorem 3.1.
+/// The cheapest prices at which a client works, in closed form: the optimum of the model owner, who leads the
+/// Stackelberg game.
 /// </summary>
-/// <param name="Prices">The prices ρ (μ/Tt)^3 and ρ (ψ/Tm)^3.</param>
+/// <remarks>
+/// A rational client always uses its whole deadline, so the model owner only minimises the payment. The payment must
+/// cover the energy, which is lowest when training and mining run at the same frequency. Prices that exactly cover it
+/// leave the client this one feasible choice. Clients that follow Theorem 3.1 of arXiv:2202.10938 choose the same.
+/// </remarks>
+/// <param name="Prices">The prices per minute that exactly cover the energy of each task.</param>
 public readonly record struct LeaderOptimum(double TrainingMinutes, double MiningMinutes, Prices Prices)
 {
-    /// <summary>The optimum.</summary>
-    /// <param name="bounds">The most it may be paid.</param>
-    /// <returns>Null when no payment within the bounds covers the energy by the deadline: At + Am > T.</returns>
+    /// <summary>Computes the optimal durations and prices for a client.</summary>
+    /// <param name="bounds">Upper bounds on the payments to the client.</param>
+    /// <returns>Null if payments within the bounds cannot cover the energy needed to meet the deadline.</returns>
     public static LeaderOptimum? Of(ClientWork work, PaymentBounds bounds)
     {
-        var (training, mining, deadline) = (work.TrainingGhzMinutes, work.MiningGhzMinutes, work.DeadlineMinutes);
+        var training = work.TrainingGhzMinutes;
+        var mining = work.MiningGhzMinutes;
+        var deadline = work.DeadlineMinutes;
         var shortestTraining = work.ShortestAffordableMinutes(training, bounds.Training);
         var shortestMining = work.ShortestAffordableMinutes(mining, bounds.Mining);
         if (!(shortestTraining + shortestMining <= deadline))
@@ -25,38 +31,44 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
         var unbounded = deadline * training / (training + mining);
         var trainingMinutes = Math.Min(Math.Max(unbounded, shortestTraining), deadline - shortestMining);
         var miningMinutes = deadline - trainingMinutes;
-        return new(
+        return new LeaderOptimum(
             trainingMinutes,
             miningMinutes,
-            new(work.PriceAtCost(training, trainingMinutes), work.PriceAtCost(mining, miningMinutes)));
+            new Prices(work.PriceAtCost(training, trainingMinutes), work.PriceAtCost(mining, miningMinutes)));
     }
 
     /// <summary>
-    /// The client with the largest feasible share of its training, where all of it does not fit bounds and deadline:
-    /// fewer local iterations or samples, to which the work of training is proportional.
+    /// Returns the work with its training cut to the largest share that fits the bounds and the deadline. A cut stands
+    /// for fewer local iterations or samples.
     /// </summary>
-    /// <param name="bounds">The most it may be paid.</param>
-    /// <param name="shareMin">Least share worth doing, (0, 1].</param>
-    /// <returns>Null when even the least share is too much.</returns>
+    /// <param name="bounds">Upper bounds on the payments to the client.</param>
+    /// <param name="shareMin">Minimum acceptable share, (0, 1].</param>
+    /// <returns>Null if even the minimum share is infeasible.</returns>
     public static ClientWork? LargestWork(ClientWork work, PaymentBounds bounds, double shareMin)
     {
+        if (IsFeasible(1))
+        {
+            return work;
+        }
+
         // The shortest durations grow with the share, so the feasible shares are an interval.
-        return IsFeasible(1) ? work : IsFeasible(shareMin) ? Cut(Bisection.Of(shareMin, 1, IsFeasible).Last) : null;
+        return IsFeasible(shareMin) ? Cut(Bisection.Of(shareMin, 1, IsFeasible).Last) : null;
 
         ClientWork Cut(double share) => work with { TrainingGhzMinutes = share * work.TrainingGhzMinutes };
 
         bool IsFeasible(double share) => Of(Cut(share), bounds) is not null;
     }
 
-    /// <summary>Says why <see cref="Of"/> has no answer, with the feasible region.</summary>
-    /// <param name="bounds">The most it may be paid.</param>
+    /// <summary>Returns a message that explains why <see cref="Of"/> found no optimum.</summary>
+    /// <param name="bounds">Upper bounds on the payments to the client.</param>
     public static string WhyNone(ClientWork work, PaymentBounds bounds)
     {
         var training = work.ShortestAffordableMinutes(work.TrainingGhzMinutes, bounds.Training);
         var mining = work.ShortestAffordableMinutes(work.MiningGhzMinutes, bounds.Mining);
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"training {work.TrainingGhzMinutes:g6} GHz min for at most {bounds.Training:g6} takes {training:g6} min or more, "
+            $"training {work.TrainingGhzMinutes:g6} GHz min for at most {bounds.Training:g6} takes {training:g6} "
+                + $"min or more, "
             + $"mining {work.MiningGhzMinutes:g6} GHz min for at most {bounds.Mining:g6} takes {mining:g6} min or more "
             + $"(highest frequency {work.FrequencyMaxGhz:g6} GHz); "
             + $"together they must end within the deadline of {work.DeadlineMinutes:g6} min");

@@ -2,7 +2,10 @@
 
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
-/// <summary>How the model owner, the leader, prices the work of a client.</summary>
+/// <summary>
+/// The rule by which the model owner, the leader of the Stackelberg game, prices the work of a client. The source "[P]"
+/// marks a rule of this project.
+/// </summary>
 public enum LeaderRule
 {
     [Choice("The lowest prices a device accepts: the optimum of Problem 2", "[P] closed form")]
@@ -21,36 +24,43 @@ public enum LeaderRule
     PostedPrice,
 }
 
-/// <summary>The prices that follow from the rules of the model owner.</summary>
+/// <summary>Computes the prices per minute of training and mining under each <see cref="LeaderRule"/>.</summary>
+/// <remarks>
+/// Theorems and equations refer to Wang et al. 2022 (arXiv:2202.10938); Problem 2 is the model owner's optimisation.
+/// Symbols: μ and ψ are the client's training and mining work, T its deadline, ρ its energy constant, R_t and R_m the
+/// bounds on the two payments, and pt and pm the two prices.
+/// </remarks>
 public static class LeaderPricing
 {
-    /// <summary>The prices that it offers a client.</summary>
+    /// <summary>Returns the prices that the model owner offers a client.</summary>
     /// <param name="work">Work, deadline and chip of the client, as the model owner knows them.</param>
-    /// <param name="bounds">The most it may pay this client.</param>
+    /// <param name="bounds">Upper bounds on the payments to this client.</param>
     /// <param name="margin">Share λ by which the exact prices are raised, at least 0.</param>
-    /// <param name="largestGhzMinutes">Largest training work μ_max that a posted price has to win, in GHz min.</param>
-    /// <returns>The prices, or null when there are none within the bounds by which the client could meet the deadline.</returns>
+    /// <param name="largestGhzMinutes">Largest training work μ_max that a posted price must cover, in GHz min.</param>
+    /// <returns>
+    /// The prices, or null when there are none within the bounds by which the client could meet the deadline.
+    /// </returns>
     public static Prices? Quote(
         this LeaderRule rule, ClientWork work, PaymentBounds bounds, double margin = 0, double largestGhzMinutes = 0) =>
         rule switch
         {
-            LeaderRule.PublishedComplete => Complete(work, bounds, TrainingMinutes(work, bounds)),
-            LeaderRule.PublishedCompleteAsPrinted => Complete(
+            LeaderRule.PublishedComplete => QuoteWithCompleteInformation(work, bounds, TrainingMinutes(work, bounds)),
+            // The paper prints the training time as (ρ μ)^(3/2) / R_t^(1/2) instead of (ρ μ^3 / R_t)^(1/2).
+            LeaderRule.PublishedCompleteAsPrinted => QuoteWithCompleteInformation(
                 work, bounds, Math.Pow(work.ChipConstant * work.TrainingGhzMinutes, 1.5) / Math.Sqrt(bounds.Training)),
-            LeaderRule.PublishedIncomplete => Incomplete(work, bounds),
-            LeaderRule.PostedPrice => Posted(work, largestGhzMinutes),
-            _ => Exact(work, bounds, margin),
+            LeaderRule.PublishedIncomplete => QuoteWithIncompleteInformation(work, bounds),
+            LeaderRule.PostedPrice => QuotePostedPrice(work, largestGhzMinutes),
+            _ => QuoteOptimum(work, bounds, margin),
         };
 
     /// <summary>
-    /// The prices of <see cref="LeaderOptimum"/>, raised by a margin so that a client gains a little from taking part
-    /// and does not stand on a knife's edge. Equal prices raised alike do not move the speeds; at a binding bound the
-    /// price is not raised.
+    /// Returns the prices of <see cref="LeaderOptimum"/> plus a margin, so that the client strictly gains by taking
+    /// part. Raising equal prices alike does not change its speeds. A price is not raised beyond its payment bound.
     /// </summary>
-    private static Prices? Exact(ClientWork work, PaymentBounds bounds, double margin)
+    private static Prices? QuoteOptimum(ClientWork work, PaymentBounds bounds, double margin)
     {
         return LeaderOptimum.Of(work, bounds) is { } optimum
-            ? new(
+            ? new Prices(
                 Raise(optimum.Prices.TrainingPerMinute, optimum.TrainingMinutes, bounds.Training),
                 Raise(optimum.Prices.MiningPerMinute, optimum.MiningMinutes, bounds.Mining))
             : null;
@@ -63,48 +73,52 @@ public static class LeaderPricing
     }
 
     /// <summary>
-    /// Theorem 3.2, for a model owner that knows the client: pm = R_m / (T - (ρ μ^3 / R_t)^(1/2)) by Eq. (16), printed
-    /// as R_m / (T - (ρ μ)^(3/2) (1/R_t)^(1/2)); with the corrected exponent the bound R_m is exhausted as the proof
-    /// says. Both payments are at their upper bounds, which gives the least utility of the model owner, not the
-    /// greatest.
+    /// Returns the prices of Theorem 3.2, for a model owner that knows the client's work: pm = R_m / (T - training
+    /// time), Eq. (16). With the correct training time both payments reach their bounds, as the proof says. This
+    /// minimises the model owner's utility instead of maximising it.
     /// </summary>
-    private static Prices? Complete(ClientWork work, PaymentBounds bounds, double trainingMinutes)
+    private static Prices? QuoteWithCompleteInformation(ClientWork work, PaymentBounds bounds, double trainingMinutes)
     {
         var mining = bounds.Mining / (work.DeadlineMinutes - trainingMinutes);
         return TrainingPrice(work, bounds) is { } training && mining >= 0 && double.IsFinite(mining)
-            ? new(training, mining)
+            ? new Prices(training, mining)
             : null;
     }
 
     /// <summary>
-    /// Theorem 4.1, for a client that reports its work: pm = ρ ψ^3 / (T - (ρ μ^3 / R_t)^(1/2))^3 by Eq. (20). It is
-    /// right only for truthful clients, which it leaves nothing: whoever reports more work than it has gains.
+    /// Returns the prices of Theorem 4.1, for a client that reports its own work: pm just covers the energy of mining,
+    /// Eq. (20). A truthful client gains nothing, and one that overstates its work gains.
     /// </summary>
-    private static Prices? Incomplete(ClientWork work, PaymentBounds bounds) => TrainingPrice(work, bounds) is { } training
-        ? new(training, work.PriceAtCost(work.MiningGhzMinutes, work.DeadlineMinutes - TrainingMinutes(work, bounds)))
-        : null;
+    private static Prices? QuoteWithIncompleteInformation(ClientWork work, PaymentBounds bounds) =>
+        TrainingPrice(work, bounds) is { } training
+            ? new Prices(
+                training, work.PriceAtCost(work.MiningGhzMinutes, work.DeadlineMinutes - TrainingMinutes(work, bounds)))
+            : null;
 
     /// <summary>
-    /// One price for training and mining that does not depend on what a client reports: ρ ((μ_max + ψ) / T)^3. No
-    /// report can change it, so it is incentive compatible; every client with μ ≤ μ_max gains from taking part, a small
-    /// one most.
+    /// Returns one price for both tasks, ρ ((μ_max + ψ) / T)^3. A client's report cannot change it, so it is incentive
+    /// compatible. Every client with μ ≤ μ_max gains by taking part; smaller workloads gain more.
     /// </summary>
-    private static Prices Posted(ClientWork work, double largestGhzMinutes)
+    private static Prices QuotePostedPrice(ClientWork work, double largestGhzMinutes)
     {
         var price = work.PriceAtCost(largestGhzMinutes + work.MiningGhzMinutes, work.DeadlineMinutes);
-        return new(price, price);
+        return new Prices(price, price);
     }
 
     /// <summary>
-    /// pt = ρ^(-1/2) (R_t/μ)^(3/2), Eq. (15); null when there is no finite price, or when it leaves no time to mine.
+    /// Returns pt = ρ^(-1/2) (R_t/μ)^(3/2), Eq. (15); null if it is not positive and finite or leaves no time to mine.
     /// </summary>
     private static double? TrainingPrice(ClientWork work, PaymentBounds bounds)
     {
         var price = Math.Pow(bounds.Training / work.TrainingGhzMinutes, 1.5) / Math.Sqrt(work.ChipConstant);
-        return price > 0 && double.IsFinite(price) && TrainingMinutes(work, bounds) < work.DeadlineMinutes ? price : null;
+        return price > 0 && double.IsFinite(price) && TrainingMinutes(work, bounds) < work.DeadlineMinutes
+            ? price
+            : null;
     }
 
-    /// <summary>The time (ρ μ^3 / R_t)^(1/2) that Theorem 3.1 trains at the price of Eq. (15).</summary>
+    /// <summary>
+    /// Returns the training time (ρ μ^3 / R_t)^(1/2) that Theorem 3.1 gives at the price of Eq. (15).
+    /// </summary>
     private static double TrainingMinutes(ClientWork work, PaymentBounds bounds) =>
         Math.Sqrt(work.ChipConstant * ClientWork.Cube(work.TrainingGhzMinutes) / bounds.Training);
 }

@@ -3,67 +3,79 @@ using TwoLayerChainSim.Model.Incentives.Shapley;
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
-/// A round of the Stackelberg game of arXiv:2202.10938: Shapley values bound the payments, the model owner quotes prices, the
-/// clients choose frequencies. A client that prices do not suit is quoted anew, then stands aside, then has its work cut.
+/// One round of the Stackelberg game of Wang et al. 2022 (arXiv:2202.10938), to which the equation numbers refer.
 /// </summary>
+/// <remarks>
+/// The model owner (leader) quotes prices per minute of training and mining, within payment bounds derived from Shapley
+/// values. The clients (followers) choose their CPU frequencies. A client that declines is offered the prices of
+/// <see cref="LeaderOptimum"/>; if it declines again, it may be offered a smaller share of its training.
+/// </remarks>
 /// <param name="clients">The clients, at least one.</param>
 public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<ClientWork> clients)
 {
-    /// <summary>Random orders if the Shapley values have to be sampled.</summary>
+    /// <summary>Number of random orders used if the Shapley values have to be sampled.</summary>
     private const int ShapleyOrders = 4000;
 
     private readonly double _largestGhzMinutes = clients.Max(client => client.TrainingGhzMinutes);
 
     /// <summary>Plays a round.</summary>
-    /// <param name="stream">For Shapley values that have to be sampled.</param>
+    /// <param name="stream">Random stream, used only if the Shapley values have to be sampled.</param>
     public StackelbergOutcome Play(RandomStream stream)
     {
-        var shares = ShapleyValues.Of(
-            new([.. clients.Select(client => client.TrainingGhzMinutes)], options.Contribution),
-            ShapleyOrders, stream).Shares;
-        var outcomes = clients.Select((client, i) => Deal(client, Bounds(shares[i], clients.Count))).ToArray();
+        var contributions =
+            new ContributionGame([.. clients.Select(client => client.TrainingGhzMinutes)], options.Contribution);
+        var shares = ShapleyValues.Of(contributions, ShapleyOrders, stream).Shares;
+        var outcomes =
+            clients.Select((client, i) => Negotiate(client, ComputeBounds(shares[i], clients.Count))).ToArray();
         Redistribute(outcomes, shares);
         CutWork(outcomes);
-        TakeWhoPays(outcomes);
-        return new(outcomes, ModelOwnerUtility(outcomes));
+        DropUnprofitableClients(outcomes);
+        return new StackelbergOutcome(outcomes, ModelOwnerUtility(outcomes));
     }
 
-    /// <summary>Eq. (2): f of all training less ξ times the minutes and the money of each client.</summary>
+    /// <summary>Returns the model's worth minus the weighted time and payment of each participant, Eq. (2).</summary>
     private double ModelOwnerUtility(ClientOutcome[] outcomes)
     {
-        var taking = outcomes.Where(client => client.TakesPart).ToArray();
-        return options.Worth(taking.Sum(client => client.Work.TrainingGhzMinutes)) - taking.Sum(Cost);
+        var participants = outcomes.Where(client => client.TakesPart).ToArray();
+        return options.Worth(participants.Sum(client => client.Work.TrainingGhzMinutes)) - participants.Sum(Cost);
     }
 
     private double Cost(ClientOutcome client) => options.TimeAndMoneyWeight
         * (client.Reply.TrainingMinutes + client.Reply.MiningMinutes + client.Reply.Payment);
 
-    // Eqs. (3) and (6).
-    private PaymentBounds Bounds(double share, int clients) =>
-        new(share * (options.Budget - options.MiningBudget), options.MiningBudget / clients);
+    // The training budget is split by Shapley share, Eq. (6), and the mining budget evenly, Eq. (3).
+    private PaymentBounds ComputeBounds(double share, int clients) =>
+        new(Training: share * (options.Budget - options.MiningBudget), Mining: options.MiningBudget / clients);
 
-    /// <summary>First the prices of the rule, then those of the optimum, else the outside option.</summary>
-    private ClientOutcome Deal(ClientWork work, PaymentBounds bounds)
+    /// <summary>
+    /// Offers the prices of the leader's rule, then the optimal prices. A client that declines both abstains.
+    /// </summary>
+    private ClientOutcome Negotiate(ClientWork work, PaymentBounds bounds)
     {
         var quote = options.Leader.Quote(work, bounds, options.Margin, _largestGhzMinutes);
-        var reply = quote is { } prices ? options.Client.Reply(work, prices, bounds) : ClientReply.NoPart(ReplyKind.OutOfTime);
+        var reply =
+            quote is { } prices ? options.Client.Reply(work, prices, bounds) : ClientReply.NoPart(ReplyKind.OutOfTime);
         if (reply.TakesPart)
         {
-            return new(ClientDecision.AsQuoted, "", work, bounds, quote, reply);
+            return new ClientOutcome(ClientDecision.AsQuoted, Reason: "", work, bounds, quote, reply);
         }
 
-        var why = quote is { } refused
+        var why = quote is { } declined
             ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"prices {refused.TrainingPerMinute:g6} and {refused.MiningPerMinute:g6} per min do not suit: {reply.Kind}")
+                $"prices {declined.TrainingPerMinute:g6} and {declined.MiningPerMinute:g6} per min do not suit: "
+                    + $"{reply.Kind}")
             : "the rule has no prices within the bounds";
-        return AtOptimum(ClientDecision.Requoted, why, work, bounds)
-            ?? new(
+        return OfferOptimum(ClientDecision.Requoted, why, work, bounds)
+            ?? new ClientOutcome(
                 ClientDecision.Abstains, $"{why}; {LeaderOptimum.WhyNone(work, bounds)}", work, bounds, quote,
                 ClientReply.NoPart(reply.Kind));
     }
 
-    private ClientOutcome? AtOptimum(ClientDecision decision, string why, ClientWork work, PaymentBounds bounds)
+    /// <summary>
+    /// Offers the prices of <see cref="LeaderOptimum"/>; returns null if there are none or the client declines.
+    /// </summary>
+    private ClientOutcome? OfferOptimum(ClientDecision decision, string why, ClientWork work, PaymentBounds bounds)
     {
         if (LeaderOptimum.Of(work, bounds) is not { } optimum)
         {
@@ -71,14 +83,17 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
         }
 
         var reply = options.Client.Reply(work, optimum.Prices, bounds);
-        return reply.TakesPart ? new(decision, why, work, bounds, optimum.Prices, reply) : null;
+        return reply.TakesPart ? new ClientOutcome(decision, why, work, bounds, optimum.Prices, reply) : null;
     }
 
-    /// <summary>The shares of those who abstain go to the others, whose bounds can only grow: nobody else drops out.</summary>
+    /// <summary>
+    /// Redistributes the budget shares of abstaining clients to the others. Their bounds only grow, so none of them
+    /// drops out.
+    /// </summary>
     private void Redistribute(ClientOutcome[] outcomes, IReadOnlyList<double> shares)
     {
-        var left = outcomes.Select((client, i) => client.TakesPart ? shares[i] : 0).Sum();
-        if (left <= 0 || Array.TrueForAll(outcomes, client => client.TakesPart))
+        var participantsShare = outcomes.Select((client, i) => client.TakesPart ? shares[i] : 0).Sum();
+        if (participantsShare <= 0 || Array.TrueForAll(outcomes, client => client.TakesPart))
         {
             return;
         }
@@ -87,12 +102,15 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
         {
             if (outcomes[i].TakesPart)
             {
-                outcomes[i] = Deal(outcomes[i].Work, Bounds(shares[i] / left, outcomes.Length));
+                outcomes[i] =
+                    Negotiate(outcomes[i].Work, ComputeBounds(shares[i] / participantsShare, outcomes.Length));
             }
         }
     }
 
-    /// <summary>Who abstains is offered as much of its training as its own bound, and what is left of the budget, pays for.</summary>
+    /// <summary>
+    /// Offers each abstaining client the largest part of its training that its bound and the remaining budget cover.
+    /// </summary>
     private void CutWork(ClientOutcome[] outcomes)
     {
         if (options.WorkShareMin == 1)
@@ -100,7 +118,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
             return;
         }
 
-        var left = options.Budget - options.MiningBudget
+        var remainingBudget = options.Budget - options.MiningBudget
             - outcomes.Where(client => client.TakesPart).Sum(client => client.Reply.TrainingPaid);
         for (var i = 0; i < outcomes.Length; i++)
         {
@@ -110,21 +128,22 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
                 continue;
             }
 
-            var bounds = client.Bounds with { Training = Math.Min(client.Bounds.Training, Math.Max(0, left)) };
+            var bounds =
+                client.Bounds with { Training = Math.Min(client.Bounds.Training, Math.Max(0, remainingBudget)) };
             if (LeaderOptimum.LargestWork(client.Work, bounds, options.WorkShareMin) is { } work
-                && AtOptimum(ClientDecision.WorkCut, client.Reason, work, bounds) is { } cut)
+                && OfferOptimum(ClientDecision.WorkCut, client.Reason, work, bounds) is { } cut)
             {
                 outcomes[i] = cut;
-                left -= cut.Reply.TrainingPaid;
+                remainingBudget -= cut.Reply.TrainingPaid;
             }
         }
     }
 
     /// <summary>
-    /// Takes clients while they add more value than they cost, the largest work first: for a linear value an independent test of
-    /// each, for a concave one a greedy choice.
+    /// Turns away clients that cost more than they add to the model's worth. Clients are considered by decreasing work,
+    /// which is exact for a linear worth and greedy for a concave one.
     /// </summary>
-    private void TakeWhoPays(ClientOutcome[] outcomes)
+    private void DropUnprofitableClients(ClientOutcome[] outcomes)
     {
         if (!options.IsSelective)
         {
@@ -136,15 +155,17 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
             .Where(i => outcomes[i].TakesPart)
             .OrderByDescending(i => outcomes[i].Work.TrainingGhzMinutes))
         {
-            var with = work + outcomes[i].Work.TrainingGhzMinutes;
-            var (gain, cost) = (options.Worth(with) - options.Worth(work), Cost(outcomes[i]));
+            var workWithClient = work + outcomes[i].Work.TrainingGhzMinutes;
+            var gain = options.Worth(workWithClient) - options.Worth(work);
+            var cost = Cost(outcomes[i]);
             if (gain >= cost)
             {
-                work = with;
+                work = workWithClient;
                 continue;
             }
 
-            var reason = string.Create(CultureInfo.InvariantCulture, $"adds {gain:g6} to the value and costs {cost:g6}");
+            var reason =
+                string.Create(CultureInfo.InvariantCulture, $"adds {gain:g6} to the value and costs {cost:g6}");
             outcomes[i] = outcomes[i] with { Decision = ClientDecision.NotTaken, Reason = reason };
         }
     }

@@ -2,22 +2,22 @@ using TwoLayerChainSim.Model.Incentives.Payments;
 
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
-/// <summary>
-/// Prices of CPU time as an incentive (arXiv:2202.10938): at the start of each episode the task publisher plays a round of
-/// <see cref="StackelbergGame"/> with the candidates, which sets their frequencies; it pays those whose update is used.
-/// </summary>
+/// <summary>The incentive that prices the CPU time of devices (Wang et al. 2022, arXiv:2202.10938).</summary>
 /// <remarks>
-/// Deviation: the paper knows no refused or late update; here it is not paid, like one whose block was not decided.
+/// Before each episode the task publisher plays a <see cref="StackelbergGame"/> with the candidate devices, which sets
+/// their CPU frequencies and payments. The game calls devices "clients" and their consensus work "mining".
+/// Deviation: only updates that are used are paid; the paper has no rejected or late updates and no undecided blocks.
 /// </remarks>
-/// <param name="streams">The streams of the replication, for Shapley values that have to be sampled.</param>
-public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions options, RandomStreams streams) : IIncentive
+/// <param name="streams">The run's random streams, used if Shapley values have to be sampled.</param>
+public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions options, RandomStreams streams)
+    : IIncentive
 {
-    /// <summary>The entry in the catalogue.</summary>
+    /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
         "stackelberg", "The publisher prices CPU time; devices choose their frequencies or opt out", "arXiv:2202.10938",
         context => new StackelbergIncentive(context.Task, context.Options.Stackelberg, context.Streams))
     {
-        Style = new("Stackelberg", PlotStyle.Vermillion, "7 2", Marker.Square, IsOpen: false),
+        Style = new PlotStyle("Stackelberg", PlotStyle.Vermillion, "7 2", Marker.Square, IsOpen: false),
     };
 
     private const double CyclesPerGhzMinute = 60e9;
@@ -25,67 +25,70 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     private readonly Payroll _payroll = new(task);
     private readonly Dictionary<int, Tokens> _promised = [];
 
-    /// <summary>What was paid so far.</summary>
+    /// <summary>The ledger of all payments so far.</summary>
     public ITokenBooks Books => _payroll.Books;
 
     /// <inheritdoc/>
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs)
     {
         _promised.Clear();
-        var works = jobs.Where(job => Cycles(job) > 0).ToArray();
-        if (works.Length == 0)
+        var jobsWithWork = jobs.Where(job => TotalCycles(job) > 0).ToArray();
+        if (jobsWithWork.Length == 0)
         {
             return [.. jobs.Select(job => new DeviceTerms(job.Device))];
         }
 
-        var deadline = (options.DeadlineSeconds > 0 ? options.DeadlineSeconds : works.Max(Cycles) / options.PaceHz) / 60;
-        var clients = works.Select(job => new ClientWork
+        var deadlineSeconds =
+            options.DeadlineSeconds > 0 ? options.DeadlineSeconds : jobsWithWork.Max(TotalCycles) / options.PaceHz;
+        var clients = jobsWithWork.Select(job => new ClientWork
         {
             TrainingGhzMinutes = job.TrainingCycles / CyclesPerGhzMinute,
             MiningGhzMinutes = job.ConsensusCycles / CyclesPerGhzMinute,
-            DeadlineMinutes = deadline,
+            DeadlineMinutes = deadlineSeconds / 60,
             ChipConstant = options.ChipConstant,
             FrequencyMaxGhz = job.FrequencyMaxHz / 1e9,
         }).ToArray();
-        var round = new StackelbergGame(Game(clients), clients).Play(streams.Stream("shapley-orders", task, episode));
-        var terms = works.Zip(clients, round.Clients).ToDictionary(
-            client => client.First.Device, client => Terms(client.First.Device, client.Second, client.Third));
-        return [.. jobs.Select(job => terms.GetValueOrDefault(job.Device) ?? new(job.Device))];
+        var game = new StackelbergGame(CreateGameOptions(clients), clients);
+        var round = game.Play(streams.Stream("shapley-orders", task, episode));
+        var terms = jobsWithWork.Select((job, i) => AgreeTerms(job.Device, clients[i], round.Clients[i]))
+            .ToDictionary(agreed => agreed.Device);
+        return [.. jobs.Select(job => terms.GetValueOrDefault(job.Device) ?? new DeviceTerms(job.Device))];
     }
 
     /// <inheritdoc/>
     public IReadOnlyList<Payment> Due(EpisodeWork work) => [.. work.Used.Order().Where(_promised.ContainsKey).Select(
-        device => new Payment(new(AccountOwner.Device, device), _promised[device]))];
+        device => new Payment(new Account(AccountOwner.Device, device), _promised[device]))];
 
     /// <inheritdoc/>
     public IReadOnlyList<Payment> Settle(EpisodeWork work) => _payroll.Pay(Due(work));
 
-    private static double Cycles(DeviceJob job) => job.TrainingCycles + job.ConsensusCycles;
+    private static double TotalCycles(DeviceJob job) => job.TrainingCycles + job.ConsensusCycles;
 
-    private DeviceTerms Terms(int device, ClientWork offered, ClientOutcome outcome)
+    private DeviceTerms AgreeTerms(int device, ClientWork offered, ClientOutcome outcome)
     {
         if (!outcome.TakesPart)
         {
-            return new(device) { TakesPart = false, Reason = outcome.Reason };
+            return new DeviceTerms(device) { TakesPart = false, Reason = outcome.Reason };
         }
 
         var reply = outcome.Reply;
         _promised[device] = Tokens.FromTokens(reply.Payment);
-        return new(device)
+        return new DeviceTerms(device)
         {
             Reason = outcome.Reason,
             TrainingHz = reply.TrainingGhz > 0 ? reply.TrainingGhz * 1e9 : null,
             ConsensusHz = reply.MiningGhz > 0 ? reply.MiningGhz * 1e9 : null,
-            TrainingShare = offered.TrainingGhzMinutes > 0 ? outcome.Work.TrainingGhzMinutes / offered.TrainingGhzMinutes : 1,
+            TrainingShare =
+                offered.TrainingGhzMinutes > 0 ? outcome.Work.TrainingGhzMinutes / offered.TrainingGhzMinutes : 1,
             DeadlineSeconds = offered.DeadlineMinutes * 60,
         };
     }
 
-    private StackelbergOptions Game(ClientWork[] clients)
+    private StackelbergOptions CreateGameOptions(ClientWork[] clients)
     {
         var largest = clients.Max(client => client.TrainingGhzMinutes);
         var mean = clients.Average(client => client.TrainingGhzMinutes);
-        return new()
+        return new StackelbergOptions
         {
             Budget = options.Budget,
             MiningBudget = options.MiningBudget,

@@ -3,9 +3,14 @@ using TwoLayerChainSim.Model.Incentives.Shapley;
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
-/// The Stackelberg game of arXiv:2202.10938 on the simulated network. Money is in tokens. The paper's amounts are for works of
-/// 10 GHz min; an episode here is some 0.01 GHz min, so the defaults of money are of this project.
+/// Settings of the Stackelberg incentive (Wang et al. 2022, arXiv:2202.10938): the task publisher (leader) prices CPU
+/// time and the devices (clients) choose their frequencies.
 /// </summary>
+/// <remarks>
+/// Money is in tokens, and work in GHz min (one minute of computing at 1 GHz). The paper's amounts are for 10 GHz min
+/// of work, but an episode here needs about 0.01 GHz min, so the default amounts differ. A source gives the paper's
+/// value in parentheses; "[P]" marks a choice made by this project.
+/// </remarks>
 public sealed record StackelbergIncentiveOptions
 {
     private const string Wang = "arXiv:2202.10938";
@@ -20,29 +25,40 @@ public sealed record StackelbergIncentiveOptions
         Wang + " (0.01)", 1e-9, 1e9, Name = "rho")]
     public double ChipConstant { get; init; } = 1;
 
-    [Setting("Tokens per episode and task. For the exact leader only a cap, with no effect until payments reach it (the default "
-        + "is far above them); the published leaders spend it", Wang + " (1500 for works of 10 GHz min)", 1e-6, 1e9)]
+    [Setting(
+        "Tokens per episode and task. For the exact leader only a cap, with no effect until payments reach it "
+            + "(the default "
+            + "is far above them); the published leaders spend it", Wang
+                + " (1500 for works of 10 GHz min)", 1e-6, 1e9)]
     public double Budget { get; init; } = 150;
 
-    [Setting("Part of the budget for consensus, split evenly; the rest is split by Shapley shares. Like stackelberg.budget, "
-        + "only a cap for the exact leader",
+    [Setting(
+        "Part of the budget for consensus, split evenly; the rest is split by Shapley shares. Like stackelberg.budget, "
+            + "only a cap for the exact leader",
         Wang, 0, 1e9)]
     public double MiningBudget { get; init; } = 100;
 
-    [Setting("Weight of minutes and tokens against the model's value; no effect until a device costs more than it adds and is turned away",
+    [Setting(
+        "Weight of minutes and tokens against the model's value; no effect until a device costs more than it adds and "
+            + "is turned away",
         Wang, 0, 1e6, Name = "xi")]
     public double TimeAndMoneyWeight { get; init; } = 0.1;
 
-    [Setting("Value of a fully trained model in tokens; never changes prices, and has no effect until a device costs more than it adds",
+    [Setting(
+        "Value of a fully trained model in tokens; never changes prices, and has no effect until a device costs more "
+            + "than it adds",
         "[P]", 1e-6, 1e9)]
     public double ModelValue { get; init; } = 100;
 
-    [Setting("Number of average devices whose training yields 1 - 1/e of stackelberg.model-value; matters only when that does", "[P]",
+    [Setting(
+        "Number of average devices whose training yields 1 - 1/e of stackelberg.model-value; matters only "
+            + "when that does", "[P]",
         0.001, 1e6)]
     public double ModelValueDevices { get; init; } = 100;
 
-    [Setting("Computing time allowed for training and consensus per episode; late updates are dropped; 0 s derives it from "
-        + "stackelberg.pace",
+    [Setting(
+        "Computing time allowed for training and consensus per episode; late updates are dropped; 0 s derives it from "
+            + "stackelberg.pace",
         Wang, "0 s", "24 h")]
     public double DeadlineSeconds { get; init; }
 
@@ -53,12 +69,16 @@ public sealed record StackelbergIncentiveOptions
     [Setting("Markup on the optimal prices; changes payments only", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
-    [Setting("How to value a set of devices for the Shapley shares of the budget; no effect unless workloads differ and the budget binds",
+    [Setting(
+        "How to value a set of devices for the Shapley shares of the budget; no effect unless workloads differ and the "
+            + "budget binds",
         Wang,
         Name = "shapley-reading")]
     public ContributionReading Reading { get; init; } = ContributionReading.Mean;
 
-    [Setting("Target contribution as a multiple of the largest training workload; no effect unless workloads differ and the budget binds",
+    [Setting(
+        "Target contribution as a multiple of the largest training workload; no effect unless workloads differ and the "
+            + "budget binds",
         Wang + " (1)", 0.001, 1000)]
     public double ContributionTarget { get; init; } = 1;
 

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Incentives.Shapley;
 
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
-/// <summary>What a model is worth to its owner by the work X of training that goes into it.</summary>
+/// <summary>The function that gives a model's worth to its owner from the total training work X.</summary>
 public enum ModelValue
 {
     [Choice("value-scale X", "[P]")]
@@ -17,7 +17,14 @@ public enum ModelValue
     Saturating,
 }
 
-/// <summary>Parameters of a round of the Stackelberg game; defaults are those of Fig. 2 of arXiv:2202.10938.</summary>
+/// <summary>
+/// Parameters of a round of the Stackelberg game, in which a model owner prices the CPU time of clients. The defaults
+/// are those of Fig. 2 of Wang et al. 2022 (arXiv:2202.10938).
+/// </summary>
+/// <remarks>
+/// Work is in GHz min: one minute of computing at 1 GHz. A source gives the paper's value in parentheses; "[P]" marks a
+/// choice made by this project.
+/// </remarks>
 public sealed record StackelbergOptions
 {
     private const string Wang = "arXiv:2202.10938";
@@ -32,7 +39,7 @@ public sealed record StackelbergOptions
         Name = "xi")]
     public double TimeAndMoneyWeight { get; init; } = 0.1;
 
-    /// <summary>How the contribution of a set of clients is valued.</summary>
+    /// <summary>Settings for valuing a set of clients when their Shapley shares of the budget are computed.</summary>
     [Section]
     public ContributionOptions Contribution { get; init; } = new();
 
@@ -61,8 +68,9 @@ public sealed record StackelbergOptions
     public double WorkShareMin { get; init; } = 1;
 
     /// <summary>
-    /// The worth f(X) of a model in money: the increasing f of Eq. (2), which the paper leaves open. Prices never
-    /// depend on it, only who is taken does. The linear one with scale 1 gives the range of the paper's Fig. 2.
+    /// Returns the worth of a model in money: the increasing function f of Eq. (2), which the paper leaves open. It
+    /// affects which clients are selected, never the prices. The linear function with scale 1 matches the range of the
+    /// paper's Fig. 2.
     /// </summary>
     /// <param name="workGhzMinutes">Work X of training of all clients, at least 0.</param>
     public double Worth(double workGhzMinutes) => Value switch

@@ -2,7 +2,13 @@
 
 namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
-/// <summary>How leaders play the payment game.</summary>
+/// <summary>The leader's policy in the repeated payment game of Hu et al. 2021.</summary>
+/// <remarks>
+/// In each round the blockchain leader publishes the model (cooperates) or withholds it (defects); the task's requestor
+/// then pays in full or does not. Mutual cooperation pays each player 6 by default. A zero-determinant strategy forces
+/// the two long-run payoffs onto a line with slope chi; phi scales its probabilities. The source "[P]" marks a policy
+/// added by this project.
+/// </remarks>
 public enum LeaderPolicy
 {
     [Choice("Enforces leader's payoff - 6 = chi (requestor's payoff - 6)", "Hu 2021, Theorem IV.2")]
@@ -24,22 +30,22 @@ public enum LeaderPolicy
     Random,
 }
 
-/// <summary>The strategies that the policies of leaders stand for.</summary>
+/// <summary>Converts a <see cref="LeaderPolicy"/> to probabilities of cooperation.</summary>
 public static class LeaderStrategies
 {
     /// <summary>
-    /// The memory-one strategy of leaders with this policy: the probability that a leader, who moves first in each
-    /// round, cooperates given the outcome of the last round.
+    /// Returns the policy's memory-one strategy: the probability that the leader cooperates after each outcome of the
+    /// previous round. Outcomes name the leader's move first, c for cooperate and d for defect.
     /// </summary>
     /// <param name="zeroDeterminant">Slope and scale of the zero-determinant strategy.</param>
     public static PerOutcome Strategy(
         this LeaderPolicy policy, PaymentGameOptions game, ZeroDeterminantOptions zeroDeterminant) => policy switch
         {
-            LeaderPolicy.TitForTat => new(1, 0, 1, 0),
-            LeaderPolicy.WinStayLoseShift => new(1, 0, 0, 1),
-            LeaderPolicy.AlwaysCooperate => new(1, 1, 1, 1),
-            LeaderPolicy.AlwaysDefect => new(0, 0, 0, 0),
-            LeaderPolicy.Random => new(0.5, 0.5, 0.5, 0.5),
+            LeaderPolicy.TitForTat => new PerOutcome(Cc: 1, Cd: 0, Dc: 1, Dd: 0),
+            LeaderPolicy.WinStayLoseShift => new PerOutcome(Cc: 1, Cd: 0, Dc: 0, Dd: 1),
+            LeaderPolicy.AlwaysCooperate => new PerOutcome(Cc: 1, Cd: 1, Dc: 1, Dd: 1),
+            LeaderPolicy.AlwaysDefect => new PerOutcome(Cc: 0, Cd: 0, Dc: 0, Dd: 0),
+            LeaderPolicy.Random => new PerOutcome(Cc: 0.5, Cd: 0.5, Dc: 0.5, Dd: 0.5),
             _ => zeroDeterminant.Strategy(game),
         };
 }

@@ -1,14 +1,20 @@
 namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
-/// <summary>The long run of the iterated game in closed form, for any strategy of the leader and any mix of the requestor.</summary>
+/// <summary>The stationary distribution and mean payoffs of the repeated payment game, in closed form.</summary>
+/// <remarks>
+/// In each round the leader cooperates (c) or defects (d), and then the requestor does; outcome cd is a cooperating
+/// leader and a defecting requestor. The leader's strategy p gives its probability of cooperating after each outcome.
+/// The requestor's mix gives its probability of cooperating after the leader's c (q1) and after its d (q2).
+/// </remarks>
+/// <param name="Law">The stationary distribution of the four outcomes.</param>
 /// <param name="Leader">Expected payoff E_b of the leader per round.</param>
 /// <param name="Requestor">Expected payoff E_r of the requestor per round.</param>
 public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, double Requestor)
 {
-    /// <summary>The stationary distribution and payoffs.</summary>
+    /// <summary>Computes the stationary distribution and the payoffs.</summary>
     /// <returns>
-    /// Null when cc and dd are both absorbing, so that the distribution depends on the first move: A = 1 and B = 0 below. Tit-for-tat and
-    /// the zero-determinant strategies with χ = 1 meet it at q = (1, 0).
+    /// Null if cc and dd are both absorbing, so that the result depends on the first move. This happens at q = (1, 0)
+    /// with tit-for-tat and with zero-determinant strategies of slope 1.
     /// </returns>
     public static LongRunPayoffs? Of(PaymentGameOptions game, PerOutcome leader, RequestorMix mix)
     {
@@ -18,38 +24,44 @@ public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, doub
             return null;
         }
 
-        // The leader's moves alone are a two-state chain: c to c with A, d to c with B.
+        // The leader's moves form a two-state Markov chain; this is its stationary probability of c.
         var cooperation = returns / (1 - stays + returns);
         var (q1, q2) = (mix.AfterCooperation, mix.AfterDefection);
         var shares = new PerOutcome(
             cooperation * q1, cooperation * (1 - q1), (1 - cooperation) * q2, (1 - cooperation) * (1 - q2));
-        return new(shares, shares.Dot(game.Leader), shares.Dot(game.Requestor));
+        return new LongRunPayoffs(shares, shares.Dot(game.Leader), shares.Dot(game.Requestor));
     }
 
-    /// <summary>The gradient of the requestor's payoff E_r in (q1, q2).</summary>
+    /// <summary>Returns the gradient of the requestor's long-run payoff with respect to (q1, q2).</summary>
     /// <param name="mix">A mix at which the distribution is unique.</param>
     public static (double Q1, double Q2) RequestorGradient(
         PaymentGameOptions game, PerOutcome leader, RequestorMix mix)
     {
-        var (p, y) = (leader, game.Requestor);
+        var p = leader;
+        var payoffs = game.Requestor;
         var (q1, q2) = (mix.AfterCooperation, mix.AfterDefection);
         var (stays, returns) = Transitions(leader, mix);
         var denominator = 1 - stays + returns;
         var cooperation = returns / denominator;
 
-        // E_r = P_c m_c + (1 - P_c) m_d with P_c = B / (1 - A + B).
-        var difference = (q1 * y.Cc) + ((1 - q1) * y.Cd) - (q2 * y.Dc) - ((1 - q2) * y.Dd);
-        var byStays = returns / (denominator * denominator);
-        var byReturns = (1 - stays) / (denominator * denominator);
+        // The payoff is P m_c + (1 - P) m_d, where P is the leader's probability of c, and m_c and m_d are the
+        // requestor's mean payoffs after c and d. The chain rule needs m_c - m_d and the derivatives of P.
+        var difference = (q1 * payoffs.Cc) + ((1 - q1) * payoffs.Cd) - (q2 * payoffs.Dc) - ((1 - q2) * payoffs.Dd);
+        var derivativeByStays = returns / (denominator * denominator);
+        var derivativeByReturns = (1 - stays) / (denominator * denominator);
         return (
-            (cooperation * (y.Cc - y.Cd)) + (difference * byStays * (p.Cc - p.Cd)),
-            ((1 - cooperation) * (y.Dc - y.Dd)) + (difference * byReturns * (p.Dc - p.Dd)));
+            (cooperation * (payoffs.Cc - payoffs.Cd)) + (difference * derivativeByStays * (p.Cc - p.Cd)),
+            ((1 - cooperation) * (payoffs.Dc - payoffs.Dd)) + (difference * derivativeByReturns * (p.Dc - p.Dd)));
     }
 
-    /// <summary>Probabilities A that a cooperating leader cooperates next and B that a defecting one does.</summary>
+    /// <summary>
+    /// Returns the probabilities that the leader cooperates next after it cooperated (Stays) and after it defected
+    /// (Returns).
+    /// </summary>
     private static (double Stays, double Returns) Transitions(PerOutcome leader, RequestorMix mix)
     {
-        var (p, q1, q2) = (leader, mix.AfterCooperation, mix.AfterDefection);
+        var p = leader;
+        var (q1, q2) = (mix.AfterCooperation, mix.AfterDefection);
         return ((q1 * p.Cc) + ((1 - q1) * p.Cd), (q2 * p.Dc) + ((1 - q2) * p.Dd));
     }
 }

@@ -1,33 +1,36 @@
 namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
-/// <summary>What the contract keeps about one requestor between blocks.</summary>
-/// <param name="Last">Outcome of the last round; cc before the first.</param>
-/// <param name="Mix">Mix of the requestor for the next round.</param>
+/// <summary>The state that the payment contract stores for one requestor between blocks.</summary>
+/// <param name="Rounds">Number of rounds played.</param>
+/// <param name="Last">Outcome of the last round; mutual cooperation before the first.</param>
+/// <param name="Mix">The requestor's probabilities of paying in the next round.</param>
 public readonly record struct PaymentState(long Rounds, PaymentOutcome Last, RequestorMix Mix);
 
 /// <summary>One round of the game.</summary>
 public readonly record struct PaymentRound(PaymentOutcome Outcome, double LeaderPayoff, double RequestorPayoff);
 
-/// <summary>
-/// The payment contract: it plays the leader's strategy against requestors and keeps the state of each. The leader changes with
-/// every block; because the state is here and the draws are named by requestor and round, it does not matter which node runs it.
-/// </summary>
-/// <remarks>Before the first round the last outcome counts as cc, so ZD, TFT and WSLS open with cooperation.</remarks>
-/// <param name="leader">The strategy of the leaders: probabilities of cooperation.</param>
-/// <param name="firstMix">Mix of a new requestor; one that begins with q1 = q2 keeps them equal.</param>
-/// <param name="streams">Streams of the run: "payment" by requestor and round.</param>
-/// <param name="rate">Step η of the adaptation, positive.</param>
+/// <summary>The smart contract that plays the leader's side of the repeated payment game of Hu et al. 2021.</summary>
+/// <remarks>
+/// In each round the blockchain leader publishes the model (cooperates) or withholds it, and the task's requestor then
+/// pays in full (cooperates) or does not. The leader changes with every block. The contract holds the state, and random
+/// draws are keyed by requestor and round, so the result does not depend on which node runs it. Play starts as if after
+/// mutual cooperation, so zero-determinant, tit-for-tat and win-stay-lose-shift leaders open by cooperating.
+/// </remarks>
+/// <param name="leader">The leader's probability of cooperating after each outcome.</param>
+/// <param name="firstMix">A new requestor's probabilities of paying; if the two are equal, they stay equal.</param>
+/// <param name="streams">The run's random streams; "payment" is used, by requestor and round.</param>
+/// <param name="rate">Step size with which requestors adapt their mix, positive.</param>
 public sealed class PaymentContract(
     PaymentGameOptions game, PerOutcome leader, RequestorPolicy requestorPolicy, RequestorMix firstMix,
     RandomStreams streams, double rate = 0.02)
 {
     private readonly Dictionary<int, PaymentState> _states = [];
 
-    /// <summary>The state of a requestor.</summary>
+    /// <summary>Returns the stored state of a requestor, or the initial state for a new one.</summary>
     public PaymentState StateOf(int requestor) =>
-        _states.TryGetValue(requestor, out var state) ? state : new(0, PaymentOutcome.Cc, firstMix);
+        _states.TryGetValue(requestor, out var state) ? state : new PaymentState(0, PaymentOutcome.Cc, firstMix);
 
-    /// <summary>Takes over the state of a requestor as another leader left it on the chain.</summary>
+    /// <summary>Restores the state of a requestor that a previous leader stored on the chain.</summary>
     public void Resume(int requestor, PaymentState state) => _states[requestor] = state;
 
     /// <summary>Plays the next round with a requestor.</summary>
@@ -35,9 +38,9 @@ public sealed class PaymentContract(
     {
         var state = StateOf(requestor);
         var draws = streams.Stream("payment", requestor, state.Rounds);
-        var leads = draws.NextDouble() < leader[state.Last];
-        var pays = draws.NextDouble() < (leads ? state.Mix.AfterCooperation : state.Mix.AfterDefection);
-        var outcome = (leads, pays) switch
+        var publishes = draws.NextDouble() < leader[state.Last];
+        var pays = draws.NextDouble() < (publishes ? state.Mix.AfterCooperation : state.Mix.AfterDefection);
+        var outcome = (publishes, pays) switch
         {
             (true, true) => PaymentOutcome.Cc,
             (true, false) => PaymentOutcome.Cd,
@@ -46,7 +49,7 @@ public sealed class PaymentContract(
         };
         var round = new PaymentRound(outcome, game.Leader[outcome], game.Requestor[outcome]);
         var isShared = firstMix.AfterCooperation == firstMix.AfterDefection;
-        _states[requestor] = new(
+        _states[requestor] = new PaymentState(
             state.Rounds + 1, outcome, state.Mix.Adapt(requestorPolicy, round, game, leader, rate, isShared));
         return round;
     }

@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
-/// <summary>The outcome of a round: what the leader did, then what the requestor did; c cooperates, d defects.</summary>
+/// <summary>
+/// The outcome of a round of the payment game: the leader's move, then the requestor's; c is cooperate, d is defect.
+/// </summary>
 public enum PaymentOutcome
 {
     /// <summary>The leader publishes the model, the requestor pays in full.</summary>
@@ -16,14 +18,19 @@ public enum PaymentOutcome
     Dd,
 }
 
-/// <summary>One number per outcome of a round: payoffs, probabilities of the leader, or a stationary distribution.</summary>
+/// <summary>
+/// One number per outcome of a round: payoffs, probabilities of the leader, or a stationary distribution.
+/// </summary>
 public sealed record PerOutcome(
     [property: Setting("Payoff when the model is published and paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cc,
-    [property: Setting("Payoff when the model is published but not paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cd,
-    [property: Setting("Payoff when the model is paid for but not published", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Dc,
-    [property: Setting("Payoff when the model is neither published nor paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Dd)
+    [property: Setting(
+        "Payoff when the model is published but not paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cd,
+    [property: Setting(
+        "Payoff when the model is paid for but not published", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Dc,
+    [property: Setting(
+        "Payoff when the model is neither published nor paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Dd)
 {
-    /// <summary>The number of an outcome.</summary>
+    /// <summary>The entry for an outcome.</summary>
     public double this[PaymentOutcome outcome] => outcome switch
     {
         PaymentOutcome.Cc => Cc,
@@ -32,24 +39,29 @@ public sealed record PerOutcome(
         _ => Dd,
     };
 
-    /// <summary>The scalar product: the mean of <paramref name="other"/> when this is a distribution.</summary>
+    /// <summary>
+    /// Returns the dot product, which is the mean of <paramref name="other"/> if this is a distribution.
+    /// </summary>
     public double Dot(PerOutcome other) => (Cc * other.Cc) + (Cd * other.Cd) + (Dc * other.Dc) + (Dd * other.Dd);
 }
 
 /// <summary>
-/// Payoffs of the game between the leader that finalises a model and the requestor that pays (Hu et al. 2021, Sec. IV-D).
+/// Payoffs of the game between the leader that finalises a model and the requestor that pays (Hu et al. 2021, Sec.
+/// IV-D).
 /// </summary>
 public sealed record PaymentGameOptions
 {
-    /// <summary>Payoffs x of the leader, with x3 &gt; x1 &gt; x4 &gt; x2. Default (6, 3, 8, 5).</summary>
+    /// <summary>Payoffs of the leader, with dc &gt; cc &gt; dd &gt; cd.</summary>
     [Section("leader-payoffs")]
-    public PerOutcome Leader { get; init; } = new(6, 3, 8, 5);
+    public PerOutcome Leader { get; init; } = new(Cc: 6, Cd: 3, Dc: 8, Dd: 5);
 
-    /// <summary>Payoffs y of the requestor, with y2 &gt; y1 &gt; y4 &gt; y3. Default (6, 8, 3, 5).</summary>
+    /// <summary>Payoffs of the requestor, with cd &gt; cc &gt; dd &gt; dc.</summary>
     [Section("requestor-payoffs")]
-    public PerOutcome Requestor { get; init; } = new(6, 8, 3, 5);
+    public PerOutcome Requestor { get; init; } = new(Cc: 6, Cd: 8, Dc: 3, Dd: 5);
 
-    /// <summary>The sections whose payoffs make another game, with the order that is allowed.</summary>
+    /// <summary>
+    /// The settings sections whose payoffs are not in the order of a prisoner's dilemma, each with the required order.
+    /// </summary>
     public IEnumerable<(string Section, string Allowed)> Objections
     {
         get

@@ -3,9 +3,13 @@
 namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
 /// <summary>
-/// How the requestor adapts its mix after a round. The paper gives no rule; these are stated so that its Figs. 7 and 8
-/// can be judged under each.
+/// The rule by which a requestor adapts its probability of paying after each round of the payment game.
 /// </summary>
+/// <remarks>
+/// In a round the blockchain leader publishes the model (cooperates) or withholds it, and the requestor then pays in
+/// full (cooperates) or does not. Hu et al. 2021 give no rule, so their Figs. 7 and 8 are checked under each of these.
+/// The source "[P]" marks a rule of this project.
+/// </remarks>
 public enum RequestorPolicy
 {
     [Choice("Climbs its long-run payoff", "Press 2012")]
@@ -21,26 +25,29 @@ public enum RequestorPolicy
     Fixed,
 }
 
-/// <summary>How a requestor plays: the probability that it pays in full after it saw what the leader did in this round.</summary>
+/// <summary>
+/// A requestor's mixed strategy: its probabilities of paying in full, given the leader's move in this round.
+/// </summary>
 /// <param name="AfterCooperation">q1, when the leader cooperated, [0, 1].</param>
 /// <param name="AfterDefection">q2, when the leader defected, [0, 1].</param>
 public readonly record struct RequestorMix(double AfterCooperation, double AfterDefection)
 {
     /// <summary>
-    /// Distance from 0 and 1 at which the gradient is taken, so that the stationary distribution exists where cc and dd are both absorbing.
+    /// Minimum distance from 0 and 1 at which the gradient is taken. At exactly 0 or 1 the game can lack a unique
+    /// stationary distribution.
     /// </summary>
     private const double Tremble = 1e-3;
 
-    /// <summary>The mix after a step, clipped to [0, 1].</summary>
+    /// <summary>Returns the mix after a step, clipped to [0, 1].</summary>
     /// <param name="afterCooperation">Step of q1.</param>
     /// <param name="afterDefection">Step of q2.</param>
     internal RequestorMix Step(double afterCooperation, double afterDefection) => new(
         Math.Clamp(AfterCooperation + afterCooperation, 0, 1), Math.Clamp(AfterDefection + afterDefection, 0, 1));
 
-    /// <summary>The mix of the next round.</summary>
-    /// <param name="leader">The strategy of the leader, which everybody reads in the contract.</param>
-    /// <param name="rate">Step η of the adaptation, positive.</param>
-    /// <param name="isShared">True for one q = q1 = q2, as Figs. 7 and 8 plot it; false for two.</param>
+    /// <summary>Returns the mix for the next round.</summary>
+    /// <param name="leader">The leader's strategy, which is public in the smart contract.</param>
+    /// <param name="rate">Step size of the adaptation, positive.</param>
+    /// <param name="isShared">True to keep q1 = q2, as Figs. 7 and 8 plot it; false to adapt them separately.</param>
     public RequestorMix Adapt(
         RequestorPolicy policy, PaymentRound round, PaymentGameOptions game, PerOutcome leader, double rate = 0.02,
         bool isShared = true) =>
@@ -48,26 +55,27 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
         {
             RequestorPolicy.LongRunGradient => Climb(game, leader, rate, isShared),
 
-            // q ← clip(q + η (y - x)) on the payoffs of the round. It is this project's proposal, not the paper's; it shows
-            // Fig. 7 in full: ZD to 1 from every start, TFT near its start, WSLS near 1/2.
+            // This project's proposal. It reproduces all of Fig. 7: the mix goes to 1 against a zero-determinant
+            // leader, stays near its start against tit-for-tat, and ends near 1/2 against win-stay-lose-shift.
             RequestorPolicy.FairnessAdaptive when rate * (round.RequestorPayoff - round.LeaderPayoff) is var step =>
                 Step(step, step),
 
-            // The gradient of the payoff of the stage alone is (y1 - y2, y3 - y4): it always ends in defection.
+            // Within a single round, not paying is always better, so this rule ends in defection.
             RequestorPolicy.Myopic =>
                 Step(rate * (game.Requestor.Cc - game.Requestor.Cd), rate * (game.Requestor.Dc - game.Requestor.Dd)),
             _ => this,
         };
 
     /// <summary>
-    /// q ← clip(q + η ∇E_r), the adapting path of Press and Dyson 2012. It drives ZD and TFT to full cooperation from
-    /// every start, and WSLS to defection.
+    /// Takes a gradient step on the requestor's long-run payoff, as in Press and Dyson 2012. From every start, this
+    /// leads to full cooperation against zero-determinant and tit-for-tat leaders, and to defection against
+    /// win-stay-lose-shift.
     /// </summary>
     private RequestorMix Climb(PaymentGameOptions game, PerOutcome leader, double rate, bool isShared)
     {
         var trembling = new RequestorMix(
             Math.Clamp(AfterCooperation, Tremble, 1 - Tremble), Math.Clamp(AfterDefection, Tremble, 1 - Tremble));
-        var (q1, q2) = LongRunPayoffs.RequestorGradient(game, leader, trembling);
-        return isShared ? Step(rate * (q1 + q2), rate * (q1 + q2)) : Step(rate * q1, rate * q2);
+        var (slope1, slope2) = LongRunPayoffs.RequestorGradient(game, leader, trembling);
+        return isShared ? Step(rate * (slope1 + slope2), rate * (slope1 + slope2)) : Step(rate * slope1, rate * slope2);
     }
 }

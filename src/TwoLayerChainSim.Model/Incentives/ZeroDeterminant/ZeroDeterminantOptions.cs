@@ -1,9 +1,14 @@
 namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
 /// <summary>
-/// The zero-determinant strategy that enforces E_b - x1 = χ (E_r - y1) against any requestor (Hu et al. 2021, Theorem IV.2).
-/// The paper calls the scale φ by γ, which it also uses for something else.
+/// The leader's zero-determinant strategy in the repeated payment game (Hu et al. 2021, Theorem IV.2).
 /// </summary>
+/// <remarks>
+/// Let x and y be the payoffs of the leader and the requestor for the outcomes cc, cd, dc and dd (the leader's move
+/// first; c is cooperate, d is defect). Against any requestor, the strategy forces the long-run means onto the line
+/// mean(x) - x_cc = χ (mean(y) - y_cc). χ (chi) is the slope; φ (phi, the paper's γ) scales the probabilities. The
+/// source "[P]" marks a value chosen by this project.
+/// </remarks>
 public sealed record ZeroDeterminantOptions
 {
     [Setting("Slope of the line that the zero-determinant strategy enforces, at least 1",
@@ -14,51 +19,64 @@ public sealed record ZeroDeterminantOptions
         "Hu 2021, Theorem IV.2 (there gamma); [P] value", 0, 1, Name = "phi")]
     public double Scale { get; init; } = 0.1;
 
-    /// <summary>The least χ that leaves probabilities: (x1 - x4) / (y1 - y4), and no less than 1 as Theorem IV.2 asks.</summary>
+    /// <summary>
+    /// Returns the minimum χ that gives valid probabilities, and at least 1, as Theorem IV.2 requires.
+    /// </summary>
     public static double LeastSlope(PaymentGameOptions game) => Math.Max(
         1, (game.Leader.Cc - game.Leader.Dd) / (game.Requestor.Cc - game.Requestor.Dd));
 
-    /// <summary>The greatest φ at which every probability is within [0, 1].</summary>
+    /// <summary>Returns the maximum φ at which every probability is within [0, 1].</summary>
     /// <param name="slope">χ, at least <see cref="LeastSlope"/>.</param>
     public static double GreatestScale(PaymentGameOptions game, double slope)
     {
-        // p2 = 1 + φ b2 with b2 < 0, p3 = φ b3, p4 = φ b4; the order of the payoffs gives b4 < b3.
-        var brackets = Brackets(game, slope);
-        return 1 / Math.Max(-brackets.Cd, brackets.Dc);
+        // With the terms b: p_cd = 1 + φ b_cd with b_cd < 0, and p_dc = φ b_dc. The order of the payoffs gives b_dd <
+        // b_dc, so p_dd never binds.
+        var terms = ComputeTerms(game, slope);
+        return 1 / Math.Max(-terms.Cd, terms.Dc);
     }
 
     /// <summary>
-    /// Which of χ and φ is wrong for these payoffs, by its key, with the feasible region; null when none is.
+    /// Returns the key (chi or phi) that is invalid for these payoffs, with its allowed range; null if both are valid.
     /// </summary>
     public (string Key, string Allowed)? Objection(PaymentGameOptions game)
     {
-        var (least, greatest) = (LeastSlope(game), GreatestScale(game, Slope));
-        return !(Slope >= least)
-            ? ("chi", FormattableString.Invariant(
-                $"chi >= {least}, and then 0 < phi <= {GreatestScale(game, least)} at chi = {least}"))
-            : Scale > 0 && Scale <= greatest
+        var minSlope = LeastSlope(game);
+        if (!(Slope >= minSlope))
+        {
+            return ("chi", FormattableString.Invariant(
+                $"chi >= {minSlope}, and then 0 < phi <= {GreatestScale(game, minSlope)} at chi = {minSlope}"));
+        }
+
+        var maxScale = GreatestScale(game, Slope);
+        return Scale > 0 && Scale <= maxScale
             ? null
-            : ("phi", FormattableString.Invariant($"0 < phi <= {greatest} at chi = {Slope}"));
+            : ("phi", FormattableString.Invariant($"0 < phi <= {maxScale} at chi = {Slope}"));
     }
 
-    /// <summary>The probabilities p of the leader: p - (1, 1, 0, 0) = φ ((x - x1) - χ (y - y1)).</summary>
+    /// <summary>
+    /// Returns the leader's probability p of cooperating after each outcome: p = (1, 1, 0, 0) + φ b, with the terms b
+    /// of <see cref="ComputeTerms"/>.
+    /// </summary>
     public PerOutcome Strategy(PaymentGameOptions game)
     {
-        Require.That(Objection(game) is null, $"there is no zero-determinant strategy with chi {Slope} and phi {Scale}");
-        var brackets = Brackets(game, Slope);
+        Require.That(
+            Objection(game) is null, $"there is no zero-determinant strategy with chi {Slope} and phi {Scale}");
+        var terms = ComputeTerms(game, Slope);
 
-        // At the greatest scale one probability is 0 or 1, from which rounding may stray by a unit in the last place.
-        return new(
-            1, Math.Clamp(1 + (Scale * brackets.Cd), 0, 1), Math.Clamp(Scale * brackets.Dc, 0, 1),
-            Math.Clamp(Scale * brackets.Dd, 0, 1));
+        // At the maximum scale one probability is exactly 0 or 1; clamping removes its rounding error.
+        return new PerOutcome(
+            Cc: 1,
+            Cd: Math.Clamp(1 + (Scale * terms.Cd), 0, 1),
+            Dc: Math.Clamp(Scale * terms.Dc, 0, 1),
+            Dd: Math.Clamp(Scale * terms.Dd, 0, 1));
     }
 
-    /// <summary>(x - x1) - χ (y - y1) per outcome.</summary>
-    private static PerOutcome Brackets(PaymentGameOptions game, double slope)
+    /// <summary>Returns the term b = (x - x_cc) - χ (y - y_cc) of each outcome.</summary>
+    private static PerOutcome ComputeTerms(PaymentGameOptions game, double slope)
     {
         var (x, y) = (game.Leader, game.Requestor);
-        double Bracket(PaymentOutcome outcome) => x[outcome] - x.Cc - (slope * (y[outcome] - y.Cc));
-        return new(
-            0, Bracket(PaymentOutcome.Cd), Bracket(PaymentOutcome.Dc), Bracket(PaymentOutcome.Dd));
+        double Term(PaymentOutcome outcome) => x[outcome] - x.Cc - (slope * (y[outcome] - y.Cc));
+        return new PerOutcome(
+            0, Term(PaymentOutcome.Cd), Term(PaymentOutcome.Dc), Term(PaymentOutcome.Dd));
     }
 }
