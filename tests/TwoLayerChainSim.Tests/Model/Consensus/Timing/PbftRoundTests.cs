@@ -3,7 +3,7 @@ using MathNet.Numerics;
 using TwoLayerChainSim.Model.Incentives.PbftTiming;
 using TwoLayerChainSim.Tests.Support;
 
-namespace TwoLayerChainSim.Tests.Model.Incentives.PbftTiming;
+namespace TwoLayerChainSim.Tests.Model.Consensus.Timing;
 
 /// <summary>The timing model of Fig. 6 of Hu et al. 2021 against an independent implementation and closed forms.</summary>
 public class PbftRoundTests
