@@ -1,37 +1,43 @@
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>What became of a claim of a paper.</summary>
+/// <summary>The result of checking a claim of a paper.</summary>
 public enum ClaimVerdict
 {
-    /// <summary>The statistic says what the paper says.</summary>
+    /// <summary>The computed statistic agrees with the paper.</summary>
     Reproduced,
 
-    /// <summary>The direction is that of the paper, the rest is not.</summary>
+    /// <summary>Only the direction of the effect agrees with the paper.</summary>
     TrendOnly,
 
-    /// <summary>The simulator gives less than was measured, and lacks a part of what takes time there.</summary>
+    /// <summary>
+    /// The simulated time is below the measured one, because the simulator omits some source of delay.
+    /// </summary>
     LowerBound,
 
-    /// <summary>The numbers cannot decide: they are within noise, or hang on something that the paper does not state.</summary>
+    /// <summary>Undecided: the result is within noise, or depends on something that the paper does not state.</summary>
     NotReproducible,
 
-    /// <summary>The statistic says something else.</summary>
+    /// <summary>The computed statistic disagrees with the paper.</summary>
     Contradicted,
 }
 
-/// <summary>A claim of a paper with what became of it under each reading of the paper.</summary>
-/// <param name="Source">Where the paper makes it, e.g. <c>Theorem 3.1</c>.</param>
-/// <param name="Says">What the paper says, in a sentence.</param>
+/// <summary>A claim of a paper, with one finding for each reading (interpretation) of the paper.</summary>
+/// <param name="Source">The place of the claim in the paper, e.g. <c>Theorem 3.1</c>.</param>
+/// <param name="Says">The claim, in one sentence.</param>
+/// <param name="Statistic">A description of the statistic by which the claim is checked.</param>
+/// <param name="Findings">The result under each reading.</param>
 public sealed record Claim(string Source, string Says, string Statistic, params IReadOnlyList<Finding> Findings);
 
-/// <summary>What became of a claim under one reading.</summary>
+/// <summary>The result of checking a claim under one reading.</summary>
 /// <param name="Reading">The reading, e.g. <c>as published</c> or <c>exact</c>.</param>
-/// <param name="Found">The numbers behind it: what the formulas give.</param>
+/// <param name="Found">The numbers that support the verdict, as text.</param>
 public sealed record Finding(string Reading, ClaimVerdict Verdict, string Found)
 {
-    /// <summary>The formulas of the paper as they stand.</summary>
+    /// <summary>The name of the reading that uses the paper's formulas as printed.</summary>
     public const string AsPublished = "as published";
 
-    /// <summary>Rational play: the maximisers that the paper means to give.</summary>
+    /// <summary>
+    /// The name of the reading in which each player of a game uses its true optimum instead of the paper's formula.
+    /// </summary>
     public const string Exact = "exact";
 }

@@ -3,20 +3,30 @@ using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>The statistics by which claims about numbers are judged; the course of a curve is judged by <see cref="Shape"/>.</summary>
+/// <summary>
+/// The statistical tests that turn a paper's numeric claim into a verdict, and the formatting of their numbers. Claims
+/// about curves are checked by <see cref="Shape"/>.
+/// </summary>
+/// <remarks>
+/// Each test takes the name of a reading, that is, the interpretation of the paper under which the numbers were
+/// computed.
+/// </remarks>
 public static class Judge
 {
-    /// <summary>Differences below this, relative to what is compared, are rounding.</summary>
+    /// <summary>Relative tolerance within which a difference counts as rounding.</summary>
     private const double RelativeTolerance = 1e-9;
 
-    /// <summary>A yes or no that the numbers give.</summary>
-    /// <param name="isSo">True when the numbers say what the paper says.</param>
+    /// <summary>Returns "reproduced" or "contradicted" for a yes-or-no check.</summary>
+    /// <param name="isSo">True when the numbers agree with the paper.</param>
+    /// <param name="found">The supporting numbers, as text.</param>
     public static Finding That(string reading, bool isSo, string found) =>
         new(reading, isSo ? ClaimVerdict.Reproduced : ClaimVerdict.Contradicted, found);
 
-    /// <summary>Whether a difference claimed positive is so: its whole 95 % interval; noise cannot decide.</summary>
+    /// <summary>
+    /// Checks that the whole 95 % interval of a difference is positive. An interval that contains 0 decides nothing.
+    /// </summary>
     /// <param name="difference">The difference; without an interval it is exact.</param>
-    /// <param name="what">What was subtracted from what.</param>
+    /// <param name="what">The label printed before the difference.</param>
     public static Finding Positive(string reading, Estimate difference, string what)
     {
         var verdict = difference switch
@@ -28,56 +38,72 @@ public static class Judge
         return new(reading, verdict, $"{what} {Text(difference)}");
     }
 
-    /// <summary>The statistic of <see cref="Agrees"/>, in words.</summary>
+    /// <summary>
+    /// The original description of the statistic of <see cref="Agrees"/>, kept because a public constant cannot change.
+    /// </summary>
     public const string Agreement = "formula less simulated mean, at most three standard errors,";
 
-    /// <summary>The same as reports print it; a public constant cannot change.</summary>
+    /// <summary>The description of the statistic of <see cref="Agrees"/> that reports print.</summary>
     internal const string AgreementInWords = "formula minus simulated mean, at most three standard errors,";
 
-    /// <summary>Whether a formula gives the mean of simulated replications.</summary>
+    /// <summary>Checks that a formula is within three standard errors of a simulated mean.</summary>
     public static Finding Agrees(string reading, Estimate simulated, double formula) => That(
         reading,
         Math.Abs(formula - simulated.Mean!.Value) <= 3 * simulated.StandardDeviation!.Value / Math.Sqrt(simulated.Count),
         $"{Text(formula)} against {Text(simulated)}");
 
-    /// <summary>Whether none of the others is better: the whole 95 % interval of the difference to each of them is at least 0.</summary>
+    /// <summary>
+    /// Checks that no alternative is higher than a value: the value's 95 % interval must not reach below the upper end
+    /// of any other interval.
+    /// </summary>
     /// <param name="value">The value claimed to be the best.</param>
     public static Finding Best(string reading, Estimate value, params IReadOnlyList<(string Name, Estimate Value)> others)
     {
         var rounding = RelativeTolerance * Math.Max(1, Math.Abs(value.Mean!.Value));
         var best = others.MaxBy(other => other.Value.Mean!.Value);
-        var low = (value.Low ?? value.Mean!.Value) - others.Max(other => other.Value.High ?? other.Value.Mean!.Value);
-        var high = (value.High ?? value.Mean!.Value) - (best.Value.Low ?? best.Value.Mean!.Value);
-        return new(
-            reading,
-            low >= -rounding ? ClaimVerdict.Reproduced : high < -rounding ? ClaimVerdict.Contradicted : ClaimVerdict.NotReproducible,
-            $"{Text(value)} against {Text(best.Value)} of {best.Name}");
+        var minLead = (value.Low ?? value.Mean!.Value) - others.Max(other => other.Value.High ?? other.Value.Mean!.Value);
+        var maxLead = (value.High ?? value.Mean!.Value) - (best.Value.Low ?? best.Value.Mean!.Value);
+        var verdict = minLead switch
+        {
+            _ when minLead >= -rounding => ClaimVerdict.Reproduced,
+            _ when maxLead < -rounding => ClaimVerdict.Contradicted,
+            _ => ClaimVerdict.NotReproducible,
+        };
+        return new(reading, verdict, $"{Text(value)} against {Text(best.Value)} of {best.Name}");
     }
 
-    /// <summary>Whether a level is where the axis of the figure puts it.</summary>
-    /// <param name="low">Least value that fits the axis.</param>
-    /// <param name="high">Greatest value that fits the axis.</param>
-    /// <param name="unstated">What the level hangs on and the paper does not state; null when it states all of it.</param>
+    /// <summary>Checks that a value lies in the range that the paper gives, for example by a figure's axis.</summary>
+    /// <param name="low">Lower end of the range.</param>
+    /// <param name="high">Upper end of the range.</param>
+    /// <param name="unstated">
+    /// A note on an input that the paper does not state, which makes a miss undecided; null if it states all inputs.
+    /// </param>
     public static Finding Level(string reading, double value, double low, double high, string? unstated = null)
     {
         var isInside = value >= low - RelativeTolerance && value <= high + RelativeTolerance;
         var found = $"{Text(value)}, {(isInside ? "within" : "outside")} {Text(low)} to {Text(high)}";
-        return isInside ? new(reading, ClaimVerdict.Reproduced, found)
-            : unstated is null ? new(reading, ClaimVerdict.Contradicted, found)
+        return isInside || unstated is null
+            ? That(reading, isInside, found)
             : new(reading, ClaimVerdict.NotReproducible, $"{found}; {unstated}");
     }
 
-    /// <summary>Whether the simulator meets a measured time within 5 %.</summary>
+    /// <summary>
+    /// Checks that a simulated time is within 5 % of a measured one; a shorter time counts as a lower bound.
+    /// </summary>
     public static Finding Measured(string reading, double milliseconds, double measured)
     {
-        var error = Math.Round(100 * ((milliseconds / measured) - 1), 1) + 0.0; // No negative zero.
-        return new(
-            reading,
-            Math.Abs(error) <= 5 ? ClaimVerdict.Reproduced : error < 0 ? ClaimVerdict.LowerBound : ClaimVerdict.Contradicted,
-            $"{Text(milliseconds)} ms, {error.ToString("+0.0;\u22120.0", CultureInfo.InvariantCulture)} %");
+        var errorPercent = Math.Round(100 * ((milliseconds / measured) - 1), 1) + 0.0; // Adding 0 turns -0 into 0.
+        var verdict = errorPercent switch
+        {
+            >= -5 and <= 5 => ClaimVerdict.Reproduced,
+            < 0 => ClaimVerdict.LowerBound,
+            _ => ClaimVerdict.Contradicted,
+        };
+        var signedError = errorPercent.ToString("+0.0;\u22120.0", CultureInfo.InvariantCulture);
+        return new(reading, verdict, $"{Text(milliseconds)} ms, {signedError} %");
     }
 
-    /// <summary>A number for people: 4 significant digits, without zeros at its end.</summary>
+    /// <summary>Formats a number for display, without trailing zeros.</summary>
     /// <param name="digits">Significant digits, 1 to 12.</param>
     public static string Text(double value, int digits = 4)
     {
@@ -90,7 +116,7 @@ public static class Judge
         return text.Contains('.', StringComparison.Ordinal) ? text.TrimEnd('0').TrimEnd('.') : text;
     }
 
-    /// <summary>A mean with the half width of its interval, or an exact number.</summary>
+    /// <summary>Formats a mean with the half-width of its interval, or an exact number alone.</summary>
     public static string Text(Estimate estimate) => estimate.HalfWidth switch
     {
         null => Text(estimate.Mean!.Value),

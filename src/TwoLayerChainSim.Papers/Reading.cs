@@ -2,36 +2,42 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>What one reading of a paper gives along the axis of a figure: its curves are drawn, and claims are judged by them.</summary>
-/// <typeparam name="T">What is known at a position; a quantity of it is null where a curve has no point.</typeparam>
-/// <param name="Name">The reading, e.g. <c>as published</c>.</param>
-/// <param name="Points">What it gives, with increasing x.</param>
+/// <summary>
+/// The results along a figure's x axis under one reading, that is, one interpretation of a paper. They are used both to
+/// draw curves and to check claims.
+/// </summary>
+/// <typeparam name="T">The result at one x position.</typeparam>
+/// <param name="Name">The name of the reading, e.g. <c>as published</c>.</param>
+/// <param name="Points">The positions, in increasing order, each with its result.</param>
 internal sealed record Reading<T>(string Name, IReadOnlyList<(double X, T At)> Points)
 {
-    public Reading(string name, IEnumerable<double> positions, Func<double, T> at)
-        : this(name, [.. positions.Select(x => (x, at(x)))])
+    public Reading(string name, IEnumerable<double> positions, Func<double, T> evaluate)
+        : this(name, [.. positions.Select(x => (x, evaluate(x)))])
     {
     }
 
-    /// <summary>A curve of a quantity.</summary>
-    public Curve Curve(string label, int color, CurveLine line, Func<T, double?> of) =>
-        CurveChart.Curve(label, color, line, Values(of));
+    /// <summary>Creates the curve of a quantity, without the points where the quantity is null.</summary>
+    public Curve Curve(string label, int color, CurveLine line, Func<T, double?> quantity) =>
+        CurveChart.Curve(label, color, line, Values(quantity));
 
-    /// <summary>The shape of such a curve.</summary>
-    public Shape Shape(Func<T, double?> of) => new(Values(of));
+    /// <summary>Returns the shape (rises and falls) of a quantity's curve.</summary>
+    public Shape Shape(Func<T, double?> quantity) => new(Values(quantity));
 
-    private IEnumerable<(double X, double Y)> Values(Func<T, double?> of) =>
+    private IEnumerable<(double X, double Y)> Values(Func<T, double?> quantity) =>
         from point in Points
-        let y = of(point.At)
+        let y = quantity(point.At)
         where y is not null
         select (point.X, y.Value);
 }
 
-/// <summary>Several readings of a figure.</summary>
+/// <summary>Extension methods for the readings of a figure.</summary>
 internal static class Readings
 {
-    /// <summary>A claim that a quantity has a course along the axis, judged under each reading.</summary>
+    /// <summary>Checks under each reading that a quantity's curve has the shape that the paper claims.</summary>
+    /// <param name="source">The place of the claim in the paper.</param>
+    /// <param name="says">The claim, in one sentence.</param>
+    /// <param name="course">The claimed shape.</param>
     public static Claim Claim<T>(
-        this IEnumerable<Reading<T>> readings, string source, string says, Course course, Func<T, double?> of) =>
-        new(source, says, "shape of the curve", [.. readings.Select(reading => reading.Shape(of).Judge(reading.Name, course))]);
+        this IEnumerable<Reading<T>> readings, string source, string says, Course course, Func<T, double?> quantity) =>
+        new(source, says, "shape of the curve", [.. readings.Select(reading => reading.Shape(quantity).Judge(reading.Name, course))]);
 }

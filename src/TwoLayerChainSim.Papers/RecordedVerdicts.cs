@@ -1,9 +1,13 @@
 namespace TwoLayerChainSim.Papers;
 
 /// <summary>
-/// The verdicts that are on record: those of docs/reproduce.md, which is built into the program, so that there is one
-/// record.
+/// The expected verdicts on the papers' claims, parsed from docs/reproduce.md. The page is embedded in the program, so
+/// the manual and the program share one record.
 /// </summary>
+/// <remarks>
+/// The page has a heading per figure and a table row per claim. The row's last cell has one entry per reading
+/// (interpretation of the paper), of the form <c>reading: **verdict** (numbers)</c>.
+/// </remarks>
 public sealed class RecordedVerdicts(string page)
 {
     private readonly string[] _lines = page.ReplaceLineEndings("\n").Split('\n');
@@ -11,7 +15,7 @@ public sealed class RecordedVerdicts(string page)
     /// <summary>The record of this version of the program.</summary>
     public static RecordedVerdicts OfThisVersion { get; } = new(BuiltInFile.Read(ReproductionPage.FileName));
 
-    /// <summary>Each verdict of a figure that is not the recorded one, in a sentence.</summary>
+    /// <summary>Returns one sentence for each verdict of a run that differs from the record.</summary>
     public IEnumerable<string> Changes(ReproductionRun run) =>
         from row in run.Findings
         let recorded = Find(run, row.Claim, row.Finding)
@@ -19,19 +23,23 @@ public sealed class RecordedVerdicts(string page)
         select $"{run.Reproduction.Id}, {row.Claim.Source}, {row.Finding.Reading}: {VerdictTables.Word(row.Finding.Verdict)} "
             + $"is not the verdict on record ({row.Claim.Says}).";
 
-    /// <summary>What the record has for the same claim and reading; null for nothing.</summary>
+    /// <summary>Returns the recorded finding for the same claim and reading, or null if there is none.</summary>
     internal Finding? Find(ReproductionRun run, Claim claim, Finding finding)
     {
-        var (heading, start) = (ReproductionPage.Heading(run), ReproductionPage.StartOfRow(claim));
-        var row = _lines.SkipWhile(line => line != heading).Skip(1).TakeWhile(line => !line.StartsWith('#'))
-            .FirstOrDefault(line => line.StartsWith(start, StringComparison.Ordinal));
+        var heading = ReproductionPage.Heading(run);
+        var start = ReproductionPage.StartOfRow(claim);
+        var section = _lines.SkipWhile(line => line != heading).Skip(1).TakeWhile(line => !line.StartsWith('#'));
+        var row = section.FirstOrDefault(line => line.StartsWith(start, StringComparison.Ordinal));
         var cell = row?[start.Length..].Trim(' ', '|').Replace("\\|", "|", StringComparison.Ordinal);
         return (
             from entry in cell?.Split(ReproductionPage.LineBreak) ?? []
             from verdict in Enum.GetValues<ClaimVerdict>()
-            let words = ReproductionPage.Verdict(finding with { Verdict = verdict })
-            where entry.StartsWith(words, StringComparison.Ordinal)
-            select new Finding(finding.Reading, verdict, entry[words.Length..] is [' ', '(', .. var found, ')'] ? found : ""))
+            let prefix = ReproductionPage.Verdict(finding with { Verdict = verdict })
+            where entry.StartsWith(prefix, StringComparison.Ordinal)
+            select new Finding(finding.Reading, verdict, ParseNumbers(entry[prefix.Length..])))
             .FirstOrDefault();
     }
+
+    /// <summary>Returns the text inside " (...)", or an empty string.</summary>
+    private static string ParseNumbers(string suffix) => suffix is [' ', '(', .. var numbers, ')'] ? numbers : "";
 }

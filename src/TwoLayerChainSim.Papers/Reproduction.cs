@@ -2,82 +2,89 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>A figure or table of a paper that can be run again. A new one is a file here and a line in the catalogue.</summary>
+/// <summary>
+/// Base class for recomputing a figure or table of a paper and checking the paper's claims about it. To add one, derive
+/// a class and list it in <see cref="ReproductionCatalog"/>.
+/// </summary>
 /// <param name="id">Paper and figure as printed, e.g. <c>wang2022/fig2</c>.</param>
-/// <param name="title">What the figure shows, in a few words.</param>
-/// <param name="source">Paper and place.</param>
+/// <param name="title">A short description of the figure.</param>
+/// <param name="source">The citation of the paper and the figure.</param>
 public abstract class Reproduction(string id, string title, string source)
 {
     /// <summary>Paper and figure as printed, e.g. <c>wang2022/fig2</c>.</summary>
     public string Id => id;
 
-    /// <summary>What the figure shows, in a few words.</summary>
+    /// <summary>A short description of the figure.</summary>
     public string Title => title;
 
-    /// <summary>Paper and place.</summary>
+    /// <summary>The citation of the paper and the figure.</summary>
     public string Source => source;
 
     /// <summary>Whether it runs scenarios, which takes a minute rather than a second. Default false.</summary>
     public virtual bool RunsScenarios => false;
 
-    /// <summary>Runs it.</summary>
-    /// <param name="settings">Seed and number of replications of what is random.</param>
+    /// <summary>Computes the figure and checks its claims.</summary>
+    /// <param name="settings">The seed and the number of replications.</param>
     public abstract ReproductionResult Run(ReproductionSettings settings);
 }
 
-/// <summary>How reproductions are run.</summary>
+/// <summary>Settings common to all reproductions.</summary>
 public sealed record ReproductionSettings
 {
     /// <summary>Seed of all random streams. Default 1.</summary>
     public ulong Seed { get; init; } = 1;
 
-    /// <summary>Replications of what is random, at least 2. Default 100.</summary>
+    /// <summary>Number of replications of random experiments, at least 2. Default 100.</summary>
     public int Replications { get; init; } = 100;
 
-    /// <summary>Replications at the same time, at least 1; does not affect results. Default: the number of processors.</summary>
+    /// <summary>
+    /// Number of replications that run in parallel, at least 1; does not affect results. Default: the number of
+    /// processors.
+    /// </summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 
-    /// <summary>Folder with images for figures in which devices train. Default: none, they have generated digits.</summary>
+    /// <summary>Folder with training images in IDX format; null (the default) for generated digits.</summary>
     public string? Data { get; init; }
 
-    /// <summary>What the scenarios of figures have otherwise, each <c>key=value</c>. Default: nothing.</summary>
+    /// <summary>Scenario overrides, each as <c>key=value</c>. Default: none.</summary>
     internal ImmutableArray<string> Changes { get; init; } = [];
 
-    /// <summary>The images in words.</summary>
+    /// <summary>A description of the training images for reports.</summary>
     internal string Images => Data is null ? "Generated digits" : $"Images of {new DirectoryInfo(Data).Name}";
 
-    /// <summary>The random streams of one replication.</summary>
+    /// <summary>Returns the random streams of one replication.</summary>
     /// <param name="replication">Its index, from 0.</param>
     public RandomStreams Streams(int replication) => new(Seed, replication);
 
     /// <summary>Simulates each replication.</summary>
-    /// <param name="simulate">Makes the result of one from its streams; may run on any thread.</param>
-    /// <param name="most">More replications than this take longer than they tell. Default no limit.</param>
+    /// <param name="simulate">Computes the result of a replication from its streams; may run on any thread.</param>
+    /// <param name="most">Maximum number of replications. Default: no limit.</param>
     internal T[] Replicate<T>(Func<RandomStreams, T> simulate, int most = int.MaxValue) => ParallelLoop.Array(
         Math.Min(Replications, most), replication => simulate(Streams(replication)), small: 1, Threads);
 }
 
-/// <summary>What a reproduction gives.</summary>
-/// <param name="Claims">The claims of the paper, judged.</param>
-/// <param name="Choices">What was chosen where the paper states nothing, a sentence each.</param>
+/// <summary>The output of a reproduction.</summary>
+/// <param name="Claims">The paper's claims with their verdicts.</param>
+/// <param name="Choices">Notes on the choices made where the paper is silent, one sentence each.</param>
 public sealed record ReproductionResult(
     IReadOnlyList<Figure> Figures, IReadOnlyList<Claim> Claims, params IReadOnlyList<string> Choices);
 
-/// <summary>A reproduction that was run.</summary>
+/// <summary>A reproduction together with its result.</summary>
 public sealed record ReproductionRun(Reproduction Reproduction, ReproductionResult Result)
 {
-    /// <summary>What became of each claim under each reading.</summary>
+    /// <summary>Every check: the result of one claim under one reading (interpretation) of the paper.</summary>
     internal IEnumerable<(Claim Claim, Finding Finding)> Findings =>
         Result.Claims.SelectMany(claim => claim.Findings, (claim, finding) => (claim, finding));
 
-    /// <summary>How many findings have each verdict, in a sentence.</summary>
+    /// <summary>A sentence that counts the checks by verdict.</summary>
     public string Summary
     {
         get
         {
             var counts = Findings.GroupBy(row => row.Finding.Verdict).OrderBy(group => group.Key)
                 .Select(group => $"{group.Count()} {VerdictTables.Word(group.Key)}");
-            var (claims, checks) = (Result.Claims.Count, Findings.Count());
+            var claims = Result.Claims.Count;
+            var checks = Findings.Count();
             var readings = checks > claims ? $", checked under several readings ({checks} checks)" : "";
             return $"{Reproduction.Id}: {claims} claim{(claims == 1 ? "" : "s")}{readings}: {string.Join(", ", counts)}.";
         }

@@ -1,9 +1,9 @@
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>Every figure that can be run again, in the order of <c>docs/reproduce.md</c>.</summary>
+/// <summary>The list of all figures and measurements that the command <c>reproduce</c> can recompute.</summary>
 public static class ReproductionCatalog
 {
-    /// <summary>The reproductions.</summary>
+    /// <summary>The reproductions, in the order of <c>docs/reproduce.md</c>.</summary>
     public static IReadOnlyList<Reproduction> All { get; } =
     [
         new Feng2022.Fig5a(),

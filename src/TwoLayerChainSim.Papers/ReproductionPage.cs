@@ -3,16 +3,21 @@ using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>The verdicts as Markdown, and the generated section of docs/reproduce.md that holds them.</summary>
+/// <summary>
+/// Formats the verdicts on the papers' claims as Markdown, for the generated section of docs/reproduce.md.
+/// <see cref="RecordedVerdicts"/> parses this format.
+/// </summary>
 public static class ReproductionPage
 {
-    /// <summary>Where the page is in a checkout.</summary>
+    /// <summary>The page's path in the repository.</summary>
     public const string FileName = "docs/reproduce.md";
 
-    /// <summary>Between the verdicts of a claim.</summary>
+    /// <summary>The separator between the verdicts in a table cell.</summary>
     internal const string LineBreak = "<br>";
 
-    /// <summary>The verdicts of some figures.</summary>
+    /// <summary>
+    /// Returns the Markdown for some figures: for each a heading, the modelling choices and a table of claims.
+    /// </summary>
     public static string Section(IEnumerable<ReproductionRun> runs, ReproductionSettings settings)
     {
         var text = new StringBuilder();
@@ -24,8 +29,8 @@ public static class ReproductionPage
                 .Append("| where | claim | judged by | verdict |\n|---|---|---|---|\n");
             foreach (var claim in run.Result.Claims)
             {
-                var findings = claim.Findings.Select(finding => Verdict(finding) + Reason(finding));
-                text.Append(StartOfRow(claim)).Append(Cells(string.Join(LineBreak, findings))).Append('\n');
+                var findings = claim.Findings.Select(finding => Verdict(finding) + FormatNumbers(finding));
+                text.Append(StartOfRow(claim)).Append(FormatCells(string.Join(LineBreak, findings))).Append('\n');
             }
 
             text.Append('\n');
@@ -34,20 +39,22 @@ public static class ReproductionPage
         return text.ToString();
     }
 
-    /// <summary>A page with its generated section replaced; null when it has none.</summary>
+    /// <summary>Returns the page with its generated section replaced; null if it has none.</summary>
     public static string? Replace(string page, string section) => GeneratedSection.Replace(page, section);
 
-    /// <summary>The heading of a figure.</summary>
+    /// <summary>Returns the heading of a figure.</summary>
     internal static string Heading(ReproductionRun run) => $"### {run.Reproduction.Id}";
 
-    /// <summary>The row of a claim up to its verdicts.</summary>
-    internal static string StartOfRow(Claim claim) => "|" + Cells(claim.Source, claim.Says, claim.Statistic);
+    /// <summary>Returns the cells of a claim's row that precede its verdicts.</summary>
+    internal static string StartOfRow(Claim claim) => "|" + FormatCells(claim.Source, claim.Says, claim.Statistic);
 
-    /// <summary>A verdict under its reading.</summary>
+    /// <summary>
+    /// Formats a verdict, prefixed with the reading (interpretation of the paper) under which it was reached.
+    /// </summary>
     internal static string Verdict(Finding finding) => $"{finding.Reading}: **{VerdictTables.Word(finding.Verdict)}**";
 
-    private static string Reason(Finding finding) => finding.Found.Length == 0 ? "" : $" ({finding.Found})";
+    private static string FormatNumbers(Finding finding) => finding.Found.Length == 0 ? "" : $" ({finding.Found})";
 
-    private static string Cells(params IEnumerable<string> cells) =>
+    private static string FormatCells(params IEnumerable<string> cells) =>
         string.Concat(cells.Select(cell => $" {cell.Replace("|", "\\|", StringComparison.Ordinal)} |"));
 }

@@ -3,7 +3,10 @@ using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>report.html of the verb reproduce: for each claim what the paper says, what is on record and what this run found.</summary>
+/// <summary>
+/// The page report.html of the command <c>reproduce</c>. For each claim it shows the paper's statement, the verdict
+/// recorded in docs/reproduce.md and the verdict of this run.
+/// </summary>
 internal static class ReproductionReport
 {
     private static readonly Markup Css = new("""
@@ -29,16 +32,17 @@ internal static class ReproductionReport
         (ClaimVerdict.Contradicted, "the numbers disagree with the paper"),
     ];
 
-    /// <param name="missing">What failed or did not run, a sentence each.</param>
+    /// <summary>Returns the HTML of the page.</summary>
+    /// <param name="missing">One sentence for each figure that failed or did not run.</param>
     public static string Write(
         IReadOnlyList<ReproductionRun> runs, ReproductionSettings settings, RecordedVerdicts record, IEnumerable<string> missing)
     {
         const string Title = "The papers' claims, checked";
-        var usual = new ReproductionSettings();
+        var defaults = new ReproductionSettings();
         var html = ReportPage.BeginStyled(Title, Css, ReportScript.Text);
         html.Add($"<header><h1>{Title}</h1><p class=\"soft\">TwoLayerChainSim {ToolVersion.Text}.")
             .Add($"This run: seed {settings.Seed}, up to {settings.Replications} replications. {settings.Images}.")
-            .Add($"The built-in record: seed {usual.Seed}, up to {usual.Replications} replications. {usual.Images}.</p>")
+            .Add($"The built-in record: seed {defaults.Seed}, up to {defaults.Replications} replications. {defaults.Images}.</p>")
             .Add($"</header><main><p class=\"answer\">{VerdictTables.Headline(runs, record)}</p>");
         AddList(html, [.. missing, .. runs.SelectMany(record.Changes)]);
         html.Add($"<p>Where a paper can be read in several ways, a claim gets one check per reading. ± gives the 95 % interval.</p>");
@@ -70,30 +74,37 @@ internal static class ReproductionReport
     private static void AddOverview(Html html, IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record)
     {
         html.Add($"<div class=\"scroll\" tabindex=\"0\"><table><caption>Checks by verdict</caption><tr><th>figure</th><th>record</th>");
-        Array.ForEach(Verdicts, one => html.Add($"<th>{VerdictTables.Word(one.Verdict)}</th>"));
+        foreach (var (verdict, _) in Verdicts)
+        {
+            html.Add($"<th>{VerdictTables.Word(verdict)}</th>");
+        }
+
         foreach (var run in runs)
         {
             html.Add($"</tr><tr><td><a href=\"#{run.Reproduction.Id}\">{run.Reproduction.Id}</a></td>")
                 .Add($"<td>{new Markup(record.Changes(run).Any() ? "<mark>differs</mark>" : "matches")}</td>");
-            Array.ForEach(Verdicts, one => html.Add($"<td>{run.Findings.Count(row => row.Finding.Verdict == one.Verdict)}</td>"));
+            foreach (var (verdict, _) in Verdicts)
+            {
+                html.Add($"<td>{run.Findings.Count(row => row.Finding.Verdict == verdict)}</td>");
+            }
         }
 
         html.Add($"</tr></table></div>");
     }
 
-    private static void AddClaim(Html html, Claim claim, Func<Finding, Finding?> recordOf)
+    private static void AddClaim(Html html, Claim claim, Func<Finding, Finding?> findRecorded)
     {
         html.Add($"<h3><span class=\"soft\">Published ({claim.Source}):</span> {claim.Says}</h3>")
             .Add($"<p class=\"soft\">Checked by: {claim.Statistic}.</p>")
             .Add($"<table><tr><th>reading</th><th>recorded</th><th>this run</th></tr>");
         foreach (var finding in claim.Findings)
         {
-            var recorded = recordOf(finding);
+            var recorded = findRecorded(finding);
             html.Add($"<tr><td>{finding.Reading}{new Markup(recorded?.Verdict == finding.Verdict ? "" : " <mark>differs</mark>")}</td>");
-            foreach (var one in (Finding?[])[recorded, finding])
+            foreach (var shown in (Finding?[])[recorded, finding])
             {
-                var word = one is null ? "not on record" : VerdictTables.Word(one.Verdict);
-                html.Add($"<td><strong class=\"verdict {one?.Verdict}\">{word}</strong>{one?.Found}</td>");
+                var word = shown is null ? "not on record" : VerdictTables.Word(shown.Verdict);
+                html.Add($"<td><strong class=\"verdict {shown?.Verdict}\">{word}</strong>{shown?.Found}</td>");
             }
 
             html.Add($"</tr>");
@@ -106,7 +117,13 @@ internal static class ReproductionReport
     {
         if (sentences.Count > 0)
         {
-            sentences.Aggregate(html.Add($"<ul>"), (list, sentence) => list.Add($"<li>{sentence}</li>")).Add($"</ul>");
+            html.Add($"<ul>");
+            foreach (var sentence in sentences)
+            {
+                html.Add($"<li>{sentence}</li>");
+            }
+
+            html.Add($"</ul>");
         }
     }
 }

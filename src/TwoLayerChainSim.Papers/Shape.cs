@@ -1,41 +1,43 @@
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>What a curve does from left to right, as far as papers claim it.</summary>
+/// <summary>A shape that a paper can claim for a curve, read from left to right.</summary>
 public enum Course
 {
-    /// <summary>It never falls and rises somewhere.</summary>
+    /// <summary>The curve never falls, and rises somewhere.</summary>
     Rises,
 
-    /// <summary>It never rises and falls somewhere.</summary>
+    /// <summary>The curve never rises, and falls somewhere.</summary>
     Falls,
 
-    /// <summary>It neither rises nor falls.</summary>
+    /// <summary>The curve neither rises nor falls.</summary>
     IsConstant,
 
-    /// <summary>It rises to one peak and falls behind it.</summary>
+    /// <summary>The curve rises to a single peak and then falls.</summary>
     RisesThenFalls,
 
-    /// <summary>It falls to one least value and rises behind it.</summary>
+    /// <summary>The curve falls to a single minimum and then rises.</summary>
     FallsThenRises,
 }
 
-/// <summary>The shape of a curve of exact numbers: in which order it rises, falls and is constant.</summary>
-/// <remarks>A step counts as none when it is below 1e-9 of the greatest size on the curve.</remarks>
+/// <summary>The shape of a noise-free curve: its sequence of rising, falling and constant pieces.</summary>
+/// <remarks>A step smaller than 1e-9 of the curve's largest magnitude counts as constant.</remarks>
 public sealed class Shape
 {
     private const double RelativeTolerance = 1e-9;
 
-    /// <summary>A curve whose ranks agree this much with a direction (Kendall's tau) still has its trend.</summary>
+    /// <summary>Minimum magnitude of Kendall's tau at which a curve has a rising or falling trend.</summary>
     private const double TrendTau = 0.8;
 
-    /// <summary>A curve with more pieces is not described piece by piece.</summary>
-    private const int MostPieces = 4;
+    /// <summary>Maximum number of pieces that are described one by one.</summary>
+    private const int MaxPieces = 4;
 
     private readonly IReadOnlyList<(double X, double Y)> _points;
     private readonly double _tolerance;
+
+    /// <summary>The maximal monotone pieces: direction (1, 0 or -1) and index of the last point.</summary>
     private readonly List<(int Sign, int End)> _pieces = [];
 
-    /// <summary>The shape of a curve.</summary>
+    /// <summary>Splits a curve into its pieces.</summary>
     /// <param name="points">At least 2 points with increasing x.</param>
     public Shape(IEnumerable<(double X, double Y)> points)
     {
@@ -54,17 +56,23 @@ public sealed class Shape
         }
     }
 
-    /// <summary>The verdict about the claim that the curve has a course.</summary>
-    /// <param name="claimed">What the paper says.</param>
-    public Finding Judge(string reading, Course claimed) => new(
-        reading,
-        Has(claimed) ? ClaimVerdict.Reproduced : HasTrend(claimed) ? ClaimVerdict.TrendOnly : ClaimVerdict.Contradicted,
-        Words);
+    /// <summary>Checks a claimed shape against the curve.</summary>
+    /// <param name="reading">The interpretation of the paper under which the curve was computed.</param>
+    /// <param name="claimed">The shape that the paper claims.</param>
+    public Finding Judge(string reading, Course claimed)
+    {
+        if (Has(claimed))
+        {
+            return new(reading, ClaimVerdict.Reproduced, Words);
+        }
 
-    /// <summary>True when the curve has the course.</summary>
+        return new(reading, HasTrend(claimed) ? ClaimVerdict.TrendOnly : ClaimVerdict.Contradicted, Words);
+    }
+
+    /// <summary>Returns whether the curve has exactly this shape.</summary>
     public bool Has(Course course)
     {
-        var signs = _pieces.Select(piece => piece.Sign).Where(sign => sign != 0).ToArray();
+        var signs = GetDirections();
         return course switch
         {
             Course.Rises => signs.Length > 0 && signs.All(sign => sign > 0),
@@ -75,48 +83,60 @@ public sealed class Shape
         };
     }
 
-    /// <summary>True when the curve goes that way on the whole: by its ranks, or with a rise and a fall at its end.</summary>
+    /// <summary>
+    /// Returns whether the curve roughly has this shape: by rank correlation for a rise or a fall, and by its last two
+    /// directions for a peak or a minimum.
+    /// </summary>
     public bool HasTrend(Course claimed) => claimed switch
     {
         Course.Rises => Tau() >= TrendTau,
         Course.Falls => Tau() <= -TrendTau,
-        Course.RisesThenFalls => _pieces.Select(piece => piece.Sign).Where(sign => sign != 0).ToArray() is [.., 1, -1],
-        Course.FallsThenRises => _pieces.Select(piece => piece.Sign).Where(sign => sign != 0).ToArray() is [.., -1, 1],
+        Course.RisesThenFalls => GetDirections() is [.., 1, -1],
+        Course.FallsThenRises => GetDirections() is [.., -1, 1],
         _ => false,
     };
 
-    /// <summary>What the curve does, with numbers.</summary>
+    /// <summary>A description of the curve in words and numbers.</summary>
     public string Words
     {
         get
         {
-            var start = $"from {Y(0)} at {X(0)}";
-            return _pieces is [(0, _)]
-                ? $"is constant at {Y(0)}"
-                : _pieces.Count > MostPieces
-                ? $"goes up and down {start} to {Y(_points.Count - 1)} at {X(_points.Count - 1)}"
+            if (_pieces is [(0, _)])
+            {
+                return $"is constant at {FormatY(0)}";
+            }
+
+            var start = $"from {FormatY(0)} at {FormatX(0)}";
+            return _pieces.Count > MaxPieces
+                ? $"goes up and down {start} to {FormatY(_points.Count - 1)} at {FormatX(_points.Count - 1)}"
                 : string.Join(", ", _pieces.Select((piece, i) => Describe(piece, i == 0 ? $" {start}" : "")));
         }
     }
 
+    /// <summary>Returns the directions of the pieces that are not constant.</summary>
+    private int[] GetDirections() => [.. _pieces.Select(piece => piece.Sign).Where(sign => sign != 0)];
+
     private string Describe((int Sign, int End) piece, string start) => piece.Sign == 0
-        ? $"is constant{start} to {X(piece.End)}"
-        : $"{(piece.Sign > 0 ? "rises" : "falls")}{start} to {Y(piece.End)} at {X(piece.End)}";
+        ? $"is constant{start} to {FormatX(piece.End)}"
+        : $"{(piece.Sign > 0 ? "rises" : "falls")}{start} to {FormatY(piece.End)} at {FormatX(piece.End)}";
 
-    private string X(int point) => Papers.Judge.Text(_points[point].X);
+    private string FormatX(int point) => Papers.Judge.Text(_points[point].X);
 
-    /// <summary>A height with as many digits as it takes to tell the ends of the curve apart.</summary>
-    private string Y(int point)
+    /// <summary>Formats a y value with enough digits (4 to 9) to distinguish the two ends of the curve.</summary>
+    private string FormatY(int point)
     {
         var digits = Enumerable.Range(4, 6).FirstOrDefault(
             digits => Papers.Judge.Text(_points[0].Y, digits) != Papers.Judge.Text(_points[^1].Y, digits), 4);
         return Papers.Judge.Text(_points[point].Y, digits);
     }
 
-    /// <summary>Kendall's tau of y against x: pairs that agree less pairs that disagree, over all pairs.</summary>
+    /// <summary>
+    /// Returns Kendall's tau of y against x: concordant minus discordant pairs, divided by all pairs.
+    /// </summary>
     private double Tau()
     {
-        var (sum, pairs) = (0, 0);
+        var sum = 0;
+        var pairs = 0;
         for (var i = 0; i < _points.Count; i++)
         {
             for (var j = i + 1; j < _points.Count; j++)

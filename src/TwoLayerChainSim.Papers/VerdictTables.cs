@@ -2,13 +2,16 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>The verdicts about the claims of papers as tables.</summary>
+/// <summary>
+/// Formats the verdicts on the papers' claims as tables and sentences. Each claim has one verdict per reading
+/// (interpretation) of its paper.
+/// </summary>
 internal static class VerdictTables
 {
-    /// <summary>A verdict in words.</summary>
+    /// <summary>Returns a verdict's display name, e.g. <c>trend only</c>.</summary>
     public static string Word(ClaimVerdict verdict) => KeyChoice.Word(verdict.ToString()).Replace('-', ' ');
 
-    /// <summary>All verdicts, a row each, for programs.</summary>
+    /// <summary>Creates the machine-readable table with one row per verdict.</summary>
     public static ResultTable Exact(IEnumerable<ReproductionRun> runs) => ResultTable.Of<(string Id, Claim Claim, Finding Finding)>(
         "verdicts",
         "verdicts about the claims",
@@ -28,12 +31,20 @@ internal static class VerdictTables
         KeyColumns = 5,
     };
 
-    /// <summary>How a run compares with the record, in a sentence.</summary>
+    /// <summary>
+    /// Returns a headline that counts the confirmed checks and the differences from the recorded verdicts.
+    /// </summary>
     public static string Headline(IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record)
     {
-        var (checks, changed) = (runs.Sum(run => run.Findings.Count()), runs.SelectMany(record.Changes).Count());
+        var checks = runs.Sum(run => run.Findings.Count());
+        if (checks == 0)
+        {
+            return "No claim was checked.";
+        }
+
+        var changed = runs.SelectMany(record.Changes).Count();
         var reproduced = runs.Sum(run => run.Findings.Count(row => row.Finding.Verdict == ClaimVerdict.Reproduced));
-        return checks == 0 ? "No claim was checked." : $"{reproduced} of {checks} checks confirm what was published. " + changed switch
+        return $"{reproduced} of {checks} checks confirm what was published. " + changed switch
         {
             0 => "Every verdict matches the record.",
             1 => "1 verdict differs from the record.",
@@ -41,7 +52,7 @@ internal static class VerdictTables
         };
     }
 
-    /// <summary>The verdicts of one figure for people; a claim is written once.</summary>
+    /// <summary>Creates the display table of one figure, in which each claim appears only in its first row.</summary>
     public static ResultTable Digest(ReproductionRun run) => new(
         run.Reproduction.Id, $"{run.Reproduction.Id}: {run.Reproduction.Title}",
         ["source", "claim, judged by", "reading", "verdict", "found"],

@@ -4,7 +4,11 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Papers.Attacks;
 
-/// <summary>Accuracy with robust rules of aggregation and with FedAvg, where clients flip labels.</summary>
+/// <summary>
+/// The reproduction of a published experiment that compares robust aggregation rules with FedAvg while some clients
+/// flip labels.
+/// </summary>
+/// <remarks>Runs are indexed by rule, replication and episode. The first rule, FedAvg, is the baseline.</remarks>
 internal sealed class FashionMnist() : Reproduction(
     "attacks/fashion-mnist", "Robust aggregation rules against FedAvg, where clients flip labels",
     "measurements in samuele-lolli/Aggregation-Federated-Learning-Analysis, results/tables (b34cf869)")
@@ -17,56 +21,69 @@ internal sealed class FashionMnist() : Reproduction(
         attacks: { malfunctioning-mec-nodes: 0 }
         """;
 
-    private static readonly string[] Rules = "fedavg, median, trimmed-mean, multi-krum".Split(", ");
+    private static readonly string[] Rules = ["fedavg", "median", "trimmed-mean", "multi-krum"];
 
     public override bool RunsScenarios => true;
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var runs = settings.Run(Scenario, [.. Points("iid", 0.3), .. Points("dirichlet", 0.1)]);
-        (EpisodeReport[][][] alike, EpisodeReport[][][] skewed) = (runs[..Rules.Length], runs[Rules.Length..]);
+        var runs = settings.Run(Scenario, [.. CreateOverrides("iid", 0.3), .. CreateOverrides("dirichlet", 0.1)]);
+        var iid = runs[..Rules.Length];
+        var skewed = runs[Rules.Length..];
         return new(
             [
-                Accuracies("iid", "IID data, 3 of 10 clients flip labels", alike),
-                Accuracies("skewed", "strongly skewed data, 1 of 10 clients flips labels", skewed),
+                PlotAccuracy("iid", "IID data, 3 of 10 clients flip labels", iid),
+                PlotAccuracy("skewed", "strongly skewed data, 1 of 10 clients flips labels", skewed),
             ],
             [
                 new(
                     "label flipping, IID", "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
-                    "accuracy minus that of FedAvg, paired, with 95 % interval", Against(alike, (rule, fedAvg) => rule.Less(fedAvg))),
+                    "accuracy minus that of FedAvg, paired, with 95 % interval", CompareWithFedAvg(iid, (rule, fedAvg) => rule.Less(fedAvg))),
                 new(
                     "label flipping, α = 0.1",
                     "With strongly skewed data FedAvg is more accurate than robust rules, though 1 of 10 clients flips labels",
                     "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
-                    Against(skewed, (rule, fedAvg) => fedAvg.Less(rule))),
+                    CompareWithFedAvg(skewed, (rule, fedAvg) => fedAvg.Less(rule))),
             ],
             $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds as there; at most 5 "
                 + "replications.",
             "The robust rules know how many clients flip labels.");
     }
 
-    private static IEnumerable<string[]> Points(string partition, double malicious) => Rules.Select(rule => (string[])
+    /// <summary>
+    /// Returns the scenario overrides of each rule, for a data partition and a share of malicious clients.
+    /// </summary>
+    private static IEnumerable<string[]> CreateOverrides(string partition, double malicious) => Rules.Select(rule => (string[])
     [
         $"aggregation.rule={rule}", $"learning.partition={partition}",
         FormattableString.Invariant($"attacks.malicious-fraction={malicious}"),
         FormattableString.Invariant($"aggregation.assumed-malicious={malicious}"),
     ]);
 
-    private static Figure Accuracies(string id, string where, EpisodeReport[][][] runs) => TrainingRuns.AccuracyByRound(
+    private static Figure PlotAccuracy(string id, string where, EpisodeReport[][][] runs) => TrainingRuns.AccuracyByRound(
         $"attacks-fashion-mnist-{id}", $"Accuracy by rule of aggregation, {where}",
         $"Test accuracy against the round for FedAvg and robust rules: {where}.", Rules.Zip(runs));
 
-    /// <summary>Each robust rule against FedAvg, after the last round and in the best one: the best one hides a collapse.</summary>
-    private static Finding[] Against(EpisodeReport[][][] runs, Func<double[], double[], Estimate> difference) =>
-    [
-        .. from rule in Enumerable.Range(1, Rules.Length - 1)
-           from time in ((string Name, Func<EpisodeReport[], double> Of)[])
-           [
-               ("last round", run => run[^1].Accuracy!.Value), ("best round", run => run.Max(report => report.Accuracy!.Value)),
-           ]
-           let accuracies = runs.Select(run => run.Select(time.Of).ToArray()).ToArray()
-           select Judge.Positive(
-               $"{Rules[rule]}, {time.Name}", difference(accuracies[rule], accuracies[0]),
-               $"{Judge.Text(accuracies[rule].Average(), 3)}, FedAvg {Judge.Text(accuracies[0].Average(), 3)}, difference"),
-    ];
+    /// <summary>
+    /// Compares each robust rule with FedAvg, both in the last round and in the best round, because the best round
+    /// alone would hide a later collapse.
+    /// </summary>
+    private static Finding[] CompareWithFedAvg(EpisodeReport[][][] runs, Func<double[], double[], Estimate> difference)
+    {
+        (string Name, Func<EpisodeReport[], double> Accuracy)[] measures =
+        [
+            ("last round", run => run[^1].Accuracy!.Value),
+            ("best round", run => run.Max(report => report.Accuracy!.Value)),
+        ];
+        return
+        [
+            .. from rule in Enumerable.Range(1, Rules.Length - 1)
+               from measure in measures
+               let robust = runs[rule].Select(measure.Accuracy).ToArray()
+               let fedAvg = runs[0].Select(measure.Accuracy).ToArray()
+               select Judge.Positive(
+                   $"{Rules[rule]}, {measure.Name}", difference(robust, fedAvg),
+                   $"{Judge.Text(robust.Average(), 3)}, FedAvg {Judge.Text(fedAvg.Average(), 3)}, difference"),
+        ];
+    }
 }

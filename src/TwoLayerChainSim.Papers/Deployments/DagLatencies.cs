@@ -2,7 +2,14 @@ using TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
 namespace TwoLayerChainSim.Papers.Deployments;
 
-/// <summary>Block latencies of three DAG protocols, measured on one host with emulated round trips.</summary>
+/// <summary>
+/// A comparison of simulated and measured block latencies of three DAG consensus protocols. The measurements ran on one
+/// host with emulated round-trip times.
+/// </summary>
+/// <remarks>
+/// Each row is simulated in up to three variants ("readings"): link delays alone, with the timers of the measured code,
+/// and with an extra delay per message that is fitted to the first row.
+/// </remarks>
 internal sealed class DagLatencies() : Reproduction(
     "real/dag", "Block latency of DAG protocols over ten regions of AWS", "iotaledger/starfish, README and benchmark results (2026)")
 {
@@ -14,25 +21,36 @@ internal sealed class DagLatencies() : Reproduction(
         ("Starfish", new(10, settings => new Mysticeti(settings), NeedsAcknowledgements: true), 569.0),
         ("Starfish", new(40, settings => new Mysticeti(settings), NeedsAcknowledgements: true), 590.92),
 
-        // Its fast path takes ⌈(n+2f-2)/2⌉ echoes from others than the author.
+        // The fast path of Sailfish++ needs ⌈(n+2f-2)/2⌉ echoes besides the author's own.
         ("Sailfish++", new(10, settings => new Sailfish(settings, 1 + ((settings.Replicas + (2 * settings.Faults) - 1) / 2))), 557.1),
     ];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        double Latency(DagTestbed testbed, double extraMs) =>
+        double SimulateWithTimers(DagTestbed testbed, double extraMs) =>
             (testbed with { HasTimers = true, ExtraMs = extraMs }).MedianLatencyMs(settings.Streams(0));
-        var fitMs = Deployment.Fit(extraMs => Latency(Rows[0].Testbed, extraMs), Rows[0].MeasuredMs, most: 20);
+        var fitMs = Deployment.Fit(extraMs => SimulateWithTimers(Rows[0].Testbed, extraMs), Rows[0].MeasuredMs, most: 20);
+        MeasuredTime Compare((string Protocol, DagTestbed Testbed, double MeasuredMs) row, int index)
+        {
+            List<(string, double)> simulated =
+            [
+                (MeasuredTime.Plain, row.Testbed.MedianLatencyMs(settings.Streams(0))),
+                (Timed, SimulateWithTimers(row.Testbed, 0)),
+            ];
+
+            // The first row was used for the fit, so it predicts nothing.
+            if (index > 0)
+            {
+                simulated.Add((Fitted, SimulateWithTimers(row.Testbed, fitMs)));
+            }
+
+            var nodes = row.Testbed.Nodes;
+            return new($"{row.Protocol} {nodes}", $"{row.Protocol}, {nodes} nodes", row.MeasuredMs, simulated);
+        }
+
         return MeasuredTime.Result(
             Id, "iotaledger/starfish",
-            [
-                .. Rows.Select((row, index) => new MeasuredTime(
-                    $"{row.Protocol} {row.Testbed.Nodes}", $"{row.Protocol}, {row.Testbed.Nodes} nodes", row.MeasuredMs,
-                    [
-                        (MeasuredTime.Plain, row.Testbed.MedianLatencyMs(settings.Streams(0))), (Timed, Latency(row.Testbed, 0)),
-                        .. index == 0 ? [] : new[] { (Fitted, Latency(row.Testbed, fitMs)) },
-                    ])),
-            ],
+            [.. Rows.Select(Compare)],
             "From making a block to its place in the order: the median over all nodes and the blocks of 40 rounds, in one run. "
                 + "A link takes half its round trip, ±3 %.",
             "Starfish is `mysticeti` that orders a block once a quorum has acknowledged it. Sailfish++ is `sailfish` with the echo "

@@ -7,16 +7,25 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Papers.Deployments;
 
-/// <summary>A DAG protocol that runs without pause over the emulated links of iotaledger/starfish.</summary>
-/// <param name="NeedsAcknowledgements">Whether a block is ordered only when a quorum has referred to it, as in Starfish.</param>
+/// <summary>
+/// A simulation of the benchmark of iotaledger/starfish: a DAG consensus protocol that runs continuously over emulated
+/// links between AWS regions.
+/// </summary>
+/// <param name="Rules">Creates the protocol's rules for one node.</param>
+/// <param name="NeedsAcknowledgements">
+/// True if a block is ordered only after a quorum of blocks has referenced it, as in Starfish.
+/// </param>
 internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rules, bool NeedsAcknowledgements = false)
 {
-    /// <summary>Every region leads equally often in the counted rounds; a margin before and after them is left out.</summary>
-    private const int CountedRounds = 40, MarginRounds = 8;
+    /// <summary>Number of measured rounds; every region leads equally often in them.</summary>
+    private const int CountedRounds = 40;
+
+    /// <summary>Number of unmeasured rounds before and after the measured ones.</summary>
+    private const int MarginRounds = 8;
 
     private const double Jitter = 0.03, EchoBatchMs = 5, CommitPollMs = 10;
 
-    /// <summary>Between ten regions of AWS; node i is in region i mod 10.</summary>
+    /// <summary>Round-trip times between ten AWS regions; node i is in region i mod 10.</summary>
     private static readonly int[][] RoundTripsMs =
     [
         [1, 14, 104, 112, 198, 65, 68, 110, 201, 146],
@@ -31,20 +40,30 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
         [146, 142, 238, 254, 101, 108, 199, 245, 140, 1],
     ];
 
-    /// <summary>Whether echoes leave in batches and uncertified graphs look for commits on a timer, as the measured code does.</summary>
+    /// <summary>
+    /// Whether the timers of the measured code are simulated: echoes are sent in batches, and protocols without
+    /// certified blocks poll for commits.
+    /// </summary>
     public bool HasTimers { get; init; }
 
-    /// <summary>Added to every link. Default none.</summary>
+    /// <summary>Extra delay added to every message, in ms. Default 0.</summary>
     public double ExtraMs { get; init; }
 
-    /// <summary>The time from making a block to its place in the order: the median over blocks and nodes.</summary>
+    /// <summary>
+    /// Runs the protocol and returns the median time, over blocks and nodes, from creating a block to ordering it.
+    /// </summary>
     public double MedianLatencyMs(RandomStreams streams) => new Run(this, streams.Stream("dag-links")).LatenciesMs().Median();
 
     private sealed class Run(DagTestbed testbed, RandomStream draws) : IMessageDelays
     {
         private readonly Simulator _simulator = new();
-        private readonly List<double>[] _madeMs = [.. Enumerable.Range(0, testbed.Nodes).Select(_ => new List<double>())];
+
+        /// <summary>Creation time of each block, by author and round.</summary>
+        private readonly List<double>[] _createdMs = [.. Enumerable.Range(0, testbed.Nodes).Select(_ => new List<double>())];
+
+        /// <summary>Offset of each node's echo timer, as a share of its period.</summary>
         private readonly double[] _batchPhases = [.. Enumerable.Range(0, testbed.Nodes).Select(_ => draws.NextDouble())];
+
         private readonly List<(int Node, double AtMs, DagBlock Block, bool IsPolled)> _ordered = [];
 
         private double NowMs => _simulator.Now.TotalSeconds * 1e3;
@@ -61,15 +80,21 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
                 });
             _simulator.Run();
             Require.That(_ordered.Count == CountedRounds * testbed.Nodes * testbed.Nodes, "not every node ordered every block");
-            return _ordered.Select(one =>
-                (one.IsPolled ? NextPoll(one.Node, one.AtMs) : one.AtMs) - _madeMs[one.Block.Author][one.Block.Round]);
+            return _ordered.Select(entry =>
+            {
+                var noticedMs = entry.IsPolled ? NextPoll(entry.Node, entry.AtMs) : entry.AtMs;
+                return noticedMs - _createdMs[entry.Block.Author][entry.Block.Round];
+            });
         }
 
+        /// <summary>
+        /// Computes the delay of a message to each receiver, and records the creation time of a block.
+        /// </summary>
         public void Fill(int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits, Span<SimDuration> delays)
         {
             if (kind is MessageKind.Block or MessageKind.PrePrepare)
             {
-                _madeMs[from].Add(NowMs);
+                _createdMs[from].Add(NowMs);
             }
 
             var leavesMs = testbed.HasTimers && kind == MessageKind.Echo
@@ -84,22 +109,41 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
 
         private static double NextTick(double now, double start, double period) => start + (Math.Ceiling((now - start) / period) * period);
 
-        /// <summary>A node looks for commits whenever it makes a block, and periodically after that.</summary>
+        /// <summary>
+        /// Returns the time of a node's next check for commits. It checks whenever it creates a block, and periodically
+        /// after that.
+        /// </summary>
         private double NextPoll(int node, double atMs) => Math.Min(
-            NextTick(atMs, _madeMs[node].FindLast(made => made <= atMs), CommitPollMs),
-            _madeMs[node].FirstOrDefault(made => made >= atMs, double.PositiveInfinity));
+            NextTick(atMs, _createdMs[node].FindLast(created => created <= atMs), CommitPollMs),
+            _createdMs[node].FirstOrDefault(created => created >= atMs, double.PositiveInfinity));
 
         private DagNode CreateNode(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
         {
-            var (rules, seen, acknowledgements) = (testbed.Rules(settings), new HashSet<Vertex>(), new Dictionary<Vertex, int>());
-            return new(rules, context, application, height: 0, CountedRounds + (2 * MarginRounds), leader =>
+            var rules = testbed.Rules(settings);
+            var seen = new HashSet<Vertex>();
+            var acknowledgements = new Dictionary<Vertex, int>();
+
+            // Only protocols that do not certify their blocks (one echo suffices) poll for commits.
+            var isPolled = testbed.HasTimers && rules.Echoes == 1;
+            return new(rules, context, application, height: 0, CountedRounds + (2 * MarginRounds), RecordCommit);
+
+            void RecordCommit(Vertex leader)
             {
                 var past = leader.Past(seen);
-                var ordered = !testbed.NeedsAcknowledgements ? past : past.SelectMany(vertex => vertex.Parents)
-                    .Where(parent => (acknowledgements[parent] = acknowledgements.GetValueOrDefault(parent) + 1) == settings.Quorum);
-                _ordered.AddRange(ordered.Where(vertex => vertex.Round is >= MarginRounds and < MarginRounds + CountedRounds)
-                    .Select(vertex => (settings.Index, NowMs, vertex.Block, testbed.HasTimers && rules.Echoes == 1)));
-            });
+                var ordered = testbed.NeedsAcknowledgements
+                    ? past.SelectMany(vertex => vertex.Parents).Where(AcknowledgeAndCheckQuorum)
+                    : past;
+                _ordered.AddRange(ordered
+                    .Where(vertex => vertex.Round is >= MarginRounds and < MarginRounds + CountedRounds)
+                    .Select(vertex => (settings.Index, NowMs, vertex.Block, isPolled)));
+            }
+
+            // True exactly once per block: when this reference completes its quorum.
+            bool AcknowledgeAndCheckQuorum(Vertex block)
+            {
+                acknowledgements[block] = acknowledgements.GetValueOrDefault(block) + 1;
+                return acknowledgements[block] == settings.Quorum;
+            }
         }
     }
 }

@@ -3,52 +3,71 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Papers.Deployments;
 
-/// <summary>The measurements of the HotStuff paper in a data centre of AWS, with and without 10 ms on every link.</summary>
+/// <summary>
+/// A comparison of simulated HotStuff with the latencies that its paper measured in one AWS data centre, with and
+/// without an added delay of 10 ms per link.
+/// </summary>
+/// <remarks>
+/// Each row is simulated with link delays alone. A processing time per message and a constant overhead are then fitted
+/// to two rows and used to predict the others.
+/// </remarks>
 internal sealed class HotStuffPaper() : Reproduction(
     "real/hotstuff-paper", "Latency of HotStuff by replicas in one data centre",
     "Yin et al., PODC 2019, measurements in Delphi-BFT/tool, datasets/data (d4b501e9)")
 {
-    private const int Batch = 400;
+    private const int TransactionsPerBlock = 400;
+    private const int DigestBits = 256;
 
-    /// <summary>Latency in ms and thousands of transactions a second; the first and the last row are fitted.</summary>
-    private static readonly (int Replicas, double Latency, double Rate)[] Slow =
+    /// <summary>
+    /// Measurements with the added delay: latency in ms and rate in thousands of transactions per second. The first and
+    /// the last row are used for the fit.
+    /// </summary>
+    private static readonly (int Replicas, double Latency, double Rate)[] DelayedRows =
         [(4, 84.178, 19.1744), (16, 86.6358, 18.6174), (128, 106.0368, 15.1144)];
 
-    /// <summary>The same without the 10 ms, with 1024 B a transaction.</summary>
-    private static readonly (int Replicas, double Latency, double Rate)[] Fast =
+    /// <summary>Measurements without the added delay, with transactions of 1024 B.</summary>
+    private static readonly (int Replicas, double Latency, double Rate)[] LanRows =
         [(4, 19.3638, 114.8328), (16, 19.7376, 120.1536), (128, 108.2954, 22.067)];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // The reply is one more hop, on which the 10 ms are too; the request comes from outside.
-        double Latency(int replicas, double hop, double processing) =>
-            (new Deployment(ConsensusCatalog.HotStuff, replicas, Links(replicas, hop))
+        // The reply to the client adds one delayed hop. The request comes from outside and is not delayed.
+        double SimulateMs(int replicas, double hop, double processing)
+        {
+            var deployment = new Deployment(ConsensusCatalog.HotStuff, replicas, CreateNetwork(replicas, hop))
             {
                 Processing = processing,
-                BlockBits = Batch * 256,
+                BlockBits = TransactionsPerBlock * DigestBits,
                 Port = PortSharing.Shared,
-            }.Decide(settings.Streams(0)).Last.TotalSeconds * 1e3) + hop;
+            };
+            return (deployment.Decide(settings.Streams(0)).Last.TotalSeconds * 1e3) + hop;
+        }
 
-        var (first, last) = (Slow[0], Slow[^1]);
+        // Fit the processing time to the growth between the two rows, then the constant to the first row.
+        var (first, last) = (DelayedRows[0], DelayedRows[^1]);
         var fit = Deployment.Fit(
-            processing => Latency(last.Replicas, 10, processing) - Latency(first.Replicas, 10, processing),
+            processing => SimulateMs(last.Replicas, 10, processing) - SimulateMs(first.Replicas, 10, processing),
             last.Latency - first.Latency, most: 1e3);
-        var constant = first.Latency - Latency(first.Replicas, 10, fit);
-        MeasuredTime Row(string network, double hop, (int Replicas, double Latency, double Rate) row) => new(
-            $"{row.Replicas}, {network}", $"{row.Replicas} replicas, {network}", row.Latency,
-            [
-                (MeasuredTime.Plain, Latency(row.Replicas, hop, 0)),
-                .. row == first || row == last
-                    ? ReadOnlySpan<(string, double)>.Empty
-                    : [(MeasuredTime.Predicted, Latency(row.Replicas, hop, fit) + constant)],
-            ]);
+        var constant = first.Latency - SimulateMs(first.Replicas, 10, fit);
 
-        var others = ((int[])[8, 32, 64]).Select(replicas => $"{replicas} {Judge.Text(Latency(replicas, 10, fit) + constant)} ms");
+        MeasuredTime Compare(string network, double hop, (int Replicas, double Latency, double Rate) row)
+        {
+            List<(string, double)> simulated = [(MeasuredTime.Plain, SimulateMs(row.Replicas, hop, 0))];
+            if (row != first && row != last)
+            {
+                simulated.Add((MeasuredTime.Predicted, SimulateMs(row.Replicas, hop, fit) + constant));
+            }
+
+            return new($"{row.Replicas}, {network}", $"{row.Replicas} replicas, {network}", row.Latency, simulated);
+        }
+
+        int[] otherSizes = [8, 32, 64];
+        var others = otherSizes.Select(replicas => $"{replicas} {Judge.Text(SimulateMs(replicas, 10, fit) + constant)} ms");
         return MeasuredTime.Result(
             Id, "PODC 2019",
             [
-                .. Slow.Select(row => Row("10 ms", 10, row)),
-                .. Fast.Select(row => Row("LAN", 0.5, row)),
+                .. DelayedRows.Select(row => Compare("10 ms", 10, row)),
+                .. LanRows.Select(row => Compare("LAN", 0.5, row)),
             ],
             "Every link has 10 ms, or 0.5 in the LAN.",
             $"Fitted to 4 and 128 replicas with 10 ms alone: {Judge.Text(fit)} µs to process a message, and {Judge.Text(constant)} ms in "
@@ -56,15 +75,16 @@ internal sealed class HotStuffPaper() : Reproduction(
             $"Predicted with 10 ms for other numbers of replicas: {string.Join(", ", others)}.",
             "Blocks carry digests of 32 B: to send the transactions themselves to 127 others, the leader would have needed 2.9 GB/s; it "
                 + "had 1.2.",
-            $"Latency times rate is {Range(Slow)} transactions with 10 ms, that is four batches in flight, and {Range(Fast)} in the "
+            $"Latency times rate is {FormatInFlight(DelayedRows)} transactions with 10 ms, that is four batches in flight, and {FormatInFlight(LanRows)} in the "
                 + "LAN, about six: there, blocks wait for each other at busy replicas. The simulator decides one block at a time, so it "
                 + "gives a lower bound.");
     }
 
-    private static string Range((int Replicas, double Latency, double Rate)[] rows) =>
+    /// <summary>Formats the range of the number of transactions in flight, by Little's law.</summary>
+    private static string FormatInFlight((int Replicas, double Latency, double Rate)[] rows) =>
         $"{Judge.Text(rows.Min(row => row.Latency * row.Rate))} to {Judge.Text(rows.Max(row => row.Latency * row.Rate))}";
 
-    private static BackboneGraph Links(int replicas, double hop) => BackboneGraph.FullMesh(replicas, new()
+    private static BackboneGraph CreateNetwork(int replicas, double hop) => BackboneGraph.FullMesh(replicas, new()
     {
         RateBitsPerSecond = 9.6e9,
         Delay = new(new NormalDistribution(hop, 0), SimDuration.FromMilliseconds(1)),

@@ -3,16 +3,25 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Papers.Deployments;
 
-/// <summary>HotStuff in Rust between five regions of AWS, with the commit rules of three and of two blocks.</summary>
+/// <summary>
+/// A comparison of simulated chained HotStuff with latencies measured for a Rust implementation across five AWS
+/// regions, with the 3-chain and the 2-chain commit rule.
+/// </summary>
+/// <remarks>
+/// Each row is simulated with link delays alone, with transaction load, and with a processing time per message that is
+/// fitted to the first row. Times are means over random placements ("orders") of the replicas.
+/// </remarks>
 internal sealed class HotStuffRust() : Reproduction(
     "real/hotstuff-rust", "Latency of HotStuff between five regions of AWS", "asonnino/hotstuff, benchmark/data (dc01ac86)")
 {
-    private const int MostOrders = 20;
+    private const int MaxOrders = 20;
     private const string ThreeChain = ConsensusCatalog.ChainedHotStuff, TwoChain = ConsensusCatalog.TwoChainHotStuff;
     private static readonly ImmutableArray<string> Regions =
         ["us-east-1", "eu-north-1", "ap-southeast-2", "us-west-1", "ap-northeast-1"];
 
-    /// <summary>Transactions a second and mean latency in ms: the runs with the least load. The first row is fitted.</summary>
+    /// <summary>
+    /// The measured runs with the lowest load: rate in transactions per second and mean latency in ms.
+    /// </summary>
     private static readonly (string Protocol, int Replicas, int Rate, double Latency)[] Rows =
     [
         (ThreeChain, 20, 40_000, 574), (ThreeChain, 10, 70_000, 721), (ThreeChain, 50, 20_000, 1142.3),
@@ -21,8 +30,8 @@ internal sealed class HotStuffRust() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var orders = Math.Min(MostOrders, settings.Replications);
-        double Latency((string Protocol, int Replicas, int Rate, double Latency) row, double processing, int rate = 0)
+        var orders = Math.Min(MaxOrders, settings.Replications);
+        double SimulateMs((string Protocol, int Replicas, int Rate, double Latency) row, double processing, int rate = 0)
         {
             var deployment = new Deployment(row.Protocol, row.Replicas, LatencyMatrix.Aws.Between(Regions, row.Replicas, 10e9))
             {
@@ -34,22 +43,28 @@ internal sealed class HotStuffRust() : Reproduction(
             return Enumerable.Range(0, orders).Average(order => deployment.Decide(settings.Streams(order)).First.TotalSeconds * 1e3);
         }
 
-        var fit = Deployment.Fit(processing => Latency(Rows[0], processing), Rows[0].Latency, most: 2e4);
+        var fit = Deployment.Fit(processing => SimulateMs(Rows[0], processing), Rows[0].Latency, most: 2e4);
+        MeasuredTime Compare((string Protocol, int Replicas, int Rate, double Latency) row)
+        {
+            List<(string, double)> simulated =
+            [
+                (MeasuredTime.Plain, SimulateMs(row, 0)),
+                ("links and transactions", SimulateMs(row, 0, row.Rate)),
+            ];
+            if (row != Rows[0])
+            {
+                simulated.Add((MeasuredTime.Predicted, SimulateMs(row, fit)));
+            }
+
+            var chain = row.Protocol == ThreeChain ? "3-chain" : "2-chain";
+            return new(
+                $"{chain}, {row.Replicas}", $"{chain}, {row.Replicas} replicas, {row.Rate} transactions/s", row.Latency,
+                simulated);
+        }
+
         return MeasuredTime.Result(
             Id, "asonnino/hotstuff",
-            [
-                .. from row in Rows
-                   let chain = row.Protocol == ThreeChain ? "3-chain" : "2-chain"
-                   select new MeasuredTime(
-                       $"{chain}, {row.Replicas}", $"{chain}, {row.Replicas} replicas, {row.Rate} transactions/s", row.Latency,
-                       [
-                           (MeasuredTime.Plain, Latency(row, 0)),
-                           ("links and transactions", Latency(row, 0, row.Rate)),
-                           .. row == Rows[0]
-                               ? ReadOnlySpan<(string, double)>.Empty
-                               : [(MeasuredTime.Predicted, Latency(row, fit))],
-                       ]),
-            ],
+            [.. Rows.Select(Compare)],
             $"From the making of a block to the first commit anywhere, mean over {orders} random orders of the replicas.",
             $"Fitted to the first row alone: {Judge.Text(fit / 1e3)} ms to process a message. That is far more than a signature takes, so "
                 + "the fit explains nothing: a lower bound is all that the simulator has here.",

@@ -2,26 +2,28 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Papers.Deployments;
 
-/// <summary>A time that was measured on a real deployment, and what the simulator gives.</summary>
-/// <param name="Name">A short name, for the figure.</param>
-/// <param name="What">What takes this time, as the beginning of a sentence.</param>
-/// <param name="Simulated">The same in the simulator in ms, by reading.</param>
+/// <summary>A time measured on a real deployment, together with its simulated counterparts.</summary>
+/// <param name="Name">A short label for the figure.</param>
+/// <param name="What">A description of the measured time, worded as the beginning of a sentence.</param>
+/// <param name="Milliseconds">The measured time.</param>
+/// <param name="Simulated">The simulated time under each reading, that is, each variant of the simulation.</param>
 internal sealed record MeasuredTime(
     string Name, string What, double Milliseconds, params IReadOnlyList<(string Reading, double Milliseconds)> Simulated)
 {
-    /// <summary>The reading without processing time: nothing is fitted.</summary>
+    /// <summary>The name of the reading with link delays only, in which nothing is fitted.</summary>
     public const string Plain = "links alone";
 
-    /// <summary>The reading with constants that were fitted to other rows.</summary>
+    /// <summary>The name of the reading with constants that were fitted to other measurements.</summary>
     public const string Predicted = "links and processing";
 
-    /// <summary>The times as claims, and a figure of them.</summary>
-    /// <param name="id">Of the reproduction.</param>
-    /// <param name="source">Where the measurements are from.</param>
+    /// <summary>Creates the result of a reproduction: a bar chart of the times and simulated checked claim per time.</summary>
+    /// <param name="id">The identifier of the reproduction.</param>
+    /// <param name="source">The source of the measurements.</param>
+    /// <param name="choices">Notes on the modelling choices.</param>
     public static ReproductionResult Result(
         string id, string source, IReadOnlyList<MeasuredTime> times, params IReadOnlyList<string> choices)
     {
-        var readings = times.SelectMany(time => time.Simulated).Select(one => one.Reading).Distinct();
+        var readings = times.SelectMany(time => time.Simulated).Select(simulated => simulated.Reading).Distinct();
         var figure = CurveChart.WithBars(CurveChart.Of(
             id.Replace('/', '-'), "Measured and simulated times",
             "Times that were measured on the deployment, and what the simulator gives.",
@@ -32,15 +34,15 @@ internal sealed record MeasuredTime(
                 .. readings.Select((reading, color) => CurveChart.Curve(
                     reading, color, CurveLine.Solid,
                     from row in times.Select((time, i) => (time.Simulated, X: i + 1.0))
-                    from one in row.Simulated
-                    where one.Reading == reading
-                    select (row.X, one.Milliseconds))),
+                    from simulated in row.Simulated
+                    where simulated.Reading == reading
+                    select (row.X, simulated.Milliseconds))),
             ]));
         return new(
             [figure],
             [.. times.Select(time => new Claim(
                 source, $"{time.What}: {Judge.Text(time.Milliseconds, 5)} ms", "simulated time, within 5 % of it",
-                [.. time.Simulated.Select(one => Judge.Measured(one.Reading, one.Milliseconds, time.Milliseconds))]))],
+                [.. time.Simulated.Select(simulated => Judge.Measured(simulated.Reading, simulated.Milliseconds, time.Milliseconds))]))],
             choices);
     }
 }

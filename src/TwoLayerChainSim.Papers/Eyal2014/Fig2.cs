@@ -4,14 +4,24 @@ using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
 namespace TwoLayerChainSim.Papers.Eyal2014;
 
-/// <summary>Fig. 2 of Eyal and Sirer 2014: what a miner gains that keeps its blocks to itself.</summary>
+/// <summary>
+/// The reproduction of Fig. 2 of Eyal and Sirer 2014: the revenue of a selfish miner, which withholds its blocks.
+/// </summary>
+/// <remarks>
+/// The "pool" is the selfish miner's share of the hash power, and its revenue is its share of the main chain. Gamma (γ)
+/// is the share of honest miners that adopt its block in a tie. The paper's formulas are checked against simulated
+/// mining.
+/// </remarks>
 internal sealed class Fig2() : Reproduction(
     "eyal2014/fig2", "Revenue of a selfish miner by its hash power", "Eyal & Sirer 2014 (arXiv:1311.0243), Fig. 2 and Eqs. (8), (9)")
 {
     private const int Blocks = 400;
-    private const int Others = 2;
+    private const int HonestMiners = 2;
 
-    /// <summary>Blocks at both ends of a run that are not counted: the first are not in the steady state, the last not settled.</summary>
+    /// <summary>
+    /// Number of blocks left out at each end of a run: the first are not in the steady state, and the last are not
+    /// final.
+    /// </summary>
     private const int Margin = 30;
 
     private static readonly double[] Gammas = [0, 0.5, 1];
@@ -19,7 +29,10 @@ internal sealed class Fig2() : Reproduction(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         double[] pools = [0.05, 0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4];
-        var simulated = Gammas.Select(gamma => pools.Select(pool => (pool, Revenue(pool, gamma, settings))).ToArray()).ToArray();
+        (double Pool, Estimate Revenue)[][] simulated =
+        [
+            .. Gammas.Select(gamma => pools.Select(pool => (pool, EstimateRevenue(pool, gamma, settings))).ToArray()),
+        ];
         return new(
             [
                 CurveChart.Of(
@@ -41,44 +54,49 @@ internal sealed class Fig2() : Reproduction(
                     "Eq. (8)", "The formula gives the revenue of the selfish miner",
                     $"{Judge.AgreementInWords} at 40 % of the hash power",
                     [.. Gammas.Select((gamma, i) => Judge.Agrees(
-                        $"γ = {Judge.Text(gamma)}", simulated[i][^1].Item2, SelfishMining.Revenue(pools[^1], gamma)))]),
+                        $"γ = {Judge.Text(gamma)}", simulated[i][^1].Revenue, SelfishMining.Revenue(pools[^1], gamma)))]),
                 new(
                     "Eq. (9)", "It pays for every miner above (1 − γ) / (3 − 2γ) of the hash power",
                     "revenue minus hash power, 5 % above this, with 95 % interval",
-                    [.. Gammas.Where(gamma => gamma < 1).Select(gamma => Gain(gamma, 0.05, 1, settings))]),
+                    [.. Gammas.Where(gamma => gamma < 1).Select(gamma => CheckThreshold(gamma, 0.05, 1, settings))]),
                 new(
                     "Eq. (9)", "It does not pay below that", "hash power minus revenue, 5 % below this, with 95 % interval",
-                    [.. Gammas.Where(gamma => gamma < 1).Select(gamma => Gain(gamma, -0.05, -1, settings))]),
+                    [.. Gammas.Where(gamma => gamma < 1).Select(gamma => CheckThreshold(gamma, -0.05, -1, settings))]),
                 new(
                     "Sec. 4", "A majority has all the revenue", "mean share of the blocks with 60 % of the hash power",
-                    Judge.Level("γ = 0", Revenues(0.6, 0, settings).Average(), 0.95, 1)),
+                    Judge.Level("γ = 0", SimulateRevenues(0.6, 0, settings).Average(), 0.95, 1)),
             ],
-            $"Blocks reach all {Others + 1} miners at once. {Blocks} blocks per replication.",
+            $"Blocks reach all {HonestMiners + 1} miners at once. {Blocks} blocks per replication.",
             "With γ = 1 it pays for every miner, but for small ones too little to be told from noise.");
     }
 
-    private static Finding Gain(double gamma, double beyond, int sign, ReproductionSettings settings)
+    /// <summary>Checks whether selfish mining pays near the profitability threshold of Eq. (9).</summary>
+    /// <param name="offset">The pool size minus the threshold.</param>
+    /// <param name="sign">1 to expect a gain, -1 to expect a loss.</param>
+    private static Finding CheckThreshold(double gamma, double offset, int sign, ReproductionSettings settings)
     {
-        var pool = ((1 - gamma) / (3 - (2 * gamma))) + beyond;
+        var pool = ((1 - gamma) / (3 - (2 * gamma))) + offset;
         return Judge.Positive(
             $"γ = {Judge.Text(gamma)}",
-            Estimate.OfMean([.. Revenues(pool, gamma, settings).Select(revenue => sign * (revenue - pool))]), "difference");
+            Estimate.OfMean([.. SimulateRevenues(pool, gamma, settings).Select(revenue => sign * (revenue - pool))]), "difference");
     }
 
-    private static Estimate Revenue(double pool, double gamma, ReproductionSettings settings) =>
-        Estimate.OfMean(Revenues(pool, gamma, settings));
+    private static Estimate EstimateRevenue(double pool, double gamma, ReproductionSettings settings) =>
+        Estimate.OfMean(SimulateRevenues(pool, gamma, settings));
 
-    private static double[] Revenues(double pool, double gamma, ReproductionSettings settings) =>
+    private static double[] SimulateRevenues(double pool, double gamma, ReproductionSettings settings) =>
         settings.Replicate(streams => Simulate(pool, gamma, streams));
 
     private static double Simulate(double pool, double gamma, RandomStreams streams)
     {
         var simulator = new Simulator();
         var miners = new PowMiners(
-            [pool, .. Enumerable.Repeat((1 - pool) / Others, Others)], (_, _) => SimDuration.Zero,
-            [.. Enumerable.Range(0, Others + 1).Select(miner => streams.Stream("selfish-mining", miner))]);
+            [pool, .. Enumerable.Repeat((1 - pool) / HonestMiners, HonestMiners)],
+            (_, _) => SimDuration.Zero, // Blocks propagate instantly.
+            [.. Enumerable.Range(0, HonestMiners + 1).Select(miner => streams.Stream("selfish-mining", miner))]);
         var chain = new SelfishMining(simulator, miners, attacker: 0, gamma, streams.Stream("ties"));
-        _ = chain.Settle([.. Enumerable.Repeat(SimTime.Zero, Others + 1)], int.MaxValue, Blocks);
+        // All miners start at time 0 and mine a fixed number of blocks.
+        _ = chain.Settle([.. Enumerable.Repeat(SimTime.Zero, HonestMiners + 1)], int.MaxValue, Blocks);
         simulator.Run();
         var counted = chain.Tip.Chain().Where(block => block.Height > Margin && block.Height <= chain.Tip.Height - Margin).ToArray();
         return counted.Count(block => block.Miner == 0) / (double)counted.Length;

@@ -3,20 +3,20 @@ using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 namespace TwoLayerChainSim.Papers.Eyal2014;
 
 /// <summary>
-/// The longest chain with a miner that shows its blocks only when the others are about to catch up, so that theirs were in vain
-/// (Eyal and Sirer 2014, Algorithm 1).
+/// Longest-chain mining with one selfish miner, which publishes its blocks only when the honest miners are about to
+/// catch up, so that their blocks are orphaned (Eyal and Sirer 2014, Algorithm 1).
 /// </summary>
-/// <param name="attacker">Number of this miner.</param>
-/// <param name="gamma">Share of the others that go over to its block when it is as long as theirs, [0, 1].</param>
-/// <param name="ties">Decides who does.</param>
+/// <param name="attacker">Index of the selfish miner.</param>
+/// <param name="gamma">Probability that an honest miner switches to the attacker's block in a tie, [0, 1].</param>
+/// <param name="ties">Random stream for these switches.</param>
 internal sealed class SelfishMining(Simulator simulator, PowMiners miners, int attacker, double gamma, RandomStream ties)
     : LongestChain(simulator, miners)
 {
     private readonly Queue<MinedBlock> _withheld = new();
-    private int _heightOfOthers;
+    private int _honestHeight;
 
-    /// <summary>Share of the main chain that a pool of a size gets when blocks take no time to spread (Eq. 8).</summary>
-    /// <param name="alpha">Its share of all hash power, [0, 0.5].</param>
+    /// <summary>Returns the attacker's share of the main chain if blocks propagate instantly, Eq. (8).</summary>
+    /// <param name="alpha">The attacker's share of all hash power, [0, 0.5].</param>
     public static double Revenue(double alpha, double gamma) =>
         ((alpha * Math.Pow(1 - alpha, 2) * ((4 * alpha) + (gamma * (1 - (2 * alpha))))) - Math.Pow(alpha, 3))
         / (1 - (alpha * (1 + ((2 - alpha) * alpha))));
@@ -31,10 +31,10 @@ internal sealed class SelfishMining(Simulator simulator, PowMiners miners, int a
         }
 
         _withheld.Enqueue(block);
-        if (block.Parent!.Miner == attacker && block.Parent.Height == _heightOfOthers)
+        if (block.Parent!.Miner == attacker && block.Parent.Height == _honestHeight)
         {
-            // Two chains of equal length were known: this block decides.
-            Show(block.Height);
+            // The attacker's public branch was tied with the honest one. Publishing this block wins the race.
+            PublishUpTo(block.Height);
         }
     }
 
@@ -43,10 +43,11 @@ internal sealed class SelfishMining(Simulator simulator, PowMiners miners, int a
     {
         if (receiver == attacker)
         {
-            // With a lead of one block left it shows all that it has, else as much as the others have.
-            var own = TipOf(attacker).Height;
-            _heightOfOthers = Math.Max(_heightOfOthers, block.Height);
-            Show(block.Height >= own - 1 ? own : block.Height);
+            // If its lead has shrunk to one block or less, the attacker publishes everything. Otherwise it publishes up
+            // to the honest height.
+            var privateHeight = TipOf(attacker).Height;
+            _honestHeight = Math.Max(_honestHeight, block.Height);
+            PublishUpTo(block.Height >= privateHeight - 1 ? privateHeight : block.Height);
         }
 
         base.Received(block, receiver);
@@ -56,7 +57,7 @@ internal sealed class SelfishMining(Simulator simulator, PowMiners miners, int a
     protected override bool IsBetter(MinedBlock block, MinedBlock tip) => base.IsBetter(block, tip)
         || (block.Height == tip.Height && block.Miner == attacker && tip.Miner != attacker && ties.NextDouble() < gamma);
 
-    private void Show(int height)
+    private void PublishUpTo(int height)
     {
         while (_withheld.TryPeek(out var next) && next.Height <= height)
         {

@@ -10,55 +10,60 @@ using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Papers.Feng2022;
 
-/// <summary>A figure that runs of a shipped scenario give.</summary>
-/// <param name="id">Figure as printed, without the paper.</param>
+/// <summary>Base class for the figures of Feng et al. 2022, which run scenarios that ship with the program.</summary>
+/// <param name="id">The figure's identifier within the paper, e.g. <c>fig5a</c>.</param>
+/// <param name="place">The place in the paper that the figure comes from.</param>
 internal abstract class FengFigure(string id, string title, string place) : Reproduction(
     $"feng2022/{id}", title, $"Feng et al. 2022 (IEEE Network 36(1)), {place}")
 {
     public override bool RunsScenarios => true;
 
     /// <summary>
-    /// How the paper compares: the other schemes check no update, FLchain sends the decided model to nodes that can compute it, and BlockFL
-    /// sends a copy of each vote to every device. Nobody misbehaves in the figure of delay.
+    /// Scenario overrides for comparing delays as the paper does. Nobody misbehaves, FLchain sends the decided model
+    /// even to nodes that could compute it, and BlockFL sends a copy of each vote to every device.
     /// </summary>
     protected static readonly ImmutableArray<string> PaperTerms =
         ["attacks.malicious-fraction=0", "flchain.transfer=separate", "consensus.relay=each"];
 
-    /// <summary>Nothing is sent without a reason.</summary>
+    /// <summary>Scenario overrides for comparing delays without those redundant transfers.</summary>
     protected static readonly ImmutableArray<string> EqualTerms =
         ["attacks.malicious-fraction=0", "flchain.transfer=block", "consensus.relay=once"];
 
-    /// <summary>Runs that train: at least 5.</summary>
-    protected static string Trainings(ReproductionSettings settings) => Text(Math.Max(5, settings.Replications / 20));
+    /// <summary>Returns the number of replications for runs that train models, at least 5, as text.</summary>
+    protected static string Trainings(ReproductionSettings settings) => Format(Math.Max(5, settings.Replications / 20));
 
-    /// <summary>Runs that measure delays only: at least 30.</summary>
-    protected static string Timings(ReproductionSettings settings) => Text(Math.Max(30, settings.Replications / 4));
+    /// <summary>Returns the number of replications for runs that only measure delay, at least 30, as text.</summary>
+    protected static string Timings(ReproductionSettings settings) => Format(Math.Max(30, settings.Replications / 4));
 
-    /// <summary>A shipped scenario with changes. A run that measures delay has one episode, whatever compare takes.</summary>
+    /// <summary>
+    /// Reads a shipped scenario and applies overrides of the form <c>key=value</c>. Delay runs get one episode.
+    /// </summary>
     protected static ResolvedScenario Scenario(string file, ReproductionSettings settings, params IEnumerable<string> changes) =>
         settings.Read(new ShippedScenario(file).Text, file, ["compare.delay-episodes=1", .. changes]);
 
-    private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>The numbers of some schemes at the positions of a figure, under one reading.</summary>
-/// <param name="Name">The reading.</param>
+/// <summary>The per-replication values behind a figure that compares schemes.</summary>
+/// <param name="Name">The name of the reading, that is, the variant of the experiment.</param>
+/// <param name="Table">The metrics of all runs.</param>
+/// <param name="Rows">The selection of the table's rows that the figure shows.</param>
 internal sealed record SchemeNumbers(string Name, MetricTable Table, FigureRows Rows)
 {
-    /// <summary>How much larger the number of a scheme is than that of another one, in pairs of replications.</summary>
-    /// <param name="x">The position.</param>
-    /// <param name="comparisons">Differences that are read together.</param>
+    /// <summary>Estimates the value of one scheme minus that of another, paired by replication.</summary>
+    /// <param name="x">The position on the figure's x axis.</param>
+    /// <param name="comparisons">Number of simultaneous comparisons, for which the interval is widened.</param>
     public Estimate Difference(string scheme, string other, double x, int comparisons) =>
         PairedComparison.Of(At(scheme, x), At(other, x), comparisons).Difference;
 
-    /// <summary>How much more the number of a scheme grows between two positions than that of another one.</summary>
+    /// <summary>Estimates how much more one scheme's value grows between two x positions than another's.</summary>
     public Estimate ExtraGrowth(string scheme, string other, double from, double to, int comparisons) =>
         PairedComparison.Of(Growth(scheme, from, to), Growth(other, from, to), comparisons).Difference;
 
-    /// <summary>The mean over the replications.</summary>
+    /// <summary>Returns a scheme's mean over the replications at an x position.</summary>
     public double Mean(string scheme, double x) => At(scheme, x).Values.Average();
 
-    /// <summary>The number of a scheme in each replication.</summary>
+    /// <summary>Returns a scheme's value in each replication at an x position.</summary>
     public Dictionary<(ulong Seed, int Replication), double> At(string scheme, double x) =>
         SchemeComparisons.Values(Table, Rows, x, scheme);
 
@@ -79,6 +84,6 @@ internal static class Schemes
     public static readonly string Mined = BlockFlPow.Entry.Name;
     public static readonly string Ideal = VanillaFl.Ideal.Name;
 
-    /// <summary>The name for people.</summary>
+    /// <summary>Returns a scheme's display name.</summary>
     public static string Label(string scheme) => SchemeCatalog.Find(scheme).Style.Label;
 }

@@ -5,37 +5,44 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Papers.Feng2022;
 
-/// <summary>Fig. 5a: accuracy by episode among devices that tamper with labels, without and with malfunctions of MEC nodes.</summary>
+/// <summary>
+/// The reproduction of Fig. 5a of Feng et al. 2022: accuracy by episode when some devices flip labels, without and with
+/// a malfunctioning MEC node.
+/// </summary>
+/// <remarks>
+/// Each claim is checked under four readings (variants of the experiment): with and without the malfunction, and with
+/// the quality check of updates in the two-layer scheme only or in every scheme.
+/// </remarks>
 internal sealed class Fig5a() : FengFigure(
     "fig5a", "Accuracy by episode, with cheating devices and malfunctioning MEC nodes", "Fig. 5a")
 {
-    /// <summary>Accuracies that differ by less are close.</summary>
+    /// <summary>Maximum difference at which two accuracies count as close.</summary>
     private const double Margin = 0.02;
 
     private static readonly ImmutableArray<string> Readings = ["cheating devices alone", "and 1 of 3 MEC nodes malfunctions"];
 
-    /// <summary>What tells the readings in which all schemes have the check of the two-layer scheme.</summary>
+    /// <summary>Name suffix of the readings in which every scheme uses the two-layer scheme's quality check.</summary>
     private const string SameCheck = ", every scheme checks updates";
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         var scenario = Scenario("topologies/feng2022.yaml", settings, $"replications={Trainings(settings)}");
-        var (figures, own) = Measure(scenario, settings, "");
-        var (_, same) = Measure(scenario.With([new("aggregation.check", "reference")]).Scenario!, settings, SameCheck);
-        SchemeNumbers[] numbers = [.. own, .. same];
-        var end = scenario.Settings.Episodes;
+        var (figures, withOwnChecks) = Measure(scenario, settings, suffix: "");
+        var allChecking = scenario.With([new("aggregation.check", "reference")]).Scenario!;
+        var (_, withSameCheck) = Measure(allChecking, settings, SameCheck);
+        SchemeNumbers[] numbers = [.. withOwnChecks, .. withSameCheck];
+        var lastEpisode = scenario.Settings.Episodes;
         return new(
             figures,
             [
-                Of("The ideal case, vanilla FL without cheating and malfunctions, is at least as accurate", "minus that of the ideal case",
-                    Schemes.Ideal, (reading, difference) => Judge.That(
-                        reading, difference.Low is not > 0, $"difference {Judge.Text(difference)}")),
-                Of("The two-layer scheme comes very close to the ideal case", $"minus that of the ideal case: within {Margin} of 0",
-                    Schemes.Ideal, (reading, difference) => Judge.That(
-                        reading, (difference.Low ?? difference.Mean) > -Margin && (difference.High ?? difference.Mean) < Margin,
-                        $"difference {Judge.Text(difference)}")),
-                Better(Schemes.FlChain),
-                Better(Schemes.Mined),
+                CreateClaim(
+                    "The ideal case, vanilla FL without cheating and malfunctions, is at least as accurate",
+                    "minus that of the ideal case", Schemes.Ideal, CheckNotHigher),
+                CreateClaim(
+                    "The two-layer scheme comes very close to the ideal case",
+                    $"minus that of the ideal case: within {Margin} of 0", Schemes.Ideal, CheckClose),
+                ClaimMoreAccurateThan(Schemes.FlChain),
+                ClaimMoreAccurateThan(Schemes.Mined),
             ],
             FormattableString.Invariant($"{settings.Images}, {scenario.Settings.Replications} replications. 30 % of the devices flip ")
                 + "labels; a malfunction adds noise of 3 times the size of an update. The paper specifies neither.",
@@ -43,17 +50,26 @@ internal sealed class Fig5a() : FengFigure(
                 + "once more where every scheme has the same check.",
             "Accuracy does not depend on which delays are counted.");
 
-        Claim Better(string other) => Of(
+        Claim ClaimMoreAccurateThan(string other) => CreateClaim(
             $"The two-layer scheme is more accurate than {Schemes.Label(other)}", $"minus that of {Schemes.Label(other)}",
             other, (reading, difference) => Judge.Positive(reading, difference, "difference"));
 
-        Claim Of(string says, string what, string other, Func<string, Estimate, Finding> judge) => new(
+        Claim CreateClaim(string says, string what, string other, Func<string, Estimate, Finding> check) => new(
             "Fig. 5a", says, $"accuracy of the two-layer scheme after the last episode {what}, paired, with 95 % interval",
-            [.. numbers.Select(reading => judge(reading.Name, reading.Difference(Schemes.TwoLayer, other, end, comparisons: 3)))]);
+            [.. numbers.Select(reading => check(reading.Name, reading.Difference(Schemes.TwoLayer, other, lastEpisode, comparisons: 3)))]);
     }
 
-    /// <summary>Runs the figure.</summary>
-    /// <param name="suffix">What tells its readings from those of other runs.</param>
+    private static Finding CheckNotHigher(string reading, Estimate difference) =>
+        Judge.That(reading, difference.Low is not > 0, $"difference {Judge.Text(difference)}");
+
+    private static Finding CheckClose(string reading, Estimate difference)
+    {
+        var isClose = (difference.Low ?? difference.Mean) > -Margin && (difference.High ?? difference.Mean) < Margin;
+        return Judge.That(reading, isClose, $"difference {Judge.Text(difference)}");
+    }
+
+    /// <summary>Runs all schemes without and with the malfunction; returns a figure and the values of each case.</summary>
+    /// <param name="suffix">Text appended to the names of the two readings.</param>
     private static (Figure[] Figures, SchemeNumbers[] Numbers) Measure(
         ResolvedScenario scenario, ReproductionSettings settings, string suffix)
     {

@@ -7,16 +7,28 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Papers.Feng2022;
 
-/// <summary>Task sharding: delay and safety by the number of shards, where many tasks share the MEC nodes.</summary>
+/// <summary>
+/// The check of the task sharding claims of Feng et al. 2022: episode delay and safety by the number of shards, when
+/// many tasks share the MEC nodes.
+/// </summary>
+/// <remarks>
+/// The global chain is split either by area into a given number of shards, or into one chain per task. FindDelayCurve are
+/// measured under two readings: with only the delays that the paper states, and with all delays.
+/// </remarks>
 internal sealed class Shards() : FengFigure("shards", "Delay of an episode by the number of shards", "task sharding")
 {
-    private const string Count = "gmuc.shards", Chains = "gmuc.chains", Nodes = "network.mec-nodes";
+    private const string ShardsKey = "gmuc.shards", ChainsKey = "gmuc.chains", NodesKey = "network.mec-nodes";
 
-    /// <summary>Members of a task's chain, the least that tolerate a Byzantine one; there is a task for so many MEC nodes.</summary>
+    /// <summary>
+    /// Members of a task's chain: the minimum that tolerates one Byzantine member. There is one task per this many MEC
+    /// nodes.
+    /// </summary>
     private const int Members = 4;
 
-    /// <summary>From the knee on, no number of shards is faster by more than this factor.</summary>
-    private const double MostGain = 1.1;
+    /// <summary>
+    /// The knee is the smallest number of shards whose delay is within this factor of the best delay.
+    /// </summary>
+    private const double KneeFactor = 1.1;
 
     /// <summary>Numbers of MEC nodes. Default 8, 16 and 64.</summary>
     public ImmutableArray<int> MecNodes { get; init; } = [8, 16, 64];
@@ -26,16 +38,19 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
         var scenario = Scenario(
             "topologies/shared-chains.yaml", settings, $"replications={Timings(settings)}", "episodes=2",
             "network.devices-per-mec=4", "gmuc.block-content=updates");
-        var table = RunBatch.Measure(scenario, [.. MecNodes.SelectMany(nodes => new Study(
+        Study CreateStudy(int nodes) => new(
             scenario,
             [
                 new("delays", [.. ComparisonFigures.DelayReadings.Select(reading => reading.Word)]),
-                new($"{Nodes}+load.tasks", [$"{nodes}+{nodes / Members}"]) { Column = new(Nodes, [$"{nodes}"]) },
-                new($"{Chains}+{Count}", [.. Divisions(nodes).Select(shards => $"area+{shards}"), "task+1"]),
+
+                // A key "a+b" with values "x+y" varies two settings together.
+                new($"{NodesKey}+load.tasks", [$"{nodes}+{nodes / Members}"]) { Column = new(NodesKey, [$"{nodes}"]) },
+                new($"{ChainsKey}+{ShardsKey}", [.. ListShardCounts(nodes).Select(shards => $"area+{shards}"), "task+1"]),
             ],
-            scenario.Settings.Replications).Runs())], settings.Threads);
+            scenario.Settings.Replications);
+        var table = RunBatch.Measure(scenario, [.. MecNodes.SelectMany(nodes => CreateStudy(nodes).Runs())], settings.Threads);
         var delay = MetricCatalog.Find("load_delay");
-        var panels = FigureRows.Panels(Summary.Of(table), delay, Count);
+        var panels = FigureRows.Panels(Summary.Of(table), delay, ShardsKey);
         return new(
             [
                 .. from reading in ComparisonFigures.DelayReadings
@@ -47,51 +62,56 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                        FigureAxis.Of(delay, "Delay of an episode") with { IsLogarithmic = true },
                        MecNodes.Select((nodes, i) => CurveChart.Curve(
                            $"{nodes} MEC nodes", i, CurveLine.Solid,
-                           Delays(reading, nodes, "area").Curve.Points.Select(point => (point.X, point.Estimate))))),
+                           FindDelayCurve(reading, nodes, "area").Curve.Points.Select(point => (point.X, point.Estimate))))),
             ],
             [
                 new(
                     "Sharding", "Task-specific chains are more efficient than one chain of all MEC nodes",
                     "delay on one chain minus that with a chain for each task, in s, paired, with 95 % interval",
-                    [.. ComparisonFigures.DelayReadings.SelectMany(reading => MecNodes.Select(nodes => Gain(reading, nodes)))]),
+                    [.. ComparisonFigures.DelayReadings.SelectMany(reading => MecNodes.Select(nodes => CheckSpeedup(reading, nodes)))]),
                 new(
                     "Sharding", "Sharding gives both security and efficiency",
                     $"probability that some shard of {Members} has too many Byzantine members where one chain just holds",
-                    [.. MecNodes.Select(Capture)]),
+                    [.. MecNodes.Select(CheckSafety)]),
             ],
             $"{Timings(settings)} replications of an episode of each task after the first. Tasks share the MEC nodes: there is one for "
                 + $"{Members} of them, with devices in 3 cells. A block repeats the updates, as the paper says.",
             "The figure divides the MEC nodes by area. From the knee on, no number of shards gains more than a tenth of the delay.");
 
-        (FigureRows Rows, Curve Curve) Delays(DelayReading reading, int nodes, string chains) => panels
-            .Where(panel => panel.Rows.Panel == $"delays = {reading.Word}, {Nodes} = {nodes}, {Chains} = {chains}")
+        (FigureRows Rows, Curve Curve) FindDelayCurve(DelayReading reading, int nodes, string chains) => panels
+            .Where(panel => panel.Rows.Panel == $"delays = {reading.Word}, {NodesKey} = {nodes}, {ChainsKey} = {chains}")
             .Select(panel => (panel.Rows, panel.Curves.Single())).Single();
 
-        Finding Gain(DelayReading reading, int nodes)
+        // Compares one chain of all MEC nodes (the first point of the area curve) with one chain per task.
+        Finding CheckSpeedup(DelayReading reading, int nodes)
         {
-            var (areas, tasks) = (Delays(reading, nodes, "area"), Delays(reading, nodes, "task"));
+            var (areas, tasks) = (FindDelayCurve(reading, nodes, "area"), FindDelayCurve(reading, nodes, "task"));
             var points = areas.Curve.Points;
-            var gain = PairedComparison.Of(OnFirst(areas), OnFirst(tasks)).Difference;
+            var gain = PairedComparison.Of(GetValuesAtFirstPoint(areas), GetValuesAtFirstPoint(tasks)).Difference;
             var found = Judge.Positive(
                 $"{reading.Name}, {nodes} MEC nodes", gain,
                 $"{Judge.Text(points[0].Y, 3)} minus {Judge.Text(tasks.Curve.Points[0].Y, 3)}:");
-            var knee = points.First(point => point.Y <= MostGain * points.Min(other => other.Y));
+            var knee = points.First(point => point.Y <= KneeFactor * points.Min(other => other.Y));
             return found with { Found = $"{found.Found}; knee at {knee.X} shards" };
         }
 
-        Dictionary<(ulong Seed, int Replication), double> OnFirst((FigureRows Rows, Curve Curve) of) =>
-            SchemeComparisons.Values(table, of.Rows, of.Curve.Points[0].X, of.Curve.Scheme);
+        Dictionary<(ulong Seed, int Replication), double> GetValuesAtFirstPoint((FigureRows Rows, Curve Curve) panel) =>
+            SchemeComparisons.Values(table, panel.Rows, panel.Curve.Points[0].X, panel.Curve.Scheme);
     }
 
-    /// <summary>Numbers of shards, down to two members each.</summary>
-    private static IEnumerable<int> Divisions(int nodes) => new[] { 1, 2, 4, 8, 16, 32 }.Where(shards => 2 * shards <= nodes);
+    /// <summary>Returns the numbers of shards that leave at least two members per shard.</summary>
+    private static IEnumerable<int> ListShardCounts(int nodes) => new[] { 1, 2, 4, 8, 16, 32 }.Where(shards => 2 * shards <= nodes);
 
-    private static Finding Capture(int nodes)
+    /// <summary>
+    /// Checks the probability that a random split gives some shard too many Byzantine members, when there are as many
+    /// of them as a single chain tolerates.
+    /// </summary>
+    private static Finding CheckSafety(int nodes)
     {
-        const double secure = 0.05;
+        const double maxRisk = 0.05;
         var byzantine = BftQuorum.Faults(nodes);
         var probability = HypergeometricLaw.SomeHasMore(
             nodes, byzantine, Enumerable.Repeat((Members, BftQuorum.Faults(Members)), nodes / Members));
-        return Judge.That($"{byzantine} of {nodes} MEC nodes are Byzantine", probability < secure, Judge.Text(probability, 2));
+        return Judge.That($"{byzantine} of {nodes} MEC nodes are Byzantine", probability < maxRisk, Judge.Text(probability, 2));
     }
 }

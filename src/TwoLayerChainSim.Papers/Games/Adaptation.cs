@@ -4,27 +4,32 @@ using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>How a requestor's cooperation and both payoffs develop in simulated rounds against a strategy of the leader.</summary>
-/// <param name="Start">Initial cooperation probability q0 = q1.</param>
-/// <param name="Windows">Means over windows of rounds, by the round in which a window ends.</param>
+/// <summary>
+/// The simulated course of the repeated payment game of Hu et al. 2021, in which a blockchain leader publishes models
+/// and a requestor adapts its probability of paying for them (its cooperation probability).
+/// </summary>
+/// <param name="Start">The requestor's initial cooperation probability.</param>
+/// <param name="Windows">Means over consecutive windows of rounds, each with the window's last round.</param>
 /// <param name="Final">Means over the last quarter of the rounds.</param>
-/// <param name="RoundsToCooperate">Rounds until the cooperation probability is 0.95; all rounds when it never is.</param>
+/// <param name="RoundsToCooperate">
+/// Rounds until the cooperation probability reaches 0.95; a replication that never does counts with all its rounds.
+/// </param>
 internal sealed record Adaptation(
     double Start, IReadOnlyList<(double Round, PlayMeans Means)> Windows, PlayMeans Final, Estimate RoundsToCooperate)
 {
     private const int WindowCount = 40;
-    private const double Cooperates = 0.95;
+    private const double CooperationThreshold = 0.95;
 
     /// <summary>Plays the game in all replications.</summary>
-    /// <param name="play">The contract that the replication with these streams plays.</param>
+    /// <param name="createContract">Creates the payment contract of a replication from its random streams.</param>
     /// <param name="start">Initial cooperation probability.</param>
     /// <param name="rounds">Rounds, at least 40.</param>
     /// <param name="replications">Number of replications, at least 2.</param>
     public static Adaptation Of(
-        Func<RandomStreams, PaymentContract> play, double start, int rounds, ulong seed, int replications)
+        Func<RandomStreams, PaymentContract> createContract, double start, int rounds, ulong seed, int replications)
     {
         var plays = Enumerable.Range(0, replications)
-            .Select(replication => new Play(play(new(seed, replication)), rounds))
+            .Select(replication => new Play(createContract(new RandomStreams(seed, replication)), rounds))
             .ToArray();
         var width = rounds / WindowCount;
         return new(
@@ -34,25 +39,30 @@ internal sealed record Adaptation(
                     .Select(window => ((window + 1.0) * width, PlayMeans.Of(plays, window * width, width))),
             ],
             PlayMeans.Of(plays, rounds - (rounds / 4), rounds / 4),
-            Estimate.OfMean([.. plays.Select(play => (double)play.RoundsTo(Cooperates))]));
+            Estimate.OfMean([.. plays.Select(play => (double)play.RoundsTo(CooperationThreshold))]));
     }
 
-    /// <summary>Means of a quantity against the round.</summary>
-    public Curve Curve(string label, int color, CurveLine line, Func<PlayMeans, Estimate> of) =>
-        CurveChart.Curve(label, color, line, Windows.Select(window => (window.Round, of(window.Means))));
+    /// <summary>Creates the curve of a quantity's window means against the round.</summary>
+    public Curve Curve(string label, int color, CurveLine line, Func<PlayMeans, Estimate> quantity) =>
+        CurveChart.Curve(label, color, line, Windows.Select(window => (window.Round, quantity(window.Means))));
 
-    /// <summary>One replication, round by round.</summary>
+    /// <summary>
+    /// One replication: the cooperation probability and the payoffs of leader and requestor in each round.
+    /// </summary>
     internal sealed class Play
     {
         public Play(PaymentContract contract, int rounds)
         {
             const int requestor = 0;
-            (Cooperation, Leader, Requestor) = (new double[rounds], new double[rounds], new double[rounds]);
+            Cooperation = new double[rounds];
+            Leader = new double[rounds];
+            Requestor = new double[rounds];
             for (var round = 0; round < rounds; round++)
             {
                 Cooperation[round] = contract.StateOf(requestor).Mix.AfterCooperation;
                 var played = contract.Play(requestor);
-                (Leader[round], Requestor[round]) = (played.LeaderPayoff, played.RequestorPayoff);
+                Leader[round] = played.LeaderPayoff;
+                Requestor[round] = played.RequestorPayoff;
             }
         }
 
@@ -62,18 +72,23 @@ internal sealed record Adaptation(
 
         public double[] Requestor { get; }
 
-        public int RoundsTo(double probability) =>
-            Array.FindIndex(Cooperation, value => value >= probability) is >= 0 and var round ? round : Cooperation.Length;
+        public int RoundsTo(double probability)
+        {
+            var round = Array.FindIndex(Cooperation, value => value >= probability);
+            return round >= 0 ? round : Cooperation.Length;
+        }
     }
 }
 
-/// <summary>Means over some rounds, with intervals over the replications.</summary>
+/// <summary>
+/// Mean cooperation probability and mean payoffs over a range of rounds, with confidence intervals across replications.
+/// </summary>
 internal readonly record struct PlayMeans(Estimate Cooperation, Estimate Leader, Estimate Requestor)
 {
     public static PlayMeans Of(IReadOnlyList<Adaptation.Play> plays, int from, int count)
     {
-        Estimate Mean(Func<Adaptation.Play, double[]> of) =>
-            Estimate.OfMean([.. plays.Select(play => of(play).AsSpan(from, count).ToArray().Average())]);
+        Estimate Mean(Func<Adaptation.Play, double[]> series) =>
+            Estimate.OfMean([.. plays.Select(play => series(play).AsSpan(from, count).ToArray().Average())]);
         return new(Mean(play => play.Cooperation), Mean(play => play.Leader), Mean(play => play.Requestor));
     }
 }

@@ -2,7 +2,10 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>An item of the list <c>clients</c>: clients with equal or drawn works of training.</summary>
+/// <summary>
+/// An item of a game file's list <c>clients</c>: a number of clients whose training work is equal or drawn at random.
+/// The source "[P]" marks a choice made by this project.
+/// </summary>
 internal class ClientGroup
 {
     public const int ClientsMost = 10_000;
@@ -16,7 +19,10 @@ internal class ClientGroup
     [Setting("Draw training work uniformly between training-ghz-min and this; 0 gives all clients training-ghz-min", "[P]", 0, 1e9)]
     public double TrainingToGhzMin { get; init; }
 
-    /// <summary>The clients of a game one by one with their works of training; null after errors were reported.</summary>
+    /// <summary>
+    /// Expands all groups of a game file into single clients, each with its list item and its training work. Returns
+    /// null after reporting errors.
+    /// </summary>
     public static (GameFile Item, double Training)[]? Of(GameFile file)
     {
         var clients = new List<(GameFile, double)>();
@@ -42,7 +48,9 @@ internal class ClientGroup
         return file.Diagnostics.HasErrors ? null : [.. clients];
     }
 
-    /// <summary>Rows that differ in the number of the client alone, one below the other, as one row for people.</summary>
+    /// <summary>
+    /// Merges consecutive rows that differ only in the client number into one row with a range of numbers.
+    /// </summary>
     /// <param name="table">A table whose first column is the number of the client.</param>
     public static ResultTable Merged(ResultTable table)
     {

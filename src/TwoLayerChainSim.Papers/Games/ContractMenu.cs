@@ -5,7 +5,13 @@ using TwoLayerChainSim.Papers.Kang2019;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>The contract that a task publisher offers to workers of hidden types.</summary>
+/// <summary>
+/// The game kind <c>contract</c>: computes the optimal menu of CPU frequencies and rewards that a task publisher offers
+/// to workers whose data quality (their type) it cannot see.
+/// </summary>
+/// <remarks>
+/// A setting's source gives the paper's value in parentheses; "[P]" marks a choice made by this project.
+/// </remarks>
 internal sealed class ContractMenu() : Game(
     "contract", "A task publisher offers workers of hidden types a menu of frequency and reward", Kang)
 {
@@ -54,12 +60,12 @@ internal sealed class ContractMenu() : Game(
                     ? "Every worker gets the most from the item of its own type, and none loses."
                     : $"{violations.Count} conditions are violated, first {violations[0]}.",
             ],
-            Table = Table(contract),
-            Figures = [ContractFigure.Choices(contract, "choices"), Items(contract)],
+            Table = CreateTable(contract),
+            Figures = [ContractFigure.Choices(contract, "choices"), PlotRewards(contract)],
         };
     }
 
-    private static ResultTable Table(Contract contract) => new(
+    private static ResultTable CreateTable(Contract contract) => new(
         "items", "Items", ["type", "accuracy", "iterations", "frequency", "reward", "time", "utility"],
         [
             .. contract.Items.Select((item, n) => ImmutableArray.Create<ResultCell>(
@@ -67,7 +73,7 @@ internal sealed class ContractMenu() : Game(
                 contract.Options.Time(n, item.Frequency), contract.Options.WorkerUtility(n, item))),
         ]);
 
-    private static Figure Items(Contract contract) => CurveChart.WithBars(CurveChart.Of(
+    private static Figure PlotRewards(Contract contract) => CurveChart.WithBars(CurveChart.Of(
         "rewards", "Reward and utility by type",
         "Reward of the item of each type, and what is left of it to a worker of that type.",
         new("type", "Type", "1"), new("money", "Reward and utility", "1"),

@@ -4,12 +4,18 @@ using TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>A device and its edge server negotiate about a sensing datum.</summary>
+/// <summary>
+/// The game kind <c>data-submission</c>: a device sells a sensing datum to its edge server (Hu et al. 2021).
+/// </summary>
+/// <remarks>
+/// The server offers a "profit" s, the device asks a "value" v by its rule v*(s), and the server pays both. The result
+/// compares the exact optimum with the paper's pair (s, v), which ignores the bounds on s and v.
+/// </remarks>
 internal sealed class DataSubmission() : Game(
     "data-submission", "A device sells a sensing datum to its edge server by a rule that it commits to", Hu)
 {
     private const string Hu = "Hu et al. 2021, Sec. IV-B";
-    private const int Points = 100;
+    private const int CurvePoints = 100;
 
     [Section]
     public DataSubmissionOptions Mechanism { get; init; } = new();
@@ -33,7 +39,8 @@ internal sealed class DataSubmission() : Game(
         }
 
         var game = new SubmissionGame(options);
-        var (outcome, published) = (game.Solve(), game.Published()!.Value);
+        var outcome = game.Solve();
+        var published = game.Published()!.Value;
         return new()
         {
             Findings =
@@ -52,12 +59,12 @@ internal sealed class DataSubmission() : Game(
                     ? "The published pair is within its bounds and the same."
                     : "The published pair leaves its bounds: it is not the optimum.",
             ],
-            Table = Table(game, outcome, published),
-            Figures = [Figure(game, options)],
+            Table = CreateTable(game, outcome, published),
+            Figures = [PlotUtilities(game, options)],
         };
     }
 
-    private static ResultTable Table(SubmissionGame game, SubmissionOutcome exact, PublishedSubmission published) => new(
+    private static ResultTable CreateTable(SubmissionGame game, SubmissionOutcome exact, PublishedSubmission published) => new(
         "submission", "Submission of a datum",
         ["reading", "profit", "value", "probability", "payment", "server_utility", "device_utility"],
         [
@@ -71,10 +78,10 @@ internal sealed class DataSubmission() : Game(
             ],
         ]);
 
-    private static Figure Figure(SubmissionGame game, DataSubmissionOptions options)
+    private static Figure PlotUtilities(SubmissionGame game, DataSubmissionOptions options)
     {
-        var last = Math.Min(options.MaxProfit, options.Worth);
-        var offers = Enumerable.Range(0, Points + 1).Select(i => last * i / Points).ToArray();
+        var maxOffer = Math.Min(options.MaxProfit, options.Worth);
+        var offers = Enumerable.Range(0, CurvePoints + 1).Select(i => maxOffer * i / CurvePoints).ToArray();
         return CurveChart.Of(
             "utilities",
             "Utilities by the offered profit",

@@ -3,13 +3,14 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>
-/// A kind of game that a file can ask for, played alone without a network; its settings are the keys. A new one is a file and a
-/// catalogue line.
-/// </summary>
-/// <param name="kind">The word of the key <c>kind</c>.</param>
-/// <param name="description">What it is, in a sentence.</param>
-/// <param name="source">Paper and place.</param>
+/// <summary>Base class of the standalone games, which the command <c>game</c> plays without a network.</summary>
+/// <remarks>
+/// The properties marked as settings are the keys of the game's YAML file; the source "[P]" marks a choice made by this
+/// project. To add a game, derive a class and list it in <see cref="GameCatalog"/>.
+/// </remarks>
+/// <param name="kind">The value of the key <c>kind</c> that selects this game.</param>
+/// <param name="description">A one-sentence description for users.</param>
+/// <param name="source">The paper and section that the game comes from.</param>
 internal abstract class Game(string kind, string description, string source)
 {
     [GameSetting]
@@ -25,24 +26,26 @@ internal abstract class Game(string kind, string description, string source)
 
     public string Source => source;
 
-    /// <summary>An item of its list <c>clients</c> with its defaults; null when it has no such list.</summary>
+    /// <summary>
+    /// Creates an item of the list <c>clients</c> with default values; returns null if the game has no such list.
+    /// </summary>
     public virtual ClientGroup? NewClient() => null;
 
-    /// <summary>Plays it; null after errors, which name the feasible region, were reported.</summary>
-    /// <param name="file">The file with its settings; takes the errors.</param>
+    /// <summary>Plays the game. Returns null after reporting invalid settings with their allowed ranges.</summary>
+    /// <param name="file">The parsed game file, which also collects the errors.</param>
     public abstract GameResult? Play(GameFile file);
 }
 
-/// <summary>What a game gives.</summary>
+/// <summary>The output of a game.</summary>
 internal sealed record GameResult
 {
-    /// <summary>The answer in sentences.</summary>
+    /// <summary>The results as sentences for the user.</summary>
     public required ImmutableArray<string> Findings { get; init; }
 
-    /// <summary>The exact table.</summary>
+    /// <summary>The complete result table, written to CSV.</summary>
     public required ResultTable Table { get; init; }
 
-    /// <summary>The table for people. Default: the exact one.</summary>
+    /// <summary>The condensed table for display. Default: <see cref="Table"/>.</summary>
     public ResultTable Digest
     {
         get => field ?? Table;

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>Every kind of game.</summary>
+/// <summary>The list of standalone games and of the keys that their YAML files accept.</summary>
 internal static class GameCatalog
 {
     /// <summary>A new game of each kind with its defaults, in the order of <c>docs/games.md</c>.</summary>
@@ -12,16 +12,17 @@ internal static class GameCatalog
         new PbftTimes(), new PrivacyNoiseLevels(),
     ];
 
-    /// <summary>The keys that all kinds have; the first selects the kind.</summary>
+    /// <summary>The keys that all games share; the first one, <c>kind</c>, selects the game.</summary>
     public static ImmutableArray<ScenarioKey> Common { get; } = Keys(All[0], isCommon: true);
 
-    /// <summary>The keys that a game has beside those.</summary>
+    /// <summary>Returns the keys that are specific to a game.</summary>
     public static ImmutableArray<ScenarioKey> KeysOf(Game game) => Keys(game, isCommon: false);
 
     private static ImmutableArray<ScenarioKey> Keys(Game game, bool isCommon) =>
     [
         .. from setting in Setting.Of(game)
-           where setting.Property.DeclaringType == typeof(Game) == isCommon
+           let isDeclaredInBase = setting.Property.DeclaringType == typeof(Game)
+           where isDeclaredInBase == isCommon
            select setting.Key,
     ];
 }

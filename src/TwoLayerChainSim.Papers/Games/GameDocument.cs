@@ -4,21 +4,21 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>The kinds of games with their keys, the generated part of docs/games.md.</summary>
+/// <summary>Generates the section of docs/games.md that lists each standalone game with its keys.</summary>
 public static class GameDocument
 {
-    /// <summary>Where the page is in a checkout.</summary>
+    /// <summary>The page's path in the repository.</summary>
     public const string FileName = "docs/games.md";
 
-    /// <summary>The words of the key <c>kind</c>.</summary>
+    /// <summary>The allowed values of the key <c>kind</c>.</summary>
     public static IReadOnlyList<string> Kinds { get; } = [.. GameCatalog.All.Select(game => game.Kind)];
 
-    /// <summary>The page with its tables as the program has them.</summary>
+    /// <summary>Returns the page with its generated section brought up to date.</summary>
     /// <param name="page">The page; text outside of the generated section stays.</param>
     /// <returns>Null when the page has no generated section.</returns>
-    public static string? Replace(string page) => GeneratedSection.Replace(page, Tables());
+    public static string? Replace(string page) => GeneratedSection.Replace(page, CreateTables());
 
-    private static string Tables()
+    private static string CreateTables()
     {
         var text = new StringBuilder("### Every kind\n\n");
         Append(text, GameCatalog.Common);
@@ -42,12 +42,14 @@ public static class GameDocument
         text.Append("| key | default | allowed | meaning | source |\n|---|---|---|---|---|\n");
         foreach (var key in keys)
         {
-            text.Append($"| `{key.Path}` | {(key == GameCatalog.Common[0] ? "" : $"`{key.Default}`")} | {key.Allowed} | {Meaning(key)} | ")
+            // The key "kind" is required, so it has no default.
+            var defaultValue = key == GameCatalog.Common[0] ? "" : $"`{key.Default}`";
+            text.Append($"| `{key.Path}` | {defaultValue} | {key.Allowed} | {Describe(key)} | ")
                 .Append($"{key.Source} |\n");
         }
     }
 
-    private static string Meaning(ScenarioKey key) => key.Choices.IsEmpty
+    private static string Describe(ScenarioKey key) => key.Choices.IsEmpty
         ? key.Description
         : $"{key.Description}: {string.Join("; ", key.Choices.Select(choice => $"`{choice.Name}` {choice.Description}"))}";
 }

@@ -2,9 +2,14 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>A game, or an item of its list <c>clients</c>, as a file has it: where each value stands, and where errors go.</summary>
-/// <param name="Record">The <see cref="Papers.Games.Game"/> or <see cref="ClientGroup"/> with its values.</param>
-/// <param name="Around">Place in the file that begins the names of its keys in errors.</param>
+/// <summary>
+/// A parsed game file, or one item of its list <c>clients</c>, with the source position of each value for messages.
+/// </summary>
+/// <param name="Record">The <see cref="Papers.Games.Game"/> or <see cref="ClientGroup"/> that holds the values.</param>
+/// <param name="Around">The prefix of its keys in error messages, e.g. <c>clients[0].</c>; empty for the game.</param>
+/// <param name="Values">The value and source position of every key.</param>
+/// <param name="Origin">The source position of the game or list item itself.</param>
+/// <param name="Diagnostics">The list that collects errors.</param>
 internal sealed record GameFile(
     object Record, string Around, ImmutableArray<ResolvedValue> Values, ValueOrigin Origin, DiagnosticList Diagnostics)
 {
@@ -13,16 +18,19 @@ internal sealed record GameFile(
     /// <summary>The items of the list <c>clients</c>.</summary>
     public ImmutableArray<GameFile> Clients { get; init; } = [];
 
-    /// <summary>Reports what is wrong with the value of a key, with the feasible region.</summary>
-    /// <param name="keys">The keys that may be the reason: the first that is written, else the first.</param>
+    /// <summary>Reports an invalid value.</summary>
+    /// <param name="allowed">A description of the allowed values.</param>
+    /// <param name="keys">
+    /// The keys that may be at fault. The error names the first one that the file sets, or else the first one.
+    /// </param>
     public void Refuse(string allowed, params IReadOnlyList<string> keys)
     {
         var values = keys.Select(key => Values.First(value => value.Key.Path == key)).ToArray();
-        var (reason, value, origin) = values.FirstOrDefault(value => value.Origin != ValueOrigin.Default) ?? values[0];
-        Diagnostics.Error(origin == ValueOrigin.Default ? Origin : origin, Around + reason.Path, $"found '{value.Yaml}'", allowed);
+        var (faultyKey, value, origin) = values.FirstOrDefault(value => value.Origin != ValueOrigin.Default) ?? values[0];
+        Diagnostics.Error(origin == ValueOrigin.Default ? Origin : origin, Around + faultyKey.Path, $"found '{value.Yaml}'", allowed);
     }
 
-    /// <summary>The file with every value, which gives the same game.</summary>
+    /// <summary>Returns YAML that lists every value, including the defaults, and describes the same game.</summary>
     public string ToYaml()
     {
         var clients = Clients.Select(client =>

@@ -3,17 +3,20 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>Reads game files strictly: every key is known, every value is checked, all errors come at once with their places.</summary>
+/// <summary>
+/// The reader of the YAML files of standalone games. It rejects unknown keys, validates every value and reports all
+/// errors at once, with their positions.
+/// </summary>
 internal sealed class GameReader(DiagnosticList diagnostics)
 {
     private const string ClientList = "clients";
 
-    /// <summary>Reads a game file; null after errors.</summary>
+    /// <summary>Reads a game file; returns null after reporting errors.</summary>
     public GameFile? ReadFile(string file) =>
         ScenarioText.LoadOrShipped(file, isGame: true, diagnostics) is { } text ? Read(text, file) : null;
 
-    /// <summary>Reads the text of a game file; null after errors.</summary>
-    /// <param name="file">Name for messages; the game is named after it.</param>
+    /// <summary>Parses the text of a game file; returns null after reporting errors.</summary>
+    /// <param name="file">The file name, used in messages and as the game's default name.</param>
     public GameFile? Read(string text, string file)
     {
         var root = YamlTree.Parse(text, file, isFile: true, diagnostics);
@@ -29,20 +32,24 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             return null;
         }
 
-        if (Kind(section) is not { } game)
+        if (CreateGame(section) is not { } game)
         {
             return null;
         }
 
-        var lists = section.Entries.Where(entry => entry.Key.Value == ClientList && game.NewClient() is not null).ToArray();
-        var read = Fill(game, section with { Entries = section.Entries.RemoveRange(lists) }, file) with
+        // The client list is parsed separately from the other keys. A valid file has at most one.
+        var hasClients = game.NewClient() is not null;
+        var lists = section.Entries.Where(entry => hasClients && entry.Key.Value == ClientList).ToArray();
+        var withoutLists = section with { Entries = section.Entries.RemoveRange(lists) };
+        var read = BindSettings(game, withoutLists, file) with
         {
-            Clients = game.NewClient() is null ? [] : Clients(lists, game, section.Origin),
+            Clients = hasClients ? ReadClients(lists, game, section.Origin) : [],
         };
         return diagnostics.HasErrors ? null : read;
     }
 
-    private Game? Kind(SectionNode root)
+    /// <summary>Creates the game that the key <c>kind</c> selects, with default settings.</summary>
+    private Game? CreateGame(SectionNode root)
     {
         var key = GameCatalog.Common[0];
         if (root.Entries.FirstOrDefault(entry => entry.Key.Value == key.Path).Value is { } value)
@@ -56,9 +63,9 @@ internal sealed class GameReader(DiagnosticList diagnostics)
         return null;
     }
 
-    /// <summary>Sets the settings of a new record to what is written, or to their defaults.</summary>
-    /// <param name="file">The file after which the record is named; null for one without a name.</param>
-    private GameFile Fill(object record, SectionNode section, string? file)
+    /// <summary>Sets each setting of a game or client group to its value in the section, or to its default.</summary>
+    /// <param name="file">The file that gives the game its default name; null for a client group.</param>
+    private GameFile BindSettings(object record, SectionNode section, string? file)
     {
         var settings = Setting.Of(record);
         var table = new KeyTable([.. settings.Select(setting => setting.Key)]);
@@ -78,7 +85,7 @@ internal sealed class GameReader(DiagnosticList diagnostics)
         return new(record, diagnostics.Around, values, section.Origin, diagnostics);
     }
 
-    private ImmutableArray<GameFile> Clients((TextNode Key, ScenarioNode Value)[] lists, Game game, ValueOrigin root)
+    private ImmutableArray<GameFile> ReadClients((TextNode Key, ScenarioNode Value)[] lists, Game game, ValueOrigin root)
     {
         const string allowed = "a list of one or more clients such as {count: 10, training-ghz-min: 5}";
         if (lists is not [var (_, node)])
@@ -102,8 +109,9 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             var client = game.NewClient()!;
             if (item is SectionNode fields)
             {
+                // Errors in this item get its path as a prefix.
                 diagnostics.Around = path + ".";
-                clients.Add(Fill(client, fields, file: null));
+                clients.Add(BindSettings(client, fields, file: null));
                 diagnostics.Around = "";
             }
             else

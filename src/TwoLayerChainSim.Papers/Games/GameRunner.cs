@@ -10,22 +10,28 @@ namespace TwoLayerChainSim.Papers.Games;
 public sealed class GameRunner(TimeProvider clock)
 {
     /// <summary>Plays a game.</summary>
-    /// <returns>What came out, or null and all errors; then nothing was written.</returns>
+    /// <returns>The outcome, or null and all errors. Nothing is written if there are errors.</returns>
     public (ExperimentOutcome? Outcome, ImmutableArray<ScenarioDiagnostic> Errors) Run(string file, ExperimentSettings settings)
     {
         var diagnostics = new DiagnosticList();
-        var game = new GameReader(diagnostics).ReadFile(file);
-        var result = game?.Game.Play(game);
-        if (game is null || result is null || diagnostics.HasErrors)
+        var gameFile = new GameReader(diagnostics).ReadFile(file);
+        var result = gameFile?.Game.Play(gameFile);
+        if (gameFile is null || result is null || diagnostics.HasErrors)
         {
             return (null, [.. diagnostics.Sorted()]);
         }
 
-        var plan = new ResultPlan(game.Game.Name, game.ToYaml(), [], []);
+        var plan = new ResultPlan(gameFile.Game.Name, gameFile.ToYaml(), [], []);
         using var folder = ResultFolder.Create(settings.Location, plan, new DiskStore(), clock);
-        Publish(folder, game, result);
-        return (
-            new() { Folder = folder.Path, Findings = result.Findings, Tables = [result.Table], Digest = [result.Digest] }, []);
+        Publish(folder, gameFile, result);
+        var outcome = new ExperimentOutcome
+        {
+            Folder = folder.Path,
+            Findings = result.Findings,
+            Tables = [result.Table],
+            Digest = [result.Digest],
+        };
+        return (outcome, []);
     }
 
     private static void Publish(ResultFolder folder, GameFile game, GameResult result)

@@ -4,12 +4,19 @@ using TwoLayerChainSim.Model.Incentives.PbftTiming;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>The time of a PBFT round over blocks of model updates.</summary>
+/// <summary>
+/// The game kind <c>pbft-timing</c>: the time of one PBFT round on a block of model updates, for each combination of a
+/// number of blockchain nodes and a number of edge servers.
+/// </summary>
+/// <remarks>
+/// The time ends when the task's requestor has f+1 replies. A setting's source gives the paper's value in parentheses;
+/// "[P]" marks a choice made by this project.
+/// </remarks>
 internal sealed class PbftTimes() : Game(
     "pbft-timing", "How long blockchain nodes take to agree on a block of edge servers' updates", Hu)
 {
     private const string Hu = "Hu et al. 2021, Fig. 6";
-    private const int MostCurves = 5;
+    private const int MaxCurves = 5;
 
     [Setting("What the nodes share", "[P]")]
     public PbftTimingMode Mode { get; init; }
@@ -26,26 +33,31 @@ internal sealed class PbftTimes() : Game(
     public override GameResult? Play(GameFile file)
     {
         var times =
-            (from server in EdgeServers
-             from node in Nodes
-             select new Point(node, server, PbftRound.Time(node, server, Timing with { Mode = Mode }))).ToArray();
+            (from serverCount in EdgeServers
+             from nodeCount in Nodes
+             let round = PbftRound.Time(nodeCount, serverCount, Timing with { Mode = Mode })
+             select new Point(nodeCount, serverCount, round)).ToArray();
+        var (first, last) = (times[0], times[^1]);
+        List<string> findings =
+        [
+            $"From {first.Nodes} nodes and {first.EdgeServers} edge servers to {last.Nodes} and {last.EdgeServers} the "
+                + $"requestor waits {Judge.Text(first.Times.ReplyQuorum.TotalSeconds)} to "
+                + $"{Judge.Text(last.Times.ReplyQuorum.TotalSeconds)} s for f+1 replies.",
+        ];
+        if (Nodes.Any(count => count % 3 != 1))
+        {
+            findings.Add("Numbers of nodes other than 3f+1 tolerate no more faults than the next smaller 3f+1.");
+        }
+
         return new()
         {
-            Findings =
-            [
-                $"From {times[0].Nodes} nodes and {times[0].EdgeServers} edge servers to {times[^1].Nodes} and {times[^1].EdgeServers} the "
-                    + $"requestor waits {Judge.Text(times[0].Times.ReplyQuorum.TotalSeconds)} to "
-                    + $"{Judge.Text(times[^1].Times.ReplyQuorum.TotalSeconds)} s for f+1 replies.",
-                .. Nodes.Any(count => count % 3 != 1)
-                    ? (ReadOnlySpan<string>)["Numbers of nodes other than 3f+1 tolerate no more faults than the next smaller 3f+1."]
-                    : [],
-            ],
-            Table = Table(times),
-            Figures = [Figure(times, Nodes.Length >= EdgeServers.Length)],
+            Findings = [.. findings],
+            Table = CreateTable(times),
+            Figures = [PlotTimes(times, isByNodes: Nodes.Length >= EdgeServers.Length)],
         };
     }
 
-    private static ResultTable Table(Point[] times) => new(
+    private static ResultTable CreateTable(Point[] times) => new(
         "times", "Times", ["nodes", "edge_servers", "reply_quorum_s", "last_commit_s", "leader_commit_s", "messages"],
         [
             .. times.Select(point => ImmutableArray.Create<ResultCell>(
@@ -54,15 +66,22 @@ internal sealed class PbftTimes() : Game(
         ])
     { KeyColumns = 2 };
 
-    /// <summary>The time against whatever has more numbers, a curve for each of the others, five at most.</summary>
-    private static Figure Figure(Point[] times, bool isByNodes) => CurveChart.Of(
-        "times", "Time of the consensus",
-        "Time until f+1 replies have reached the requestor.",
-        isByNodes ? new("nodes", "Blockchain nodes", "1") : new FigureAxis("edge_servers", "Edge servers", "1"),
-        new("delay", "Time of the consensus", "s"),
-        times.GroupBy(point => isByNodes ? point.EdgeServers : point.Nodes).Take(MostCurves).Select((curve, i) => CurveChart.Curve(
-            isByNodes ? $"{curve.Key} edge servers" : $"{curve.Key} nodes", i, CurveLine.Solid,
-            curve.Select(point => ((double)(isByNodes ? point.Nodes : point.EdgeServers), point.Times.ReplyQuorum.TotalSeconds)))));
+    /// <summary>Plots the time against one of the two numbers, with a curve for each value of the other.</summary>
+    private static Figure PlotTimes(Point[] times, bool isByNodes)
+    {
+        double GetX(Point point) => isByNodes ? point.Nodes : point.EdgeServers;
+        var curves = times.GroupBy(point => isByNodes ? point.EdgeServers : point.Nodes)
+            .Take(MaxCurves)
+            .Select((points, i) => CurveChart.Curve(
+                isByNodes ? $"{points.Key} edge servers" : $"{points.Key} nodes", i, CurveLine.Solid,
+                points.Select(point => (GetX(point), point.Times.ReplyQuorum.TotalSeconds))));
+        return CurveChart.Of(
+            "times", "Time of the consensus",
+            "Time until f+1 replies have reached the requestor.",
+            isByNodes ? new FigureAxis("nodes", "Blockchain nodes", "1") : new FigureAxis("edge_servers", "Edge servers", "1"),
+            new("delay", "Time of the consensus", "s"),
+            curves);
+    }
 
     private readonly record struct Point(int Nodes, int EdgeServers, Model.Incentives.PbftTiming.PbftTimes Times);
 }

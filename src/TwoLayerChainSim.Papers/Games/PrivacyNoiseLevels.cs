@@ -4,7 +4,14 @@ using TwoLayerChainSim.Model.Learning.Privacy;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>How much noise a promise of differential privacy costs, by every way to count it.</summary>
+/// <summary>
+/// The game kind <c>privacy</c>: the Gaussian noise that a differential privacy guarantee requires, according to each
+/// privacy accountant.
+/// </summary>
+/// <remarks>
+/// A release is one noisy result computed from a random sample of the records. The source "[P]" marks a choice made by
+/// this project.
+/// </remarks>
 internal sealed class PrivacyNoiseLevels() : Game(
     "privacy", "How much noise a training run needs to meet a privacy guarantee", "Abadi 2016, arXiv 1607.00133")
 {
@@ -22,10 +29,14 @@ internal sealed class PrivacyNoiseLevels() : Game(
 
     public override GameResult? Play(GameFile file)
     {
-        if (SampledGaussian.TakesPart(Rate, Releases) is var part && part <= Delta)
+        var participationProbability = SampledGaussian.TakesPart(Rate, Releases);
+        if (participationProbability <= Delta)
         {
             file.Refuse(
-                FormattableString.Invariant($"less than {part:G4}, with which a record takes part at all: the promise needs no noise"),
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"less than {participationProbability:G4}, with which a record takes part at all: "
+                    + $"the promise needs no noise"),
                 "delta", "rate", "releases");
             return null;
         }
@@ -38,6 +49,7 @@ internal sealed class PrivacyNoiseLevels() : Game(
                 return new Row(accountant, noise, new SampledGaussian(noise, Rate).Epsilon(Releases, Delta, Accountant.Exact));
             }),
         ];
+        // The rows are in the order of the accountants: exact, Rényi, central limit.
         var exact = rows[0].Noise;
         return new()
         {
@@ -45,8 +57,8 @@ internal sealed class PrivacyNoiseLevels() : Game(
             [
                 FormattableString.Invariant(
                     $"Noise of {exact:G4} times the sensitivity keeps epsilon {Epsilon:G4}, delta {Delta:G2} over {Releases} releases."),
-                $"Counted by Rényi divergences it is {Compared(rows[1].Noise, exact)}; the central limit theorem gives "
-                    + $"{Compared(rows[2].Noise, exact)}, "
+                $"Counted by Rényi divergences it is {FormatDifference(rows[1].Noise, exact)}; the central limit theorem gives "
+                    + $"{FormatDifference(rows[2].Noise, exact)}, "
                     + FormattableString.Invariant($"and epsilon is then really {rows[2].RealEpsilon:G4}."),
             ],
             Table = ResultTable.Of<Row>(
@@ -63,15 +75,21 @@ internal sealed class PrivacyNoiseLevels() : Game(
                     "noise", "Epsilon by number of releases", "What is spent after each number of releases with the exact noise.",
                     new("releases", "Releases", "1"), new("epsilon", "Epsilon", "1"),
                     Enum.GetValues<Accountant>().Select((accountant, i) => CurveChart.Curve(
-                        KeyChoice.Word($"{accountant}"), i, CurveLine.Solid, Enumerable.Range(1, 10)
-                            .Select(tenth => Math.Max(1, Releases * tenth / 10)).Distinct()
-                            .Select(count => ((double)count, new SampledGaussian(exact, Rate).Epsilon(count, Delta, accountant)))))),
+                        KeyChoice.Word($"{accountant}"), i, CurveLine.Solid, ComputeSpentEpsilon(exact, accountant)))),
             ],
         };
     }
 
-    private static string Compared(double noise, double exact) =>
+    /// <summary>Returns the epsilon spent after each tenth of the releases.</summary>
+    private IEnumerable<(double Releases, double Epsilon)> ComputeSpentEpsilon(double noise, Accountant accountant) =>
+        Enumerable.Range(1, 10)
+            .Select(tenth => Math.Max(1, Releases * tenth / 10))
+            .Distinct()
+            .Select(count => ((double)count, new SampledGaussian(noise, Rate).Epsilon(count, Delta, accountant)));
+
+    private static string FormatDifference(double noise, double exact) =>
         FormattableString.Invariant($"{Math.Abs((noise / exact) - 1):0.0%} {(noise < exact ? "less" : "more")}");
 
+    /// <summary>The noise that an accountant requires, and the exact epsilon that this noise guarantees.</summary>
     private readonly record struct Row(Accountant Accountant, double Noise, double RealEpsilon);
 }

@@ -4,7 +4,13 @@ using TwoLayerChainSim.Model.Incentives.Shapley;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>Shapley values of clients and their shares of a budget.</summary>
+/// <summary>
+/// The game kind <c>shapley</c>: divides a budget among clients by their Shapley values. A set of clients is worth
+/// more, the closer its training work is to a target.
+/// </summary>
+/// <remarks>
+/// A setting's source gives the paper's value in parentheses; "[P]" marks a choice made by this project.
+/// </remarks>
 internal sealed class ShapleyShares() : Game(
     "shapley", "Shapley values of clients by their work, and their shares of a budget", Wang)
 {
@@ -31,17 +37,17 @@ internal sealed class ShapleyShares() : Game(
         var works = clients.Select(client => client.Training).ToArray();
         var game = new ContributionGame(works, Contribution);
         var shapley = ShapleyValues.Of(game, Orders, new RandomStreams(Seed, 0).Stream("shapley"));
-        var table = Table(works, shapley, Budget);
+        var table = CreateTable(works, shapley, Budget);
         return new()
         {
-            Findings = Findings(game, shapley),
+            Findings = Summarise(game, shapley),
             Table = table,
             Digest = ClientGroup.Merged(table),
-            Figures = [Figure(works, shapley)],
+            Figures = [PlotShares(works, shapley)],
         };
     }
 
-    private static ImmutableArray<string> Findings(ContributionGame game, ShapleyValues shapley)
+    private static ImmutableArray<string> Summarise(ContributionGame game, ShapleyValues shapley)
     {
         var negative = shapley.Values.Count(value => value < 0);
         var method = shapley.Method switch
@@ -63,7 +69,7 @@ internal sealed class ShapleyShares() : Game(
         ];
     }
 
-    private static ResultTable Table(double[] works, ShapleyValues shapley, double budget)
+    private static ResultTable CreateTable(double[] works, ShapleyValues shapley, double budget)
     {
         var shares = shapley.Shares;
         return new(
@@ -74,13 +80,14 @@ internal sealed class ShapleyShares() : Game(
             ]);
     }
 
-    private static Figure Figure(double[] works, ShapleyValues shapley)
+    private static Figure PlotShares(double[] works, ShapleyValues shapley)
     {
-        var (shares, total) = (shapley.Shares, works.Sum());
+        var shares = shapley.Shares;
+        var total = works.Sum();
         var byWork = works.Select((work, i) => (work, i)).OrderBy(pair => pair.work).ThenBy(pair => pair.i).ToArray();
-        var proportional = total > 0
-            ? CurveChart.Curve("work over all work", 1, CurveLine.Dotted, byWork.Select((pair, rank) => (rank + 1.0, pair.work / total)))
-            : CurveChart.Curve("work over all work", 1, CurveLine.Dotted, Enumerable.Empty<(double, double)>());
+        (double Rank, double Share)[] workShares =
+            total > 0 ? [.. byWork.Select((pair, rank) => (rank + 1.0, pair.work / total))] : [];
+        var proportional = CurveChart.Curve("work over all work", 1, CurveLine.Dotted, workShares);
         return CurveChart.WithBars(CurveChart.Of(
             "shares",
             "Shares of the budget",

@@ -5,7 +5,14 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>A round of the Stackelberg game between a model owner and its clients.</summary>
+/// <summary>
+/// The game kind <c>stackelberg</c>: one round in which a model owner prices the training and mining time of its
+/// clients, and each client chooses its CPU frequencies or abstains.
+/// </summary>
+/// <remarks>
+/// Work is in GHz min: one minute of computing at 1 GHz. A setting's source gives the paper's value in parentheses;
+/// "[P]" marks a choice made by this project.
+/// </remarks>
 internal sealed class StackelbergRound() : Game(
     "stackelberg", "A model owner prices training and mining, clients choose CPU frequencies", Wang)
 {
@@ -49,43 +56,48 @@ internal sealed class StackelbergRound() : Game(
         var outcome = new StackelbergGame(Options, works).Play(new RandomStreams(Seed, 0).Stream("shapley"));
         if (outcome.Clients.All(client => client.Decision == ClientDecision.Abstains))
         {
-            // The shortest deadline at which a client can be paid; infinite when none is long enough.
-            var least = outcome.Clients.Min(client => Bisection.Of(
-                client.Work.DeadlineMinutes, 2 * client.Work.DeadlineMinutes,
-                minutes => LeaderOptimum.Of(client.Work with { DeadlineMinutes = minutes }, client.Bounds) is null).First);
+            var shortestDeadline = outcome.Clients.Min(FindShortestDeadline);
             file.Refuse(
-                double.IsFinite(least)
-                    ? $"at least {Judge.Text(least)} min, from when on the budget pays for some client"
+                double.IsFinite(shortestDeadline)
+                    ? $"at least {Judge.Text(shortestDeadline)} min, from when on the budget pays for some client"
                     : "none: the budget leaves no client a payment",
                 "deadline");
             return null;
         }
 
-        var table = Table(outcome);
+        var table = CreateTable(outcome);
         return new()
         {
-            Findings = Findings(outcome),
+            Findings = Summarise(outcome),
             Table = table,
-            Digest = ClientGroup.Merged(Short(table)),
-            Figures = [Figure(outcome)],
+            Digest = ClientGroup.Merged(ShortenReasons(table)),
+            Figures = [PlotPayments(outcome)],
         };
     }
 
-    private ImmutableArray<string> Findings(StackelbergOutcome outcome)
+    /// <summary>Returns the shortest deadline in minutes at which the client can be paid; infinite if none.</summary>
+    private static double FindShortestDeadline(ClientOutcome client)
     {
-        var taking = outcome.Clients.Count(client => client.TakesPart);
-        var isOver = outcome.Payment > Options.Budget * (1 + 1e-9);
+        bool IsTooShort(double minutes) =>
+            LeaderOptimum.Of(client.Work with { DeadlineMinutes = minutes }, client.Bounds) is null;
+        return Bisection.Of(client.Work.DeadlineMinutes, 2 * client.Work.DeadlineMinutes, IsTooShort).First;
+    }
+
+    private ImmutableArray<string> Summarise(StackelbergOutcome outcome)
+    {
+        var participants = outcome.Clients.Count(client => client.TakesPart);
+        var isOverBudget = outcome.Payment > Options.Budget * (1 + 1e-9);
         return
         [
-            $"{taking} of {outcome.Clients.Count} clients take part.",
+            $"{participants} of {outcome.Clients.Count} clients take part.",
             $"They are paid {Judge.Text(outcome.Payment)} of a budget of {Judge.Text(Options.Budget)}"
-                + $"{(isOver ? ", more than there is: payments to this client strategy have no cap" : "")}.",
+                + $"{(isOverBudget ? ", more than there is: payments to this client strategy have no cap" : "")}.",
             $"Utility of the model owner {Judge.Text(outcome.ModelOwnerUtility)}, of the clients "
                 + $"{Judge.Text(outcome.ClientUtility)} in sum.",
         ];
     }
 
-    private static ResultTable Table(StackelbergOutcome outcome) => new(
+    private static ResultTable CreateTable(StackelbergOutcome outcome) => new(
         "clients", "Clients",
         [
             "client", "training_ghz_min", "decision", "training_price", "mining_price", "training_ghz", "mining_ghz", "training_min",
@@ -95,33 +107,33 @@ internal sealed class StackelbergRound() : Game(
             .. outcome.Clients.Select((client, i) => ImmutableArray.Create<ResultCell>(
                 i + 1, client.Work.TrainingGhzMinutes, KeyChoice.Word(client.Decision.ToString()).Replace('-', ' '),
                 client.Prices?.TrainingPerMinute, client.Prices?.MiningPerMinute,
-                Shown(client, client.Reply.TrainingGhz), Shown(client, client.Reply.MiningGhz),
-                Shown(client, client.Reply.TrainingMinutes), Shown(client, client.Reply.MiningMinutes),
+                IfTakingPart(client, client.Reply.TrainingGhz), IfTakingPart(client, client.Reply.MiningGhz),
+                IfTakingPart(client, client.Reply.TrainingMinutes), IfTakingPart(client, client.Reply.MiningMinutes),
                 client.TakesPart ? client.Reply.Payment : 0, client.TakesPart ? client.Reply.Utility : 0, client.Reason)),
         ]);
 
-    /// <summary>For people: the reason without its numbers.</summary>
-    private static ResultTable Short(ResultTable table) => table with
+    /// <summary>Cuts the reason in the last column to its first clause, for display.</summary>
+    private static ResultTable ShortenReasons(ResultTable table) => table with
     {
         Rows = [.. table.Rows.Select(row => row.SetItem(row.Length - 1, row[^1].Text!.Split(';')[0]))],
     };
 
-    private static double? Shown(ClientOutcome client, double value) => client.TakesPart ? value : null;
+    private static double? IfTakingPart(ClientOutcome client, double value) => client.TakesPart ? value : null;
 
-    private static Figure Figure(StackelbergOutcome outcome)
+    private static Figure PlotPayments(StackelbergOutcome outcome)
     {
-        Curve Of(string label, int color, CurveLine line, Func<ClientReply, double> of) => CurveChart.Curve(
-            label, color, line, outcome.Clients.Select((client, i) => (i + 1.0, client.TakesPart ? of(client.Reply) : 0)));
+        Curve CreateBars(string label, int color, CurveLine line, Func<ClientReply, double> amount) => CurveChart.Curve(
+            label, color, line, outcome.Clients.Select((client, i) => (i + 1.0, client.TakesPart ? amount(client.Reply) : 0)));
         return CurveChart.WithBars(CurveChart.Of(
             "clients",
             "Payment and cost of each client",
             "What each client is paid for training and for mining, and what its energy costs; 0 where it takes no part.",
             new("client", "Client", "1"),
             new("money", "Money", "1"),
-            Of("paid, all", 0, CurveLine.Solid, reply => reply.Payment),
-            Of("paid for training", 1, CurveLine.Dashed, reply => reply.TrainingPaid),
-            Of("paid for mining", 2, CurveLine.Dashed, reply => reply.MiningPaid),
-            Of("cost of energy", 4, CurveLine.Dotted, reply => reply.Payment - reply.Utility)));
+            CreateBars("paid, all", 0, CurveLine.Solid, reply => reply.Payment),
+            CreateBars("paid for training", 1, CurveLine.Dashed, reply => reply.TrainingPaid),
+            CreateBars("paid for mining", 2, CurveLine.Dashed, reply => reply.MiningPaid),
+            CreateBars("cost of energy", 4, CurveLine.Dotted, reply => reply.Payment - reply.Utility)));
     }
 }
 
@@ -139,7 +151,7 @@ internal sealed class StackelbergClient : ClientGroup
     [Setting("Highest CPU frequency", "[P] none in the paper", "1 MHz", "1000 GHz", Unit = "GHz")]
     public double FrequencyMaxHz { get; init; } = 1e12;
 
-    /// <summary>What one of these clients has to do.</summary>
+    /// <summary>Creates the work of one client of this group.</summary>
     public ClientWork Work(double training, double deadlineMinutes) => new()
     {
         TrainingGhzMinutes = training,

@@ -5,7 +5,13 @@ using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
 namespace TwoLayerChainSim.Papers.Games;
 
-/// <summary>The repeated payment game between the leader that publishes a model and the requestor that pays for it.</summary>
+/// <summary>The game kind <c>zero-determinant</c>: the repeated payment game of Hu et al. 2021.</summary>
+/// <remarks>
+/// In each round the blockchain leader publishes the model (c, cooperate) or withholds it (d, defect), and the task's
+/// requestor then pays in full (c) or does not (d). The requestor's "mix" (q1, q2) holds its probabilities of paying. A
+/// zero-determinant strategy forces the long-run payoffs of the leader (E_b) and the requestor (E_r) onto a line with
+/// slope chi; phi scales its probabilities. The source "[P]" marks a choice made by this project.
+/// </remarks>
 internal sealed class ZeroDeterminantPayment() : Game(
     "zero-determinant", "A leader publishes models and a requestor pays for them, round by round", Hu)
 {
@@ -56,24 +62,25 @@ internal sealed class ZeroDeterminantPayment() : Game(
             return null;
         }
 
-        var (leader, start) = (Leader.Strategy(Payoffs, ZeroDeterminant), new RequestorMix(Q1, Q2));
+        var leader = Leader.Strategy(Payoffs, ZeroDeterminant);
+        var start = new RequestorMix(Q1, Q2);
         var plays = Adaptation.Of(
             streams => new(Payoffs, leader, Requestor, start, streams, Step), start.AfterCooperation, Rounds, Seed, Replications);
         var longRun = LongRunPayoffs.Of(Payoffs, leader, start);
         return new()
         {
-            Findings = Findings(leader, plays, longRun),
-            Table = Table(plays, longRun, start),
-            Figures = [Cooperation(plays), Utilities(plays)],
+            Findings = Summarise(leader, plays, longRun),
+            Table = CreateTable(plays, longRun, start),
+            Figures = [PlotCooperation(plays), PlotPayoffs(plays)],
         };
     }
 
-    private ImmutableArray<string> Findings(PerOutcome p, Adaptation plays, LongRunPayoffs? longRun)
+    private ImmutableArray<string> Summarise(PerOutcome strategy, Adaptation plays, LongRunPayoffs? longRun)
     {
         var findings = new List<string>
         {
-            $"The leader publishes with probability {Judge.Text(p.Cc)} after cc, {Judge.Text(p.Cd)} after cd, {Judge.Text(p.Dc)} after dc, "
-                + $"{Judge.Text(p.Dd)} after dd.",
+            $"The leader publishes with probability {Judge.Text(strategy.Cc)} after cc, {Judge.Text(strategy.Cd)} after cd, {Judge.Text(strategy.Dc)} after dc, "
+                + $"{Judge.Text(strategy.Dd)} after dd.",
             $"In the last quarter of the rounds the requestor pays with probability {Judge.Text(plays.Final.Cooperation)}; payoffs are "
                 + $"{Judge.Text(plays.Final.Leader)} of the leader and {Judge.Text(plays.Final.Requestor)} of the requestor.",
         };
@@ -93,9 +100,9 @@ internal sealed class ZeroDeterminantPayment() : Game(
         return [.. findings];
     }
 
-    private static ResultTable Table(Adaptation plays, LongRunPayoffs? longRun, RequestorMix start)
+    private static ResultTable CreateTable(Adaptation plays, LongRunPayoffs? longRun, RequestorMix start)
     {
-        static ImmutableArray<ResultCell> Simulated(string when, PlayMeans means) =>
+        static ImmutableArray<ResultCell> CreateRow(string when, PlayMeans means) =>
         [
             when, means.Cooperation.Mean, means.Cooperation.HalfWidth, means.Leader.Mean, means.Leader.HalfWidth, means.Requestor.Mean,
             means.Requestor.HalfWidth,
@@ -108,18 +115,18 @@ internal sealed class ZeroDeterminantPayment() : Game(
                     "long run of the first mix, closed form", start.AfterCooperation, ResultCell.Missing, longRun?.Leader,
                     ResultCell.Missing, longRun?.Requestor, ResultCell.Missing,
                 ],
-                Simulated("first window", plays.Windows[0].Means),
-                Simulated("last quarter", plays.Final),
+                CreateRow("first window", plays.Windows[0].Means),
+                CreateRow("last quarter", plays.Final),
             ]);
     }
 
-    private static Figure Cooperation(Adaptation plays) => CurveChart.Of(
+    private static Figure PlotCooperation(Adaptation plays) => CurveChart.Of(
         "cooperation", "Cooperation of the requestor",
         "Probability that the requestor pays after the leader published, against the round. The band is a 95 % interval of the mean.",
         new("round", "Round", "1"), new("cooperation", "Cooperation probability q1", "1") { Lowest = 0, Highest = 1 },
         plays.Curve("requestor", 0, CurveLine.Solid, means => means.Cooperation));
 
-    private static Figure Utilities(Adaptation plays) => CurveChart.Of(
+    private static Figure PlotPayoffs(Adaptation plays) => CurveChart.Of(
         "payoffs", "Payoffs per round",
         "Payoffs of leader and requestor against the round. Bands are 95 % intervals of the mean.",
         new("round", "Round", "1"), new("payoff", "Payoff per round", "1"),

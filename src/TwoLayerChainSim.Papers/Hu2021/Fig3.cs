@@ -3,11 +3,19 @@ using TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>Fig. 3: maximized utilities of device and server by the cost parameters η and ξ.</summary>
+/// <summary>
+/// The reproduction of Fig. 3 of Hu et al. 2021: the optimal utilities of a device that sells a datum and of the edge
+/// server that buys it, by the device's privacy loss ηξ per unit of value.
+/// </summary>
+/// <remarks>
+/// The server offers a profit s and the device asks a value v*(s), at most v̄; the datum is worth K to the server.
+/// Claims are checked under two readings (interpretations): the paper's formulas, which ignore the bounds on s and v,
+/// and the exact optimum.
+/// </remarks>
 internal sealed class Fig3() : Reproduction(
     "hu2021/fig3", "Maximized utilities by the cost parameters η and ξ", $"{HuSetting.Paper}, Fig. 3")
 {
-    /// <summary>The setting. Default: that of the paper, ε = 0.9.</summary>
+    /// <summary>The game's parameters. Default: those of the paper.</summary>
     public DataSubmissionOptions Setting { get; init; } = new();
 
     /// <summary>Greatest ηξ; the paper sweeps both factors to 15. Default 225.</summary>
@@ -15,21 +23,28 @@ internal sealed class Fig3() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        SubmissionGame Game(double loss) => new(Setting with { LossPerValue = loss });
-        var low = HuSetting.Geometric(0.1, 1, 20).ToArray();
-        var high = HuSetting.Geometric(1.005, LastLoss, 120).ToArray();
-        var published = new Reading<Utilities>(Finding.AsPublished, high, loss => Utilities.Published(Game(loss))!.Value);
-        var exact = new Reading<Utilities>(Finding.Exact, high, loss => Utilities.Exact(Game(loss)));
+        SubmissionGame CreateGame(double loss) => new(Setting with { LossPerValue = loss });
+
+        // The paper's formulas are defined only for losses above 1.
+        var lowLosses = HuSetting.Geometric(0.1, 1, 20).ToArray();
+        var highLosses = HuSetting.Geometric(1.005, LastLoss, 120).ToArray();
+        var published = new Reading<Utilities>(Finding.AsPublished, highLosses, loss => Utilities.Published(CreateGame(loss))!.Value);
+        var exact = new Reading<Utilities>(Finding.Exact, highLosses, loss => Utilities.Exact(CreateGame(loss)));
+        var exactForAll = new Reading<Utilities>(Finding.Exact, lowLosses.Concat(highLosses), loss => Utilities.Exact(CreateGame(loss)));
         return new(
-            [Figure(published, new(Finding.Exact, low.Concat(high), loss => Utilities.Exact(Game(loss))))],
+            [PlotUtilities(published, exactForAll)],
             [
-                .. Shapes(published, exact), Coverage([.. low.Select(Game)]), SubmissionClaims.Optimum(settings),
-                SubmissionClaims.Truth(Setting, settings), SubmissionClaims.Leakage(Setting), SubmissionClaims.Commitment(Setting),
+                .. CheckShapes(published, exact),
+                CheckLowLosses([.. lowLosses.Select(CreateGame)]),
+                SubmissionClaims.Optimum(settings),
+                SubmissionClaims.Truth(Setting, settings),
+                SubmissionClaims.Leakage(Setting),
+                SubmissionClaims.Commitment(Setting),
             ],
             "Only the product ηξ matters; it is swept on a logarithmic axis. Utilities are per period: U / T.");
     }
 
-    private static Figure Figure(Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Of(
+    private static Figure PlotUtilities(Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Of(
         "hu2021-fig3",
         "Maximized utilities by the cost parameters",
         "Utilities per period of server and device against the product of the cost parameters: the published pair without bounds, and "
@@ -38,9 +53,9 @@ internal sealed class Fig3() : Reproduction(
         HuSetting.Utility,
         Utilities.Curves(published, exact, utility => utility));
 
-    private static Claim[] Shapes(Reading<Utilities> published, Reading<Utilities> exact)
+    private static Claim[] CheckShapes(Reading<Utilities> published, Reading<Utilities> exact)
     {
-        // The third reading judges the curve of the other one.
+        // The paper's text seems to swap the two curves, so a third reading swaps them too.
         Reading<Utilities>[] readings =
         [
             published, exact, new($"exact, {HuSetting.Exchanged}", [.. exact.Points.Select(point => (point.X, point.At.Exchanged))]),
@@ -58,14 +73,15 @@ internal sealed class Fig3() : Reproduction(
         ];
     }
 
-    private static Claim Coverage(SubmissionGame[] low)
+    private static Claim CheckLowLosses(SubmissionGame[] lowLosses)
     {
-        var (defined, accepted) = (low.Count(game => game.Published() is not null), low.Count(game => game.Solve().IsAccepted));
+        var defined = lowLosses.Count(game => game.Published() is not null);
+        var accepted = lowLosses.Count(game => game.Solve().IsAccepted);
         return new(
             "Eq. (4)",
             "The rule v*(s) serves all η and ξ of the sweep from 0 on",
-            $"of {low.Length} points with ηξ ≤ 1: those where (4) is defined, and where a datum is sold",
-            Judge.That(Finding.AsPublished, defined == low.Length, $"defined at {defined}"),
-            Judge.That(Finding.Exact, accepted == low.Length, $"the server accepts at {accepted}: the device asks for v̄, more than K"));
+            $"of {lowLosses.Length} points with ηξ ≤ 1: those where (4) is defined, and where a datum is sold",
+            Judge.That(Finding.AsPublished, defined == lowLosses.Length, $"defined at {defined}"),
+            Judge.That(Finding.Exact, accepted == lowLosses.Length, $"the server accepts at {accepted}: the device asks for v̄, more than K"));
     }
 }

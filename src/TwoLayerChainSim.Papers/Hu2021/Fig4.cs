@@ -3,23 +3,33 @@ using TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>Fig. 4: maximized utilities of device and server by the weight ε of the value.</summary>
+/// <summary>
+/// The reproduction of Fig. 4 of Hu et al. 2021: the optimal utilities of a device that sells a datum and of the edge
+/// server that buys it, by the weight ε.
+/// </summary>
+/// <remarks>
+/// The server offers a profit s and the device asks a value v*(s); ε is the weight of v in the probability that the
+/// datum is submitted, and ηξ is the device's privacy loss per unit of value. Claims are checked under several readings
+/// (interpretations): the paper's formulas and the exact optimum, each also with the two curves swapped, as the paper's
+/// text seems to have them.
+/// </remarks>
 internal sealed class Fig4() : Reproduction(
     "hu2021/fig4", "Maximized utilities by the weight ε of the value", $"{HuSetting.Paper}, Fig. 4")
 {
     private const int Points = 50;
 
-    /// <summary>A curve ends "at zero" below this share of its greatest size.</summary>
+    /// <summary>A curve ends "at zero" if its last value is at most this share of its largest magnitude.</summary>
     private const double AlmostZero = 0.05;
 
-    /// <summary>The setting. Default: that of the paper.</summary>
+    /// <summary>The game's parameters. Default: those of the paper.</summary>
     public DataSubmissionOptions Setting { get; init; } = new();
 
-    /// <summary>The products ηξ; the paper does not state it. Default 4 and 100.</summary>
+    /// <summary>The values of ηξ to use; the paper states none. Default 4 and 100.</summary>
     public IReadOnlyList<double> Losses { get; init; } = [4, 100];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // Two readings per loss: as published, then exact.
         Reading<Utilities>[] readings =
         [
             .. Losses.SelectMany(loss => (Reading<Utilities>[])
@@ -29,34 +39,35 @@ internal sealed class Fig4() : Reproduction(
             ]),
         ];
         return new(
-            [.. Losses.Select((loss, i) => Figure(loss, readings[2 * i], readings[(2 * i) + 1]))],
+            [.. Losses.Select((loss, i) => PlotUtilities(loss, published: readings[2 * i], exact: readings[(2 * i) + 1]))],
             [
-                Of(
+                ClaimShape(
                     "The utility of the server rises with ε and falls behind a peak to almost zero", Course.RisesThenFalls,
                     at => at.Server),
-                Of("The utility of the device falls with ε to zero", Course.Falls, at => at.Device),
-                Value(),
+                ClaimShape("The utility of the device falls with ε to zero", Course.Falls, at => at.Device),
+                CheckValueFalls(),
             ],
             FormattableString.Invariant($"ηξ = {string.Join(" and ", Losses)}: the paper does not state it for this figure."),
             "The published pair has no bounds: its v becomes negative at a small ε or a large ηξ, and below about ε = 0.04 its s is a "
                 + "minimum.");
 
-        Claim Of(string says, Course course, Func<Utilities, double> of) => new(
+        Claim ClaimShape(string says, Course course, Func<Utilities, double> utility) => new(
             "Fig. 4", says, "shape of the curve; at its end at most 5 % of its greatest size",
             [
                 .. readings.Chunk(2).SelectMany(pair => (Finding[])
                 [
-                    .. pair.Select(reading => Judged(reading.Name, course, reading, of)),
-                    .. pair.Select(reading => Judged($"{reading.Name}, {HuSetting.Exchanged}", course, reading, at => of(at.Exchanged))),
+                    .. pair.Select(reading => CheckCurve(reading.Name, course, reading, utility)),
+                    .. pair.Select(reading => CheckCurve($"{reading.Name}, {HuSetting.Exchanged}", course, reading, at => utility(at.Exchanged))),
                 ]),
             ]);
     }
 
-    private Reading<T> Sweep<T>(FormattableString name, double loss, Func<SubmissionGame, T> at) => new(
+    /// <summary>Evaluates the game for evenly spaced ε in (0, 1].</summary>
+    private Reading<T> Sweep<T>(FormattableString name, double loss, Func<SubmissionGame, T> evaluate) => new(
         FormattableString.Invariant(name), Enumerable.Range(1, Points).Select(i => (double)i / Points),
-        weight => at(new(Setting with { LossPerValue = loss, ValueWeight = weight })));
+        weight => evaluate(new(Setting with { LossPerValue = loss, ValueWeight = weight })));
 
-    private static Figure Figure(double loss, Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Of(
+    private static Figure PlotUtilities(double loss, Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Of(
         FormattableString.Invariant($"hu2021-fig4-loss-{loss}"),
         FormattableString.Invariant($"Maximized utilities by the weight ε of the value, ηξ = {loss}"),
         "Utilities per period of server and device against the weight of the value in the probability of submission: the published "
@@ -65,25 +76,31 @@ internal sealed class Fig4() : Reproduction(
         HuSetting.Utility with { IsLogarithmic = true },
         Utilities.Curves(published, exact, utility => utility > 0 ? utility : null));
 
-    private static Finding Judged(string name, Course course, Reading<Utilities> reading, Func<Utilities, double> of)
+    private static Finding CheckCurve(string name, Course course, Reading<Utilities> reading, Func<Utilities, double> utility)
     {
-        var shape = reading.Shape(at => of(at));
-        var endsAtZero = Math.Abs(of(reading.Points[^1].At)) <= AlmostZero * reading.Points.Max(point => Math.Abs(of(point.At)));
-        var verdict = shape.Has(course) && endsAtZero ? ClaimVerdict.Reproduced
-            : shape.Has(course) || (shape.HasTrend(course) && endsAtZero) ? ClaimVerdict.TrendOnly
-            : ClaimVerdict.Contradicted;
+        var shape = reading.Shape(at => utility(at));
+        var largest = reading.Points.Max(point => Math.Abs(utility(point.At)));
+        var endsAtZero = Math.Abs(utility(reading.Points[^1].At)) <= AlmostZero * largest;
+        var verdict = (HasShape: shape.Has(course), endsAtZero) switch
+        {
+            (true, true) => ClaimVerdict.Reproduced,
+            (true, false) => ClaimVerdict.TrendOnly,
+            (false, true) when shape.HasTrend(course) => ClaimVerdict.TrendOnly,
+            _ => ClaimVerdict.Contradicted,
+        };
         return new(name, verdict, shape.Words);
     }
 
-    /// <summary>What the prose says of Eq. (4): the larger ε, the lower v*.</summary>
-    private Claim Value()
+    /// <summary>Checks the paper's remark on Eq. (4): the larger ε, the lower v*.</summary>
+    private Claim CheckValueFalls()
     {
         var offer = new SubmissionGame(Setting with { LossPerValue = Losses[0] }).Solve().Profit;
-        return new[]
-        {
+        Reading<double>[] readings =
+        [
             Sweep($"as published, at the offer s = {offer:0.00}", Losses[0], game => (game.Rule.Slope * offer) - game.Rule.Offset),
             Sweep($"exact, at the best offer", Losses[0], game => game.Solve().Value),
-        }.Claim("Sec. V-A, Eq. (4)", "The larger ε, the lower v*", Course.Falls, value => value) with
+        ];
+        return readings.Claim("Sec. V-A, Eq. (4)", "The larger ε, the lower v*", Course.Falls, value => value) with
         {
             Statistic = "shape of v* against ε",
         };

@@ -2,7 +2,14 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>Fig. 5: accuracy of federated learning by the amount of data and by the number of edge servers that share it.</summary>
+/// <summary>
+/// The reproduction of Fig. 5 of Hu et al. 2021: accuracy of federated learning by the amount of data and by the number
+/// of edge servers that share it.
+/// </summary>
+/// <remarks>
+/// The paper's edge servers are the learners, so the scenario simulates them as devices. Runs are indexed by
+/// configuration, replication and round.
+/// </remarks>
 internal sealed class Fig5() : Reproduction(
     "hu2021/fig5", "Accuracy by the amount of data and by the number of edge servers that share it", $"{HuSetting.Paper}, Fig. 5")
 {
@@ -13,28 +20,30 @@ internal sealed class Fig5() : Reproduction(
         learning: { validation-samples: 1, test-samples: 1000, samples-per-device: 165, batch-size: 10, local-epochs: 1 }
         """;
 
-    /// <summary>Samples of a server, with the share of FEMNIST that has as many of each class.</summary>
+    /// <summary>Samples per server, each with the fraction of FEMNIST that has as many samples per class.</summary>
     private static readonly (int Samples, double Share)[] Amounts = [(3, 0.001), (17, 0.005), (165, 0.05)];
 
-    /// <summary>Servers, with the samples of each: 5775 in all.</summary>
+    /// <summary>Numbers of servers with their samples per server; the total is always 5775.</summary>
     private static readonly (int Servers, int Samples)[] Divisions = [(35, 165), (105, 55), (175, 33)];
 
     public override bool RunsScenarios => true;
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        string[] Point(int samples, int servers) =>
+        string[] CreateOverrides(int samples, int servers) =>
             [$"learning.samples-per-device={samples}", $"network.devices-per-mec={servers / 5}"];
         var runs = settings.Run(
             Scenario,
             [
-                .. Amounts.Select(one => Point(one.Samples, Divisions[0].Servers)),
-                .. Divisions.Skip(1).Select(one => Point(one.Samples, one.Servers)),
+                .. Amounts.Select(entry => CreateOverrides(entry.Samples, Divisions[0].Servers)),
+                .. Divisions.Skip(1).Select(entry => CreateOverrides(entry.Samples, entry.Servers)),
             ]);
-        var (amounts, divisions) = (runs[..Amounts.Length], runs[(Amounts.Length - 1)..]);
-        string[] shares = [.. Amounts.Select(one => FormattableString.Invariant($"data fraction {one.Share}"))];
-        string[] servers = [.. Divisions.Select(one => $"{one.Servers} servers")];
-        double[][] ends = [.. amounts.Select(run => run.AtEnd(report => report.Accuracy))];
+        // The largest amount is also the first division, so that run is shared.
+        var amounts = runs[..Amounts.Length];
+        var divisions = runs[(Amounts.Length - 1)..];
+        string[] shares = [.. Amounts.Select(entry => FormattableString.Invariant($"data fraction {entry.Share}"))];
+        string[] servers = [.. Divisions.Select(entry => $"{entry.Servers} servers")];
+        double[][] finalAccuracies = [.. amounts.Select(run => run.AtEnd(report => report.Accuracy))];
         double[][] rounds = RoundsToCommonAccuracy(divisions);
         return new(
             [
@@ -49,21 +58,27 @@ internal sealed class Fig5() : Reproduction(
                 new(
                     "Fig. 5, left", "The more data, the higher the accuracy",
                     "accuracy after the last round minus that with the next smaller amount, paired, with 95 % interval",
-                    Steps(shares, ends)),
+                    CheckIncreases(shares, finalAccuracies)),
                 new(
                     "Fig. 5, right", "The more edge servers share the same data, the slower they converge",
                     "rounds to the accuracy that all three reach, minus those of the next smaller number, paired, with 95 % interval",
-                    Steps(servers, rounds)),
+                    CheckIncreases(servers, rounds)),
             ],
             $"{settings.Images} instead of FEMNIST: 10 classes for 62, with as many samples of each at a server. An MLP instead of a "
                 + "CNN, 40 rounds instead of 2000; at most 5 replications.",
             "No chain: the paper simulates the learning alone, too.");
     }
 
-    private static Finding[] Steps(string[] names, double[][] values) =>
+    /// <summary>
+    /// Checks that each configuration's values exceed those of the previous entry, paired by replication.
+    /// </summary>
+    private static Finding[] CheckIncreases(string[] names, double[][] values) =>
         [.. names.Skip(1).Select((name, i) => Judge.Positive(name, values[i + 1].Less(values[i]), "difference"))];
 
-    /// <summary>Rounds of each replication until it has the accuracy in which the worst of its runs ends.</summary>
+    /// <summary>
+    /// Returns, per configuration and replication, the rounds needed to reach the lowest final accuracy of that
+    /// replication's configurations.
+    /// </summary>
     private static double[][] RoundsToCommonAccuracy(EpisodeReport[][][] runs)
     {
         double[] targets = [.. runs[0].Select((_, replication) => runs.Min(run => run[replication][^1].Accuracy!.Value))];

@@ -4,13 +4,20 @@ using TwoLayerChainSim.Model.Incentives.PbftTiming;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>Fig. 6: time of the consensus by the number of edge servers and of blockchain nodes.</summary>
+/// <summary>
+/// The reproduction of Fig. 6 of Hu et al. 2021: the time of a PBFT round by the number of edge servers, whose updates
+/// fill the block, and by the number of blockchain nodes.
+/// </summary>
+/// <remarks>
+/// Each claim is checked under three readings (assumptions about the hardware): dedicated machines, one laptop, and one
+/// laptop where votes carry the block.
+/// </remarks>
 internal sealed class Fig6() : Reproduction(
     "hu2021/fig6", "Time of the PBFT consensus by the number of edge servers and of blockchain nodes", $"{HuSetting.Paper}, Fig. 6")
 {
-    private const double LeastLinearFit = 0.999;
+    private const double MinLinearFit = 0.999;
 
-    private static FigureAxis Servers { get; } = new("edge_servers", "Number of edge servers", "1");
+    private static FigureAxis ServersAxis { get; } = new("edge_servers", "Number of edge servers", "1");
 
     /// <summary>Numbers of edge servers at 10 nodes. Default 5, 10, ..., 50.</summary>
     public IReadOnlyList<int> EdgeServers { get; init; } = [.. Enumerable.Range(1, 10).Select(i => 5 * i)];
@@ -18,7 +25,7 @@ internal sealed class Fig6() : Reproduction(
     /// <summary>Numbers of nodes n = 3f+1 at 10 edge servers. Default 4, 7, ..., 40.</summary>
     public IReadOnlyList<int> Nodes { get; init; } = [.. Enumerable.Range(1, 13).Select(f => (3 * f) + 1)];
 
-    /// <summary>Sizes and speeds.</summary>
+    /// <summary>Message sizes and the speeds of links and processors.</summary>
     public PbftTimingOptions Timing { get; init; } = new();
 
     public override ReproductionResult Run(ReproductionSettings settings)
@@ -27,39 +34,41 @@ internal sealed class Fig6() : Reproduction(
         var byNodes = Sweep(Nodes, (nodes, timing) => PbftRound.Time(nodes, 10, timing));
         return new(
             [
-                Figure("edge-servers", Servers, byServers, isLogarithmic: false, ..2),
-                Figure("edge-servers-full-votes", Servers, byServers, isLogarithmic: false, 2..),
-                Figure("nodes", new("nodes", "Number of blockchain nodes", "1"), byNodes, isLogarithmic: true, ..),
+                // Votes that carry the block (the third reading) get a linear figure of their own.
+                PlotTimes("edge-servers", ServersAxis, byServers, isLogarithmic: false, shown: ..2),
+                PlotTimes("edge-servers-full-votes", ServersAxis, byServers, isLogarithmic: false, shown: 2..),
+                PlotTimes("nodes", new("nodes", "Number of blockchain nodes", "1"), byNodes, isLogarithmic: true, shown: ..),
             ],
             [
                 new(
                     "Fig. 6, left", "The time is linear in the number of edge servers", "R² of a straight line, at least 0.999",
-                    [.. byServers.Select(Linear)]),
+                    [.. byServers.Select(CheckLinear)]),
                 byNodes.Claim("Fig. 6, right", "The time grows with the number of blockchain nodes", Course.Rises, time => time),
                 new(
                     "Fig. 6, right", "The time grows nearly exponentially with the number of blockchain nodes",
                     "R² of log time against the number (exponential) above that against its logarithm (power law)",
-                    [.. byNodes.Select(Exponential)]),
-                Quorum(),
+                    [.. byNodes.Select(CheckExponential)]),
+                CheckQuorum(),
             ],
             "Updates of 300 KB as in the paper; all other sizes and speeds are ours, so only shapes are judged.",
             "The paper ran its nodes on one laptop; dedicated machines are shown for comparison.");
     }
 
-    /// <summary>The time in seconds for each kind of machine.</summary>
-    private Reading<double>[] Sweep(IReadOnlyList<int> numbers, Func<int, PbftTimingOptions, PbftTimes> at)
+    /// <summary>Computes the time in seconds at each number, under each of the three readings.</summary>
+    private Reading<double>[] Sweep(IReadOnlyList<int> numbers, Func<int, PbftTimingOptions, PbftTimes> simulate)
     {
-        Reading<double> Of(string name, PbftTimingMode mode) => new(
+        Reading<double> SweepMode(string name, PbftTimingMode mode) => new(
             name, numbers.Select(number => (double)number),
-            number => at((int)number, Timing with { Mode = mode }).ReplyQuorum.TotalSeconds);
+            number => simulate((int)number, Timing with { Mode = mode }).ReplyQuorum.TotalSeconds);
         return
         [
-            Of("dedicated machines", PbftTimingMode.Dedicated), Of("one laptop", PbftTimingMode.SingleHost),
-            Of("one laptop, votes carry the block", PbftTimingMode.SingleHostFullVotes),
+            SweepMode("dedicated machines", PbftTimingMode.Dedicated),
+            SweepMode("one laptop", PbftTimingMode.SingleHost),
+            SweepMode("one laptop, votes carry the block", PbftTimingMode.SingleHostFullVotes),
         ];
     }
 
-    private static Figure Figure(
+    private static Figure PlotTimes(
         string name, FigureAxis x, Reading<double>[] readings, bool isLogarithmic, Range shown) => CurveChart.Of(
         $"hu2021-fig6-{name}",
         $"Time of the consensus by the {x.Title.ToLowerInvariant()}",
@@ -69,25 +78,25 @@ internal sealed class Fig6() : Reproduction(
         new("delay", "Time of the consensus", "s", isLogarithmic),
         readings.Select((reading, i) => reading.Curve(reading.Name, i, (CurveLine)i, time => time)).Take(shown));
 
-    private static Finding Linear(Reading<double> reading)
+    private static Finding CheckLinear(Reading<double> reading)
     {
-        var (slope, fit) = Line(reading, x => x, y => y);
+        var (slope, fit) = FitLine(reading, x => x, y => y);
         return Judge.That(
-            reading.Name, fit >= LeastLinearFit && slope > 0,
+            reading.Name, fit >= MinLinearFit && slope > 0,
             FormattableString.Invariant($"R² = {fit:0.00000}, {Judge.Text(slope)} s per edge server"));
     }
 
-    private static Finding Exponential(Reading<double> reading)
+    private static Finding CheckExponential(Reading<double> reading)
     {
-        var (_, exponential) = Line(reading, x => x, Math.Log);
-        var (exponent, power) = Line(reading, Math.Log, Math.Log);
+        var (_, exponential) = FitLine(reading, x => x, Math.Log);
+        var (exponent, power) = FitLine(reading, Math.Log, Math.Log);
         return Judge.That(
             reading.Name, exponential > power,
             FormattableString.Invariant($"R² = {exponential:0.000} against {power:0.0000} of a power law, exponent {exponent:0.00}"));
     }
 
-    /// <summary>Slope and R² of the least squares line in the given scales.</summary>
-    private static (double Slope, double RSquared) Line(Reading<double> reading, Func<double, double> x, Func<double, double> y)
+    /// <summary>Fits a least-squares line after transforming both coordinates; returns its slope and R².</summary>
+    private static (double Slope, double RSquared) FitLine(Reading<double> reading, Func<double, double> x, Func<double, double> y)
     {
         double[] positions = [.. reading.Points.Select(point => x(point.X))];
         double[] heights = [.. reading.Points.Select(point => y(point.At))];
@@ -95,21 +104,28 @@ internal sealed class Fig6() : Reproduction(
         return (slope, GoodnessOfFit.RSquared(positions.Select(at => intercept + (slope * at)), heights));
     }
 
-    /// <summary>Whether two quorums of that size always share an honest node: 2q - n > f.</summary>
-    private Claim Quorum()
+    /// <summary>
+    /// Checks whether two quorums of size q among n nodes always share an honest node: 2q - n &gt; f.
+    /// </summary>
+    private Claim CheckQuorum()
     {
         return new(
             "Sec. IV-C",
             "f + 1 replies at the leader are enough to agree",
             "nodes that two quorums share at least, minus the f that may lie, least over the swept numbers of nodes: at least 1",
-            Of("f + 1 replies, as published", faults => faults + 1),
-            Of("2f + 1 votes, as in PBFT", faults => (2 * faults) + 1));
+            CheckSize("f + 1 replies, as published", faults => faults + 1),
+            CheckSize("2f + 1 votes, as in PBFT", faults => (2 * faults) + 1));
 
-        Finding Of(string reading, Func<int, int> quorum)
+        Finding CheckSize(string reading, Func<int, int> quorum)
         {
-            int Honest(int nodes) => (2 * quorum((nodes - 1) / 3)) - nodes - ((nodes - 1) / 3);
-            var worst = Nodes.MinBy(Honest);
-            return Judge.That(reading, Honest(worst) >= 1, $"{Judge.Text(Honest(worst))} of {worst} nodes");
+            int CountSharedHonest(int nodes)
+            {
+                var faults = (nodes - 1) / 3;
+                return (2 * quorum(faults)) - nodes - faults;
+            }
+
+            var worst = Nodes.MinBy(CountSharedHonest);
+            return Judge.That(reading, CountSharedHonest(worst) >= 1, $"{Judge.Text(CountSharedHonest(worst))} of {worst} nodes");
         }
     }
 }

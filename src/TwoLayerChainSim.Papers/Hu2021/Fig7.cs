@@ -4,11 +4,19 @@ using TwoLayerChainSim.Papers.Games;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>Fig. 7: cooperation probability of the requestor when the leader plays ZD, TFT or WSLS.</summary>
+/// <summary>
+/// The reproduction of Fig. 7 of Hu et al. 2021: the requestor's probability of paying (cooperating) in the repeated
+/// payment game, under three strategies of the blockchain leader.
+/// </summary>
+/// <remarks>
+/// The strategies are zero-determinant (ZD), tit-for-tat (TFT) and win-stay-lose-shift (WSLS). A ZD strategy has a
+/// slope χ and a scale φ, which the paper calls γ. Simulated claims are checked under each rule by which the requestor
+/// may adapt.
+/// </remarks>
 internal sealed class Fig7() : PaymentFigure(
     "hu2021/fig7", "Cooperation of the requestor under strategies of the leader", $"{HuSetting.Paper}, Fig. 7")
 {
-    /// <summary>Full cooperation: a mean of at least this.</summary>
+    /// <summary>Minimum mean probability that counts as full cooperation.</summary>
     private const double Full = 0.99;
 
     public override ReproductionResult Run(ReproductionSettings settings)
@@ -17,20 +25,24 @@ internal sealed class Fig7() : PaymentFigure(
         var tft = Play(LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant), settings);
         var wsls = Play(LeaderPolicy.WinStayLoseShift.Strategy(Game, ZeroDeterminant), settings);
         return new(
-            [.. zd.Select((rule, i) => Figure(rule.Name, ("ZD", rule), ("TFT", tft[i]), ("WSLS", wsls[i])))],
+            [.. zd.Select((rule, i) => PlotCooperation(rule.Name, ("ZD", rule), ("TFT", tft[i]), ("WSLS", wsls[i])))],
             [
                 Claim(
                     "Fig. 7", "ZD drives the requestor to full cooperation from every start",
                     "cooperation in the last quarter of the rounds, least over the starts, with its 95 % interval: at least 0.99", zd,
-                    (rule, plays) => Cooperates(rule, plays, isClaimed: true)),
-                Fails("Fig. 7", "TFT", tft), Fails("Fig. 7", "WSLS", wsls), Validity(), Family(), StableState(),
+                    (rule, plays) => CheckCooperation(rule, plays, isClaimed: true)),
+                ClaimFailure("Fig. 7", "TFT", tft),
+                ClaimFailure("Fig. 7", "WSLS", wsls),
+                CheckConditions(),
+                CheckTitForTatDiffers(),
+                CheckStableState(),
             ],
             RuleIsOpen,
             FormattableString.Invariant(
                 $"ZD with χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; {Rounds} rounds."));
     }
 
-    private static Figure Figure(string rule, params (string Name, Reading<Adaptation> Plays)[] leaders) => CurveChart.Of(
+    private static Figure PlotCooperation(string rule, params (string Name, Reading<Adaptation> Plays)[] leaders) => CurveChart.Of(
         $"hu2021-fig7-{rule.Replace(' ', '-')}",
         $"Cooperation of the requestor, rule: {rule}",
         $"Cooperation probability of the requestor against the round for the strategies of the leader, from a low and from a high start; "
@@ -43,22 +55,29 @@ internal sealed class Fig7() : PaymentFigure(
             Curve(leader.Name, i, CurveLine.Dotted, leader.Plays.Points[^1].At, means => means.Cooperation),
         ]));
 
-    private static Claim Fails(string source, string leader, Reading<Adaptation>[] plays) => Claim(
+    private static Claim ClaimFailure(string source, string leader, Reading<Adaptation>[] plays) => Claim(
         source, $"{leader} fails to do so", "the same for this strategy: below 0.99 from some start", plays,
-        (rule, plays) => Cooperates(rule, plays, isClaimed: false));
+        (rule, plays) => CheckCooperation(rule, plays, isClaimed: false));
 
-    private static Finding Cooperates(string rule, IEnumerable<Adaptation> plays, bool isClaimed)
+    /// <summary>Checks whether the requestor ends in full cooperation from every start.</summary>
+    /// <param name="isClaimed">True if the paper claims that it does; false if the paper claims that it does not.</param>
+    private static Finding CheckCooperation(string rule, IEnumerable<Adaptation> plays, bool isClaimed)
     {
-        var least = plays.Select(play => play.Final.Cooperation).MinBy(cooperation => cooperation.Mean!.Value);
-        var (isFull, isLess) = (least.Low >= Full, least.High < Full);
-        var verdict = (isClaimed ? isFull : isLess) ? ClaimVerdict.Reproduced
-            : isFull || isLess ? ClaimVerdict.Contradicted
-            : ClaimVerdict.NotReproducible;
-        return new(rule, verdict, Judge.Text(least));
+        var lowest = plays.Select(play => play.Final.Cooperation).MinBy(cooperation => cooperation.Mean!.Value);
+        var isFull = lowest.Low >= Full;
+        var isBelowFull = lowest.High < Full;
+        if (!isFull && !isBelowFull)
+        {
+            return new(rule, ClaimVerdict.NotReproducible, Judge.Text(lowest));
+        }
+
+        return Judge.That(rule, isClaimed ? isFull : isBelowFull, Judge.Text(lowest));
     }
 
-    /// <summary>Theorem IV.2 asks for γ ≠ 0 and χ ≥ 1 alone.</summary>
-    private Claim Validity()
+    /// <summary>
+    /// Checks whether the conditions of Theorem IV.2, γ ≠ 0 and χ ≥ 1, suffice to give valid probabilities.
+    /// </summary>
+    private Claim CheckConditions()
     {
         var pairs =
             (from slope in (double[])[1, 1.5, 2, 3, 5, 10]
@@ -74,32 +93,35 @@ internal sealed class Fig7() : PaymentFigure(
                 FormattableString.Invariant($"{valid}; for χ = 2: 0 < γ ≤ {ZeroDeterminantOptions.GreatestScale(Game, 2)}")));
     }
 
-    private Claim Family()
+    private Claim CheckTitForTatDiffers()
     {
-        var least = ZeroDeterminantOptions.LeastSlope(Game);
-        var member = new ZeroDeterminantOptions { Slope = least, Scale = ZeroDeterminantOptions.GreatestScale(Game, least) }.Strategy(Game);
-        var (p, q) = (member, LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant));
-        var distance = new[] { p.Cc - q.Cc, p.Cd - q.Cd, p.Dc - q.Dc, p.Dd - q.Dd }.Max(Math.Abs);
+        var minSlope = ZeroDeterminantOptions.LeastSlope(Game);
+        var maxScale = ZeroDeterminantOptions.GreatestScale(Game, minSlope);
+        var zd = new ZeroDeterminantOptions { Slope = minSlope, Scale = maxScale }.Strategy(Game);
+        var tft = LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant);
+        var distance = new[] { zd.Cc - tft.Cc, zd.Cd - tft.Cd, zd.Dc - tft.Dc, zd.Dd - tft.Dd }.Max(Math.Abs);
         return new(
             "Sec. V-C",
             "TFT is another strategy than those proposed",
             "greatest difference of a probability between TFT and the member with the least χ and the greatest φ: above 1e-9",
-            Judge.That(Finding.AsPublished, distance > 1e-9, $"{Judge.Text(distance)} at χ = {Judge.Text(least)}"));
+            Judge.That(Finding.AsPublished, distance > 1e-9, $"{Judge.Text(distance)} at χ = {Judge.Text(minSlope)}"));
     }
 
-    /// <summary>With χ = 1 nothing leads out of mutual defection.</summary>
-    private Claim StableState()
+    /// <summary>
+    /// Checks whether the leader ever cooperates again after mutual defection; with χ = 1 it does not.
+    /// </summary>
+    private Claim CheckStableState()
     {
         return new(
             "Theorem IV.2",
             "Mutual cooperation is the stable state for every χ ≥ 1",
             "probability that the leader cooperates after mutual defection: above 0",
-            Of(1, 0.1), Of(ZeroDeterminant.Slope, ZeroDeterminant.Scale));
+            CheckStrategy(1, 0.1), CheckStrategy(ZeroDeterminant.Slope, ZeroDeterminant.Scale));
 
-        Finding Of(double slope, double scale)
+        Finding CheckStrategy(double slope, double scale)
         {
-            var way = new ZeroDeterminantOptions { Slope = slope, Scale = scale }.Strategy(Game).Dd;
-            return Judge.That(FormattableString.Invariant($"χ = {slope}"), way > 0, Judge.Text(way));
+            var recovery = new ZeroDeterminantOptions { Slope = slope, Scale = scale }.Strategy(Game).Dd;
+            return Judge.That(FormattableString.Invariant($"χ = {slope}"), recovery > 0, Judge.Text(recovery));
         }
     }
 }

@@ -1,42 +1,51 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 using TwoLayerChainSim.Papers.Games;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>Fig. 8: utilities of leader and requestor when the leader plays ZD.</summary>
+/// <summary>
+/// The reproduction of Fig. 8 of Hu et al. 2021: the utilities of the blockchain leader and the task's requestor in the
+/// repeated payment game, when the leader plays a zero-determinant (ZD) strategy.
+/// </summary>
+/// <remarks>
+/// The strategy has a slope χ and a scale φ; E_b and E_r are the long-run utilities of leader and requestor. The
+/// requestor's mix (q1, q2) holds its probabilities of paying (cooperating). Simulated claims are checked under each
+/// rule by which the requestor may adapt, from several initial probabilities ("starts").
+/// </remarks>
 internal sealed class Fig8() : PaymentFigure(
     "hu2021/fig8", "Utilities of leader and requestor when the leader plays ZD", $"{HuSetting.Paper}, Fig. 8")
 {
     private const double Tolerance = 0.05;
-    private const int Grid = 20;
+    private const int GridSteps = 20;
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         var leader = ZeroDeterminant.Strategy(Game);
         var plays = Play(leader, settings);
         return new(
-            [.. plays.Select(Figure)],
+            [.. plays.Select(PlotUtilities)],
             [
                 Claim(
                     "Fig. 8, left", "In the stable state both have the utility of mutual cooperation, 6, whatever the start",
                     "utilities in the last quarter of the rounds, farthest from it over the starts, with 95 % interval: within 0.05", plays,
-                    Stable),
+                    CheckStableState),
                 Claim(
                     "Sec. V-C", "The scheme is fair: both end with similar utilities",
                     "utility of the leader minus that of the requestor in the last quarter, greatest over the starts: within 0.05", plays,
-                    Fair),
+                    CheckFairness),
                 Claim(
                     "Fig. 8, right", "The higher the initial cooperation, the faster the greatest utilities are reached",
-                    "rounds until the cooperation probability is 0.95, mean over replications, against the start", plays, Faster),
-                Line(leader),
+                    "rounds until the cooperation probability is 0.95, mean over replications, against the start", plays, CheckSpeed),
+                CheckEnforcedLine(leader),
             ],
             RuleIsOpen,
             FormattableString.Invariant(
                 $"χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; {Rounds} rounds, drawn in 40 windows."));
     }
 
-    private static Figure Figure(Reading<Adaptation> rule) => CurveChart.Of(
+    private static Figure PlotUtilities(Reading<Adaptation> rule) => CurveChart.Of(
         $"hu2021-fig8-{rule.Name.Replace(' ', '-')}",
         $"Utilities under ZD, rule: {rule.Name}",
         $"Utilities of leader and requestor against the round from a low and from a high initial cooperation; the requestor adapts by the "
@@ -48,32 +57,37 @@ internal sealed class Fig8() : PaymentFigure(
         Curve("leader", 0, CurveLine.Dotted, rule.Points[^1].At, means => means.Leader),
         Curve("requestor", 1, CurveLine.Dotted, rule.Points[^1].At, means => means.Requestor));
 
-    private Finding Stable(string rule, IEnumerable<Adaptation> plays)
+    private Finding CheckStableState(string rule, IEnumerable<Adaptation> plays)
     {
-        var (aimed, farthest) = plays
-            .SelectMany(play => new[] { (Game.Leader.Cc, play.Final.Leader), (Game.Requestor.Cc, play.Final.Requestor) })
-            .MaxBy(pair => Math.Abs(pair.Item2.Mean!.Value - pair.Item1));
-        return Judge.That(
-            rule, Math.Max(aimed - farthest.Low!.Value, farthest.High!.Value - aimed) <= Tolerance, Judge.Text(farthest));
+        var (target, farthest) = plays
+            .SelectMany(play => new (double Target, Estimate Actual)[]
+            {
+                (Game.Leader.Cc, play.Final.Leader), (Game.Requestor.Cc, play.Final.Requestor),
+            })
+            .MaxBy(pair => Math.Abs(pair.Actual.Mean!.Value - pair.Target));
+        var distance = Math.Max(target - farthest.Low!.Value, farthest.High!.Value - target);
+        return Judge.That(rule, distance <= Tolerance, Judge.Text(farthest));
     }
 
-    private static Finding Fair(string rule, IEnumerable<Adaptation> plays)
+    private static Finding CheckFairness(string rule, IEnumerable<Adaptation> plays)
     {
         var gap = plays.Max(play => Math.Abs(play.Final.Leader.Mean!.Value - play.Final.Requestor.Mean!.Value));
         return Judge.That(rule, gap <= Tolerance, Judge.Text(gap));
     }
 
-    private Finding Faster(string rule, IEnumerable<Adaptation> plays) => plays.All(play => play.RoundsToCooperate.High < Rounds)
+    private Finding CheckSpeed(string rule, IEnumerable<Adaptation> plays) => plays.All(play => play.RoundsToCooperate.High < Rounds)
         ? new Shape(plays.Select(play => (play.Start, play.RoundsToCooperate.Mean!.Value))).Judge(rule, Course.Falls)
         : new(rule, ClaimVerdict.Contradicted, $"not reached in {Rounds} rounds from some start");
 
-    /// <summary>The identity that the theorem promises against any requestor, on a grid of its mixes.</summary>
-    private Claim Line(PerOutcome leader)
+    /// <summary>
+    /// Checks the linear relation that Theorem IV.2 promises against any requestor, on a grid of mixes.
+    /// </summary>
+    private Claim CheckEnforcedLine(PerOutcome leader)
     {
         var deviations =
-            from first in Enumerable.Range(0, Grid + 1)
-            from second in Enumerable.Range(0, Grid + 1)
-            let payoffs = LongRunPayoffs.Of(Game, leader, new((double)first / Grid, (double)second / Grid))
+            from first in Enumerable.Range(0, GridSteps + 1)
+            from second in Enumerable.Range(0, GridSteps + 1)
+            let payoffs = LongRunPayoffs.Of(Game, leader, new((double)first / GridSteps, (double)second / GridSteps))
             where payoffs is not null
             select Math.Abs(
                 payoffs.Value.Leader - Game.Leader.Cc - (ZeroDeterminant.Slope * (payoffs.Value.Requestor - Game.Requestor.Cc)));

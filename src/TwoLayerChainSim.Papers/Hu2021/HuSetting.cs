@@ -3,13 +3,16 @@ using TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>What the figures of Hu et al. 2021 have in common.</summary>
+/// <summary>Names, axes and parameter ranges shared by the reproductions of Hu et al. 2021.</summary>
 internal static class HuSetting
 {
-    /// <summary>Paper.</summary>
+    /// <summary>The citation of the paper.</summary>
     public const string Paper = "Hu et al. 2021 (arXiv:2110.08671)";
 
-    /// <summary>A name of a reading in which server and device are exchanged in the prose.</summary>
+    /// <summary>
+    /// The name of the reading (interpretation) that swaps the server's and the device's curves, as the paper's text
+    /// seems to do.
+    /// </summary>
     public const string Exchanged = "server and device exchanged";
 
     public static FigureAxis Utility { get; } = new("utility", "Maximized utility per period", "1");
@@ -26,11 +29,14 @@ internal static class HuSetting
 
     public static FigureAxis Round { get; } = new("round", "Round", "1");
 
-    /// <summary>Positions with equal ratios, both ends included.</summary>
+    /// <summary>Returns a geometric sequence that includes both ends.</summary>
     public static IEnumerable<double> Geometric(double first, double last, int count) =>
         Enumerable.Range(0, count).Select(i => first * Math.Pow(last / first, (double)i / (count - 1)));
 
-    /// <summary>Random parameters with ηξ > 1, over wide ranges about those of the paper.</summary>
+    /// <summary>
+    /// Draws parameters of the data submission game from wide ranges around the paper's values. The loss per value is
+    /// always above 1, where the paper's formulas are defined.
+    /// </summary>
     public static DataSubmissionOptions Draw(RandomStream draws)
     {
         double Uniform(double low, double high) => low + (draws.NextDouble() * (high - low));

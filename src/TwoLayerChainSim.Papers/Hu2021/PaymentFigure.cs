@@ -5,10 +5,15 @@ using TwoLayerChainSim.Papers.Games;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>What Figs. 7 and 8 share: the payment game, played round by round by a leader and by a requestor that adapts.</summary>
+/// <summary>Base class for Figs. 7 and 8 of Hu et al. 2021, which simulate the repeated payment game.</summary>
+/// <remarks>
+/// In each round the blockchain leader publishes a model or withholds it, and the task's requestor pays (cooperates) or
+/// does not. The requestor adapts its probability of cooperating; each adaptation rule is one reading (interpretation)
+/// of the paper.
+/// </remarks>
 internal abstract class PaymentFigure(string id, string title, string source) : Reproduction(id, title, source)
 {
-    /// <summary>What to say wherever the rule of the requestor matters.</summary>
+    /// <summary>The note shown with every figure that depends on the requestor's rule.</summary>
     protected const string RuleIsOpen = "The paper gives no rule by which the requestor adapts; each claim is judged under three: "
         + "it climbs its long-run payoff, it cooperates more while it is ahead of the leader (our proposal), it climbs the payoff of "
         + "the round alone.";
@@ -22,7 +27,9 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     /// <summary>Payoffs. Default: those of the paper.</summary>
     public PaymentGameOptions Game { get; init; } = new();
 
-    /// <summary>The ZD strategy. Default χ = 2, φ = 0.1; the paper states neither.</summary>
+    /// <summary>
+    /// The leader's zero-determinant strategy. Default: slope 2 and scale 0.1; the paper states neither.
+    /// </summary>
     public ZeroDeterminantOptions ZeroDeterminant { get; init; } = new();
 
     /// <summary>Initial cooperation probabilities. Default 0.1, 0.3, 0.5, 0.7, 0.9.</summary>
@@ -31,20 +38,22 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     /// <summary>Rounds of a run, at least 40. Default 800.</summary>
     public int Rounds { get; init; } = 800;
 
-    /// <summary>For each rule of the requestor what happens from each start.</summary>
-    protected Reading<Adaptation>[] Play(PerOutcome leader, ReproductionSettings settings) =>
-    [
-        .. Rules.Select(rule => new Reading<Adaptation>(rule.Name, Starts, start => Adaptation.Of(
-            streams => new(Game, leader, rule.Policy, new(start, start), streams), start, Rounds, settings.Seed, settings.Replications))),
-    ];
+    /// <summary>Simulates the game against a leader's strategy, for each rule and each initial probability.</summary>
+    protected Reading<Adaptation>[] Play(PerOutcome leader, ReproductionSettings settings)
+    {
+        Adaptation Simulate(RequestorPolicy policy, double start) => Adaptation.Of(
+            streams => new PaymentContract(Game, leader, policy, new RequestorMix(start, start), streams),
+            start, Rounds, settings.Seed, settings.Replications);
+        return [.. Rules.Select(rule => new Reading<Adaptation>(rule.Name, Starts, start => Simulate(rule.Policy, start)))];
+    }
 
-    /// <summary>A claim that is judged under each rule.</summary>
+    /// <summary>Creates a claim with one finding per rule.</summary>
     protected static Claim Claim(
         string source, string says, string statistic, Reading<Adaptation>[] plays,
         Func<string, IEnumerable<Adaptation>, Finding> judge) =>
         new(source, says, statistic, [.. plays.Select(rule => judge($"rule: {rule.Name}", rule.Points.Select(point => point.At)))]);
 
-    /// <summary>Means of a quantity against the round, from one start.</summary>
-    protected static Curve Curve(string label, int color, CurveLine line, Adaptation play, Func<PlayMeans, Estimate> of) =>
-        play.Curve(FormattableString.Invariant($"{label} from {play.Start}"), color, line, of);
+    /// <summary>Creates the curve of a quantity against the round, labelled with the initial probability.</summary>
+    protected static Curve Curve(string label, int color, CurveLine line, Adaptation play, Func<PlayMeans, Estimate> quantity) =>
+        play.Curve(FormattableString.Invariant($"{label} from {play.Start}"), color, line, quantity);
 }

@@ -3,16 +3,23 @@ using TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>Claims about the data submission mechanism that hold, or not, beyond the curves of a figure.</summary>
+/// <summary>Checks of the general claims of Hu et al. 2021 about their data submission game.</summary>
+/// <remarks>
+/// An edge server buys a datum that is worth K to it. It offers a profit s ≤ s̄, the device asks a value v*(s) ≤ v̄,
+/// and the server pays both. θ is the degree to which the server leaks data, and ηξ is the device's privacy loss per
+/// unit of value. "As published" means the paper's formulas, and "exact" the optimum within the bounds.
+/// </remarks>
 internal static class SubmissionClaims
 {
     private const int DrawsPerReplication = 20;
-    private const int Grid = 10;
+    private const int GridSteps = 10;
 
-    /// <summary>Whether the published pair is the optimum within the bounds, over random parameters.</summary>
+    /// <summary>
+    /// Checks, over random parameters, whether the published pair (s*, v*) is the optimum within the bounds.
+    /// </summary>
     public static Claim Optimum(ReproductionSettings settings)
     {
-        var share = Share(settings, options =>
+        var share = EstimateShare(settings, options =>
         {
             // The claim is about the offer of the server, whether or not a device would take it.
             var game = new SubmissionGame(options);
@@ -24,50 +31,54 @@ internal static class SubmissionClaims
             "Sec. IV-B",
             "The pair v*(s), s* gives the maximized utilities",
             "share of random parameters with ηξ > 1 for which it is within 0 ≤ v ≤ v̄, 0 ≤ s ≤ s̄ and best there; 95 % interval (exact)",
-            Judge.That(Finding.AsPublished, share.Low > 0.99, Text(share)));
+            Judge.That(Finding.AsPublished, share.Low > 0.99, FormatShare(share)));
     }
 
-    /// <summary>Theorem IV.1: whether a server gains by acting on another leakage than its own.</summary>
+    /// <summary>Checks Theorem IV.1: the server cannot gain by making the offer that belongs to a false θ.</summary>
     public static Claim Truth(DataSubmissionOptions options, ReproductionSettings settings)
     {
-        var exact = Share(settings, drawn => Gain(drawn, reported => new SubmissionGame(reported).Solve().Profit) <= 1e-12);
-        var published = Share(settings, drawn => Gain(drawn, Published) <= 1e-12);
+        var exact = EstimateShare(settings, drawn => ComputeLyingGain(drawn, reported => new SubmissionGame(reported).Solve().Profit) <= 1e-12);
+        var published = EstimateShare(settings, drawn => ComputeLyingGain(drawn, PublishedOffer) <= 1e-12);
+        var gainInPaperSetting = ComputeLyingGain(options, PublishedOffer);
         return new(
             "Theorem IV.1",
             "The server gets the greatest utility only by acting on its real privacy leakage θ",
             "greatest gain of a reported θ in steps of 0.1 over the real one, at most 1e-12; share of random parameters without a gain",
-            Judge.That(
-                "as published, setting of the paper", Gain(options, Published) <= 1e-12, Judge.Text(Math.Max(0, Gain(options, Published)))),
-            Judge.That("as published, random parameters", published.Low > 0.99, Text(published)),
-            Judge.That("exact, random parameters", exact.Low > 0.99, Text(exact)));
+            Judge.That("as published, setting of the paper", gainInPaperSetting <= 1e-12, Judge.Text(Math.Max(0, gainInPaperSetting))),
+            Judge.That("as published, random parameters", published.Low > 0.99, FormatShare(published)),
+            Judge.That("exact, random parameters", exact.Low > 0.99, FormatShare(exact)));
 
-        static double Published(DataSubmissionOptions reported) =>
+        static double PublishedOffer(DataSubmissionOptions reported) =>
             Math.Clamp(new SubmissionGame(reported).Published()!.Value.Profit, 0, reported.MaxProfit);
     }
 
-    /// <summary>Whether a server that leaks more gets less.</summary>
+    /// <summary>Checks whether a server that leaks more has a lower utility.</summary>
     public static Claim Leakage(DataSubmissionOptions options)
     {
-        var outcomes = Enumerable.Range(0, Grid + 1)
-            .Select(i => (Leakage: (double)i / Grid, Of: new SubmissionGame(options with { PrivacyLeakage = (double)i / Grid }).Solve()))
-            .ToArray();
+        var utilities = Enumerable.Range(0, GridSteps + 1)
+            .Select(i => (double)i / GridSteps)
+            .Select(leakage => (leakage, new SubmissionGame(options with { PrivacyLeakage = leakage }).Solve().ServerUtility));
         return new(
             "Sec. III",
             "The mechanism restrains leakage of private data by the server",
             "shape of the utility of the server against its privacy leakage θ: falls",
-            new Shape(outcomes.Select(point => (point.Leakage, point.Of.ServerUtility))).Judge(Finding.Exact, Course.Falls));
+            new Shape(utilities).Judge(Finding.Exact, Course.Falls));
     }
 
-    /// <summary>Whether v*(s) is the best rule for the device, which moves first and could commit to any.</summary>
+    /// <summary>
+    /// Checks whether v*(s) is the best rule for the device, which moves first and could commit to any rule.
+    /// </summary>
     public static Claim Commitment(DataSubmissionOptions options)
     {
-        var (game, outcome) = (new SubmissionGame(options), new SubmissionGame(options).Solve());
+        var game = new SubmissionGame(options);
+        var outcome = game.Solve();
 
-        // "v if you offer at least s, else v̄": the server takes it while v + s ≤ K, where it still loses nothing.
+        // The alternative is an ultimatum: "I ask v if you offer at least s, otherwise v̄". The server accepts as long
+        // as v + s ≤ K, because it then loses nothing.
         const int steps = 20_000;
-        var most = Math.Min(options.MaxValue, options.Worth);
+        var maxValue = Math.Min(options.MaxValue, options.Worth);
         var best = Enumerable.Range(0, steps + 1)
-            .Select(i => most * i / steps)
+            .Select(i => maxValue * i / steps)
             .Where(value => options.Worth - value <= options.MaxProfit)
             .Max(value => game.DeviceUtility(value, options.Worth - value));
         return new(
@@ -78,8 +89,8 @@ internal static class SubmissionClaims
                 Finding.Exact, outcome.DeviceUtility >= best, $"{Judge.Text(outcome.DeviceUtility)} against {Judge.Text(best)}"));
     }
 
-    /// <summary>What the best wrong report gains over the truth, for the server's true utility.</summary>
-    private static double Gain(DataSubmissionOptions options, Func<DataSubmissionOptions, double> offer)
+    /// <summary>Returns the server's largest gain in true utility from making the offer of a false θ.</summary>
+    private static double ComputeLyingGain(DataSubmissionOptions options, Func<DataSubmissionOptions, double> offer)
     {
         var game = new SubmissionGame(options);
         double Utility(double leakage)
@@ -88,10 +99,11 @@ internal static class SubmissionClaims
             return game.ServerUtility(game.Rule.Value(profit), profit);
         }
 
-        return Enumerable.Range(0, Grid + 1).Max(i => Utility((double)i / Grid)) - Utility(options.PrivacyLeakage);
+        return Enumerable.Range(0, GridSteps + 1).Max(i => Utility((double)i / GridSteps)) - Utility(options.PrivacyLeakage);
     }
 
-    private static Proportion Share(ReproductionSettings settings, Func<DataSubmissionOptions, bool> holds)
+    /// <summary>Estimates the share of random parameter sets for which a condition holds.</summary>
+    private static Proportion EstimateShare(ReproductionSettings settings, Func<DataSubmissionOptions, bool> holds)
     {
         var holding = 0;
         for (var replication = 0; replication < settings.Replications; replication++)
@@ -104,6 +116,6 @@ internal static class SubmissionClaims
         return Proportion.Of(holding, DrawsPerReplication * settings.Replications);
     }
 
-    private static string Text(Proportion share) => FormattableString.Invariant(
+    private static string FormatShare(Proportion share) => FormattableString.Invariant(
         $"{(double)share.Successes / share.Trials:0.000} [{share.Low:0.000}, {share.High:0.000}] of {share.Trials}");
 }

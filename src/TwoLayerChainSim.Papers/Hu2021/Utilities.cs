@@ -3,26 +3,30 @@ using TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 namespace TwoLayerChainSim.Papers.Hu2021;
 
-/// <summary>What server and device get per period from a datum.</summary>
+/// <summary>
+/// The utilities per period of the edge server and the device in the data submission game of Hu et al. 2021.
+/// </summary>
 internal readonly record struct Utilities(double Server, double Device)
 {
-    /// <summary>Where the prose exchanges server and device.</summary>
+    /// <summary>The two utilities swapped, as the paper's text seems to have them.</summary>
     public Utilities Exchanged => new(Device, Server);
 
-    /// <summary>Those of the published pair without bounds; null where it is undefined.</summary>
+    /// <summary>
+    /// Returns the utilities at the paper's solution, which ignores the bounds; null where it is undefined.
+    /// </summary>
     public static Utilities? Published(SubmissionGame game) => game.Published() is { } pair
         ? new(game.ServerUtility(pair.Value, pair.Profit), game.DeviceUtility(pair.Value, pair.Profit))
         : null;
 
-    /// <summary>Those of the optimum within the bounds.</summary>
+    /// <summary>Returns the utilities at the optimum within the bounds.</summary>
     public static Utilities Exact(SubmissionGame game)
     {
         var best = game.Solve();
         return new(best.ServerUtility, best.DeviceUtility);
     }
 
-    /// <summary>The curves of Figs. 3 and 4.</summary>
-    /// <param name="shown">What is drawn of a utility; null where nothing is.</param>
+    /// <summary>Creates the four curves of Figs. 3 and 4: server and device, as published and exact.</summary>
+    /// <param name="shown">Maps a utility to its plotted value, or to null to omit the point.</param>
     public static Curve[] Curves(Reading<Utilities> published, Reading<Utilities> exact, Func<double, double?> shown) =>
     [
         published.Curve("server, published", 0, CurveLine.Solid, at => shown(at.Server)),

@@ -3,11 +3,19 @@ using TwoLayerChainSim.Model.Incentives.Contracts;
 
 namespace TwoLayerChainSim.Papers.Kang2019;
 
-/// <summary>The contract of Kang et al. 2019: who chooses which item, and what it brings.</summary>
+/// <summary>
+/// The reproduction of the contract results of Kang et al. 2019: a task publisher offers a menu with entry item (CPU
+/// frequency and reward) for each type of worker, where higher types have better data.
+/// </summary>
+/// <remarks>
+/// Claims are checked for the paper's menu and for entry whose frequencies are forced to be in order, each with three
+/// bases of the logarithm that gives a type's local iterations. IR is individual rationality (no worker loses), IC is
+/// incentive compatibility (each type prefers its own item), and θ is the paper's symbol for a type.
+/// </remarks>
 internal sealed class ContractFigure() : Reproduction(
     "kang2019/contract", "Utility of workers by the item they choose", $"{Paper}, Figs. 5 and 7")
 {
-    /// <summary>Paper.</summary>
+    /// <summary>The citation of the paper.</summary>
     public const string Paper = "Kang et al. 2019 (IEEE Internet of Things Journal 6(6))";
 
     private static readonly (IterationLogarithm Logarithm, string Name)[] Logarithms =
@@ -18,32 +26,32 @@ internal sealed class ContractFigure() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var published = Menus(Finding.AsPublished, Contract.MakeUnironed);
-        var ordered = Menus("in order", Contract.Make);
+        var published = CreateMenus(Finding.AsPublished, Contract.MakeUnironed);
+        var ordered = CreateMenus("in order", Contract.Make);
         Menu[] all = [.. published, .. ordered];
         return new(
-            [Choices(ordered[0].Contract, "kang2019-contract-choices"), Frequencies(published, ordered)],
+            [Choices(ordered[0].Contract, "kang2019-contract-choices"), PlotFrequencies(published, ordered)],
             [
                 new(
                     "Eqs. (18), (19), Fig. 5", "No worker loses, and every worker gets the most from the item of its own type",
-                    "violations of IR, IC, order, time and budget over all types and items: none", [.. all.Select(HasNoViolation)]),
+                    "violations of IR, IC, order, time and budget over all types and items: none", [.. all.Select(CheckConditions)]),
                 new(
                     "Sec. VI", "Frequencies do not fall with the type when all types have the same share, without being forced to",
-                    "shape of the frequency against the type", [.. all.Select(menu => Rises(menu, (item, _) => item.Frequency))]),
+                    "shape of the frequency against the type", [.. all.Select(menu => CheckRises(menu, (item, _) => item.Frequency))]),
                 new(
                     "Fig. 5", "A worker with better data gets more", "shape of the utility from the own item against the type",
-                    [.. ordered.Select(menu => Rises(menu, (item, n) => menu.Contract.Options.WorkerUtility(n, item)))]),
+                    [.. ordered.Select(menu => CheckRises(menu, (item, n) => menu.Contract.Options.WorkerUtility(n, item)))]),
                 new(
                     "Eq. (19)", "The contract satisfies Eq. (19) as it is printed, with θ of the item in the cost of another item",
-                    "pairs of a worker's type and an item that break it: none", [.. ordered.Select(IsCompatibleAsPrinted)]),
-                Level("The profit of the publisher is 498730", 498_730, ordered, contract => contract.PublisherProfit),
-                Level("The utility of all workers is 2810", 2_810, ordered, contract => contract.TotalWorkerUtility),
+                    "pairs of a worker's type and an item that break it: none", [.. ordered.Select(CheckCompatibilityAsPrinted)]),
+                CheckPrinted("The profit of the publisher is 498730", 498_730, ordered, contract => contract.PublisherProfit),
+                CheckPrinted("The utility of all workers is 2810", 2_810, ordered, contract => contract.TotalWorkerUtility),
             ],
             "The paper does not say which logarithm counts the local iterations, nor how the accuracies of the types lie in "
                 + "[0.2, 0.92]: evenly spaced here, and each claim is judged for three logarithms.");
     }
 
-    /// <summary>Fig. 5: what workers of some types get from each item.</summary>
+    /// <summary>Creates Fig. 5: the utility that workers of selected types get from each item.</summary>
     internal static Figure Choices(Contract contract, string id) => CurveChart.Of(
         id,
         "Utility of workers by the item they choose",
@@ -55,10 +63,10 @@ internal sealed class ContractFigure() : Reproduction(
             $"type {type}", i, CurveLine.Solid,
             contract.Items.Select((item, m) => (m + 1.0, contract.Options.WorkerUtility(type - 1, item))))));
 
-    private Menu[] Menus(string reading, Func<ContractOptions, Contract> make) =>
-        [.. Logarithms.Select(one => new Menu($"{reading}, {one.Name}", make(Setting with { Logarithm = one.Logarithm })))];
+    private Menu[] CreateMenus(string reading, Func<ContractOptions, Contract> make) =>
+        [.. Logarithms.Select(entry => new Menu($"{reading}, {entry.Name}", make(Setting with { Logarithm = entry.Logarithm })))];
 
-    private static Figure Frequencies(Menu[] published, Menu[] ordered) => CurveChart.Of(
+    private static Figure PlotFrequencies(Menu[] published, Menu[] ordered) => CurveChart.Of(
         "kang2019-contract-frequencies",
         "CPU frequency of each item",
         "CPU frequency of the item of each type, for three logarithms of the number of local iterations: as published, and with "
@@ -71,33 +79,36 @@ internal sealed class ContractFigure() : Reproduction(
             CurveChart.Curve($"{logarithm.Name}, in order", i, CurveLine.Dashed, ByType(ordered[i], (item, _) => item.Frequency)),
         ]));
 
-    private static IEnumerable<(double Type, double Y)> ByType(Menu menu, Func<ContractItem, int, double> of) =>
-        menu.Contract.Items.Select((item, n) => (n + 1.0, of(item, n)));
+    private static IEnumerable<(double Type, double Y)> ByType(Menu menu, Func<ContractItem, int, double> quantity) =>
+        menu.Contract.Items.Select((item, n) => (n + 1.0, quantity(item, n)));
 
-    private static Finding HasNoViolation(Menu menu)
+    private static Finding CheckConditions(Menu menu)
     {
         var violations = ContractCheck.Violations(menu.Contract.Items, menu.Contract.Options);
         return Judge.That(
             menu.Name, violations.Count == 0, violations.Count == 0 ? "none" : $"{violations.Count}, first {violations[0]}");
     }
 
-    private static Finding Rises(Menu menu, Func<ContractItem, int, double> of) =>
-        new Shape(ByType(menu, of)).Judge(menu.Name, Course.Rises);
+    private static Finding CheckRises(Menu menu, Func<ContractItem, int, double> quantity) =>
+        new Shape(ByType(menu, quantity)).Judge(menu.Name, Course.Rises);
 
-    /// <summary>Eq. (19) prints the type of the item instead of that of the worker in the cost of choosing it.</summary>
-    private static Finding IsCompatibleAsPrinted(Menu menu)
+    /// <summary>
+    /// Checks Eq. (19) as printed, with the item's type instead of the worker's in the cost. It then requires that no
+    /// type has a higher utility from its own item than any other type has.
+    /// </summary>
+    private static Finding CheckCompatibilityAsPrinted(Menu menu)
     {
         var own = menu.Contract.Items.Select((item, n) => menu.Contract.Options.WorkerUtility(n, item)).ToArray();
         var broken = own.Sum(mine => own.Count(other => other > mine + 1e-9));
         return Judge.That(menu.Name, broken == 0, $"{broken} of {own.Length * (own.Length - 1)}");
     }
 
-    /// <summary>A number printed in the paper, within a thousandth.</summary>
-    private static Claim Level(string says, double printed, Menu[] menus, Func<Contract, double> of) => new(
-        "Fig. 7", says, "the number, within a thousandth of the printed one",
+    /// <summary>Checks a number printed in the paper, within 0.1 %.</summary>
+    private static Claim CheckPrinted(string says, double printed, Menu[] menus, Func<Contract, double> quantity) => new(
+        "Fig. 7", says, "the number, within a thousandth of the printed entry",
         [
             .. menus.Select(menu => Judge.Level(
-                menu.Name, of(menu.Contract), printed * 0.999, printed * 1.001, "accuracies and logarithm are not stated")),
+                menu.Name, quantity(menu.Contract), printed * 0.999, printed * 1.001, "accuracies and logarithm are not stated")),
         ]);
 
     private sealed record Menu(string Name, Contract Contract);

@@ -4,40 +4,49 @@ using TwoLayerChainSim.Model.Incentives.ReputationTrials;
 
 namespace TwoLayerChainSim.Papers.Kang2019;
 
-/// <summary>Reputations of Kang et al. 2019: how unreliable workers lose theirs, win it back, and what they earn.</summary>
+/// <summary>
+/// The reproduction of the reputation results of Kang et al. 2019: how unreliable workers lose and regain reputation,
+/// how often they are selected, and what they earn.
+/// </summary>
+/// <remarks>
+/// A trial is a list of weeks. The paper's multi-weight logic, which favours recent opinions and similar recommenders,
+/// is compared with the traditional, unweighted logic. "Flippers" are workers that flip labels.
+/// </remarks>
 internal sealed class ReputationFigure() : Reproduction(
     "kang2019/reputation", "Reputation, selection and income of unreliable workers",
     $"{ContractFigure.Paper}, Fig. 3 and Sec. VII")
 {
-    /// <summary>A trial takes a tenth of a second; more replications than this add nothing that a figure shows.</summary>
-    private const int MostReplications = 30;
+    /// <summary>Maximum number of replications; more do not visibly change the figures.</summary>
+    private const int MaxReplications = 30;
 
-    /// <summary>Workers that misbehave for some weeks. Default: weeks 7 to 10, everybody is taken.</summary>
+    /// <summary>
+    /// The trial in which flippers misbehave temporarily. Default: in weeks 7 to 10, with all workers selected.
+    /// </summary>
     public ReputationTrialOptions Episode { get; init; } = ReputationTrialOptions.OnAndOff;
 
-    /// <summary>Workers that always misbehave. Default: the setting of the paper.</summary>
+    /// <summary>The trial in which flippers always misbehave. Default: the paper's setting.</summary>
     public ReputationTrialOptions Steady { get; init; } = new() { Weeks = 10 };
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var trials = ReputationScheme.All.Select(scheme => Trials(Episode, scheme, settings)).ToArray();
-        var steady = Trials(Steady, ReputationScheme.MultiWeight, settings);
+        var trials = ReputationScheme.All.Select(scheme => RunTrials(Episode, scheme, settings)).ToArray();
+        var steady = RunTrials(Steady, ReputationScheme.MultiWeight, settings);
         return new(
             [
-                Reputations(trials),
-                Steadily("selection", "Selection rate", steady, group => group.SelectionRate),
-                Steadily("income", "Weekly income (tokens)", steady, group => group.Income),
+                PlotReputations(trials),
+                PlotByGroup("selection", "Selection rate", steady, group => group.SelectionRate),
+                PlotByGroup("income", "Weekly income (tokens)", steady, group => group.Income),
             ],
-            [.. Schemes(trials), .. Unreliable(steady)],
-            $"At most {MostReplications} replications; all schemes see the same workers and tasks.",
+            [.. CompareSchemes(trials), .. CheckUnreliableWorkers(steady)],
+            $"At most {MaxReplications} replications; all schemes see the same workers and tasks.",
             "The paper does not state how often the quality check rejects: 2 % of honest updates, 50 % of low-quality ones.");
     }
 
-    private static IReadOnlyList<ReputationWeek>[] Trials(
+    private static IReadOnlyList<ReputationWeek>[] RunTrials(
         ReputationTrialOptions options, ReputationScheme scheme, ReproductionSettings settings) =>
-        settings.Replicate(streams => new ReputationTrial(options, scheme, streams).Run(), MostReplications);
+        settings.Replicate(streams => new ReputationTrial(options, scheme, streams).Run(), MaxReplications);
 
-    private static Figure Reputations(IReadOnlyList<ReputationWeek>[][] trials) => CurveChart.Of(
+    private static Figure PlotReputations(IReadOnlyList<ReputationWeek>[][] trials) => CurveChart.Of(
         "kang2019-reputation",
         "Reputation of workers that misbehave for some weeks",
         "Mean reputation, as honest publishers see it, of workers that flip labels for some weeks, and of honest workers, against the "
@@ -46,68 +55,78 @@ internal sealed class ReputationFigure() : Reproduction(
         new("reputation", "Reputation", "1") { Lowest = 0, Highest = 1 },
         ReputationScheme.All.SelectMany((scheme, i) => new[]
         {
-            Curve($"flippers, {scheme.Name}", i, CurveLine.Solid, trials[i], week => week.LabelFlipper.Reputation),
-            Curve($"honest, {scheme.Name}", i, CurveLine.Dotted, trials[i], week => week.Honest.Reputation),
+            CreateCurve($"flippers, {scheme.Name}", i, CurveLine.Solid, trials[i], week => week.LabelFlipper.Reputation),
+            CreateCurve($"honest, {scheme.Name}", i, CurveLine.Dotted, trials[i], week => week.Honest.Reputation),
         }));
 
-    private static Figure Steadily(
-        string name, string title, IReadOnlyList<ReputationWeek>[] trials, Func<GroupWeek, double> of) => CurveChart.Of(
+    private static Figure PlotByGroup(
+        string name, string title, IReadOnlyList<ReputationWeek>[] trials, Func<GroupWeek, double> quantity) => CurveChart.Of(
         $"kang2019-reputation-{name}",
         $"{title} of workers, multi-weight reputation",
         $"{title} of honest workers, of workers with few classes of data, and of workers that flip labels, with honest publishers, against "
             + "the week. Bands are 95 % intervals of the mean over replications.",
         new("week", "Week", "1"),
         new(name, title, "1") { Lowest = 0 },
-        Curve("honest", 0, CurveLine.Solid, trials, week => of(week.Honest)),
-        Curve("low quality", 1, CurveLine.Dashed, trials, week => of(week.LowQuality)),
-        Curve("flippers", 2, CurveLine.Dotted, trials, week => of(week.LabelFlipper)));
+        CreateCurve("honest", 0, CurveLine.Solid, trials, week => quantity(week.Honest)),
+        CreateCurve("low quality", 1, CurveLine.Dashed, trials, week => quantity(week.LowQuality)),
+        CreateCurve("flippers", 2, CurveLine.Dotted, trials, week => quantity(week.LabelFlipper)));
 
-    private static Curve Curve(
-        string label, int color, CurveLine line, IReadOnlyList<ReputationWeek>[] trials, Func<ReputationWeek, double> of) =>
+    private static Curve CreateCurve(
+        string label, int color, CurveLine line, IReadOnlyList<ReputationWeek>[] trials, Func<ReputationWeek, double> quantity) =>
         CurveChart.Curve(
             label, color, line,
-            trials[0].Select((week, i) => ((double)week.Week, Estimate.OfMean([.. trials.Select(trial => of(trial[i]))]))));
+            trials[0].Select((week, i) => ((double)week.Week, Estimate.OfMean([.. trials.Select(trial => quantity(trial[i]))]))));
 
-    private Claim[] Schemes(IReadOnlyList<ReputationWeek>[][] trials)
+    private Claim[] CompareSchemes(IReadOnlyList<ReputationWeek>[][] trials)
     {
-        var (multi, unweighted) = (trials[0], trials[2]);
-        var (end, last) = (Math.Min(Episode.FlipsUntil, Episode.Weeks), Episode.Weeks);
+        // The trials are in the order of ReputationScheme.All.
+        var multiWeight = trials[0];
+        var unweighted = trials[2];
+        var lastAttackWeek = Math.Min(Episode.FlipsUntil, Episode.Weeks);
+        var lastWeek = Episode.Weeks;
         return
         [
-            Of(
+            Compare(
                 "Fig. 3", "Misbehaviour costs more reputation under the multi-weight logic than under the traditional one",
-                $"flippers in week {end}, traditional minus multi-weight", end, week => week.LabelFlipper.Reputation, 1),
-            Of(
+                $"flippers in week {lastAttackWeek}, traditional minus multi-weight", lastAttackWeek,
+                week => week.LabelFlipper.Reputation, 1),
+            Compare(
                 "Fig. 3", "After it the reputation comes back more slowly under the multi-weight logic",
-                $"flippers in week {last}, traditional minus multi-weight", last, week => week.LabelFlipper.Reputation, 1),
-            Of(
+                $"flippers in week {lastWeek}, traditional minus multi-weight", lastWeek,
+                week => week.LabelFlipper.Reputation, 1),
+            Compare(
                 "Sec. VII", "Compromised publishers harm honest workers less under the multi-weight logic",
-                $"honest workers in week {last}, multi-weight minus traditional", last, week => week.Honest.Reputation, -1),
+                $"honest workers in week {lastWeek}, multi-weight minus traditional", lastWeek,
+                week => week.Honest.Reputation, -1),
         ];
 
-        Claim Of(string source, string says, string whose, int week, Func<ReputationWeek, double> of, int sign) => new(
-            source, says, $"mean reputation of {whose}, paired, with 95 % interval",
-            Judge.Positive(
-                "with recommendations",
-                Estimate.OfMean([.. multi.Select((trial, i) => sign * (of(unweighted[i][week - 1]) - of(trial[week - 1])))]),
-                "difference"));
+        // Checks that sign × (traditional - multi-weight) is positive, paired by replication.
+        Claim Compare(
+            string source, string says, string subject, int week, Func<ReputationWeek, double> reputation, int sign)
+        {
+            var differences = multiWeight.Select((trial, i) =>
+                sign * (reputation(unweighted[i][week - 1]) - reputation(trial[week - 1])));
+            return new(
+                source, says, $"mean reputation of {subject}, paired, with 95 % interval",
+                Judge.Positive("with recommendations", Estimate.OfMean([.. differences]), "difference"));
+        }
     }
 
-    private Claim[] Unreliable(IReadOnlyList<ReputationWeek>[] steady)
+    private Claim[] CheckUnreliableWorkers(IReadOnlyList<ReputationWeek>[] steady)
     {
         return
         [
-            Of(
+            ClaimGap(
                 "Workers that flip labels are no longer chosen, honest ones are", "selection rates", "flippers",
                 week => week.Honest.SelectionRate - week.LabelFlipper.SelectionRate),
-            Of("Misbehaviour does not pay", "income in tokens", "flippers", week => week.Honest.Income - week.LabelFlipper.Income),
-            Of(
+            ClaimGap("Misbehaviour does not pay", "income in tokens", "flippers", week => week.Honest.Income - week.LabelFlipper.Income),
+            ClaimGap(
                 "Workers with few classes of data are chosen less often than honest ones", "selection rates", "low-quality",
                 week => week.Honest.SelectionRate - week.LowQuality.SelectionRate),
         ];
 
-        Claim Of(string says, string what, string others, Func<ReputationWeek, double> of) => new(
+        Claim ClaimGap(string says, string what, string others, Func<ReputationWeek, double> gap) => new(
             "Sec. VII", says, $"{what} in week {Steady.Weeks}, honest minus {others}, with 95 % interval",
-            Judge.Positive("threshold 0.5", Estimate.OfMean([.. steady.Select(trial => of(trial[Steady.Weeks - 1]))]), "difference"));
+            Judge.Positive("threshold 0.5", Estimate.OfMean([.. steady.Select(trial => gap(trial[Steady.Weeks - 1]))]), "difference"));
     }
 }

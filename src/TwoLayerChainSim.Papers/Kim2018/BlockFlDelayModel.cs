@@ -1,12 +1,13 @@
 namespace TwoLayerChainSim.Papers.Kim2018;
 
 /// <summary>
-/// Closed forms of one BlockFL epoch when all miners start at <see cref="WaitSeconds"/> (Kim, Park, Bennis, Kim, arXiv
-/// 1808.03949). The defaults are the paper's.
+/// Closed-form latency of one BlockFL epoch (Kim et al. 2018, arXiv:1808.03949). The defaults are the paper's.
 /// </summary>
 /// <remarks>
-/// Deviation: Eq. (4) is taken literally, with the propagation time in every attempt; Eqs. (6), (7) and (9) of the paper drop
-/// it or have a sign error. What the paper prints is in <see cref="AsPublished"/>.
+/// In an attempt, all miners wait <see cref="WaitSeconds"/> for updates, race for a block and propagate it. A fork
+/// forces another attempt. Devices then download the block and aggregate it. Deviation: Eq. (4) is taken literally,
+/// with the propagation time in every attempt; the paper's Eqs. (6), (7) and (9) drop it or have a sign error. The
+/// printed formulas are in <see cref="AsPublished"/>.
 /// </remarks>
 internal sealed record BlockFlDelayModel
 {
@@ -34,7 +35,7 @@ internal sealed record BlockFlDelayModel
     /// <summary>Waiting time from the beginning of the epoch to the start of mining, in seconds. Default 0.05.</summary>
     public double WaitSeconds { get; init; } = 0.05;
 
-    /// <summary>Rate of a link, R = W·log2(1+γ), in bit/s.</summary>
+    /// <summary>Shannon capacity of a link, in bit/s.</summary>
     public double LinkBitsPerSecond => BandwidthHz * Math.Log2(1 + Math.Pow(10, SnrDb / 10));
 
     /// <summary>Upload of an update, T_up, in seconds.</summary>
@@ -52,24 +53,26 @@ internal sealed record BlockFlDelayModel
     /// <summary>The block generation rate per miner that minimises <see cref="EpochSeconds"/>; infinite for one miner.</summary>
     public double OptimalRateHz => OptimalRate(WaitSeconds + BlockTransferSeconds);
 
-    /// <summary>What the paper prints.</summary>
+    /// <summary>The formulas as the paper prints them.</summary>
     public PublishedForms AsPublished => new(this);
 
-    /// <summary>Probability that an attempt forks, p = 1 - exp(-λ·Σ_bp).</summary>
+    /// <summary>Returns the probability that an attempt forks, 1 - exp(-λ·Σ_bp).</summary>
     /// <param name="rateHz">Block generation rate λ per miner, above 0.</param>
     public double ForkProbability(double rateHz) => -double.ExpM1(-rateHz * PropagationSumSeconds);
 
-    /// <summary>Mean number of attempts, exp(λ·Σ_bp).</summary>
+    /// <summary>Returns the mean number of attempts, exp(λ·Σ_bp).</summary>
     /// <param name="rateHz">Block generation rate λ per miner, above 0.</param>
     public double MeanAttempts(double rateHz) => Math.Exp(rateHz * PropagationSumSeconds);
 
-    /// <summary>Mean time of an epoch, E[T_o] of Eq. (4), in seconds.</summary>
+    /// <summary>Returns the mean time of an epoch by Eq. (4), in seconds.</summary>
     /// <param name="rateHz">Block generation rate λ per miner, above 0.</param>
     public double EpochSeconds(double rateHz) =>
         ((WaitSeconds + (1 / (rateHz * Miners)) + BlockTransferSeconds) * MeanAttempts(rateHz))
         + BlockTransferSeconds + GlobalUpdateSeconds;
 
-    /// <summary>Minimiser of (fixed + 1/(λN_M))·exp(λΣ_bp): the root of a quadratic in λ.</summary>
+    /// <summary>
+    /// Returns the rate λ that minimises (fixedSeconds + 1/(λ N_M))·exp(λ Σ_bp); it is the root of a quadratic.
+    /// </summary>
     private double OptimalRate(double fixedSeconds)
     {
         var sum = PropagationSumSeconds;
@@ -93,7 +96,7 @@ internal sealed record BlockFlDelayModel
         /// <summary>The rate that minimises Eq. (9).</summary>
         public double MinimiserOfEpochHz => model.OptimalRate(model.WaitSeconds);
 
-        /// <summary>Mean time of an epoch by Eq. (9), in seconds.</summary>
+        /// <summary>Returns the mean time of an epoch by Eq. (9), in seconds.</summary>
         /// <param name="rateHz">Block generation rate λ per miner, above 0.</param>
         public double EpochSeconds(double rateHz) =>
             ((model.WaitSeconds + (1 / (rateHz * model.Miners))) * model.MeanAttempts(rateHz))

@@ -2,23 +2,31 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Papers.Kim2018;
 
-/// <summary>Fig. 3a of Kim et al. 2018: which block generation rate is the best.</summary>
+/// <summary>
+/// The reproduction of Fig. 3a of Kim et al. 2018: the time of a BlockFL epoch by the block generation rate. Slow
+/// mining delays each block, and fast mining causes forks.
+/// </summary>
+/// <remarks>
+/// Claims are checked under two readings (interpretations): the printed Eq. (9), and Eq. (4) with the block's
+/// propagation in every mining attempt.
+/// </remarks>
 internal sealed class Fig3() : Reproduction(
     "kim2018/fig3", "Time of an epoch by the block generation rate", "Kim et al. 2018 (arXiv:1808.03949), Fig. 3a and Proposition 1")
 {
-    private const string Literally = "Eq. (4) with every transfer";
+    private const string LiteralReading = "Eq. (4) with every transfer";
 
-    /// <summary>The setting. Default: that of the paper.</summary>
+    /// <summary>The model's parameters. Default: those of the paper.</summary>
     public BlockFlDelayModel Setting { get; init; } = new();
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         double[] rates = [.. Enumerable.Range(1, 50).Select(i => i * 0.02)];
-        var channels = ((double[])[10, 9, 8]).Select(snr => Setting with { SnrDb = snr }).ToArray();
+        double[] snrsDb = [10, 9, 8];
+        var channels = snrsDb.Select(snr => Setting with { SnrDb = snr }).ToArray();
         var published = new Reading<double>("as published, Eq. (9)", rates, Setting.AsPublished.EpochSeconds);
-        var exact = new Reading<double>(Literally, rates, Setting.EpochSeconds);
-        var simulated = ((double[])[0.04, 0.1, 0.2, 0.4, 0.6, 0.8, 1])
-            .Select(rate => (rate, SimulatedEpochs.Seconds(Setting, rate, settings))).ToArray();
+        var exact = new Reading<double>(LiteralReading, rates, Setting.EpochSeconds);
+        double[] simulatedRates = [0.04, 0.1, 0.2, 0.4, 0.6, 0.8, 1];
+        var simulated = simulatedRates.Select(rate => (rate, SimulatedEpochs.Seconds(Setting, rate, settings))).ToArray();
         return new(
             [
                 CurveChart.Of(
@@ -33,48 +41,50 @@ internal sealed class Fig3() : Reproduction(
                     ]),
             ],
             [
-                ((Reading<double>[])[published, exact]).Claim(
+                new[] { published, exact }.Claim(
                     "Fig. 3a", "The time falls with the block generation rate to a least value and rises behind it",
                     Course.FallsThenRises, seconds => seconds),
-                Channels(channels), Formula(settings), Proposition(), Place(),
+                CheckChannels(channels), CheckFormulas(settings), CheckProposition(), CheckBestRate(),
             ],
             "Mean time of an epoch; the paper plots the total training time and does not state its number of epochs.",
             "All miners begin when the waiting time ends, as in the paper's approximation.");
     }
 
-    private static Claim Channels(BlockFlDelayModel[] channels) => new(
+    private static Claim CheckChannels(BlockFlDelayModel[] channels) => new(
         "Fig. 3a", "The worse the channel, the longer the learning and the lower the best rate", "best rate and its time at 10, 9 and 8 dB",
         Judge.That(
-            Literally,
+            LiteralReading,
             channels.Zip(channels.Skip(1)).All(pair => pair.First.OptimalRateHz > pair.Second.OptimalRateHz
                 && pair.First.EpochSeconds(pair.First.OptimalRateHz) < pair.Second.EpochSeconds(pair.Second.OptimalRateHz)),
             string.Join(", ", channels.Select(
                 model => $"{Judge.Text(model.OptimalRateHz)} Hz {Judge.Text(model.EpochSeconds(model.OptimalRateHz))} s"))));
 
-    /// <summary>Whether the formulas are what miners give who really race.</summary>
-    private Claim Formula(ReproductionSettings settings)
+    /// <summary>Checks both formulas against a simulated mining race.</summary>
+    private Claim CheckFormulas(ReproductionSettings settings)
     {
         var rate = Setting.OptimalRateHz;
         var simulated = SimulatedEpochs.Seconds(Setting, rate, settings);
         return new(
             "Eq. (9)", "The formula gives the mean time of an epoch", $"{Judge.AgreementInWords} at the best rate",
             Judge.Agrees("as published, Eq. (9)", simulated, Setting.AsPublished.EpochSeconds(rate)),
-            Judge.Agrees(Literally, simulated, Setting.EpochSeconds(rate)));
+            Judge.Agrees(LiteralReading, simulated, Setting.EpochSeconds(rate)));
     }
 
-    private Claim Proposition()
+    private Claim CheckProposition()
     {
-        var (best, proposed) = (Setting.OptimalRateHz, Setting.AsPublished.OptimalRateHz);
-        var (least, time) = (Setting.EpochSeconds(best), Setting.EpochSeconds(proposed));
+        var best = Setting.OptimalRateHz;
+        var proposed = Setting.AsPublished.OptimalRateHz;
+        var bestTime = Setting.EpochSeconds(best);
+        var proposedTime = Setting.EpochSeconds(proposed);
         return new(
             "Proposition 1", "Its rate gives the least time", "time at this rate over the least time: at most 1.01",
             Judge.That(
-                "ten miners", time <= 1.01 * least,
-                $"{Judge.Text(time / least)}: {Judge.Text(time)} s at {Judge.Text(proposed)} Hz, "
-                    + $"{Judge.Text(least)} s at {Judge.Text(best, 5)} Hz"),
-            Two());
+                "ten miners", proposedTime <= 1.01 * bestTime,
+                $"{Judge.Text(proposedTime / bestTime)}: {Judge.Text(proposedTime)} s at {Judge.Text(proposed)} Hz, "
+                    + $"{Judge.Text(bestTime)} s at {Judge.Text(best, 5)} Hz"),
+            CheckTwoMiners());
 
-        Finding Two()
+        Finding CheckTwoMiners()
         {
             var two = Setting with { Miners = 2 };
             var ratio = two.EpochSeconds(two.AsPublished.OptimalRateHz) / two.EpochSeconds(two.OptimalRateHz);
@@ -82,10 +92,10 @@ internal sealed class Fig3() : Reproduction(
         }
     }
 
-    private Claim Place() => new(
+    private Claim CheckBestRate() => new(
         "Fig. 3a", "At 10 dB the best rate is about 0.11 Hz", "best rate in Hz",
         Judge.Level(
-            Literally, Setting.OptimalRateHz, 0.1, 0.12, "none of the printed formulas gives it with the printed parameters"),
+            LiteralReading, Setting.OptimalRateHz, 0.1, 0.12, "none of the printed formulas gives it with the printed parameters"),
         Judge.Level(
             "as published, Eq. (9)", Setting.AsPublished.MinimiserOfEpochHz, 0.1, 0.12, "none of the printed formulas gives it"));
 }

@@ -3,12 +3,15 @@ using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
 namespace TwoLayerChainSim.Papers.Kim2018;
 
-/// <summary>Epochs of BlockFL in which miners race for the block, and begin again after a fork.</summary>
+/// <summary>
+/// A simulation of BlockFL epochs. In each epoch the miners wait for updates and race for a block, repeating both after
+/// a fork; the devices then download the block and aggregate it.
+/// </summary>
 internal static class SimulatedEpochs
 {
-    private const int OfReplication = 20;
+    private const int EpochsPerReplication = 20;
 
-    /// <summary>Mean time of an epoch in s.</summary>
+    /// <summary>Estimates the mean time of an epoch, in seconds.</summary>
     /// <param name="rateHz">Block generation rate of a miner, above 0.</param>
     public static Estimate Seconds(BlockFlDelayModel model, double rateHz, ReproductionSettings settings) =>
         Estimate.OfMean(settings.Replicate(streams => Run(model, rateHz, streams)));
@@ -16,21 +19,24 @@ internal static class SimulatedEpochs
     private static double Run(BlockFlDelayModel model, double rateHz, RandomStreams streams)
     {
         var simulator = new Simulator();
-        var (wait, transfer) = (SimDuration.FromSeconds(model.WaitSeconds), SimDuration.FromSeconds(model.BlockTransferSeconds));
-        var round = new PowRound(new(simulator, new(
+        var wait = SimDuration.FromSeconds(model.WaitSeconds);
+        var transfer = SimDuration.FromSeconds(model.BlockTransferSeconds);
+        var miners = new PowMiners(
             [.. Enumerable.Repeat(rateHz, model.Miners)],
-            (_, _) => transfer,
-            [.. Enumerable.Range(0, model.Miners).Select(miner => streams.Stream("epoch-mining", miner))])));
+            (_, _) => transfer, // The same block delay between all miners.
+            [.. Enumerable.Range(0, model.Miners).Select(miner => streams.Stream("epoch-mining", miner))]);
+        var round = new PowRound(new PowRace(simulator, miners));
         simulator.Spawn(async () =>
         {
-            for (var epoch = 0; epoch < OfReplication; epoch++)
+            for (var epoch = 0; epoch < EpochsPerReplication; epoch++)
             {
+                // The callback gives the time at which each miner starts an attempt.
                 await round.Run(_ => Task.FromResult<IReadOnlyList<SimTime>>(
                     [.. Enumerable.Repeat(simulator.Now + wait, model.Miners)]));
                 await simulator.Delay(transfer + SimDuration.FromSeconds(model.GlobalUpdateSeconds));
             }
         });
         simulator.Run();
-        return simulator.Now.TotalSeconds / OfReplication;
+        return simulator.Now.TotalSeconds / EpochsPerReplication;
     }
 }

@@ -3,7 +3,13 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Papers.Ma2022;
 
-/// <summary>Fig. 2: accuracy by the privacy level ε, with constant and with decaying noise.</summary>
+/// <summary>
+/// The reproduction of Fig. 2 of Ma et al. 2022 (BLADE-FL): accuracy by the differential privacy level ε, with constant
+/// and with decaying noise.
+/// </summary>
+/// <remarks>
+/// Each of the two variants is a <see cref="Reading{T}"/> that holds, per ε, the final accuracy of every replication.
+/// </remarks>
 internal sealed class Fig2() : Reproduction(
     "ma2022/fig2", "Accuracy by the privacy level ε, with constant and with decaying noise", $"{MaSetting.Paper}, Fig. 2")
 {
@@ -11,7 +17,7 @@ internal sealed class Fig2() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        Reading<double[]> Of(string name, string decay)
+        Reading<double[]> Sweep(string name, string decay)
         {
             var runs = MaSetting.Run(settings, [.. Levels.Select(level => (string[])
             [
@@ -21,8 +27,8 @@ internal sealed class Fig2() : Reproduction(
             return new(name, [.. Levels.Zip(runs, (level, replications) => (level, replications.AtEnd(report => report.Accuracy)))]);
         }
 
-        Reading<double[]>[] readings = [Of("constant noise", "false"), Of("decaying noise", "true")];
-        double[] Means(Reading<double[]> reading) =>
+        Reading<double[]>[] readings = [Sweep("constant noise", decay: "false"), Sweep("decaying noise", decay: "true")];
+        double[] AverageOverLevels(Reading<double[]> reading) =>
             [.. reading.Points[0].At.Select((_, replication) => reading.Points.Average(point => point.At[replication]))];
         return new(
             [
@@ -41,7 +47,7 @@ internal sealed class Fig2() : Reproduction(
                 new(
                     "Fig. 2", "Noise that decays when the accuracy stops rising brings a higher accuracy at the same ε",
                     "accuracy with decaying minus that with constant noise, mean over ε, paired, with 95 % interval",
-                    Judge.Positive("rule of the released code", Means(readings[1]).Less(Means(readings[0])), "difference")),
+                    Judge.Positive("rule of the released code", AverageOverLevels(readings[1]).Less(AverageOverLevels(readings[0])), "difference")),
             ],
             MaSetting.Choices(settings),
             "Noise by the formula of the released code, sqrt(2 T ln(1/δ)) / ε with δ = 0.01, for updates of length 10 at most; the "

@@ -4,12 +4,23 @@ using TwoLayerChainSim.Model.Schemes.BladeFl;
 
 namespace TwoLayerChainSim.Papers.Ma2022;
 
-/// <summary>Fig. 3: loss by the number of rounds when clients divide their time between training and mining.</summary>
+/// <summary>
+/// The reproduction of Fig. 3 of Ma et al. 2022 (BLADE-FL): the final loss by the number of rounds, when clients divide
+/// a fixed total time between training and mining.
+/// </summary>
+/// <remarks>
+/// A round consists of local epochs and the mining of one block, so more rounds leave fewer epochs for each. θ is the
+/// time of an epoch divided by that of a block. There is one <see cref="Reading{T}"/> per θ; it holds, per number of
+/// rounds, the loss of every replication.
+/// </remarks>
 internal sealed class Fig3() : Reproduction(
     "ma2022/fig3", "Loss by the number of rounds in a fixed time for training and mining", $"{MaSetting.Paper}, Fig. 3")
 {
-    private const double Total = 200;
-    private const double Block = 2;
+    /// <summary>The total time, T_sum in the paper.</summary>
+    private const double TotalTime = 200;
+
+    /// <summary>The time to mine a block, t_B in the paper.</summary>
+    private const double BlockTime = 2;
 
     private static readonly double[] Ratios = [0.4, 2];
 
@@ -17,18 +28,22 @@ internal sealed class Fig3() : Reproduction(
     {
         Reading<double[]>[] readings = [.. Ratios.Select(ratio => Sweep(ratio, settings))];
         return new(
-            [Losses(readings)], [Optimum(readings), Printed(readings[0]), Spread(readings), Derived(readings)], MaSetting.Choices(settings),
+            [PlotLosses(readings)],
+            [CheckOptimum(readings), CheckPrintedSplit(readings[0]), CheckRatioMatters(readings), CheckClosedForm(readings)],
+            MaSetting.Choices(settings),
             "T_sum = 200 and t_B = 2 as in the paper; each round trains as many epochs as fit; 20 samples per client, step 0.01, "
                 + "loss of the test set.");
     }
 
-    /// <summary>The loss for numbers of rounds up to those with which only one epoch fits into each.</summary>
+    /// <summary>
+    /// Measures the loss for several numbers of rounds, up to the maximum that leaves one epoch per round.
+    /// </summary>
     private static Reading<double[]> Sweep(double ratio, ReproductionSettings settings)
     {
-        int[] rounds = [2, 8, 14, 24, ResourceSplit.MostRounds(Total, Block, ratio, epochs: 1)];
+        int[] rounds = [2, 8, 14, 24, ResourceSplit.MostRounds(TotalTime, BlockTime, ratio, epochs: 1)];
         var runs = MaSetting.Run(settings, [.. rounds.Select(number => (string[])
         [
-            $"episodes={number}", $"learning.local-epochs={Epochs(ratio, number)}", "learning.samples-per-device=20",
+            $"episodes={number}", $"learning.local-epochs={MaxEpochs(ratio, number)}", "learning.samples-per-device=20",
             "learning.batch-size=10", "learning.learning-rate=0.01", "learning.proximal=0.01",
         ])]);
         return new(
@@ -36,11 +51,11 @@ internal sealed class Fig3() : Reproduction(
             [.. rounds.Zip(runs, (number, run) => ((double)number, run.AtEnd(report => report.Loss)))]);
     }
 
-    /// <summary>The most epochs of a round with which so many rounds fit into the time.</summary>
-    private static int Epochs(double ratio, int rounds) => Enumerable.Range(1, 1000).Last(
-        epochs => ResourceSplit.MostRounds(Total, Block, ratio, epochs) >= rounds);
+    /// <summary>Returns the maximum number of epochs per round with which the rounds fit into the total time.</summary>
+    private static int MaxEpochs(double ratio, int rounds) => Enumerable.Range(1, 1000).Last(
+        epochs => ResourceSplit.MostRounds(TotalTime, BlockTime, ratio, epochs) >= rounds);
 
-    private static Figure Losses(Reading<double[]>[] readings) => CurveChart.Of(
+    private static Figure PlotLosses(Reading<double[]>[] readings) => CurveChart.Of(
         "ma2022-fig3", "Loss by the number of rounds",
         "Loss of the global model at the end of a fixed time against the number of rounds into which it is divided, for two ratios θ of "
             + "the time of an epoch to that of a block. Bands are 95 % intervals of the mean over replications.",
@@ -48,52 +63,59 @@ internal sealed class Fig3() : Reproduction(
         readings.Select((reading, i) => CurveChart.Curve(
             reading.Name, i, CurveLine.Solid, reading.Points.Select(point => (point.X, Estimate.OfMean(point.At))))));
 
-    private static (double X, double[] At) Best(Reading<double[]> reading) => reading.Points.MinBy(point => point.At.Average());
+    private static (double X, double[] At) FindBest(Reading<double[]> reading) => reading.Points.MinBy(point => point.At.Average());
 
-    /// <summary>The best number of rounds is neither the smallest nor the largest.</summary>
-    private static Claim Optimum(Reading<double[]>[] readings) => new(
+    /// <summary>Checks that the best number of rounds is neither the smallest nor the largest.</summary>
+    private static Claim CheckOptimum(Reading<double[]>[] readings) => new(
         "Fig. 3", "For each ratio θ there is a number of rounds in between with the least loss",
         "loss at the fewest and at the most rounds minus that at the best number, the smaller of both, paired, with 95 % interval",
         [
             .. readings.Select(reading =>
             {
-                var best = Best(reading);
-                var ends = new[] { reading.Points[0], reading.Points[^1] }.Select(end => end.At.Less(best.At)).MinBy(less => less.Mean);
-                return Judge.Positive(reading.Name, ends, FormattableString.Invariant($"best at {best.X} rounds, difference"));
+                var best = FindBest(reading);
+                var smallerGap = new[] { reading.Points[0], reading.Points[^1] }
+                    .Select(end => end.At.Less(best.At))
+                    .MinBy(gap => gap.Mean);
+                return Judge.Positive(reading.Name, smallerGap, FormattableString.Invariant($"best at {best.X} rounds, difference"));
             }),
         ]);
 
-    private static Claim Spread(Reading<double[]>[] readings) => new(
+    private static Claim CheckRatioMatters(Reading<double[]>[] readings) => new(
         "Fig. 3", "The least loss depends on the ratio θ", "least loss at θ = 2 minus that at θ = 0.4, paired, with 95 % interval",
-        Judge.Positive("best numbers of rounds", Best(readings[^1]).At.Less(Best(readings[0]).At), "difference"));
+        Judge.Positive("best numbers of rounds", FindBest(readings[^1]).At.Less(FindBest(readings[0]).At), "difference"));
 
-    private static Claim Printed(Reading<double[]> reading)
+    private static Claim CheckPrintedSplit(Reading<double[]> reading)
     {
         return new(
             "Sec. IV-C", "The best division of the time is 14 rounds with 15 epochs each",
             "most rounds of 15 epochs within T_sum, at least 14; best number of rounds in runs: 14",
-            Fits("θ = 1", 1), Fits("θ = 0.4", 0.4),
-            Judge.That("θ = 0.4, in runs", Best(reading).X == 14, $"best at {Judge.Text(Best(reading).X)} rounds"));
+            CheckFit("θ = 1", 1), CheckFit("θ = 0.4", 0.4),
+            Judge.That("θ = 0.4, in runs", FindBest(reading).X == 14, $"best at {Judge.Text(FindBest(reading).X)} rounds"));
 
-        static Finding Fits(string name, double ratio)
+        static Finding CheckFit(string name, double ratio)
         {
-            var most = ResourceSplit.MostRounds(Total, Block, ratio, 15);
-            return Judge.That(name, most >= 14, $"{most} rounds fit");
+            var maxRounds = ResourceSplit.MostRounds(TotalTime, BlockTime, ratio, epochs: 15);
+            return Judge.That(name, maxRounds >= 14, $"{maxRounds} rounds fit");
         }
     }
 
-    /// <summary>What an epoch gains is fitted to the best number at the smaller ratio.</summary>
-    private static Claim Derived(Reading<double[]>[] readings)
+    /// <summary>
+    /// Checks the closed form for the best number of rounds. Its one free parameter, the gain per epoch, is fitted at
+    /// the smaller θ; the prediction at the larger θ must lie between the neighbours of the measured optimum.
+    /// </summary>
+    private static Claim CheckClosedForm(Reading<double[]>[] readings)
     {
-        var (epoch, other) = (Ratios[0] * Block, Ratios[1] * Block);
-        var gain = (Math.Pow(Total / Best(readings[0]).X, 2) - (Block * Block)) / (epoch * Block);
-        var near = readings[1].Points.Select(point => point.X).ToList();
-        var best = near.IndexOf(Best(readings[1]).X);
+        var fittedEpochTime = Ratios[0] * BlockTime;
+        var predictedEpochTime = Ratios[1] * BlockTime;
+        var gain = (Math.Pow(TotalTime / FindBest(readings[0]).X, 2) - (BlockTime * BlockTime)) / (fittedEpochTime * BlockTime);
+        var sweptRounds = readings[1].Points.Select(point => point.X).ToList();
+        var best = sweptRounds.IndexOf(FindBest(readings[1]).X);
         return new(
             "arXiv 2101.06905", "The best number of rounds follows from a bound of the loss",
             "closed form derived from the bound of Wang 2019, fitted at θ = 0.4: at θ = 2 next to the best number in runs",
             Judge.Level(
-                "derived", ResourceSplit.BestRounds(Total, other, Block, gain), near[Math.Max(0, best - 1)],
-                near[Math.Min(near.Count - 1, best + 1)], "the authors' closed form is not at hand"));
+                "derived", ResourceSplit.BestRounds(TotalTime, predictedEpochTime, BlockTime, gain),
+                low: sweptRounds[Math.Max(0, best - 1)], high: sweptRounds[Math.Min(sweptRounds.Count - 1, best + 1)],
+                "the authors' closed form is not at hand"));
     }
 }

@@ -2,10 +2,10 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Papers.Ma2022;
 
-/// <summary>What the figures of Ma et al. 2022 have in common: runs of the scheme BLADE-FL with 20 clients.</summary>
+/// <summary>The scenario shared by the reproductions of Ma et al. 2022: the scheme BLADE-FL with 20 clients.</summary>
 internal static class MaSetting
 {
-    /// <summary>Paper.</summary>
+    /// <summary>The citation of the paper.</summary>
     public const string Paper = "Ma et al. 2022 (IEEE Computational Intelligence Magazine 17(3))";
 
     private const string Scenario = """
@@ -24,12 +24,12 @@ internal static class MaSetting
         attacks: { malicious-fraction: 0, malfunctioning-mec-nodes: 0 }
         """;
 
-    /// <summary>What is not that of the paper.</summary>
+    /// <summary>Returns the note on how the scenario differs from the paper's.</summary>
     public static string Choices(ReproductionSettings settings) =>
         $"{settings.Images} instead of Fashion-MNIST and CIFAR-10; 20 clients with 4 classes each; at most 5 replications.";
 
-    /// <summary>The episodes of each replication with each of some changes of the scenario.</summary>
-    /// <param name="points">Changes, each as <c>key=value</c>.</param>
+    /// <summary>Runs variants of the scenario; returns the reports by variant, replication and episode.</summary>
+    /// <param name="points">The overrides of each variant, each as <c>key=value</c>.</param>
     public static EpisodeReport[][][] Run(ReproductionSettings settings, params IReadOnlyList<string[]> points) =>
         settings.Run(Scenario, points);
 }

@@ -5,29 +5,34 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Papers.Ma2022;
 
-/// <summary>Table I: how often lazy clients are found, by the power of the watermarks.</summary>
+/// <summary>
+/// The reproduction of Table I of Ma et al. 2022 (BLADE-FL): the detection rate of lazy clients, which copy another
+/// client's update. Every client adds a watermark to its update; the SNR is the power of the update over that of the
+/// watermark.
+/// </summary>
 internal sealed class Table1() : Reproduction(
     "ma2022/table1", "Detection of lazy clients by the power of their watermarks", $"{MaSetting.Paper}, Table I")
 {
+    /// <summary>Number of parameters of the simulated model.</summary>
     private const int Parameters = 25_450;
 
-    /// <summary>With so many independent parameters the test would have the printed rates.</summary>
-    private const int Effective = 70;
+    /// <summary>Number of independent parameters at which theory would give the paper's detection rates.</summary>
+    private const int EffectiveParameters = 70;
 
     private static readonly (double Snr, double Rate)[] Printed = [(3, 0.999), (6, 0.989), (9, 0.931)];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // Without stakes, those who are found come back.
+        // With a stake of 0, detected clients keep taking part.
         var runs = MaSetting.Run(settings, [.. Printed.Select(row => (string[])
         [
             "episodes=5", "attacks.malicious-fraction=0.3", "attacks.update-attack=copy", "aggregation.check=watermark",
             FormattableString.Invariant($"aggregation.watermark-snr={row.Snr} dB"), "blade-fl.stake=0",
         ])]);
-        Estimate[] found = [.. runs.Select(run => Rate(run, counts => counts.RejectedMalicious, counts => counts.SelectedMalicious))];
-        Estimate[] mistaken =
+        Estimate[] detected = [.. runs.Select(run => EstimateRate(run, counts => counts.RejectedMalicious, counts => counts.SelectedMalicious))];
+        Estimate[] falseAlarms =
         [
-            .. runs.Select(run => Rate(
+            .. runs.Select(run => EstimateRate(
                 run, counts => counts.Rejected - counts.RejectedMalicious, counts => counts.Selected - counts.SelectedMalicious)),
         ];
         (double X, double Y)[] Theory(int length) => [.. Printed.Select(row => (row.Snr, Watermark.Theory(length, row.Snr).Detection))];
@@ -39,27 +44,27 @@ internal sealed class Table1() : Reproduction(
                         + "printed, and by theory if only 70 parameters were independent.",
                     new("snr", "Update over watermark", "dB"),
                     new("detection_rate", "Lazy clients found", "1") { Lowest = 0, Highest = 1 },
-                    CurveChart.Curve("in runs", 0, CurveLine.Solid, Printed.Zip(found, (row, rate) => (row.Snr, rate))),
+                    CurveChart.Curve("in runs", 0, CurveLine.Solid, Printed.Zip(detected, (row, rate) => (row.Snr, rate))),
                     CurveChart.Curve("printed", 1, CurveLine.Dashed, Printed),
-                    CurveChart.Curve("theory, 70 parameters", 2, CurveLine.Dotted, Theory(Effective))),
+                    CurveChart.Curve("theory, 70 parameters", 2, CurveLine.Dotted, Theory(EffectiveParameters))),
             ],
             [
                 new(
                     "Table I", "At 3 dB nearly all lazy clients are found", "share of the lazy clients that are found, at least 0.99",
-                    Judge.That("in runs", found[0].Mean >= 0.99, Judge.Text(found[0]))),
+                    Judge.That("in runs", detected[0].Mean >= 0.99, Judge.Text(detected[0]))),
                 new(
                     "Table I", "At 9 dB 7 % of the lazy clients are not found", "share that is found, within 0.92 to 0.94",
-                    Judge.Level("in runs", found[^1].Mean!.Value, 0.92, 0.94),
+                    Judge.Level("in runs", detected[^1].Mean!.Value, 0.92, 0.94),
                     Judge.Level($"theory, {Parameters} parameters", Theory(Parameters)[^1].Y, 0.92, 0.94),
-                    Judge.Level($"theory, {Effective} parameters", Theory(Effective)[^1].Y, 0.92, 0.94)),
+                    Judge.Level($"theory, {EffectiveParameters} parameters", Theory(EffectiveParameters)[^1].Y, 0.92, 0.94)),
                 new(
                     "Sec. III-C", "Honest clients are not taken for lazy ones", "share of the honest clients that are refused: none",
-                    [.. Printed.Zip(mistaken, (row, rate) => Judge.That($"{row.Snr} dB", rate.Mean == 0, Judge.Text(rate)))]),
+                    [.. Printed.Zip(falseAlarms, (row, rate) => Judge.That($"{row.Snr} dB", rate.Mean == 0, Judge.Text(rate)))]),
             ],
             MaSetting.Choices(settings),
             "Each pair of updates is tested; the printed test sums over all watermarks.");
     }
 
-    private static Estimate Rate(EpisodeReport[][] runs, Func<EpisodeCounts, int> hits, Func<EpisodeCounts, int> all) => Estimate.OfMean(
+    private static Estimate EstimateRate(EpisodeReport[][] runs, Func<EpisodeCounts, int> hits, Func<EpisodeCounts, int> all) => Estimate.OfMean(
         [.. runs.Select(run => (double)run.Sum(report => hits(report.Counts)) / run.Sum(report => all(report.Counts)))]);
 }

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Papers.Survey2021;
 
 /// <summary>The queue M/M/c in its steady state (Erlang C).</summary>
-/// <param name="ArrivalsHz">Arrivals per second, fewer than all servers serve.</param>
-/// <param name="ServiceHz">What one server serves per second.</param>
+/// <param name="ArrivalsHz">Arrivals per second; must be below the total service rate.</param>
+/// <param name="ServiceHz">Service rate of one server, per second.</param>
 internal sealed record ErlangQueue(double ArrivalsHz, double ServiceHz, int Servers)
 {
     /// <summary>Probability that an arrival finds all servers busy.</summary>
@@ -10,8 +10,9 @@ internal sealed record ErlangQueue(double ArrivalsHz, double ServiceHz, int Serv
     {
         get
         {
-            // The recursion of Erlang B has no factorials.
-            var (load, blocked) = (ArrivalsHz / ServiceHz, 1.0);
+            // The Erlang B recursion avoids factorials; the last line converts Erlang B to Erlang C.
+            var load = ArrivalsHz / ServiceHz;
+            var blocked = 1.0;
             for (var server = 1; server <= Servers; server++)
             {
                 blocked = load * blocked / (server + (load * blocked));
@@ -24,6 +25,6 @@ internal sealed record ErlangQueue(double ArrivalsHz, double ServiceHz, int Serv
     /// <summary>Mean time until the service begins, in s.</summary>
     public double WaitSeconds => WaitProbability / ((Servers * ServiceHz) - ArrivalsHz);
 
-    /// <summary>Mean time until it ends, in s.</summary>
+    /// <summary>Mean time from arrival until the service ends, in s.</summary>
     public double TotalSeconds => WaitSeconds + (1 / ServiceHz);
 }

@@ -5,13 +5,22 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Papers.Wang2022;
 
-/// <summary>Fig. 2: total utility of the clients and utility of the model owner for four pairs of strategies.</summary>
+/// <summary>
+/// The reproduction of Fig. 2 of Wang et al. 2022: the utilities of the clients and of the model owner, who prices
+/// their training and mining, by the number of clients.
+/// </summary>
+/// <remarks>
+/// Each side plays the paper's strategy (Theorem 3.1 for clients, Theorem 3.2 for the owner), a random one, or its
+/// exact optimum. Theorem 4.1 gives the owner's prices under incomplete information. Symbols: ψ is the mining work, f
+/// the worth of the model, R_m the bound on the payment for mining, and v(N) the value of all clients in the Shapley
+/// game, where a set is worth W minus the distance of its work from the target g.
+/// </remarks>
 internal sealed class Fig2() : Reproduction(
     "wang2022/fig2", "Utilities for four pairs of strategies, by the number of clients", $"{WangSetting.Paper}, Fig. 2")
 {
     private const int NumberStep = 5;
 
-    /// <summary>The setting. Default: that of the paper.</summary>
+    /// <summary>The game's parameters. Default: those of the paper.</summary>
     public WangSetting Setting { get; init; } = new();
 
     public override ReproductionResult Run(ReproductionSettings settings)
@@ -19,24 +28,24 @@ internal sealed class Fig2() : Reproduction(
         int[] numbers = [.. Enumerable.Range(1, Setting.Clients / NumberStep).Select(i => i * NumberStep)];
         var pairs = numbers.Select(number => StrategyPairs.Of(Setting, number, settings)).ToArray();
         return new(
-            [Figure(numbers, pairs, isOwner: false), Figure(numbers, pairs, isOwner: true)],
+            [PlotUtilities(numbers, pairs, isOwner: false), PlotUtilities(numbers, pairs, isOwner: true)],
             [
-                .. Ordering(pairs[^1]),
-                .. Levels(numbers, pairs),
-                Theorem32(pairs[^1]),
-                Exhausted(),
-                IdenticalShares(),
+                .. CheckRankings(pairs[^1]),
+                .. CheckAxisRanges(numbers, pairs),
+                CheckTheorem32(pairs[^1]),
+                CheckMiningBound(),
+                CheckIdenticalClients(),
             ],
             "ψ = 5 GHz min and f(x) = x: the paper states neither.",
             "Random strategies are uniform over what is feasible, and payments are cut at the bounds of the budget unless a row says "
                 + "otherwise: the paper defines neither.");
     }
 
-    private static Figure Figure(int[] numbers, StrategyPairs[] pairs, bool isOwner)
+    private static Figure PlotUtilities(int[] numbers, StrategyPairs[] pairs, bool isOwner)
     {
         var who = isOwner ? "the model owner" : "all clients";
-        Curve Of(string label, int color, CurveLine line, Func<StrategyPairs, PairUtility> of) => CurveChart.Curve(
-            label, color, line, numbers.Select((n, i) => ((double)n, isOwner ? of(pairs[i]).Owner : of(pairs[i]).Clients)));
+        Curve Plot(string label, int color, CurveLine line, Func<StrategyPairs, PairUtility> select) => CurveChart.Curve(
+            label, color, line, numbers.Select((n, i) => ((double)n, isOwner ? select(pairs[i]).Owner : select(pairs[i]).Clients)));
         return CurveChart.Of(
             isOwner ? "wang2022-fig2-owner" : "wang2022-fig2-clients",
             $"Utility of {who}, client strategy against owner strategy",
@@ -44,16 +53,16 @@ internal sealed class Fig2() : Reproduction(
                 + "3.2 as published, random ones, and exact ones. Bands are 95 % intervals of the mean over replications.",
             new("clients", "Number of clients", "1"),
             WangSetting.Utility,
-            Of("Thm 3.1 - Thm 3.2", 0, CurveLine.Solid, pair => pair.Published),
-            Of("random - Thm 3.2", 1, CurveLine.Dotted, pair => pair.RandomClient),
-            Of("Thm 3.1 - random", 2, CurveLine.Dotted, pair => pair.RandomOwner),
-            Of("random - random", 3, CurveLine.Dotted, pair => pair.BothRandom),
-            Of("exact - Thm 3.2", 1, CurveLine.Dashed, pair => pair.ExactClient),
-            Of("exact - random", 2, CurveLine.Dashed, pair => pair.ExactAgainstRandom),
-            Of("exact - exact", 0, CurveLine.Dashed, pair => pair.Exact));
+            Plot("Thm 3.1 - Thm 3.2", 0, CurveLine.Solid, pair => pair.Published),
+            Plot("random - Thm 3.2", 1, CurveLine.Dotted, pair => pair.RandomClient),
+            Plot("Thm 3.1 - random", 2, CurveLine.Dotted, pair => pair.RandomOwner),
+            Plot("random - random", 3, CurveLine.Dotted, pair => pair.BothRandom),
+            Plot("exact - Thm 3.2", 1, CurveLine.Dashed, pair => pair.ExactClient),
+            Plot("exact - random", 2, CurveLine.Dashed, pair => pair.ExactAgainstRandom),
+            Plot("exact - exact", 0, CurveLine.Dashed, pair => pair.Exact));
     }
 
-    private IEnumerable<Claim> Ordering(StrategyPairs last)
+    private IEnumerable<Claim> CheckRankings(StrategyPairs last)
     {
         var at = $"at {Setting.Clients} clients, mean over replications with 95 % interval";
         yield return new(
@@ -85,7 +94,7 @@ internal sealed class Fig2() : Reproduction(
                 Finding.Exact, last.Exact.Owner, ("optimal clients, random owner", last.ExactAgainstRandom.Owner)));
     }
 
-    private static IEnumerable<Claim> Levels(int[] numbers, StrategyPairs[] pairs)
+    private static IEnumerable<Claim> CheckAxisRanges(int[] numbers, StrategyPairs[] pairs)
     {
         var last = pairs[^1];
         yield return new(
@@ -103,35 +112,35 @@ internal sealed class Fig2() : Reproduction(
             Judge.Level(Finding.Exact, last.Exact.Owner.Mean!.Value, 200, 400, unstated));
     }
 
-    private Claim Theorem32(StrategyPairs last)
+    private Claim CheckTheorem32(StrategyPairs last)
     {
         var bounds = Setting.EqualBounds(Setting.Clients);
         var incomplete = LeaderRule.PublishedIncomplete.Quote(Setting.Client, bounds)!.Value;
         var reply = ClientRule.Published.Reply(Setting.Client, incomplete, bounds);
-        var without = new Estimate(1, Setting.Clients * Setting.OwnerUtility(Setting.Client, reply), null, null, null);
+        var incompleteUtility = new Estimate(1, Setting.Clients * Setting.OwnerUtility(Setting.Client, reply), null, null, null);
         return new(
             "Theorem 3.2",
             "The prices of Theorem 3.2 give the model owner the greatest utility",
             $"utility of the model owner at {Setting.Clients} clients against other feasible prices",
             Judge.Best(
                 Finding.AsPublished, last.Published.Owner,
-                ("Theorem 4.1, which knows less", without), ("the exact prices", last.Exact.Owner)),
+                ("Theorem 4.1, which knows less", incompleteUtility), ("the exact prices", last.Exact.Owner)),
             Judge.Best(
                 Finding.Exact, last.Exact.Owner,
-                ("Theorem 4.1", without), ("Theorem 3.2", last.Published.Owner)));
+                ("Theorem 4.1", incompleteUtility), ("Theorem 3.2", last.Published.Owner)));
     }
 
-    private Claim Exhausted()
+    private Claim CheckMiningBound()
     {
         var bounds = Setting.EqualBounds(Setting.Clients);
         return new(
             "Eq. (16)",
             "At the prices of Theorem 3.2 the payment for mining is exactly its bound R_m",
             "payment for mining of a client of Theorem 3.1, relative to R_m, within 1e-9",
-            Of("as printed", LeaderRule.PublishedCompleteAsPrinted),
-            Of("exponent corrected", LeaderRule.PublishedComplete));
+            CheckRule("as printed", LeaderRule.PublishedCompleteAsPrinted),
+            CheckRule("exponent corrected", LeaderRule.PublishedComplete));
 
-        Finding Of(string reading, LeaderRule pricing)
+        Finding CheckRule(string reading, LeaderRule pricing)
         {
             var reply = ClientRule.Published.Reply(Setting.Client, pricing.Quote(Setting.Client, bounds)!.Value, bounds);
             var share = reply.MiningPaid / bounds.Mining;
@@ -139,7 +148,7 @@ internal sealed class Fig2() : Reproduction(
         }
     }
 
-    private Claim IdenticalShares()
+    private Claim CheckIdenticalClients()
     {
         var works = Enumerable.Repeat(Setting.Training, 10).ToArray();
         var game = new ContributionGame(works, new() { TargetGhzMin = Setting.Training });
@@ -157,7 +166,9 @@ internal sealed class Fig2() : Reproduction(
                 $"v(N) = {Judge.Text(game.Value(works.Length, works.Sum()))}, each share is {Judge.Text(shapley.Shares[0])}"));
     }
 
-    /// <summary>Difference of a number that is exact or a mean and of one that is; the interval is that of the random one.</summary>
+    /// <summary>
+    /// Subtracts two estimates of which at most one is random; the interval has the width of the random one.
+    /// </summary>
     private static Estimate Difference(Estimate one, Estimate other) => new(
         Math.Max(one.Count, other.Count),
         one.Mean - other.Mean,

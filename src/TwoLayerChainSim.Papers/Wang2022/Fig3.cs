@@ -3,11 +3,21 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Papers.Wang2022;
 
-/// <summary>Fig. 3: utilities by the work of training and of mining, with complete and incomplete information.</summary>
+/// <summary>
+/// The reproduction of Fig. 3 of Wang et al. 2022: the utilities of the clients and of the model owner, who prices
+/// their work, by the amount of training work μ and mining work ψ.
+/// </summary>
+/// <remarks>
+/// There are three readings (interpretations), in this order: the paper's prices when the owner knows the work (Theorem
+/// 3.2), its prices when clients report it (Theorem 4.1), and the exact optimum of both sides. Theorem 3.1 is the
+/// paper's client strategy, f the worth of the model, and R_t the bound on the payment for training.
+/// </remarks>
 internal sealed class Fig3() : Reproduction(
     "wang2022/fig3", "Utilities by the work of training and of mining", $"{WangSetting.Paper}, Fig. 3")
 {
-    /// <summary>The setting. Default: 2.5 GHz min, the middle of the swept range, for the work that is not swept.</summary>
+    /// <summary>
+    /// The game's parameters. The work that is not swept defaults to 2.5 GHz min, the middle of the swept range.
+    /// </summary>
     public WangSetting Setting { get; init; } = new() { Training = 2.5, Mining = 2.5 };
 
     public override ReproductionResult Run(ReproductionSettings settings)
@@ -15,27 +25,27 @@ internal sealed class Fig3() : Reproduction(
         var byTraining = Sweep(work => Setting with { Training = work });
         var byMining = Sweep(work => Setting with { Mining = work });
         return new(
-            [Figure("training", WangSetting.TrainingWork, byTraining), Figure("mining", WangSetting.MiningWork, byMining)],
-            [.. Claims(byTraining, byMining), TruthfulReport()],
+            [PlotUtilities("training", WangSetting.TrainingWork, byTraining), PlotUtilities("mining", WangSetting.MiningWork, byMining)],
+            [.. CheckClaims(byTraining, byMining), CheckTruthfulness()],
             "50 clients with the same work share the budget equally; the work that is not swept is 2.5 GHz min; f(x) = x. The paper "
                 + "states none of them for this figure. Client utilities are those of all clients together.");
     }
 
-    /// <summary>Theorems 3.1 and 3.2, Theorem 4.1, and exact play, by a work in GHz min.</summary>
-    private static Reading<Utilities>[] Sweep(Func<double, WangSetting> at)
+    /// <summary>Computes the three readings for amounts of work up to 5 GHz min.</summary>
+    private static Reading<Utilities>[] Sweep(Func<double, WangSetting> withWork)
     {
         return
         [
-            Of(Finding.AsPublished, ClientRule.Published, LeaderRule.PublishedComplete),
-            Of("as published, incomplete information", ClientRule.Published, LeaderRule.PublishedIncomplete),
-            Of(Finding.Exact, ClientRule.Exact, LeaderRule.Exact),
+            Play(Finding.AsPublished, ClientRule.Published, LeaderRule.PublishedComplete),
+            Play("as published, incomplete information", ClientRule.Published, LeaderRule.PublishedIncomplete),
+            Play(Finding.Exact, ClientRule.Exact, LeaderRule.Exact),
         ];
 
-        Reading<Utilities> Of(string name, ClientRule client, LeaderRule owner) => new(
-            name, WangSetting.Positions(last: 5, count: 25), work => Utilities.Of(at(work), client, owner));
+        Reading<Utilities> Play(string name, ClientRule client, LeaderRule owner) => new(
+            name, WangSetting.Positions(last: 5, count: 25), work => Utilities.Compute(withWork(work), client, owner));
     }
 
-    private static Figure Figure(string name, FigureAxis x, Reading<Utilities>[] readings) => CurveChart.Of(
+    private static Figure PlotUtilities(string name, FigureAxis x, Reading<Utilities>[] readings) => CurveChart.Of(
         $"wang2022-fig3-{name}",
         $"Utilities by the work of {name}",
         $"Utilities of all clients and of the model owner against the work of {name} of each client: Theorems 3.1 and 3.2 (complete "
@@ -49,10 +59,10 @@ internal sealed class Fig3() : Reproduction(
         readings[1].Curve("clients, incomplete", 3, CurveLine.Solid, utilities => utilities.Clients),
         readings[2].Curve("clients, exact", 2, CurveLine.Dashed, utilities => utilities.Clients));
 
-    private static Claim[] Claims(Reading<Utilities>[] byTraining, Reading<Utilities>[] byMining)
+    private static Claim[] CheckClaims(Reading<Utilities>[] byTraining, Reading<Utilities>[] byMining)
     {
         var gains = new[] { byTraining, byMining }
-            .SelectMany(readings => readings[0].Points.Zip(readings[1].Points, (one, other) => other.At.Owner - one.At.Owner))
+            .SelectMany(readings => readings[0].Points.Zip(readings[1].Points, (complete, incomplete) => incomplete.At.Owner - complete.At.Owner))
             .ToArray();
         return
         [
@@ -85,8 +95,10 @@ internal sealed class Fig3() : Reproduction(
         ];
     }
 
-    /// <summary>Condition (18): what a client gains by a wrong report of its work, under Theorem 4.1 and under a posted price.</summary>
-    private static Claim TruthfulReport()
+    /// <summary>
+    /// Checks Eq. (18): whether a client gains by misreporting its work, under Theorem 4.1 and under a posted price.
+    /// </summary>
+    private static Claim CheckTruthfulness()
     {
         var client = new WangSetting { Training = 5 }.Client;
         var bounds = new PaymentBounds(25, 5);
@@ -94,15 +106,25 @@ internal sealed class Fig3() : Reproduction(
             "Theorem 4.1, Eq. (18)",
             "No client gains by reporting another work than its own",
             "greatest gain over the truth for reports of 0.8 to 3 times the work (μ = ψ = 5, R_t = 25), within 1e-9",
-            Gain("as published, client of Theorem 3.1", LeaderRule.PublishedIncomplete, ClientRule.Published),
-            Gain("as published, exact client", LeaderRule.PublishedIncomplete, ClientRule.Exact),
-            Gain("posted price, exact client", LeaderRule.PostedPrice, ClientRule.Exact));
+            CheckGain("as published, client of Theorem 3.1", LeaderRule.PublishedIncomplete, ClientRule.Published),
+            CheckGain("as published, exact client", LeaderRule.PublishedIncomplete, ClientRule.Exact),
+            CheckGain("posted price, exact client", LeaderRule.PostedPrice, ClientRule.Exact));
 
-        Finding Gain(string reading, LeaderRule pricing, ClientRule strategy)
+        Finding CheckGain(string reading, LeaderRule pricing, ClientRule strategy)
         {
-            double Utility(double factor) => pricing.Quote(
-                client with { TrainingGhzMinutes = factor * 5 }, bounds, largestGhzMinutes: 10) is { } prices
-                && strategy.Reply(client, prices, bounds) is { TakesPart: true } reply ? reply.Utility : 0;
+            // The prices follow the reported work, and the reply follows the true work.
+            double Utility(double factor)
+            {
+                var reported = client with { TrainingGhzMinutes = factor * 5 };
+                if (pricing.Quote(reported, bounds, largestGhzMinutes: 10) is not { } prices)
+                {
+                    return 0;
+                }
+
+                var reply = strategy.Reply(client, prices, bounds);
+                return reply.TakesPart ? reply.Utility : 0;
+            }
+
             var best = Enumerable.Range(8, 23).Select(i => i / 10.0).MaxBy(Utility);
             var gain = Utility(best) - Utility(1);
             return Judge.That(
@@ -111,14 +133,16 @@ internal sealed class Fig3() : Reproduction(
         }
     }
 
-    /// <summary>Utilities of all clients and of the model owner, and what the model is worth.</summary>
+    /// <summary>The total utility of the clients, the utility of the model owner, and the worth of the model.</summary>
     private readonly record struct Utilities(double Clients, double Owner, double Value)
     {
-        public static Utilities Of(WangSetting setting, ClientRule client, LeaderRule owner)
+        public static Utilities Compute(WangSetting setting, ClientRule client, LeaderRule owner)
         {
-            var (work, bounds, number) = (setting.Client, setting.EqualBounds(setting.Clients), setting.Clients);
+            var work = setting.Client;
+            var count = setting.Clients;
+            var bounds = setting.EqualBounds(count);
             var reply = client.Reply(work, owner.Quote(work, bounds)!.Value, bounds);
-            return new(number * WangSetting.ClientUtility(reply), number * setting.OwnerUtility(work, reply), number * setting.Training);
+            return new(count * WangSetting.ClientUtility(reply), count * setting.OwnerUtility(work, reply), count * setting.Training);
         }
     }
 }

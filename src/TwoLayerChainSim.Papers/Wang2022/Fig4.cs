@@ -3,13 +3,20 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Papers.Wang2022;
 
-/// <summary>Fig. 4: utilities of a client and of the model owner by the unit prices of training and of mining.</summary>
+/// <summary>
+/// The reproduction of Fig. 4 of Wang et al. 2022: the utilities of a client and of the model owner by the prices per
+/// minute of training and of mining.
+/// </summary>
+/// <remarks>
+/// Each sweep has two readings (interpretations): first the paper's client strategy, Theorem 3.1, then the client's
+/// exact optimum. μ and ψ are the training and mining work, and f is the worth of the model.
+/// </remarks>
 internal sealed class Fig4() : Reproduction(
     "wang2022/fig4", "Utilities by the unit prices of training and of mining", $"{WangSetting.Paper}, Fig. 4")
 {
-    private const double LastPrice = 10;
+    private const double MaxPrice = 10;
 
-    /// <summary>The setting. Default: that of the paper.</summary>
+    /// <summary>The game's parameters. Default: those of the paper.</summary>
     public WangSetting Setting { get; init; } = new();
 
     /// <summary>The price that is not swept, per min. Default 5; the paper does not state it.</summary>
@@ -17,40 +24,40 @@ internal sealed class Fig4() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var prices = WangSetting.Positions(LastPrice, count: 40);
+        var prices = WangSetting.Positions(MaxPrice, count: 40);
         var byTraining = Setting.Client.Replies(prices, price => new(price, OtherPrice));
         var byMining = Setting.Client.Replies(prices, price => new(OtherPrice, price));
         return new(
-            [Figure("training", WangSetting.TrainingPrice, byTraining), Figure("mining", WangSetting.MiningPrice, byMining)],
-            [.. Claims(byTraining, byMining), Theorem31()],
+            [PlotUtilities("training", WangSetting.TrainingPrice, byTraining), PlotUtilities("mining", WangSetting.MiningPrice, byMining)],
+            [.. CheckClaims(byTraining, byMining), CheckTheorem31()],
             FormattableString.Invariant(
                 $"One client with μ = 10 and ψ = 5 GHz min, the other price {OtherPrice} per min, f(x) = x: the paper states none."));
     }
 
-    private Figure Figure(string name, FigureAxis x, Reading<ClientReply>[] readings) => CurveChart.Of(
+    private Figure PlotUtilities(string name, FigureAxis x, Reading<ClientReply>[] readings) => CurveChart.Of(
         $"wang2022-fig4-{name}",
         $"Utilities by the unit price of {name}",
         $"Utility of a client and what it adds to that of the model owner against the unit price of {name}, with the client of "
             + "Theorem 3.1 and with one that maximises its utility.",
         x,
         WangSetting.Utility,
-        readings[0].Curve("client, Thm 3.1", 2, CurveLine.Solid, Client),
-        readings[1].Curve("client, exact", 2, CurveLine.Dashed, Client),
-        readings[0].Curve("owner, Thm 3.1", 0, CurveLine.Solid, Owner),
-        readings[1].Curve("owner, exact", 0, CurveLine.Dashed, Owner));
+        readings[0].Curve("client, Thm 3.1", 2, CurveLine.Solid, GetClientUtility),
+        readings[1].Curve("client, exact", 2, CurveLine.Dashed, GetClientUtility),
+        readings[0].Curve("owner, Thm 3.1", 0, CurveLine.Solid, GetOwnerUtility),
+        readings[1].Curve("owner, exact", 0, CurveLine.Dashed, GetOwnerUtility));
 
-    private Claim[] Claims(Reading<ClientReply>[] byTraining, Reading<ClientReply>[] byMining) =>
+    private Claim[] CheckClaims(Reading<ClientReply>[] byTraining, Reading<ClientReply>[] byMining) =>
     [
         byTraining.Claim(
-            "Fig. 4, left", "The utility of the model owner rises with the unit price of training", Course.Rises, Owner),
+            "Fig. 4, left", "The utility of the model owner rises with the unit price of training", Course.Rises, GetOwnerUtility),
         new(
             "Fig. 4, left",
             "The utility of a client does not grow much with the unit price of training",
             "share of its growth over the sweep that the second half of the sweep brings, at most 0.25",
-            [.. byTraining.Select(Saturates)]),
-        byMining.Claim("Fig. 4, right", "The utility of a client rises with the unit price of mining", Course.Rises, Client),
+            [.. byTraining.Select(CheckSaturation)]),
+        byMining.Claim("Fig. 4, right", "The utility of a client rises with the unit price of mining", Course.Rises, GetClientUtility),
         byMining.Claim(
-            "Fig. 4, right", "The utility of the model owner rises with the unit price of mining", Course.Rises, Owner),
+            "Fig. 4, right", "The utility of the model owner rises with the unit price of mining", Course.Rises, GetOwnerUtility),
         byMining.Claim(
             "Sec. 5.2", "A higher unit price of mining makes clients mine faster", Course.Rises, ClientReplies.MiningGhz) with
         {
@@ -58,16 +65,18 @@ internal sealed class Fig4() : Reproduction(
         },
     ];
 
-    /// <summary>How often and by how much Theorem 3.1 misses the best reply, over a grid of both prices.</summary>
-    private Claim Theorem31()
+    /// <summary>
+    /// Checks how often and by how much Theorem 3.1 misses the best reply, over a grid of both prices.
+    /// </summary>
+    private Claim CheckTheorem31()
     {
-        var grid = WangSetting.Positions(LastPrice, count: 28);
+        var grid = WangSetting.Positions(MaxPrice, count: 28);
         var losses =
             (from training in grid
              let replies = Setting.Client.Replies(grid, mining => new(training, mining))
              from pair in replies[0].Points.Zip(replies[1].Points, (published, best) => (Published: published.At, Best: best.At))
              where pair.Best.TakesPart
-             select 1 - ((Client(pair.Published) ?? 0) / pair.Best.Utility)).ToArray();
+             select 1 - ((GetClientUtility(pair.Published) ?? 0) / pair.Best.Utility)).ToArray();
         var optimal = losses.Count(loss => loss <= 1e-9);
         return new(
             "Theorem 3.1",
@@ -80,15 +89,15 @@ internal sealed class Fig4() : Reproduction(
                     + $"{Judge.Text(losses.Max())} at most"));
     }
 
-    private static double? Client(ClientReply reply) => reply.TakesPart ? reply.Utility : null;
+    private static double? GetClientUtility(ClientReply reply) => reply.TakesPart ? reply.Utility : null;
 
-    private double? Owner(ClientReply reply) => reply.TakesPart ? Setting.OwnerUtility(Setting.Client, reply) : null;
+    private double? GetOwnerUtility(ClientReply reply) => reply.TakesPart ? Setting.OwnerUtility(Setting.Client, reply) : null;
 
-    private static Finding Saturates(Reading<ClientReply> reading)
+    private static Finding CheckSaturation(Reading<ClientReply> reading)
     {
         var points = reading.Points;
         var (first, last) = (points[0].At.Utility, points[^1].At.Utility);
-        var middle = points.MinBy(point => Math.Abs(point.X - (LastPrice / 2))).At.Utility;
+        var middle = points.MinBy(point => Math.Abs(point.X - (MaxPrice / 2))).At.Utility;
         var share = (last - middle) / (last - first);
         return Judge.That(
             reading.Name, share is >= 0 and <= 0.25,

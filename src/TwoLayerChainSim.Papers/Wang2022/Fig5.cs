@@ -4,42 +4,51 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Papers.Wang2022;
 
-/// <summary>Fig. 5: unit prices and CPU frequencies by the work of training, under each reading of the shares of the budget.</summary>
+/// <summary>
+/// The reproduction of Fig. 5 of Wang et al. 2022: the prices that the model owner pays per minute and the clients' CPU
+/// frequencies, by the amount of training work.
+/// </summary>
+/// <remarks>
+/// The paper leaves open how the budget is shared, so there are four readings (interpretations): its formulas with
+/// equal shares, with shares by work and with Shapley shares, and the exact optimum. In its Shapley game, SV is a
+/// client's Shapley value, v(N) the value of all clients and G the mean work of a set; ψ is the mining work.
+/// </remarks>
 internal sealed class Fig5() : Reproduction(
     "wang2022/fig5", "Unit prices and CPU frequencies by the work of training", $"{WangSetting.Paper}, Fig. 5")
 {
-    private const double Last = 5;
+    private const double MaxWorkGhzMinutes = 5;
 
-    /// <summary>The setting. Default: that of the paper.</summary>
+    /// <summary>The game's parameters. Default: those of the paper.</summary>
     public WangSetting Setting { get; init; } = new();
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var works = WangSetting.Positions(Last, Setting.Clients);
+        var works = WangSetting.Positions(MaxWorkGhzMinutes, Setting.Clients);
         var (published, exact) = (LeaderRule.PublishedComplete, LeaderRule.Exact);
         Reading<Trade>[] readings =
         [
-            Reading("as published, equal shares", works, _ => 1.0 / works.Length, published, ClientRule.Published),
-            Reading("as published, shares by work", works, i => works[i] / works.Sum(), published, ClientRule.Published),
-            Reading("as published, Shapley shares", works, i => Values(works).Shares[i], published, ClientRule.Published),
-            Reading(Finding.Exact, works, _ => 1.0 / works.Length, exact, ClientRule.Exact),
+            Play("as published, equal shares", works, _ => 1.0 / works.Length, published, ClientRule.Published),
+            Play("as published, shares by work", works, i => works[i] / works.Sum(), published, ClientRule.Published),
+            Play("as published, Shapley shares", works, i => ComputeShapley(works).Shares[i], published, ClientRule.Published),
+            Play(Finding.Exact, works, _ => 1.0 / works.Length, exact, ClientRule.Exact),
         ];
         return new(
             [
-                Figure(
+                PlotByWork(
                     "prices", "Unit price of training", new("price", "Unit price of training", "money/min", IsLogarithmic: true),
                     readings, trade => trade.Prices.TrainingPerMinute),
-                Figure("frequencies", "CPU frequency of training", WangSetting.Frequency with { IsLogarithmic = true }, readings,
+                PlotByWork(
+                    "frequencies", "CPU frequency of training", WangSetting.Frequency with { IsLogarithmic = true }, readings,
                     trade => trade.Reply.TrainingGhz),
             ],
-            [.. Claims(readings), Shares(works), Contributions()],
+            [.. CheckClaims(readings), CheckShares(works), CheckContributions()],
             "50 clients with works of training 0.1, 0.2, ..., 5 GHz min and ψ = 5 GHz min. How shares depend on the work is open in "
                 + "the paper, so each reading of Eq. (5) is judged.",
             "Clients whose Shapley value is not positive get nothing and have no price; Fig. 5 shows the others.");
     }
 
-    /// <summary>The trades with the clients that take part when each is paid at most its share of the budget.</summary>
-    private Reading<Trade> Reading(string name, double[] works, Func<int, double> share, LeaderRule owner, ClientRule client)
+    /// <summary>Returns the prices and reply of each client that takes part, given its share of the budget.</summary>
+    private Reading<Trade> Play(string name, double[] works, Func<int, double> share, LeaderRule owner, ClientRule client)
     {
         var budget = Setting.Budget - (Setting.Clients * Setting.MiningBound);
         return new(
@@ -56,59 +65,62 @@ internal sealed class Fig5() : Reproduction(
             ]);
     }
 
-    private static ShapleyValues Values(double[] works) =>
+    private static ShapleyValues ComputeShapley(double[] works) =>
         ShapleyValues.Of(new ContributionGame(works, new()), 2, new RandomStream(0));
 
-    private static Claim Shares(double[] works)
+    private static Claim CheckShares(double[] works)
     {
-        var shapley = Values(works);
+        var shapley = ComputeShapley(works);
         return new(
             "Eqs. (4)-(6)",
             "Eq. (6) bounds the payment of every client by a share of the budget, in [0, 1]",
             "clients whose share is negative: none",
-            Share("as printed, SV / v(N)", [.. shapley.Values.Select(value => value / shapley.Values.Sum())]),
-            Share("cut at 0", shapley.Shares));
+            CheckNonNegative("as printed, SV / v(N)", [.. shapley.Values.Select(value => value / shapley.Values.Sum())]),
+            CheckNonNegative("cut at 0", shapley.Shares));
 
-        static Finding Share(string reading, IReadOnlyList<double> shares)
+        static Finding CheckNonNegative(string reading, IReadOnlyList<double> shares)
         {
             var negative = shares.Count(share => share < 0);
             return Judge.That(reading, negative == 0, $"{negative} of {shares.Count}, the least share is {Judge.Text(shares.Min())}");
         }
     }
 
-    /// <summary>As printed, G of Eq. (5) is the mean over all clients, whatever the set S.</summary>
-    private static Claim Contributions()
+    /// <summary>
+    /// Checks whether Shapley values distinguish clients. As printed, G in Eq. (5) is the mean over all clients,
+    /// whatever the set.
+    /// </summary>
+    private static Claim CheckContributions()
     {
-        var works = WangSetting.Positions(Last, 10);
+        var works = WangSetting.Positions(MaxWorkGhzMinutes, 10);
         var game = new ContributionGame(works, new());
         return new(
             "Eqs. (4), (5)",
             "Shapley values tell clients with different work apart",
             "greatest minus least value of 10 clients with works up to 5 GHz min: above 0",
-            Spread("as printed, G the mean over all clients", _ => game.Value(works.Length, works.Sum())),
-            Spread("G the mean over the set", game.Value));
+            CheckSpread("as printed, G the mean over all clients", _ => game.Value(works.Length, works.Sum())),
+            CheckSpread("G the mean over the set", game.Value));
 
-        Finding Spread(string reading, Func<uint, double> value)
+        Finding CheckSpread(string reading, Func<uint, double> value)
         {
             var values = ShapleyEnumeration.Of(works.Length, value);
             return Judge.That(reading, values.Max() - values.Min() > 1e-9, Judge.Text(values.Max() - values.Min()));
         }
     }
 
-    private static Figure Figure(
-        string name, string title, FigureAxis y, Reading<Trade>[] readings, Func<Trade, double?> of) => CurveChart.Of(
+    private static Figure PlotByWork(
+        string name, string title, FigureAxis y, Reading<Trade>[] readings, Func<Trade, double?> quantity) => CurveChart.Of(
         $"wang2022-fig5-{name}",
         $"{title} by the work of training",
         $"{title} against the work of training of a client: the formulas as published under three readings of the shares of the budget, "
             + "and exact play.",
         WangSetting.TrainingWork,
         y,
-        readings[0].Curve("equal shares", 1, CurveLine.Solid, of),
-        readings[1].Curve("shares by work", 2, CurveLine.Solid, of),
-        readings[2].Curve("Shapley shares", 3, CurveLine.Solid, of),
-        readings[3].Curve("exact", 0, CurveLine.Dashed, of));
+        readings[0].Curve("equal shares", 1, CurveLine.Solid, quantity),
+        readings[1].Curve("shares by work", 2, CurveLine.Solid, quantity),
+        readings[2].Curve("Shapley shares", 3, CurveLine.Solid, quantity),
+        readings[3].Curve("exact", 0, CurveLine.Dashed, quantity));
 
-    private static Claim[] Claims(Reading<Trade>[] readings) =>
+    private static Claim[] CheckClaims(Reading<Trade>[] readings) =>
     [
         readings.Claim(
             "Fig. 5, right", "The unit price of training rises with the work of training", Course.Rises,
@@ -118,31 +130,33 @@ internal sealed class Fig5() : Reproduction(
             trade => trade.Reply.TrainingGhz),
         new(
             "Fig. 5, right", "Prices stay within the axis, 0 to 10", "greatest price of training",
-            [.. readings.Select(reading => Judge.Level(reading.Name, Ends(reading, trade => trade.Prices.TrainingPerMinute).Most, 0, 10))]),
+            [.. readings.Select(reading => Judge.Level(reading.Name, GetRange(reading, trade => trade.Prices.TrainingPerMinute).Max, 0, 10))]),
         new(
             "Fig. 5, left", "Frequencies stay within the axis, 0 to 5 GHz", "greatest frequency of training in GHz",
-            [.. readings.Select(reading => Judge.Level(reading.Name, Ends(reading, trade => trade.Reply.TrainingGhz).Most, 0, 5))]),
+            [.. readings.Select(reading => Judge.Level(reading.Name, GetRange(reading, trade => trade.Reply.TrainingGhz).Max, 0, 5))]),
         new(
             "Fig. 5", "Price and frequency of mining hardly depend on the work of training",
             "greatest over least price of mining, and frequency of mining, over the sweep: both at most 1.25",
-            [.. readings.Select(HardlyMoves)]),
+            [.. readings.Select(CheckMiningIsSteady)]),
     ];
 
-    private static (double Least, double Most) Ends(Reading<Trade> reading, Func<Trade, double> of) =>
-        (reading.Points.Min(point => of(point.At)), reading.Points.Max(point => of(point.At)));
+    private static (double Min, double Max) GetRange(Reading<Trade> reading, Func<Trade, double> quantity) =>
+        (reading.Points.Min(point => quantity(point.At)), reading.Points.Max(point => quantity(point.At)));
 
-    private static Finding HardlyMoves(Reading<Trade> reading)
+    private static Finding CheckMiningIsSteady(Reading<Trade> reading)
     {
-        double Ratio(Func<Trade, double> of)
+        double Ratio(Func<Trade, double> quantity)
         {
-            var (least, most) = Ends(reading, of);
-            return most / least;
+            var (min, max) = GetRange(reading, quantity);
+            return max / min;
         }
 
-        var (price, frequency) = (Ratio(trade => trade.Prices.MiningPerMinute), Ratio(trade => trade.Reply.MiningGhz));
+        var price = Ratio(trade => trade.Prices.MiningPerMinute);
+        var frequency = Ratio(trade => trade.Reply.MiningGhz);
         return Judge.That(
             reading.Name, Math.Max(price, frequency) <= 1.25, $"price × {Judge.Text(price)}, frequency × {Judge.Text(frequency)}");
     }
 
+    /// <summary>The prices offered to a client, and its reply.</summary>
     private readonly record struct Trade(Prices Prices, ClientReply Reply);
 }

@@ -3,37 +3,47 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Papers.Wang2022;
 
-/// <summary>Fig. 6: CPU frequencies of training and of mining by the unit price of training.</summary>
+/// <summary>
+/// The reproduction of Fig. 6 of Wang et al. 2022: a client's CPU frequencies for training and for mining, by the price
+/// per minute of training.
+/// </summary>
+/// <remarks>
+/// Each sweep has two readings (interpretations): statedChip the paper's client strategy, Theorem 3.1, then the client's
+/// exact optimum. ρ is the chip constant, which scales the cost of energy; ψ is the mining work and pm the price of
+/// mining.
+/// </remarks>
 internal sealed class Fig6() : Reproduction(
     "wang2022/fig6", "CPU frequencies by the unit price of training", $"{WangSetting.Paper}, Fig. 6")
 {
-    /// <summary>The setting. Default: that of the paper with ψ = 10 GHz min.</summary>
+    /// <summary>The game's parameters. Default: those of the paper with ψ = 10 GHz min.</summary>
     public WangSetting Setting { get; init; } = new() { Mining = 10 };
 
     /// <summary>The unit price of mining per min. Default 1; the paper does not state it.</summary>
     public double MiningPrice { get; init; } = 1;
 
-    /// <summary>A second chip constant, with which the axis of the figure fits. Default 0.1.</summary>
+    /// <summary>
+    /// A secondChip chip constant, with which the frequencies fit the axis of the paper's figure. Default 0.1.
+    /// </summary>
     public double SecondChipConstant { get; init; } = 0.1;
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var first = Sweep(Setting.ChipConstant);
-        var second = Sweep(SecondChipConstant);
+        var statedChip = Sweep(Setting.ChipConstant);
+        var secondChip = Sweep(SecondChipConstant);
         return new(
-            [Figure("a", Setting.ChipConstant, first), Figure("b", SecondChipConstant, second)],
+            [PlotFrequencies("a", Setting.ChipConstant, statedChip), PlotFrequencies("b", SecondChipConstant, secondChip)],
             [
-                first.Claim(
+                statedChip.Claim(
                     "Fig. 6", "The frequency of training rises with the unit price of training", Course.Rises,
                     ClientReplies.TrainingGhz),
-                first.Claim(
+                statedChip.Claim(
                     "Fig. 6", "The frequency of mining falls with the unit price of training", Course.Falls, ClientReplies.MiningGhz),
                 new(
                     "Fig. 6",
                     "Frequencies stay within the axis, 0 to 5 GHz",
                     "frequency of training at a price of 10",
-                    Level(Setting.ChipConstant, first[0]), Level(SecondChipConstant, second[0]), Level(Setting.ChipConstant, first[1])),
-                Theorem31(second[0].Points),
+                    CheckAxis(Setting.ChipConstant, statedChip[0]), CheckAxis(SecondChipConstant, secondChip[0]), CheckAxis(Setting.ChipConstant, statedChip[1])),
+                CheckTheorem31(secondChip[0].Points),
             ],
             FormattableString.Invariant(
                 $"ψ = {Setting.Mining} GHz min and pm = {MiningPrice} per min: the paper states neither."),
@@ -44,7 +54,7 @@ internal sealed class Fig6() : Reproduction(
     private Reading<ClientReply>[] Sweep(double chip) => (Setting with { ChipConstant = chip }).Client.Replies(
         WangSetting.Positions(last: 10, count: 200), price => new(price, MiningPrice));
 
-    private static Figure Figure(string name, double chip, Reading<ClientReply>[] readings) => CurveChart.Of(
+    private static Figure PlotFrequencies(string name, double chip, Reading<ClientReply>[] readings) => CurveChart.Of(
         $"wang2022-fig6{name}",
         FormattableString.Invariant($"CPU frequencies by the unit price of training, ρ = {chip}"),
         "CPU frequencies of training and of mining against the unit price of training: Theorem 3.1, and the client that maximises its "
@@ -56,10 +66,10 @@ internal sealed class Fig6() : Reproduction(
         readings[0].Curve("mining, Thm 3.1", 1, CurveLine.Solid, ClientReplies.MiningGhz),
         readings[1].Curve("mining, exact", 1, CurveLine.Dashed, ClientReplies.MiningGhz));
 
-    private static Finding Level(double chip, Reading<ClientReply> reading) =>
+    private static Finding CheckAxis(double chip, Reading<ClientReply> reading) =>
         Judge.Level(FormattableString.Invariant($"{reading.Name}, ρ = {chip}"), reading.Points[^1].At.TrainingGhz, 0, 5);
 
-    private Claim Theorem31(IReadOnlyList<(double Price, ClientReply Reply)> points)
+    private Claim CheckTheorem31(IReadOnlyList<(double Price, ClientReply Reply)> points)
     {
         var losing = points.Where(point => point.Reply.Kind == ReplyKind.AtALoss).Select(point => point.Price).ToArray();
         var late = points.Count(point => point.Reply.Kind == ReplyKind.OutOfTime);

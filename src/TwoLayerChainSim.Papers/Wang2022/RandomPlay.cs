@@ -3,21 +3,26 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 namespace TwoLayerChainSim.Papers.Wang2022;
 
 /// <summary>
-/// The random strategies of Fig. 2, which the paper does not define: uniform over what is feasible. A client draws both
-/// frequencies between the slowest that meets the deadline and the fastest that the prices pay for; the model owner draws both
-/// prices up to those of Theorem 3.2 until a client can take part.
+/// The random strategies in Fig. 2 of Wang et al. 2022, where a model owner prices the training and mining of clients.
+/// The paper does not define them; here they are uniform over the feasible choices.
 /// </summary>
+/// <remarks>
+/// A client draws both CPU frequencies between the slowest that meets the deadline and the fastest whose energy the
+/// price covers. The model owner draws both prices, up to given maxima, until the client accepts.
+/// </remarks>
 internal static class RandomPlay
 {
-    private const int MostDraws = 100_000;
+    private const int MaxDraws = 100_000;
 
-    /// <summary>A client that draws its frequencies; payments are cut at the bounds, or not.</summary>
+    /// <summary>
+    /// Draws a client's frequencies until both tasks fit the deadline; optionally caps the payments at the bounds.
+    /// </summary>
     public static ClientReply Client(ClientWork work, Prices prices, PaymentBounds bounds, bool isCapped, RandomStream draws)
     {
-        for (var draw = 0; draw < MostDraws; draw++)
+        for (var draw = 0; draw < MaxDraws; draw++)
         {
-            var training = work.TrainingGhzMinutes / Frequency(work, work.TrainingGhzMinutes, prices.TrainingPerMinute, draws);
-            var mining = work.MiningGhzMinutes / Frequency(work, work.MiningGhzMinutes, prices.MiningPerMinute, draws);
+            var training = work.TrainingGhzMinutes / DrawFrequency(work, work.TrainingGhzMinutes, prices.TrainingPerMinute, draws);
+            var mining = work.MiningGhzMinutes / DrawFrequency(work, work.MiningGhzMinutes, prices.MiningPerMinute, draws);
             if (training + mining <= work.DeadlineMinutes)
             {
                 var forTraining = prices.TrainingPerMinute * training;
@@ -35,13 +40,15 @@ internal static class RandomPlay
         throw new InvalidOperationException("no frequencies meet the deadline");
     }
 
-    /// <summary>Prices that a client with this strategy accepts, and its reply.</summary>
+    /// <summary>
+    /// Draws prices until a client with the given rule accepts them; returns the prices and the reply.
+    /// </summary>
     public static (Prices Prices, ClientReply Reply) Owner(
-        ClientWork work, Prices most, PaymentBounds bounds, ClientRule client, RandomStream draws)
+        ClientWork work, Prices maxPrices, PaymentBounds bounds, ClientRule client, RandomStream draws)
     {
-        for (var draw = 0; draw < MostDraws; draw++)
+        for (var draw = 0; draw < MaxDraws; draw++)
         {
-            var prices = new Prices(most.TrainingPerMinute * draws.NextOpenDouble(), most.MiningPerMinute * draws.NextOpenDouble());
+            var prices = new Prices(maxPrices.TrainingPerMinute * draws.NextOpenDouble(), maxPrices.MiningPerMinute * draws.NextOpenDouble());
             var reply = client.Reply(work, prices, bounds);
             if (reply.TakesPart)
             {
@@ -52,9 +59,10 @@ internal static class RandomPlay
         throw new InvalidOperationException("no prices suit a client");
     }
 
-    private static double Frequency(ClientWork work, double task, double price, RandomStream draws)
+    private static double DrawFrequency(ClientWork work, double taskGhzMinutes, double price, RandomStream draws)
     {
-        var (slowest, fastest) = (task / work.DeadlineMinutes, Math.Cbrt(price / work.ChipConstant));
+        var slowest = taskGhzMinutes / work.DeadlineMinutes;
+        var fastest = Math.Cbrt(price / work.ChipConstant);
         return slowest + (draws.NextOpenDouble() * (fastest - slowest));
     }
 }

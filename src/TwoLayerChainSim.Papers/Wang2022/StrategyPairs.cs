@@ -6,65 +6,76 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// <summary>Utilities of one pair of strategies: of all clients together, and of the model owner.</summary>
 public readonly record struct PairUtility(Estimate Clients, Estimate Owner);
 
-/// <summary>The utilities of Fig. 2 for a number of identical clients, for every pair of strategies.</summary>
+/// <summary>
+/// The utilities in Fig. 2 of Wang et al. 2022 for a number of identical clients, under each pair of a client strategy
+/// and a pricing strategy of the model owner.
+/// </summary>
+/// <remarks>Theorem 3.1 is the paper's client strategy, and Theorem 3.2 its pricing strategy.</remarks>
 /// <param name="Published">Theorem 3.1 against Theorem 3.2.</param>
 /// <param name="ExactClient">Clients that maximise their utility against Theorem 3.2, payments cut at the bounds.</param>
+/// <param name="Exact">Clients that maximise their utility against the owner's optimal prices.</param>
 /// <param name="RandomClient">Random clients against Theorem 3.2.</param>
-/// <param name="RandomClientUncapped">The same when payments are not cut at the bounds.</param>
+/// <param name="RandomClientUncapped">Random clients against Theorem 3.2, payments not cut at the bounds.</param>
 /// <param name="RandomOwner">Theorem 3.1 against random prices.</param>
 /// <param name="ExactAgainstRandom">Clients that maximise their utility against random prices, payments cut at the bounds.</param>
+/// <param name="BothRandom">Random clients against random prices.</param>
 internal sealed record StrategyPairs(
     PairUtility Published, PairUtility ExactClient, PairUtility Exact, PairUtility RandomClient, PairUtility RandomClientUncapped,
     PairUtility RandomOwner, PairUtility ExactAgainstRandom, PairUtility BothRandom)
 {
-    /// <summary>All pairs.</summary>
+    /// <summary>Computes the utilities of all pairs.</summary>
     public static StrategyPairs Of(WangSetting setting, int clients, ReproductionSettings settings)
     {
-        var (work, bounds) = (setting.Client, setting.EqualBounds(clients));
+        var work = setting.Client;
+        var bounds = setting.EqualBounds(clients);
         var published = LeaderRule.PublishedComplete.Quote(work, bounds)!.Value;
         var exact = LeaderOptimum.Of(work, bounds)!.Value.Prices;
 
-        PairUtility Fixed(ClientRule strategy, Prices prices)
+        PairUtility PlayOnce(ClientRule strategy, Prices prices)
         {
             var reply = strategy.Reply(work, prices, bounds);
-            return new(One(clients * WangSetting.ClientUtility(reply)), One(clients * setting.OwnerUtility(work, reply)));
+            return new(ToExactEstimate(clients * WangSetting.ClientUtility(reply)), ToExactEstimate(clients * setting.OwnerUtility(work, reply)));
         }
 
-        PairUtility Drawn(string purpose, Func<RandomStream, ClientReply> play) =>
-            Means(setting, work, clients, settings, purpose, play);
+        PairUtility PlayRandomly(string streamName, Func<RandomStream, ClientReply> play) =>
+            EstimateUtilities(setting, work, clients, settings, streamName, play);
 
         ClientReply AgainstRandom(ClientRule strategy, RandomStream draws) =>
             RandomPlay.Owner(work, published, bounds, strategy, draws).Reply;
         return new(
-            Fixed(ClientRule.Published, published),
-            Fixed(ClientRule.Capped, published),
-            Fixed(ClientRule.Exact, exact),
-            Drawn("random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: true, draws)),
-            Drawn("random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: false, draws)),
-            Drawn("random-owner", draws => AgainstRandom(ClientRule.Published, draws)),
-            Drawn("random-owner", draws => AgainstRandom(ClientRule.Capped, draws)),
-            Drawn("both-random", draws => RandomPlay.Client(
-                work, RandomPlay.Owner(work, published, bounds, ClientRule.Published, draws).Prices, bounds, isCapped: true, draws)));
+            Published: PlayOnce(ClientRule.Published, published),
+            ExactClient: PlayOnce(ClientRule.Capped, published),
+            Exact: PlayOnce(ClientRule.Exact, exact),
+            RandomClient: PlayRandomly("random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: true, draws)),
+            RandomClientUncapped: PlayRandomly("random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: false, draws)),
+            RandomOwner: PlayRandomly("random-owner", draws => AgainstRandom(ClientRule.Published, draws)),
+            ExactAgainstRandom: PlayRandomly("random-owner", draws => AgainstRandom(ClientRule.Capped, draws)),
+            BothRandom: PlayRandomly("both-random", draws =>
+            {
+                var prices = RandomPlay.Owner(work, published, bounds, ClientRule.Published, draws).Prices;
+                return RandomPlay.Client(work, prices, bounds, isCapped: true, draws);
+            }));
     }
 
-    private static PairUtility Means(
-        WangSetting setting, ClientWork work, int clients, ReproductionSettings settings, string purpose,
+    private static PairUtility EstimateUtilities(
+        WangSetting setting, ClientWork work, int clients, ReproductionSettings settings, string streamName,
         Func<RandomStream, ClientReply> play)
     {
-        var (sums, owners) = (new double[settings.Replications], new double[settings.Replications]);
+        var clientUtilities = new double[settings.Replications];
+        var ownerUtilities = new double[settings.Replications];
         for (var replication = 0; replication < settings.Replications; replication++)
         {
             var streams = settings.Streams(replication);
             for (var client = 0; client < clients; client++)
             {
-                var reply = play(streams.Stream(purpose, client));
-                sums[replication] += reply.Utility;
-                owners[replication] += setting.OwnerUtility(work, reply);
+                var reply = play(streams.Stream(streamName, client));
+                clientUtilities[replication] += reply.Utility;
+                ownerUtilities[replication] += setting.OwnerUtility(work, reply);
             }
         }
 
-        return new(Estimate.OfMean(sums), Estimate.OfMean(owners));
+        return new(Estimate.OfMean(clientUtilities), Estimate.OfMean(ownerUtilities));
     }
 
-    private static Estimate One(double value) => new(1, value, null, null, null);
+    private static Estimate ToExactEstimate(double value) => new(1, value, null, null, null);
 }

@@ -3,10 +3,13 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Papers.Wang2022;
 
-/// <summary>The setting of the experiments of arXiv:2202.10938, Sec. 5.1, with what it leaves open.</summary>
+/// <summary>
+/// The parameters of the experiments of Wang et al. 2022 (Sec. 5.1), in which a model owner pays clients per minute of
+/// training and mining. Work is in GHz min: one minute of computing at 1 GHz.
+/// </summary>
 public sealed record WangSetting
 {
-    /// <summary>Paper.</summary>
+    /// <summary>The citation of the paper.</summary>
     public const string Paper = "arXiv:2202.10938 (Wang et al. 2022)";
 
     /// <summary>Work of training μ in GHz min. Default 10, that of Figs. 2 and 6.</summary>
@@ -15,7 +18,7 @@ public sealed record WangSetting
     /// <summary>Work of mining ψ in GHz min. Default 5; the paper does not state it.</summary>
     public double Mining { get; init; } = 5;
 
-    /// <summary>Chip constant ρ. Default 0.01.</summary>
+    /// <summary>Chip constant ρ: one GHz min of work at q GHz costs ρ q² in energy. Default 0.01.</summary>
     public double ChipConstant { get; init; } = 0.01;
 
     /// <summary>Deadline T in min. Default 15.</summary>
@@ -27,13 +30,13 @@ public sealed record WangSetting
     /// <summary>Bound R_m on the payment for mining of one client. Default 5.</summary>
     public double MiningBound { get; init; } = 5;
 
-    /// <summary>Weight ξ of minutes and money. Default 0.1.</summary>
+    /// <summary>Weight ξ of time and payments against the model's worth in the owner's utility. Default 0.1.</summary>
     public double Weight { get; init; } = 0.1;
 
     /// <summary>Greatest number of clients. Default 50.</summary>
     public int Clients { get; init; } = 50;
 
-    /// <summary>A client.</summary>
+    /// <summary>The work, deadline and chip of one client.</summary>
     public ClientWork Client => new()
     {
         TrainingGhzMinutes = Training,
@@ -42,17 +45,24 @@ public sealed record WangSetting
         ChipConstant = ChipConstant,
     };
 
-    /// <summary>What each of some identical clients may be paid: equal Shapley values share the budget equally.</summary>
+    /// <summary>
+    /// Returns the payment bounds for each of some identical clients, which share the budget equally.
+    /// </summary>
     public PaymentBounds EqualBounds(int clients) => new((Budget / clients) - MiningBound, MiningBound);
 
-    /// <summary>What a client adds to the utility of the model owner, Eq. (2) with f(x) = x.</summary>
+    /// <summary>
+    /// Returns one client's contribution to the model owner's utility, Eq. (2), where the model is worth its training
+    /// work.
+    /// </summary>
     public double OwnerUtility(ClientWork client, ClientReply reply, double paid) =>
         client.TrainingGhzMinutes - (Weight * (reply.TrainingMinutes + reply.MiningMinutes + paid));
 
-    /// <summary>The same with the payment of the reply.</summary>
+    /// <summary>
+    /// Returns one client's contribution to the model owner's utility, using the payment in its reply.
+    /// </summary>
     public double OwnerUtility(ClientWork client, ClientReply reply) => OwnerUtility(client, reply, reply.Payment);
 
-    /// <summary>The utility of a client without what rounding leaves of payments that just cover the energy.</summary>
+    /// <summary>Returns a client's utility, with a rounding error around 0 replaced by 0.</summary>
     public static double ClientUtility(ClientReply reply) =>
         Math.Abs(reply.Utility) < 1e-9 * reply.Payment ? 0 : reply.Utility;
 
@@ -68,7 +78,7 @@ public sealed record WangSetting
 
     internal static FigureAxis Utility { get; } = new("utility", "Utility", "money");
 
-    /// <summary>Evenly spaced positions up to and including the last.</summary>
+    /// <summary>Returns evenly spaced positions from above 0 up to and including <paramref name="last"/>.</summary>
     internal static double[] Positions(double last, int count) =>
         [.. Enumerable.Range(1, count).Select(i => last * i / count)];
 }

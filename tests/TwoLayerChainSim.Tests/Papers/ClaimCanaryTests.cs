@@ -4,7 +4,9 @@ using TwoLayerChainSim.Papers;
 
 namespace TwoLayerChainSim.Tests.Papers;
 
-/// <summary>No verdict is fixed: other inputs, with which the formulas say something else, change it.</summary>
+/// <summary>
+/// Checks that no verdict is hard-coded: inputs for which the formulas give another answer change the verdict.
+/// </summary>
 public class ClaimCanaryTests
 {
     private static readonly ReproductionSettings Few = new() { Replications = 10 };
@@ -28,7 +30,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
-    public void The_axis_of_Fig_6_fits_or_not_by_the_chip_constant()
+    public void The_chip_constant_decides_whether_Fig_6_fits_its_axis()
     {
         var other = new TwoLayerChainSim.Papers.Wang2022.Fig6 { SecondChipConstant = 0.02 };
         Assert.Equal(
@@ -37,7 +39,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
-    public void The_device_does_not_fall_to_zero_when_a_unit_of_value_costs_little()
+    public void Device_utility_does_not_fall_to_zero_at_a_low_privacy_loss()
     {
         const string claim = "utility of the device falls";
         var usual = new TwoLayerChainSim.Papers.Hu2021.Fig4();
@@ -47,7 +49,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
-    public void Quorums_of_2f_and_1_are_enough_only_for_3f_and_1_nodes()
+    public void Quorums_of_2f_plus_1_suffice_only_for_3f_plus_1_nodes()
     {
         const string reading = "2f + 1 votes, as in PBFT";
         var others = new TwoLayerChainSim.Papers.Hu2021.Fig6 { Nodes = [4, 5, 6] };
@@ -66,7 +68,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
-    public void Full_cooperation_takes_rounds()
+    public void Full_cooperation_is_not_reached_in_too_few_rounds()
     {
         var usual = new TwoLayerChainSim.Papers.Hu2021.Fig7();
         var hasty = new TwoLayerChainSim.Papers.Hu2021.Fig7 { Rounds = 80 };
@@ -75,7 +77,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
-    public void Final_utilities_are_those_of_the_payoffs()
+    public void Final_utilities_follow_the_payoff_settings()
     {
         var usual = new TwoLayerChainSim.Papers.Hu2021.Fig8();
         var hasty = new TwoLayerChainSim.Papers.Hu2021.Fig8 { Rounds = 80 };

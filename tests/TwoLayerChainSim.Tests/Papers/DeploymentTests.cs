@@ -11,13 +11,13 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Papers;
 
-/// <summary>Committees between regions of AWS decide when their message pattern says so.</summary>
+/// <summary>Checks that committees across AWS regions decide at the times that their message pattern implies.</summary>
 public class DeploymentTests
 {
     private static readonly RandomStreams Streams = new(1, 0);
 
     [Fact]
-    public void Decisions_are_those_of_the_message_pattern()
+    public void Decision_times_match_the_message_pattern()
     {
         foreach (var row in ReferenceData.Load("wide_area_patterns.json").EnumerateArray())
         {

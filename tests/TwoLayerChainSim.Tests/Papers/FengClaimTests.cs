@@ -3,7 +3,9 @@ using TwoLayerChainSim.Papers.Feng2022;
 
 namespace TwoLayerChainSim.Tests.Papers;
 
-/// <summary>Verdicts about Feng et al. come out of runs: small ones give them, and other worlds other ones.</summary>
+/// <summary>
+/// Checks that the verdicts on Feng et al. come from runs: small runs give them, and other scenarios change them.
+/// </summary>
 public class FengClaimTests
 {
     private static readonly string[] Small = ["compare.delay-devices=[2, 10]", "compare.delay-replications=6"];

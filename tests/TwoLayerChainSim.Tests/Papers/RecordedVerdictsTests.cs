@@ -6,7 +6,7 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.Papers;
 
-/// <summary>A changed verdict is told, and nothing else: docs/reproduce.md is the record.</summary>
+/// <summary>Checks that exactly the verdicts that differ from docs/reproduce.md are reported.</summary>
 public sealed class RecordedVerdictsTests : IDisposable
 {
     private const string Figure = "wang2022/fig5";

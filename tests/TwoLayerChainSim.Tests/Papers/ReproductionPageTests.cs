@@ -5,8 +5,8 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Papers;
 
 /// <summary>
-/// docs/reproduce.md holds what the program gives; with UPDATE_GOLDEN=1 it is written anew. What takes minutes stays as it is: the verb
-/// <c>reproduce --all</c> writes it, and says when a verdict has changed.
+/// Checks that docs/reproduce.md matches the program; UPDATE_GOLDEN=1 rewrites it. Slow figures are skipped here: the
+/// command <c>reproduce --all</c> writes them and reports changed verdicts.
 /// </summary>
 public class ReproductionPageTests
 {

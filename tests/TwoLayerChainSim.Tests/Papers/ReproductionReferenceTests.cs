@@ -96,9 +96,9 @@ public class ReproductionReferenceTests
         }
     }
 
-    /// <summary>The others are whole in the test of their page.</summary>
+    /// <summary>The other reproductions are checked for completeness in <see cref="ReproductionPageTests"/>.</summary>
     [Fact]
-    public void Every_figure_of_a_scenario_is_whole()
+    public void Every_scenario_based_reproduction_is_complete()
     {
         var least = new ReproductionSettings
         {
@@ -108,7 +108,7 @@ public class ReproductionReferenceTests
         Assert.All(ReproductionCatalog.All.Where(one => one.RunsScenarios), one => AssertIsWhole(one.Run(least)));
     }
 
-    /// <summary>Its figures can be drawn, each under its own name, and its claims have words.</summary>
+    /// <summary>Asserts that the figures can be drawn and have distinct names, and that the claims have text.</summary>
     internal static void AssertIsWhole(ReproductionResult result)
     {
         Assert.All(result.Figures, figure => Assert.Contains("</svg>", figure.ToSvg(), StringComparison.Ordinal));

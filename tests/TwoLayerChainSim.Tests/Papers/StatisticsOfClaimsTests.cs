@@ -19,7 +19,7 @@ public class StatisticsOfClaimsTests
     [InlineData(Course.RisesThenFalls, ClaimVerdict.Reproduced, "0 4 3 1")]
     [InlineData(Course.RisesThenFalls, ClaimVerdict.TrendOnly, "2 1 4 0")]
     [InlineData(Course.RisesThenFalls, ClaimVerdict.Contradicted, "5 3 4")]
-    public void A_course_is_judged_by_the_steps_of_the_curve(Course claimed, ClaimVerdict expected, string heights) =>
+    public void A_claimed_shape_is_checked_against_the_steps_of_the_curve(Course claimed, ClaimVerdict expected, string heights) =>
         Assert.Equal(expected, Of(heights).Judge("x", claimed).Verdict);
 
     [Theory]
@@ -27,31 +27,31 @@ public class StatisticsOfClaimsTests
     [InlineData("rises from 1 at 0 to 3 at 1, falls to 2 at 2", "1 3 2")]
     [InlineData("falls from 100.001 at 0 to 100 at 1", "100.001 100")]
     [InlineData("goes up and down from 0 at 0 to 1 at 5", "0 1 0 1 0 1")]
-    public void A_shape_is_told_in_words(string expected, string heights) => Assert.Equal(expected, Of(heights).Words);
+    public void A_shape_is_described_in_words(string expected, string heights) => Assert.Equal(expected, Of(heights).Words);
 
     [Theory]
     [InlineData(0.1, 0.5, ClaimVerdict.Reproduced)]
     [InlineData(-0.5, -0.1, ClaimVerdict.Contradicted)]
     [InlineData(-0.1, 0.5, ClaimVerdict.NotReproducible)]
-    public void A_difference_is_judged_by_its_whole_interval(double low, double high, ClaimVerdict expected) => Assert.Equal(
+    public void A_difference_is_checked_with_its_whole_interval(double low, double high, ClaimVerdict expected) => Assert.Equal(
         expected, Judge.Positive("x", new(30, (low + high) / 2, 1, low, high), "difference").Verdict);
 
     [Theory]
     [InlineData(5, 4, ClaimVerdict.Reproduced)]
     [InlineData(5, 5, ClaimVerdict.Reproduced)]
     [InlineData(4, 5, ClaimVerdict.Contradicted)]
-    public void The_best_of_exact_numbers_is_not_beaten(double value, double other, ClaimVerdict expected) =>
+    public void An_exact_value_is_best_if_no_other_exceeds_it(double value, double other, ClaimVerdict expected) =>
         Assert.Equal(expected, Judge.Best("x", Exact(value), ("other", Exact(other)), ("low", Exact(0))).Verdict);
 
     [Fact]
-    public void The_best_within_noise_is_not_decided() => Assert.Equal(
+    public void A_lead_within_noise_is_undecided() => Assert.Equal(
         ClaimVerdict.NotReproducible, Judge.Best("x", Exact(5), ("other", new(30, 5.1, 1, 4.5, 5.7))).Verdict);
 
     [Theory]
     [InlineData(3, null, ClaimVerdict.Reproduced)]
     [InlineData(7, null, ClaimVerdict.Contradicted)]
     [InlineData(7, "f is not stated", ClaimVerdict.NotReproducible)]
-    public void A_level_outside_of_the_axis_counts_only_when_the_paper_fixes_it(double value, string? unstated, ClaimVerdict expected) =>
+    public void A_value_out_of_range_contradicts_only_if_the_paper_states_its_inputs(double value, string? unstated, ClaimVerdict expected) =>
         Assert.Equal(expected, Judge.Level("x", value, 0, 5, unstated).Verdict);
 
     private static Shape Of(string heights) =>

@@ -100,15 +100,17 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         }
 
         var possible = contract.Items.Where(item => ToHertz(item) <= job.FrequencyMaxHz).ToArray();
+        var maxGhz = job.FrequencyMaxHz / 1e9;
         if (possible.Length == 0)
         {
+            var slowestGhz = ToHertz(contract.Items[0]) / 1e9;
             return Exclude(job, FormattableString.Invariant(
-                $"no item is as slow as {job.FrequencyMaxHz / 1e9:g3} GHz, the least is {ToHertz(contract.Items[0]) / 1e9:g3} GHz"));
+                $"no item is as slow as {maxGhz:g3} GHz, the least is {slowestGhz:g3} GHz"));
         }
 
         var best = possible.MaxBy(item => contract.Options.WorkerUtility(type, item));
         return Agree(job, best, FormattableString.Invariant(
-            $"the item of its type needs {ToHertz(contract.Items[type]) / 1e9:g3} GHz, it can do {job.FrequencyMaxHz / 1e9:g3} GHz"));
+            $"the item of its type needs {ToHertz(contract.Items[type]) / 1e9:g3} GHz, it can do {maxGhz:g3} GHz"));
     }
 
     private DeviceTerms Agree(DeviceJob job, ContractItem item, string reason)

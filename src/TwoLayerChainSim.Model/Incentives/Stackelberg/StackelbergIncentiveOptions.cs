@@ -27,9 +27,8 @@ public sealed record StackelbergIncentiveOptions
 
     [Setting(
         "Tokens per episode and task. For the exact leader only a cap, with no effect until payments reach it "
-            + "(the default "
-            + "is far above them); the published leaders spend it", Wang
-                + " (1500 for works of 10 GHz min)", 1e-6, 1e9)]
+            + "(the default is far above them); the published leaders spend it",
+        Wang + " (1500 for works of 10 GHz min)", 1e-6, 1e9)]
     public double Budget { get; init; } = 150;
 
     [Setting(

@@ -53,11 +53,11 @@ public class ReputationTests
 
     /// <summary>The mean of three times 0.1 is 0.10000000000000002 in floating point.</summary>
     [Fact]
-    public void Publishers_that_judge_all_workers_alike_are_not_similar_by_rounding() =>
+    public void Rounding_does_not_make_publishers_with_constant_ratings_similar() =>
         Assert.Equal(0, Opinion.Similarity([0.1, 0.1, 0.1], [0.1, 0.1, 0.1]));
 
     [Fact]
-    public void Similarity_has_its_means_over_common_and_its_sums_over_all_workers()
+    public void Similarity_takes_means_over_common_workers_and_norms_over_all_workers()
     {
         var vector = Reference.GetProperty("similarity");
         var own = Workers(vector.GetProperty("Di"));

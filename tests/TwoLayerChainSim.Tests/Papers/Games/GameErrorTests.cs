@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Tests.Papers.Games;
 
-/// <summary>Bad game files: every error with its place and the feasible region, never an exception.</summary>
+/// <summary>
+/// Checks that a bad game file gives every error with its position and allowed values, and never an exception.
+/// </summary>
 public class GameErrorTests
 {
     [Theory]
@@ -60,11 +62,11 @@ public class GameErrorTests
         "kind: shapley|clients: [{training-ghz-min: 4, training-to-ghz-min: 2}]",
         "found '2'; allowed: 0, or at least training-ghz-min = 4")]
     [InlineData("kind: shapley|clients: [{count: 9000}, {count: 9000}]", "found 18000 clients; allowed: at most 10000 in sum")]
-    public void A_mistake_is_told_with_its_place_and_what_is_allowed(string text, string expected) =>
+    public void An_error_gives_its_position_and_the_allowed_values(string text, string expected) =>
         Assert.Contains(GameFileTests.Errors(text.Replace('|', '\n')), error => error.Contains(expected, StringComparison.Ordinal));
 
     [Fact]
-    public void All_mistakes_are_told_at_once()
+    public void All_errors_are_reported_at_once()
     {
         var errors = GameFileTests.Errors(
             "kind: stackelberg\nxi: many\nleader: best\nclients:\n  - {rho: 0, count: 0}\n  - {training-ghz-min: -1, watts: 3}\n");

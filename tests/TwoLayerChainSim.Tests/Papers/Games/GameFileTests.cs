@@ -7,7 +7,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Papers.Games;
 
-/// <summary>What game files give: the numbers of the modules, the same again from the written configuration.</summary>
+/// <summary>
+/// Checks that game files give the model's numbers, and that the written configuration reproduces them.
+/// </summary>
 public class GameFileTests
 {
     [Fact]
@@ -22,7 +24,7 @@ public class GameFileTests
     }
 
     [Fact]
-    public void Strategies_of_a_file_are_those_of_the_module()
+    public void Strategies_in_a_file_select_the_rules_of_the_model()
     {
         var result = Play(
             "kind: stackelberg\nleader: published-complete\nclient: capped\nselective: false\n"
@@ -36,7 +38,7 @@ public class GameFileTests
     }
 
     [Fact]
-    public void Shapley_values_are_those_of_the_reference()
+    public void Shapley_values_match_the_reference()
     {
         var games = ReferenceData.Load("shapley.json").At("games").EnumerateArray();
         foreach (var game in games.Where(game => game.At("kind").GetString() == "mean_abs"))
@@ -80,7 +82,7 @@ public class GameFileTests
     [Theory]
     [InlineData("base10", "log10_l1")]
     [InlineData("natural", "ln_l1_ironed")]
-    public void A_contract_is_that_of_the_reference(string logarithm, string key)
+    public void The_contract_matches_the_reference(string logarithm, string key)
     {
         var reference = ReferenceData.Load("kang_contract.json").At(key);
         var table = Play($"kind: contract\nlogarithm: {logarithm}\n").Table;
@@ -91,7 +93,7 @@ public class GameFileTests
     }
 
     [Fact]
-    public void Times_of_the_consensus_are_those_of_the_reference()
+    public void PBFT_times_match_the_reference()
     {
         var table = Play("kind: pbft-timing\nmode: single-host\nnodes: [4, 10, 40]\nedge-servers: [10]\n").Table;
         var times = ReferenceData.Load("pbft_timing.json").At("single_host", "node_sweep_E10").EnumerateArray()

@@ -125,7 +125,7 @@ public class GameSensitivityTests
         Assert.NotEqual(Table(kind, "", rest), Table(kind, change, rest));
 
     [Fact]
-    public void Every_key_and_every_word_is_changed()
+    public void The_cases_cover_every_key_and_every_choice()
     {
         var changed = Changes.Select(row => $"{row[0]} {row[1]}").ToArray();
         var missing =

@@ -32,7 +32,7 @@ public class PbftRoundTests
     [InlineData(4)]
     [InlineData(5)]
     [InlineData(31)]
-    public void A_round_sends_2_n_squared_less_n_messages(int replicas) =>
+    public void A_round_sends_2_n_squared_minus_n_messages(int replicas) =>
         Assert.Equal((2L * replicas * replicas) - replicas, Time(PbftTimingMode.Dedicated, replicas, 3).Messages);
 
     [Theory]
@@ -75,7 +75,7 @@ public class PbftRoundTests
     [InlineData(PbftTimingMode.Dedicated, 0.945)]
     [InlineData(PbftTimingMode.SingleHost, 1.258)]
     [InlineData(PbftTimingMode.SingleHostFullVotes, 2.106)]
-    public void The_exponent_in_the_replicas_comes_from_what_they_share(PbftTimingMode mode, double expected)
+    public void The_growth_exponent_in_the_replica_count_depends_on_the_shared_hardware(PbftTimingMode mode, double expected)
     {
         // Hu et al. 2021 call the growth near-exponential: it is a power law in every mode.
         double[] logarithms = [.. Sweep(mode).Select(x => Math.Log(x))];

@@ -3,7 +3,9 @@ using TwoLayerChainSim.Model.Incentives.Clustering;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Clustering;
 
-/// <summary>The network against numeric derivatives and on points that two numbers describe.</summary>
+/// <summary>
+/// Tests the autoencoder against numeric derivatives and on points that lie on a two-dimensional surface.
+/// </summary>
 public class AutoencoderTests
 {
     [Fact]
@@ -21,7 +23,7 @@ public class AutoencoderTests
     }
 
     [Fact]
-    public void Points_on_a_surface_are_reproduced_after_learning_and_not_before()
+    public void Points_on_a_surface_are_reconstructed_only_after_training()
     {
         var points = KMeans.ZScores(Surface(40));
         var network = new Autoencoder(6, new RandomStream(2));
@@ -31,7 +33,7 @@ public class AutoencoderTests
     }
 
     [Fact]
-    public void Points_that_two_numbers_do_not_describe_are_not_reproduced()
+    public void Points_of_more_than_two_dimensions_are_not_reconstructed()
     {
         var points = KMeans.ZScores(Cloud(6, 40));
         var network = new Autoencoder(6, new RandomStream(2));
@@ -39,7 +41,7 @@ public class AutoencoderTests
         Assert.True(Loss(network, points) > 0.5, $"{Loss(network, points)}");
     }
 
-    /// <summary>Mean squared distance between points and what is made of their codes.</summary>
+    /// <summary>Returns the mean squared reconstruction error.</summary>
     private static double Loss(Autoencoder network, IReadOnlyList<double[]> points) => points.Average(point => network.Layers
         .Aggregate(point, (values, layer) => layer.Forward(values)).Zip(point, (a, b) => (a - b) * (a - b)).Sum());
 

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Incentives.Contracts;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Clustering;
 
-/// <summary>From features to types of the contract.</summary>
+/// <summary>Tests the clustering of device features into contract types.</summary>
 public class DeviceTypesTests
 {
     [Theory]
@@ -25,7 +25,7 @@ public class DeviceTypesTests
     }
 
     [Fact]
-    public void A_device_below_the_least_reputation_has_no_type_and_no_share()
+    public void A_device_below_the_minimum_reputation_has_no_type_and_no_share()
     {
         var types = Types([Device(0.9, 1), Device(0.49, 1), Device(0.7, 0.5)]);
         Assert.Equal([1, null, 0], types.TypeOf);
@@ -36,7 +36,7 @@ public class DeviceTypesTests
     public void Devices_that_do_not_differ_are_of_one_type() => Assert.Equal([1.0], Types([Device(0.5, 1), Device(0.5, 1)]).Shares);
 
     [Fact]
-    public void Where_nobody_is_trusted_there_are_no_types()
+    public void There_are_no_types_if_every_device_is_rejected()
     {
         var types = Types([Device(0.1, 1)]);
         Assert.Null(Assert.Single(types.TypeOf));

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Incentives.Clustering;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Clustering;
 
-/// <summary>k-means against what defines it, and against all partitions of few points.</summary>
+/// <summary>Tests k-means against its defining properties, and against exhaustive search on few points.</summary>
 public class KMeansTests
 {
     private static readonly Gen<double[][]> Clouds =
@@ -14,7 +14,7 @@ public class KMeansTests
         select points;
 
     [Fact]
-    public void Every_point_is_with_its_nearest_centre_and_every_centre_in_the_middle_of_its_points() => ForClouds((points, clusters) =>
+    public void Each_point_belongs_to_its_nearest_centre_and_each_centre_is_a_mean() => ForClouds((points, clusters) =>
     {
         var found = Find(points, clusters);
         double ToOwn(int n) => Distance(points[n], found.Centres[found.Members[n]]);
@@ -24,7 +24,7 @@ public class KMeansTests
     });
 
     [Fact]
-    public void There_are_as_many_clusters_as_wanted_unless_fewer_points_differ_and_none_is_empty() => ForClouds((points, clusters) =>
+    public void Clusters_are_nonempty_and_as_many_as_requested_or_as_distinct_points() => ForClouds((points, clusters) =>
     {
         var found = Find(points, clusters);
         var different = points.Select(point => (point[0], point[1])).Distinct().Count();
@@ -63,7 +63,7 @@ public class KMeansTests
     }
 
     [Fact]
-    public void Z_scores_have_mean_0_and_deviation_1_and_what_does_not_vary_is_0()
+    public void Z_scores_have_mean_0_and_deviation_1_and_constants_become_0()
     {
         var scores = KMeans.ZScores([[1, 0.1], [3, 0.1], [5, 0.1]]);
         Assert.Equal([-Math.Sqrt(1.5), 0, Math.Sqrt(1.5)], scores.Select(score => score[0]), (a, b) => Math.Abs(a - b) < 1e-14);

@@ -5,7 +5,7 @@ using static TwoLayerChainSim.Tests.Model.Incentives.Contracts.ContractCases;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Contracts;
 
-/// <summary>What every contract promises, tried out on random problems with arithmetic of its own.</summary>
+/// <summary>Checks the guarantees of a contract on random problems, with independent arithmetic.</summary>
 public class ContractPropertyTests
 {
     [Fact]
@@ -13,7 +13,7 @@ public class ContractPropertyTests
         Pairs(contract).All(pair => Utility(contract, pair.Type, pair.Item) <= Utility(contract, pair.Type, pair.Type) + Slack(contract)));
 
     [Fact]
-    public void Nobody_loses_and_the_first_type_is_just_compensated() => ForContracts(contract =>
+    public void No_type_loses_and_the_first_type_breaks_even() => ForContracts(contract =>
         Math.Abs(Utility(contract, 0, 0)) <= Slack(contract)
         && Enumerable.Range(0, contract.Items.Count).All(n => Utility(contract, n, n) >= -Slack(contract)));
 
@@ -31,7 +31,7 @@ public class ContractPropertyTests
     });
 
     [Fact]
-    public void No_change_of_a_block_that_keeps_all_conditions_brings_the_publisher_more() => ForContracts(contract =>
+    public void No_feasible_change_of_a_frequency_block_raises_the_profit() => ForContracts(contract =>
         contract.Blocks.All(block => ((double[])[-1e-3, 1e-3]).All(step =>
         {
             var frequencies = contract.Items.Select(item => item.Frequency).ToArray();
@@ -46,7 +46,7 @@ public class ContractPropertyTests
         })));
 
     [Fact]
-    public void A_worse_contract_is_seen_to_be_worse()
+    public void The_optimality_check_detects_a_worse_contract()
     {
         var contract = Contract.Make(new());
         var slower = Rewarded(contract, [.. contract.Items.Select(item => 0.99 * item.Frequency)]);
@@ -79,7 +79,9 @@ public class ContractPropertyTests
             _ => 1,
         };
 
-    /// <summary>The least rewards that make types choose these frequencies: each is indifferent to the item below.</summary>
+    /// <summary>
+    /// Uses the minimum rewards for these frequencies: each type is indifferent to the item below its own.
+    /// </summary>
     private static ContractItem[] Rewarded(Contract contract, double[] frequencies)
     {
         var items = new ContractItem[frequencies.Length];

@@ -5,7 +5,7 @@ using static TwoLayerChainSim.Tests.Model.Incentives.Contracts.ContractCases;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Contracts;
 
-/// <summary>Contracts against independently computed ones, and what is said about bad input.</summary>
+/// <summary>Tests contracts against independently computed ones, and the messages for bad input.</summary>
 public class ContractTests
 {
     public static TheoryData<string> Entries => [.. Reference.EnumerateObject().Select(entry => entry.Name)];
@@ -36,7 +36,7 @@ public class ContractTests
 
     [Theory]
     [MemberData(nameof(Entries))]
-    public void What_every_type_would_get_from_every_item_agrees_with_the_reference(string entry)
+    public void The_utility_of_each_type_from_each_item_agrees_with_the_reference(string entry)
     {
         var expected = Reference.At(entry);
         var contract = Contract.MakeUnironed(Options(entry));
@@ -86,7 +86,7 @@ public class ContractTests
 
     [Theory]
     [MemberData(nameof(BadInput))]
-    public void Bad_input_is_refused_with_the_feasible_region(string what, string expected)
+    public void Bad_input_is_rejected_with_the_allowed_range(string what, string expected)
     {
         var options = what == nameof(ContractOptions.Budget) ? new ContractOptions { Budget = 0 } : new() { LongestTime = 10 };
         Assert.Contains(expected, Assert.Throws<ArgumentException>(() => Contract.Make(options)).Message, StringComparison.Ordinal);

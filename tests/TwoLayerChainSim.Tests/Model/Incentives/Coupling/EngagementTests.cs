@@ -6,7 +6,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Coupling;
 
-/// <summary>Goal: the terms of an incentive act on the simulated network in every scheme. Method: terms given by hand.</summary>
+/// <summary>Checks, with fixed terms, that an incentive's terms affect the simulated network in every scheme.</summary>
 public class EngagementTests
 {
     private const double Ghz = 1e9;
@@ -14,12 +14,12 @@ public class EngagementTests
     private static readonly string[] Equal =
         ["devices.cpu-min=1 GHz", "devices.cpu-max=1 GHz", "devices.consensus-cpu=1 GHz", "blade-fl.block-time=0.1 s"];
 
-    /// <summary>Those in which devices train; the devices of crowdsensing sell data.</summary>
+    /// <summary>The schemes in which devices train; in crowdsensing they only sell data.</summary>
     public static TheoryData<string> Schemes => [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing")];
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void Terms_that_ask_for_what_devices_do_anyway_change_no_bit(string scheme)
+    public void Terms_equal_to_the_defaults_leave_the_results_unchanged(string scheme)
     {
         var none = SchemeRuns.Execute(SchemeRuns.Compose(scheme, Equal));
         var same = Run(scheme, job => new(job.Device)
@@ -51,7 +51,7 @@ public class EngagementTests
     [Theory]
     [InlineData("two-layer", 2)]
     [InlineData("two-layer-capped", 2)]
-    public void Judging_and_consensus_messages_follow_the_consensus_frequency(string scheme, double speed)
+    public void Validation_and_consensus_messages_use_the_consensus_frequency(string scheme, double speed)
     {
         string[] settings = [.. Equal, .. SchemeRuns.Constant, "consensus.store=0 t", "d2d.enabled=false", "radio.uplink-bandwidth=1 GHz"];
         FinishedRun At(double hz) => SchemeRuns.Execute(SchemeRuns.Compose(
@@ -63,7 +63,7 @@ public class EngagementTests
     }
 
     [Fact]
-    public void Consensus_of_all_devices_on_one_chain_follows_it_too()
+    public void A_single_chain_of_all_devices_uses_the_consensus_frequency()
     {
         var normal = Constant("blockfl-bft", job => new(job.Device) { ConsensusHz = Ghz }).Run.First.Delay;
         var slow = Constant("blockfl-bft", job => new(job.Device) { ConsensusHz = 0.02 * Ghz }).Run.First.Delay;
@@ -85,7 +85,7 @@ public class EngagementTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void Devices_that_abstain_are_out(string scheme)
+    public void Abstaining_devices_do_not_take_part(string scheme)
     {
         var (run, terms) = Watched(scheme, job => job.Device % 2 == 0
             ? new(job.Device)
@@ -119,7 +119,7 @@ public class EngagementTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void An_episode_in_which_nobody_works_ends_and_leaves_the_model(string scheme)
+    public void An_episode_without_participants_ends_with_the_model_unchanged(string scheme)
     {
         var abstaining = Watched(scheme, job => new(job.Device) { TakesPart = false, Reason = "strike" });
         var late = Watched(scheme, job => new(job.Device) { TrainingHz = 1e3, DeadlineSeconds = 1 });
@@ -136,7 +136,7 @@ public class EngagementTests
     }
 
     [Fact]
-    public void Full_devices_that_strike_take_the_local_chain_with_them()
+    public void The_local_chain_stops_when_its_full_devices_abstain()
     {
         var run = SchemeRuns.Execute(SchemeRuns.Compose(
             "two-layer", ["two-layer.lmuc-committee=1"],
@@ -164,7 +164,7 @@ public class EngagementTests
     }
 
     [Fact]
-    public void Work_of_consensus_is_expected_of_members_of_committees_only()
+    public void Only_committee_members_are_assigned_consensus_work()
     {
         var capped = Jobs("two-layer", "two-layer.lmuc-committee=1");
         Assert.Equal(3, capped.Count(job => job.ConsensusCycles > 0));
@@ -189,7 +189,7 @@ public class EngagementTests
     private static (FinishedRun Run, GivenTerms Terms) Watched(string scheme, Func<DeviceJob, DeviceTerms> terms) =>
         Watched(scheme, Equal, terms);
 
-    /// <summary>Where nothing is random but where devices are.</summary>
+    /// <summary>A world in which only the positions of the devices are random.</summary>
     private static (FinishedRun Run, GivenTerms Terms) Constant(string scheme, Func<DeviceJob, DeviceTerms> terms) =>
         Watched(scheme, SchemeRuns.Constant, terms);
 

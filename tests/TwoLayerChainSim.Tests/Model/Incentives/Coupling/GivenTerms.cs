@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Incentives;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Coupling;
 
-/// <summary>An incentive whose terms a test gives; it remembers what it was told.</summary>
+/// <summary>An incentive with terms supplied by a test; it records the calls that it receives.</summary>
 /// <param name="terms">The terms of a job.</param>
 internal sealed class GivenTerms(Func<DeviceJob, DeviceTerms> terms) : IIncentive
 {

@@ -6,7 +6,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Coupling;
 
-/// <summary>What incentives do with faster devices, and with each other.</summary>
+/// <summary>Tests incentives with faster devices, and two incentives combined.</summary>
 public class IncentiveEffectTests
 {
     [Fact]
@@ -22,7 +22,7 @@ public class IncentiveEffectTests
     [Theory]
     [InlineData(0.5e9, true)]
     [InlineData(2.5e9, false)]
-    public void Under_both_incentives_a_device_must_suit_both_and_is_paid_by_both(double paceHz, bool isSlowChipTaken)
+    public void The_combined_incentive_applies_both_conditions_and_both_payments(double paceHz, bool isSlowChipTaken)
     {
         DeviceJob[] jobs = [new(0, 4e8, 8e8, 3e9, 0.9), new(1, 4e8, 8e8, 2e9, 0.9), new(2, 4e8, 8e8, 3e9, Reputation: 0.01)];
         var context = new IncentiveContext(0, new() { Stackelberg = new() { PaceHz = paceHz } }, SchemeRuns.World().Streams);

@@ -8,7 +8,9 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Coupling;
 
-/// <summary>The Stackelberg game at the boundary of the network: Hz and seconds in, frequencies and tokens out.</summary>
+/// <summary>
+/// Tests the adapter between the network and the Stackelberg game: from jobs to frequencies and tokens.
+/// </summary>
 public class StackelbergIncentiveTests
 {
     private static readonly StackelbergIncentiveOptions Defaults = new() { ChipConstant = 10 };
@@ -41,7 +43,7 @@ public class StackelbergIncentiveTests
     }
 
     [Fact]
-    public void A_chip_that_is_too_slow_stands_aside_and_says_why()
+    public void A_device_that_is_too_slow_abstains_with_a_reason()
     {
         var terms = Offer(Defaults);
 
@@ -50,7 +52,7 @@ public class StackelbergIncentiveTests
         Assert.All(terms.Skip(1), device => Assert.True(device is { TakesPart: true, Reason: "" }));
     }
 
-    /// <summary>Errata E2 and E6: with equal prices speeds do not depend on their level, only money changes hands.</summary>
+    /// <summary>With equal prices, speeds do not depend on the price level; only the payments do.</summary>
     [Fact]
     public void A_higher_price_level_is_a_pure_transfer()
     {
@@ -69,7 +71,7 @@ public class StackelbergIncentiveTests
 
     /// <summary>The unit of money does not matter.</summary>
     [Fact]
-    public void M53_another_unit_of_money_changes_no_decision()
+    public void Scaling_money_changes_no_decision()
     {
         var options = Defaults with
         {
@@ -94,7 +96,7 @@ public class StackelbergIncentiveTests
 
     /// <summary>Work and deadline times c leave the speeds and multiply the payment.</summary>
     [Fact]
-    public void M54_more_work_in_more_time_is_done_at_the_same_speed()
+    public void Scaling_work_and_deadline_keeps_the_frequencies()
     {
         DeviceJob[] larger = [.. Jobs.Select(job => job with
         {
@@ -110,9 +112,9 @@ public class StackelbergIncentiveTests
         Assert.Equal(3, Tokens(other.Settle(work)) / Tokens(incentive.Settle(work)), 1e-5);
     }
 
-    /// <summary>Whoever cannot be paid takes the outside option.</summary>
+    /// <summary>A device that cannot be paid abstains.</summary>
     [Fact]
-    public void M56_without_money_everybody_stands_aside()
+    public void Without_a_budget_every_device_abstains()
     {
         var (incentive, terms) = Offered(Defaults with { Budget = 1e-6, MiningBudget = 0 });
 
@@ -121,7 +123,7 @@ public class StackelbergIncentiveTests
     }
 
     [Fact]
-    public void Who_costs_more_than_it_adds_is_not_taken()
+    public void A_device_that_costs_more_than_it_adds_is_turned_away()
     {
         var terms = Offer(Defaults with { ModelValue = 0.3, ModelValueDevices = 1 });
 
@@ -142,7 +144,7 @@ public class StackelbergIncentiveTests
     }
 
     [Fact]
-    public void Only_used_updates_are_paid_and_the_books_hold()
+    public void Only_used_updates_are_paid_and_the_ledger_is_consistent()
     {
         var (incentive, _) = Offered(Defaults);
         var one = incentive.Settle(new(1, [2], [1]));
@@ -158,7 +160,7 @@ public class StackelbergIncentiveTests
     }
 
     [Fact]
-    public void Whatever_is_asked_no_frequency_or_payment_is_absurd_and_the_budget_holds() => Prop.ForAll(
+    public void Random_inputs_give_valid_frequencies_and_payments_within_the_budget() => Prop.ForAll(
         Gen.Choose(1, int.MaxValue).ToArbitrary(),
         seed =>
         {
@@ -197,7 +199,7 @@ public class StackelbergIncentiveTests
 
     [Theory]
     [MemberData(nameof(EngagementTests.Schemes), MemberType = typeof(EngagementTests))]
-    public void What_a_run_reports_is_what_its_books_say(string scheme)
+    public void Reported_payments_match_the_ledger(string scheme)
     {
         // The contract of BLADE-FL pays from books of its own.
         var run = SchemeRuns.Run(scheme, "incentive=stackelberg", "episodes=3", "blade-fl.sample-cost=0", "blade-fl.block-reward=0");

@@ -6,7 +6,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.DataSubmission;
 
-/// <summary>The data submission mechanism against independently computed optima and against a dumb search over offers.</summary>
+/// <summary>
+/// Tests the data submission game against independently computed optima and a brute-force search over offers.
+/// </summary>
 public class SubmissionGameTests
 {
     private static readonly JsonElement Reference = ReferenceData.Load("mcs_submission.json");
@@ -85,7 +87,7 @@ public class SubmissionGameTests
     }
 
     [Fact]
-    public void A_server_that_answers_for_another_leakage_gets_the_utility_of_the_reference()
+    public void A_server_that_misreports_its_leakage_gets_the_reference_utility()
     {
         foreach (var row in Reference.At("ic_table").EnumerateArray())
         {
@@ -96,7 +98,7 @@ public class SubmissionGameTests
     }
 
     [Fact]
-    public void An_interior_misreport_costs_the_server_the_closed_form()
+    public void The_cost_of_an_interior_misreport_matches_the_closed_form()
     {
         // alpha² G1 dθ² / (4 (a + 1)) with G1 = ε/(A1 v̄) + (1-ε)/(2 s̄); defaults, so A1 = 6.
         var truth = new SubmissionGame(new());
@@ -182,7 +184,7 @@ public class SubmissionGameTests
     }
 
     [Fact]
-    public void A_server_that_no_offer_pays_is_silent()
+    public void The_server_makes_no_offer_if_none_is_profitable()
     {
         var outcome = Solve(0.2);
         Assert.Equal((false, 0.0, 0.0), (outcome.IsAccepted, outcome.ServerUtility, outcome.DeviceUtility));
@@ -201,7 +203,7 @@ public class SubmissionGameTests
     }
 
     [Fact]
-    public void Nobody_loses_by_a_negotiation_and_the_published_pair_within_its_bounds_never_costs_a_device() =>
+    public void Neither_side_loses_and_a_feasible_published_pair_never_harms_the_device() =>
         Prop.ForAll(Arb.From(Games), options =>
         {
             var (game, outcome) = (new SubmissionGame(options), new SubmissionGame(options).Solve());

@@ -24,7 +24,7 @@ internal sealed record Operation(OperationKind Kind, int From, int To, long Micr
         select new Operation(kind, accounts.Item1, accounts.Item2, micro);
 }
 
-/// <summary>What the twin compares with: a ledger, honest or not.</summary>
+/// <summary>A ledger under test, correct or faulty, that is compared with the reference ledger.</summary>
 internal interface ILedgerUnderTest
 {
     bool Apply(Operation operation);
@@ -32,7 +32,7 @@ internal interface ILedgerUnderTest
     long Balance(int account);
 }
 
-/// <summary>The simplest ledger there is, in numbers that cannot overflow.</summary>
+/// <summary>A minimal reference ledger with arbitrary-precision balances.</summary>
 internal static class DumbTwin
 {
     public const int Size = 4;
@@ -100,7 +100,7 @@ internal sealed class HonestLedger(TokenLedger ledger) : ILedgerUnderTest
     private static Account Owner(int account) => new(AccountOwner.Device, account);
 }
 
-/// <summary>What can be wrong with a ledger; most of it conserves the sum or keeps balances non-negative.</summary>
+/// <summary>The faults that can be planted in a ledger; most conserve the sum or keep balances non-negative.</summary>
 public enum PlantedFault
 {
     TransferDoesNothing,

@@ -11,7 +11,7 @@ public class TaskBillTests
     private static readonly Account Contract = new(AccountOwner.Contract, 0);
 
     [Fact]
-    public void A_bill_is_the_formula_of_sensing_learning_aggregation_and_blocks()
+    public void A_bill_sums_sensing_learning_aggregation_and_block_rewards()
     {
         // W = 2 (v+s) + w_l E rounds + w_a rounds + w_b blocks with E = 3 servers, 2 rounds and 4 blocks.
         var bill = Bill(servers: 3, rounds: 2, blocks: 4, sensing: 2.5);

@@ -5,8 +5,8 @@ using TwoLayerChainSim.Model.Incentives.Payments;
 namespace TwoLayerChainSim.Tests.Model.Incentives.Payments;
 
 /// <summary>
-/// Goal: no sequence of operations makes or loses money, and each does what it says. Method: after every operation the ledger is
-/// compared with a dumb twin (an array of big integers), and the journal is audited; planted faults show that this can fail.
+/// Checks that no sequence of operations creates or loses money. After every operation the ledger is compared with a
+/// reference ledger (an array of big integers) and audited; planted faults show that these checks can fail.
 /// </summary>
 public class TokenLedgerTests
 {
@@ -16,7 +16,7 @@ public class TokenLedgerTests
     ];
 
     [Fact]
-    public void The_ledger_equals_its_dumb_twin_after_every_operation() =>
+    public void The_ledger_equals_a_reference_ledger_after_every_operation() =>
         Prop.ForAll(Arb.From(Operation.Generator.ListOf()), operations =>
         {
             var ledger = new TokenLedger();
@@ -31,7 +31,7 @@ public class TokenLedgerTests
     [InlineData(PlantedFault.PaysTwice)]
     [InlineData(PlantedFault.OffByOneUnit)]
     [InlineData(PlantedFault.WrongPayee)]
-    public void A_planted_fault_turns_the_twin_red(PlantedFault fault)
+    public void The_reference_ledger_detects_a_planted_fault(PlantedFault fault)
     {
         Operation[] operations =
         [
@@ -49,7 +49,7 @@ public class TokenLedgerTests
     [InlineData(0, 1, 101, LedgerReply.InsufficientBalance)]
     [InlineData(0, 1, long.MaxValue, LedgerReply.InsufficientBalance)]
     [InlineData(2, 1, 1, LedgerReply.InsufficientBalance)]
-    public void A_refused_transfer_says_its_reason_and_changes_nothing(
+    public void A_rejected_transfer_returns_its_reason_and_changes_nothing(
         int from, int to, long micro, LedgerReply reason)
     {
         var ledger = new TokenLedger();

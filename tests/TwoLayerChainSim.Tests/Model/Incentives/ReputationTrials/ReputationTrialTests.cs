@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.Model.Incentives.ReputationTrials;
 public class ReputationTrialTests
 {
     [Fact]
-    public void Unreliable_workers_are_found_out_and_earn_less_than_honest_ones_week_by_week()
+    public void Unreliable_workers_are_detected_and_earn_less_than_honest_ones()
     {
         var weeks = Run(new(), ReputationScheme.MultiWeight);
         Assert.Equal(1, weeks[0].LabelFlipper.SelectionRate);
@@ -18,7 +18,7 @@ public class ReputationTrialTests
     }
 
     [Fact]
-    public void Where_everybody_is_taken_flippers_go_on_earning()
+    public void Without_selection_label_flippers_keep_earning()
     {
         var weeks = Run(new() { SelectionThreshold = 0 }, ReputationScheme.MultiWeight);
         Assert.All(weeks, week => Assert.True(week.LabelFlipper is { SelectionRate: 1, Income: > 0 }));
@@ -35,7 +35,7 @@ public class ReputationTrialTests
     }
 
     [Fact]
-    public void Fake_opinions_spare_flippers_unless_recommenders_are_weighed()
+    public void Fake_opinions_protect_label_flippers_unless_recommenders_are_weighted()
     {
         var after = Run(ReputationTrialOptions.OnAndOff, ReputationScheme.MultiWeight)[9];
         var unweighted = Run(ReputationTrialOptions.OnAndOff, ReputationScheme.Unweighted)[9];
@@ -52,7 +52,7 @@ public class ReputationTrialTests
     }
 
     [Fact]
-    public void Schemes_meet_the_same_workers_in_the_first_week()
+    public void All_schemes_see_the_same_worker_behaviour_in_the_first_week()
     {
         var incomes = ReputationScheme.All.Select(scheme => Run(new() { Weeks = 1 }, scheme)[0].LowQuality.Income);
         Assert.Single(incomes.Distinct());

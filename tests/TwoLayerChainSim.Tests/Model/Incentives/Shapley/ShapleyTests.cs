@@ -6,7 +6,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Shapley;
 
-/// <summary>Shapley values against the independently computed games of incentives A4, the axioms, and one method by another.</summary>
+/// <summary>
+/// Tests Shapley values against independently computed games, the Shapley axioms, and each other's methods.
+/// </summary>
 public class ShapleyTests
 {
     private static readonly JsonElement Reference = ReferenceData.Load("shapley.json");
@@ -45,7 +47,7 @@ public class ShapleyTests
     }
 
     [Fact]
-    public void The_method_follows_the_game()
+    public void The_method_is_chosen_by_the_properties_of_the_game()
     {
         var fractions = Enumerable.Range(0, 21).Select(i => 0.5 + i).ToArray();
         Assert.Equal(ShapleyMethod.ClosedForm, Method(new([1, 2.5, 10], new())));
@@ -65,7 +67,7 @@ public class ShapleyTests
     }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void M55_the_values_sum_to_what_all_clients_add_also_when_sampled() => Prop.ForAll(Arb.From(Games), game =>
+    public void The_values_sum_to_the_total_contribution_even_when_sampled() => Prop.ForAll(Arb.From(Games), game =>
     {
         var added = game.Value(game.Works.Count, game.Works.Sum()) - game.Value(0, 0);
         return Math.Abs(ShapleyEnumeration.Of(game.Works.Count, game.Value).Sum() - added) < 1e-9
@@ -73,7 +75,7 @@ public class ShapleyTests
     }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void M55_equal_works_have_equal_values() => Prop.ForAll(Arb.From(Games), game =>
+    public void Clients_with_equal_work_have_equal_values() => Prop.ForAll(Arb.From(Games), game =>
     {
         var twins = new ContributionGame([.. game.Works, game.Works[0]], new() { TargetGhzMin = game.Target, Reading = game.Reading });
         var values = ShapleyEnumeration.Of(twins.Works.Count, twins.Value);
@@ -81,14 +83,14 @@ public class ShapleyTests
     }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void M55_a_player_that_adds_nothing_to_any_set_has_value_0() => Prop.ForAll(Arb.From(Tables(3)), table =>
+    public void A_player_that_adds_nothing_to_any_set_has_value_0() => Prop.ForAll(Arb.From(Tables(3)), table =>
     {
         var values = ShapleyEnumeration.Of(4, members => table[members & 7]);
         return Math.Abs(values[3]) < 1e-9 && AreEqual(ShapleyEnumeration.Of(3, members => table[members]), values[..3]);
     }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void M55_the_values_of_a_sum_of_games_are_the_sums_of_their_values() =>
+    public void Values_are_additive_over_games() =>
         Prop.ForAll(Arb.From(from one in Tables(4) from other in Tables(4) select (one, other)), games =>
         {
             var sum = ShapleyEnumeration.Of(4, members => games.one[members] + games.other[members]);
@@ -112,7 +114,7 @@ public class ShapleyTests
     [Theory]
     [InlineData(ContributionReading.Mean, 1.1, 2.3, 2.5)]
     [InlineData(ContributionReading.Mean, 3.6, 7.3, 7.5)]
-    public void What_rounding_leaves_of_a_value_is_no_claim_to_the_budget(
+    public void A_rounding_residue_does_not_claim_the_budget(
         ContributionReading reading, double target, double first, double second)
     {
         var game = new ContributionGame([first, second], new() { TargetGhzMin = target, Reading = reading });
@@ -120,7 +122,7 @@ public class ShapleyTests
     }
 
     [Fact]
-    public void A_small_work_among_large_ones_keeps_its_share()
+    public void A_small_client_among_large_ones_keeps_its_share()
     {
         var game = new ContributionGame([1e-9, 3e-9], new() { TargetGhzMin = 1e9, Reading = ContributionReading.Sum });
         Assert.Equal([0.25, 0.75], ShapleyValues.Of(game, 2, new(1)).Shares.Select(share => Math.Round(share, 12)));

@@ -6,7 +6,7 @@ using static TwoLayerChainSim.Tests.Model.Incentives.Stackelberg.StackelbergCase
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Stackelberg;
 
-/// <summary>Replies of clients against the independently computed points of incentives A2.</summary>
+/// <summary>Tests the replies of clients against independently computed values.</summary>
 public class ClientReplyTests
 {
     private static readonly Dictionary<string, ReplyKind> Regimes = new()
@@ -120,7 +120,7 @@ public class ClientReplyTests
     }
 
     [Fact]
-    public void The_published_formula_beyond_the_highest_frequency_takes_no_part()
+    public void A_client_abstains_if_the_published_formula_exceeds_its_frequency_limit()
     {
         var reply = ClientRule.Published.Reply(Client(10, 10, limit: 3), new(39.5, 0.35), Unbounded);
         Assert.Equal(ReplyKind.TooFast, reply.Kind);

@@ -5,7 +5,7 @@ using static TwoLayerChainSim.Tests.Model.Incentives.Stackelberg.StackelbergCase
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Stackelberg;
 
-/// <summary>Prices of the model owner against the independently computed points of incentives A1 and A3.</summary>
+/// <summary>Tests the prices of the model owner against independently computed values.</summary>
 public class LeaderPricingTests
 {
     private static IEnumerable<(ClientWork Work, PaymentBounds Bounds, JsonElement Expected)> Points =>
@@ -45,7 +45,7 @@ public class LeaderPricingTests
     }
 
     [Fact]
-    public void Without_an_optimum_the_reason_names_what_is_needed_and_what_there_is()
+    public void Without_an_optimum_the_reason_states_the_needed_and_the_available_time()
     {
         var reason = LeaderOptimum.WhyNone(Client(deadline: 5, limit: 2.5), new(25, 5));
         Assert.Contains("takes 4 min or more", reason, StringComparison.Ordinal);

@@ -8,9 +8,11 @@ namespace TwoLayerChainSim.Tests.Model.Incentives.Stackelberg;
 
 public class RedistributionTests
 {
-    /// <summary>Whoever abstains, all that there is for training is promised to the others, and nobody is paid more.</summary>
+    /// <summary>
+    /// When clients abstain, the whole training budget goes to the others' bounds, and no payment exceeds its bound.
+    /// </summary>
     [Fact]
-    public void Bounds_of_those_who_take_part_add_up_to_the_budget() => Prop.ForAll(Arb.From(Groups), clients =>
+    public void The_payment_bounds_of_the_participants_sum_to_the_budget() => Prop.ForAll(Arb.From(Groups), clients =>
     {
         var options = new StackelbergOptions
         {

@@ -42,7 +42,7 @@ internal static class StackelbergCases
         from clients in Gen.ArrayOf(Clients, size)
         select clients;
 
-    /// <summary>What a client is paid at the optimum of the model owner.</summary>
+    /// <summary>Returns a client's payment at the model owner's optimum.</summary>
     public static double Payment(this LeaderOptimum optimum) =>
         (optimum.Prices.TrainingPerMinute * optimum.TrainingMinutes) + (optimum.Prices.MiningPerMinute * optimum.MiningMinutes);
 

@@ -36,7 +36,7 @@ public class StackelbergGameTests
     }
 
     [Fact]
-    public void A_client_that_the_published_prices_do_not_suit_is_quoted_anew()
+    public void A_client_that_declines_the_published_prices_gets_a_second_quote()
     {
         var outcome = Play(
             new() { Leader = LeaderRule.PublishedComplete, Client = ClientRule.Published, IsSelective = false },
@@ -80,7 +80,7 @@ public class StackelbergGameTests
     }
 
     [Fact]
-    public void Where_work_adds_less_and_less_the_largest_client_is_taken_first()
+    public void With_diminishing_returns_the_largest_client_is_selected_first()
     {
         // Alone each of them is worth its cost of about 1.5: f(4) = 1.65, f(10) = 2.59. Together they are not: f(14) = 2.82.
         var outcome = Play(new() { Value = ModelValue.Saturating, ValueScale = 3, ValueReference = 5 }, Client(4), Client(10));
@@ -98,7 +98,7 @@ public class StackelbergGameTests
     }
 
     [Fact]
-    public void M56_without_a_budget_everyone_takes_the_outside_option()
+    public void Without_a_budget_every_client_abstains()
     {
         var outcome = Play(new() { Budget = 0, MiningBudget = 0, WorkShareMin = 0.1 }, Client(10), Client(5));
         Assert.All(outcome.Clients, client => Assert.Equal(ClientDecision.Abstains, client.Decision));
@@ -107,7 +107,7 @@ public class StackelbergGameTests
     }
 
     [Fact]
-    public void M56_at_price_0_every_strategy_takes_the_outside_option()
+    public void At_price_0_clients_abstain_under_every_rule()
     {
         foreach (var strategy in Enum.GetValues<ClientRule>())
         {
@@ -117,7 +117,7 @@ public class StackelbergGameTests
     }
 
     [Fact]
-    public void Work_that_nobody_could_do_is_told_with_the_feasible_region()
+    public void Infeasible_work_is_reported_with_the_allowed_range()
     {
         Assert.Equal(
             "deadline is 4 min, must be at least 6 to do 10 + 5 GHz min at up to 2.5 GHz", Client(deadline: 4, limit: 2.5).Problem);

@@ -5,7 +5,7 @@ using static TwoLayerChainSim.Tests.Model.Incentives.Stackelberg.StackelbergCase
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Stackelberg;
 
-/// <summary>What the game promises, over random clients, prices and bounds.</summary>
+/// <summary>Checks the guarantees of the Stackelberg game over random clients, prices and bounds.</summary>
 public class StackelbergPropertyTests
 {
     private static readonly ClientRule[] Strategies = Enum.GetValues<ClientRule>();
@@ -21,14 +21,14 @@ public class StackelbergPropertyTests
         && HasNoBetterDeviation(work, ClientRule.Capped.Reply(work, prices, bounds), prices, bounds));
 
     [Fact]
-    public void The_published_reply_is_caught_by_the_same_grid()
+    public void The_grid_search_finds_improvements_over_the_published_reply()
     {
         var (work, prices) = (Client(12, 7.123, 6.037, 0.002979), new Prices(5.699, 0.07531));
         Assert.False(HasNoBetterDeviation(work, ClientRule.Published.Reply(work, prices, Unbounded), prices, Unbounded));
     }
 
     [Fact]
-    public void Who_takes_part_meets_the_deadline_and_loses_nothing() => ForOffers((work, prices, bounds) =>
+    public void Participants_meet_the_deadline_and_make_no_loss() => ForOffers((work, prices, bounds) =>
         Array.TrueForAll(Strategies, strategy =>
         {
             var reply = strategy.Reply(work, prices, bounds);
@@ -93,7 +93,7 @@ public class StackelbergPropertyTests
     }
 
     [Fact]
-    public void M53_another_unit_of_money_changes_amounts_and_no_decision() => ForOffers((work, prices, bounds) =>
+    public void Scaling_money_changes_amounts_but_no_decision() => ForOffers((work, prices, bounds) =>
     {
         const double Unit = 8;
         var dear = work with { ChipConstant = Unit * work.ChipConstant };
@@ -110,7 +110,7 @@ public class StackelbergPropertyTests
     });
 
     [Fact]
-    public void M54_all_works_and_times_longer_changes_payments_in_proportion_and_no_speed() => ForOffers((work, prices, bounds) =>
+    public void Scaling_work_and_time_scales_payments_and_keeps_the_frequencies() => ForOffers((work, prices, bounds) =>
     {
         const double Longer = 3;
         var big = work with

@@ -6,14 +6,17 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.ZeroDeterminant;
 
-/// <summary>Strategies, stationary laws and payoffs of the payment game against independently computed values and identities.</summary>
+/// <summary>
+/// Tests the strategies, stationary distributions and payoffs of the payment game against independently computed values
+/// and identities.
+/// </summary>
 public class LongRunPayoffsTests
 {
     private static readonly JsonElement Reference = ReferenceData.Load("zd_payment.json");
     private static readonly PaymentGameOptions Game = new();
 
     [Fact]
-    public void Stationary_laws_and_payoffs_agree_with_the_reference()
+    public void Stationary_distributions_and_payoffs_agree_with_the_reference()
     {
         foreach (var pair in Reference.At("pairs").EnumerateArray())
         {
@@ -42,7 +45,7 @@ public class LongRunPayoffsTests
     }
 
     [Fact]
-    public void The_greatest_scale_agrees_with_the_reference_and_beyond_it_nothing_is_valid()
+    public void The_maximum_scale_agrees_with_the_reference_and_larger_ones_are_invalid()
     {
         foreach (var row in Reference.At("validity").EnumerateArray())
         {
@@ -56,7 +59,7 @@ public class LongRunPayoffsTests
     }
 
     [Fact]
-    public void Where_being_exploited_costs_the_leader_much_forgiveness_sets_the_greatest_scale()
+    public void With_costly_exploitation_the_probability_after_cd_limits_the_scale()
     {
         // -b2 = (6-0) + (9-6) = 9 exceeds b3 = (7-6) + (6-4) = 3 at chi = 1.
         var game = new PaymentGameOptions { Leader = new(6, 0, 7, 5), Requestor = new(6, 9, 4, 5) };
@@ -66,7 +69,7 @@ public class LongRunPayoffsTests
     }
 
     [Fact]
-    public void An_invalid_pair_is_refused_with_the_feasible_region()
+    public void An_invalid_slope_or_scale_is_rejected_with_the_allowed_range()
     {
         Assert.Equal(
             ("phi", "0 < phi <= 0.125 at chi = 2"), new ZeroDeterminantOptions { Slope = 2, Scale = 0.2 }.Objection(Game));
@@ -78,7 +81,7 @@ public class LongRunPayoffsTests
     }
 
     [Fact]
-    public void Payoffs_out_of_order_are_refused_for_both_players()
+    public void Payoffs_out_of_order_are_rejected_for_both_players()
     {
         var game = new PaymentGameOptions { Leader = new(6, 5, 8, 3), Requestor = new(8, 6, 3, 5) };
         Assert.Equal([("leader-payoffs", "dc > cc > dd > cd"), ("requestor-payoffs", "cd > cc > dd > dc")], game.Objections);
@@ -128,7 +131,7 @@ public class LongRunPayoffsTests
         }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void A_stationary_law_is_its_own_successor() =>
+    public void A_stationary_distribution_is_unchanged_by_one_more_round() =>
         Prop.ForAll(Arb.From(Leaders), Arb.From(Mixes), (leader, mix) =>
         {
             if (LongRunPayoffs.Of(Game, leader, mix) is not { } longRun)

@@ -4,7 +4,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.ZeroDeterminant;
 
-/// <summary>The simulated game beside its closed forms, and the state that outlives the leaders.</summary>
+/// <summary>
+/// Tests the simulated payment game against its closed forms, and that its state survives a change of leader.
+/// </summary>
 public class PaymentContractTests
 {
     private const int Rounds = 3000;
@@ -18,7 +20,7 @@ public class PaymentContractTests
 
     [Theory]
     [MemberData(nameof(LeaderNames))]
-    public void Simulated_outcomes_follow_the_stationary_law(string name)
+    public void Simulated_outcomes_follow_the_stationary_distribution(string name)
     {
         var mix = new RequestorMix(0.2, 0.6);
         var law = LongRunPayoffs.Of(Game, Leader(name), mix)!.Value.Law;
@@ -92,7 +94,7 @@ public class PaymentContractTests
     }
 
     [Fact]
-    public void A_myopic_requestor_ends_in_defection_whoever_leads()
+    public void A_myopic_requestor_ends_in_defection_against_every_leader()
     {
         foreach (var leader in (PerOutcome[])[ZeroDeterminant, TitForTat, WinStayLoseShift])
         {
@@ -115,7 +117,7 @@ public class PaymentContractTests
     }
 
     [Fact]
-    public void It_does_not_matter_whether_one_leader_runs_the_contract_or_a_new_one_every_block()
+    public void Changing_the_leader_every_block_does_not_change_the_game()
     {
         PaymentContract New() => Contract(ZeroDeterminant, RequestorPolicy.FairnessAdaptive, new(0.4, 0.4), 3);
         var one = New();

@@ -56,7 +56,7 @@ public class RequestorRuleTests
     }
 
     [Fact]
-    public void The_gradient_exists_where_the_stationary_law_does_not()
+    public void The_gradient_step_works_without_a_unique_stationary_distribution()
     {
         var mix = Adapt(
             RequestorPolicy.LongRunGradient, new(1, 0), LeaderPolicy.TitForTat.Strategy(Game, new()), isShared: false);
@@ -72,7 +72,7 @@ public class RequestorRuleTests
     }
 
     [Fact]
-    public void A_fixed_mix_stays() => Assert.Equal(new(0.3, 0.7), Adapt(RequestorPolicy.Fixed, new(0.3, 0.7), ZeroDeterminant));
+    public void A_fixed_requestor_keeps_its_mix() => Assert.Equal(new(0.3, 0.7), Adapt(RequestorPolicy.Fixed, new(0.3, 0.7), ZeroDeterminant));
 
     private static RequestorMix Adapt(
         RequestorPolicy policy, RequestorMix mix, PerOutcome leader, double eta = 0.02, bool isShared = true) =>
