@@ -20,7 +20,7 @@ public static class Judge
     /// <param name="isSo">True when the numbers agree with the paper.</param>
     /// <param name="found">The supporting numbers, as text.</param>
     public static Finding That(string reading, bool isSo, string found) =>
-        new(reading, isSo ? ClaimVerdict.Reproduced : ClaimVerdict.Contradicted, found);
+        new Finding(reading, isSo ? ClaimVerdict.Reproduced : ClaimVerdict.Contradicted, found);
 
     /// <summary>
     /// Checks that the whole 95 % interval of a difference is positive. An interval that contains 0 decides nothing.
@@ -35,7 +35,7 @@ public static class Judge
             { High: < 0 } or { Low: null } => ClaimVerdict.Contradicted,
             _ => ClaimVerdict.NotReproducible,
         };
-        return new(reading, verdict, $"{what} {Text(difference)}");
+        return new Finding(reading, verdict, $"{what} {Text(difference)}");
     }
 
     /// <summary>
@@ -49,7 +49,8 @@ public static class Judge
     /// <summary>Checks that a formula is within three standard errors of a simulated mean.</summary>
     public static Finding Agrees(string reading, Estimate simulated, double formula) => That(
         reading,
-        Math.Abs(formula - simulated.Mean!.Value) <= 3 * simulated.StandardDeviation!.Value / Math.Sqrt(simulated.Count),
+        Math.Abs(formula - simulated.Mean!.Value) <= 3 * simulated.StandardDeviation!.Value / Math.Sqrt(
+            simulated.Count),
         $"{Text(formula)} against {Text(simulated)}");
 
     /// <summary>
@@ -57,11 +58,13 @@ public static class Judge
     /// of any other interval.
     /// </summary>
     /// <param name="value">The value claimed to be the best.</param>
-    public static Finding Best(string reading, Estimate value, params IReadOnlyList<(string Name, Estimate Value)> others)
+    public static Finding Best(
+        string reading, Estimate value, params IReadOnlyList<(string Name, Estimate Value)> others)
     {
         var rounding = RelativeTolerance * Math.Max(1, Math.Abs(value.Mean!.Value));
         var best = others.MaxBy(other => other.Value.Mean!.Value);
-        var minLead = (value.Low ?? value.Mean!.Value) - others.Max(other => other.Value.High ?? other.Value.Mean!.Value);
+        var minLead =
+            (value.Low ?? value.Mean!.Value) - others.Max(other => other.Value.High ?? other.Value.Mean!.Value);
         var maxLead = (value.High ?? value.Mean!.Value) - (best.Value.Low ?? best.Value.Mean!.Value);
         var verdict = minLead switch
         {
@@ -69,7 +72,7 @@ public static class Judge
             _ when maxLead < -rounding => ClaimVerdict.Contradicted,
             _ => ClaimVerdict.NotReproducible,
         };
-        return new(reading, verdict, $"{Text(value)} against {Text(best.Value)} of {best.Name}");
+        return new Finding(reading, verdict, $"{Text(value)} against {Text(best.Value)} of {best.Name}");
     }
 
     /// <summary>Checks that a value lies in the range that the paper gives, for example by a figure's axis.</summary>
@@ -84,7 +87,7 @@ public static class Judge
         var found = $"{Text(value)}, {(isInside ? "within" : "outside")} {Text(low)} to {Text(high)}";
         return isInside || unstated is null
             ? That(reading, isInside, found)
-            : new(reading, ClaimVerdict.NotReproducible, $"{found}; {unstated}");
+            : new Finding(reading, ClaimVerdict.NotReproducible, $"{found}; {unstated}");
     }
 
     /// <summary>
@@ -100,7 +103,7 @@ public static class Judge
             _ => ClaimVerdict.Contradicted,
         };
         var signedError = errorPercent.ToString("+0.0;\u22120.0", CultureInfo.InvariantCulture);
-        return new(reading, verdict, $"{Text(milliseconds)} ms, {signedError} %");
+        return new Finding(reading, verdict, $"{Text(milliseconds)} ms, {signedError} %");
     }
 
     /// <summary>Formats a number for display, without trailing zeros.</summary>

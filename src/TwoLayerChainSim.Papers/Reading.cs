@@ -39,5 +39,7 @@ internal static class Readings
     /// <param name="course">The claimed shape.</param>
     public static Claim Claim<T>(
         this IEnumerable<Reading<T>> readings, string source, string says, Course course, Func<T, double?> quantity) =>
-        new(source, says, "shape of the curve", [.. readings.Select(reading => reading.Shape(quantity).Judge(reading.Name, course))]);
+        new Claim(
+            source, says, "shape of the curve",
+            [.. readings.Select(reading => reading.Shape(quantity).Judge(reading.Name, course))]);
 }

@@ -86,7 +86,8 @@ public sealed record ReproductionRun(Reproduction Reproduction, ReproductionResu
             var claims = Result.Claims.Count;
             var checks = Findings.Count();
             var readings = checks > claims ? $", checked under several readings ({checks} checks)" : "";
-            return $"{Reproduction.Id}: {claims} claim{(claims == 1 ? "" : "s")}{readings}: {string.Join(", ", counts)}.";
+            return $"{Reproduction.Id}: {claims} claim{(claims == 1 ? "" : "s")}{readings}: "
+                + $"{string.Join(", ", counts)}.";
         }
     }
 }

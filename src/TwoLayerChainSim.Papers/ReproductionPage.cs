@@ -23,9 +23,11 @@ public static class ReproductionPage
         var text = new StringBuilder();
         foreach (var run in runs)
         {
-            text.Append($"{Heading(run)}\n\n{run.Reproduction.Title}: {run.Reproduction.Source}. Seed {settings.Seed}, ")
+            text.Append(
+                $"{Heading(run)}\n\n{run.Reproduction.Title}: {run.Reproduction.Source}. Seed {settings.Seed}, ")
                 .Append($"{settings.Replications} replications unless stated below.\n\n")
-                .AppendJoin("", run.Result.Choices.Select(choice => $"* {choice}\n")).Append(run.Result.Choices.Count > 0 ? "\n" : "")
+                .AppendJoin("", run.Result.Choices.Select(choice => $"* {choice}\n"))
+                .Append(run.Result.Choices.Count > 0 ? "\n" : "")
                 .Append("| where | claim | judged by | verdict |\n|---|---|---|---|\n");
             foreach (var claim in run.Result.Claims)
             {

@@ -10,18 +10,18 @@ namespace TwoLayerChainSim.Papers;
 internal static class ReproductionReport
 {
     private static readonly Markup Css = new("""
-        header, main { max-width: 84rem; }
-        .beside { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); gap: 1.5rem; align-items: start; }
-        .beside figure { margin-bottom: 1rem; font-size: .85rem; }
-        .beside h3 { font-size: 1rem; margin: .5rem 0 0; break-after: avoid; }
-        .beside p { margin: 0; font-size: .9rem; }
-        .beside table { width: 100%; table-layout: fixed; }
-        .beside th, .beside td { text-align: left; vertical-align: top; white-space: normal; overflow-wrap: break-word; }
-        .verdict { display: block; border-left: .3rem solid var(--soft); padding-left: .3rem; }
-        .verdict.Reproduced { border-color: #009E73; }
-        .verdict.Contradicted { border-color: #D55E00; }
-        @media (max-width: 60rem) { .beside { display: block; } .beside td { padding: .25rem; font-size: .8rem; } }
-        """);
+    header, main { max-width: 84rem; }
+    .beside { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); gap: 1.5rem; align-items: start; }
+    .beside figure { margin-bottom: 1rem; font-size: .85rem; }
+    .beside h3 { font-size: 1rem; margin: .5rem 0 0; break-after: avoid; }
+    .beside p { margin: 0; font-size: .9rem; }
+    .beside table { width: 100%; table-layout: fixed; }
+    .beside th, .beside td { text-align: left; vertical-align: top; white-space: normal; overflow-wrap: break-word; }
+    .verdict { display: block; border-left: .3rem solid var(--soft); padding-left: .3rem; }
+    .verdict.Reproduced { border-color: #009E73; }
+    .verdict.Contradicted { border-color: #D55E00; }
+    @media (max-width: 60rem) { .beside { display: block; } .beside td { padding: .25rem; font-size: .8rem; } }
+    """);
 
     private static readonly (ClaimVerdict Verdict, string Meaning)[] Verdicts =
     [
@@ -35,23 +35,26 @@ internal static class ReproductionReport
     /// <summary>Returns the HTML of the page.</summary>
     /// <param name="missing">One sentence for each figure that failed or did not run.</param>
     public static string Write(
-        IReadOnlyList<ReproductionRun> runs, ReproductionSettings settings, RecordedVerdicts record, IEnumerable<string> missing)
+        IReadOnlyList<ReproductionRun> runs, ReproductionSettings settings, RecordedVerdicts record,
+        IEnumerable<string> missing)
     {
         const string Title = "The papers' claims, checked";
-        var defaults = new ReproductionSettings();
+        const string Legend =
+            "Where a paper can be read in several ways, a claim gets one check per reading. ± gives the 95 % interval.";
         var html = ReportPage.BeginStyled(Title, Css, ReportScript.Text);
         html.Add($"<header><h1>{Title}</h1><p class=\"soft\">TwoLayerChainSim {ToolVersion.Text}.")
-            .Add($"This run: seed {settings.Seed}, up to {settings.Replications} replications. {settings.Images}.")
-            .Add($"The built-in record: seed {defaults.Seed}, up to {defaults.Replications} replications. {defaults.Images}.</p>")
+            .Add($"This run: {Describe(settings)}.")
+            .Add($"The built-in record: {Describe(new ReproductionSettings())}.</p>")
             .Add($"</header><main><p class=\"answer\">{VerdictTables.Headline(runs, record)}</p>");
         AddList(html, [.. missing, .. runs.SelectMany(record.Changes)]);
-        html.Add($"<p>Where a paper can be read in several ways, a claim gets one check per reading. ± gives the 95 % interval.</p>");
-        AddList(html, [.. Verdicts.Select(one => $"{VerdictTables.Word(one.Verdict)}: {one.Meaning}")]);
+        html.Add($"<p>{new Markup(Legend)}</p>");
+        AddList(html, [.. Verdicts.Select(entry => $"{VerdictTables.Word(entry.Verdict)}: {entry.Meaning}")]);
         AddOverview(html, runs, record);
         foreach (var run in runs)
         {
+            var command = $"twolayerchain reproduce {run.Reproduction.Id}";
             html.Add($"<section id=\"{run.Reproduction.Id}\"><h2>{run.Reproduction.Title}</h2>")
-                .Add($"<p class=\"soft\">{run.Reproduction.Source}. <code>twolayerchain reproduce {run.Reproduction.Id}</code></p>");
+                .Add($"<p class=\"soft\">{run.Reproduction.Source}. <code>{command}</code></p>");
             AddList(html, run.Result.Choices);
             html.Add($"<div class=\"beside\"><div>");
             foreach (var figure in run.Result.Figures)
@@ -71,9 +74,13 @@ internal static class ReproductionReport
         return html.Add($"</main><script>{ReportScript.Text}</script></body></html>").ToString();
     }
 
+    private static string Describe(ReproductionSettings settings) =>
+        $"seed {settings.Seed}, up to {settings.Replications} replications. {settings.Images}";
+
     private static void AddOverview(Html html, IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record)
     {
-        html.Add($"<div class=\"scroll\" tabindex=\"0\"><table><caption>Checks by verdict</caption><tr><th>figure</th><th>record</th>");
+        var caption = new Markup("<caption>Checks by verdict</caption>");
+        html.Add($"<div class=\"scroll\" tabindex=\"0\"><table>{caption}<tr><th>figure</th><th>record</th>");
         foreach (var (verdict, _) in Verdicts)
         {
             html.Add($"<th>{VerdictTables.Word(verdict)}</th>");
@@ -100,7 +107,8 @@ internal static class ReproductionReport
         foreach (var finding in claim.Findings)
         {
             var recorded = findRecorded(finding);
-            html.Add($"<tr><td>{finding.Reading}{new Markup(recorded?.Verdict == finding.Verdict ? "" : " <mark>differs</mark>")}</td>");
+            var mark = new Markup(recorded?.Verdict == finding.Verdict ? "" : " <mark>differs</mark>");
+            html.Add($"<tr><td>{finding.Reading}{mark}</td>");
             foreach (var shown in (Finding?[])[recorded, finding])
             {
                 var word = shown is null ? "not on record" : VerdictTables.Word(shown.Verdict);

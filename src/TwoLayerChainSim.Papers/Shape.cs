@@ -63,10 +63,10 @@ public sealed class Shape
     {
         if (Has(claimed))
         {
-            return new(reading, ClaimVerdict.Reproduced, Words);
+            return new Finding(reading, ClaimVerdict.Reproduced, Words);
         }
 
-        return new(reading, HasTrend(claimed) ? ClaimVerdict.TrendOnly : ClaimVerdict.Contradicted, Words);
+        return new Finding(reading, HasTrend(claimed) ? ClaimVerdict.TrendOnly : ClaimVerdict.Contradicted, Words);
     }
 
     /// <summary>Returns whether the curve has exactly this shape.</summary>

@@ -15,7 +15,7 @@ internal static class TrainingRuns
     /// <summary>Maximum number of replications, because training is slow.</summary>
     private const int MaxReplications = 5;
 
-    private static readonly FigureAxis Round = new("round", "Round", "1");
+    private static readonly FigureAxis Round = new("round", "Round", Unit: "1");
 
     public static FigureAxis Accuracy { get; } = FigureAxis.Of(Metrics.Accuracy, "Test accuracy");
 
@@ -34,7 +34,11 @@ internal static class TrainingRuns
             .Select(values => new ScenarioOverride(values.Key, values.Last()));
         ScenarioOverride[] images = settings.Data is null
             ? []
-            : [new("learning.data", "idx", "--data"), new("learning.data-directory", settings.Data, "--data")];
+            :
+            [
+                new ScenarioOverride("learning.data", "idx", "--data"),
+                new ScenarioOverride("learning.data-directory", settings.Data, "--data"),
+            ];
         var read = ScenarioReader.ReadText(text, file, [.. overrides, .. images]);
         return read.Scenario ?? throw new InputException(read.Diagnostics);
     }
@@ -47,7 +51,8 @@ internal static class TrainingRuns
     public static EpisodeReport[][][] Run(
         this ReproductionSettings settings, string scenario, params IReadOnlyList<string[]> points)
     {
-        ResolvedScenario[] scenarios = [.. points.Select(changes => settings.Read(scenario, "reproduce.yaml", changes))];
+        ResolvedScenario[] scenarios =
+            [.. points.Select(changes => settings.Read(scenario, "reproduce.yaml", changes))];
         var images = DataSource.Load(scenarios[0]).Images;
         var replications = Math.Min(settings.Replications, MaxReplications);
         var runs = points.Select(_ => new EpisodeReport[replications][]).ToArray();
@@ -82,7 +87,8 @@ internal static class TrainingRuns
         var curves = runs.Select((variant, i) =>
             CurveChart.Curve(variant.Name, color: i, (CurveLine)(i % 3), EstimateAccuracies(variant.Runs)));
         return CurveChart.Of(
-            id, title, $"{description} Bands are 95 % intervals of the mean over replications.", Round, Accuracy, curves);
+            id, title, $"{description} Bands are 95 % intervals of the mean over replications.", Round, Accuracy,
+            curves);
     }
 
     private static IEnumerable<(double Round, Estimate Accuracy)> EstimateAccuracies(EpisodeReport[][] replications) =>

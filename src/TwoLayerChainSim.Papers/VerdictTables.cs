@@ -12,24 +12,27 @@ internal static class VerdictTables
     public static string Word(ClaimVerdict verdict) => KeyChoice.Word(verdict.ToString()).Replace('-', ' ');
 
     /// <summary>Creates the machine-readable table with one row per verdict.</summary>
-    public static ResultTable Exact(IEnumerable<ReproductionRun> runs) => ResultTable.Of<(string Id, Claim Claim, Finding Finding)>(
-        "verdicts",
-        "verdicts about the claims",
-        [
-            new("id", "string", "paper and figure", row => row.Id),
-            new("source", "string", "where the paper makes the claim, and the erratum that concerns it", row => row.Claim.Source),
-            new("claim", "string", "what the paper says", row => row.Claim.Says),
-            new("statistic", "string", "by what it is judged", row => row.Claim.Statistic),
-            new("reading", "string", "reading of the paper: its formulas as published, exact play, ...", row => row.Finding.Reading),
-            new("verdict", "string", "what became of the claim, in words", row => Word(row.Finding.Verdict)),
-            new("found", "string", "the value of the statistic; intervals are 95 %", row => row.Finding.Found),
-        ],
-        from run in runs
-        from row in run.Findings
-        select (run.Reproduction.Id, row.Claim, row.Finding)) with
-    {
-        KeyColumns = 5,
-    };
+    public static ResultTable Exact(IEnumerable<ReproductionRun> runs) =>
+        ResultTable.Of<(string Id, Claim Claim, Finding Finding)>(
+            "verdicts",
+            "verdicts about the claims",
+            [
+                new("id", "string", "paper and figure", row => row.Id),
+                new("source", "string", "where the paper makes the claim, and the erratum that concerns it", row =>
+                    row.Claim.Source),
+                new("claim", "string", "what the paper says", row => row.Claim.Says),
+                new("statistic", "string", "by what it is judged", row => row.Claim.Statistic),
+                new("reading", "string", "reading of the paper: its formulas as published, exact play, ...", row =>
+                    row.Finding.Reading),
+                new("verdict", "string", "what became of the claim, in words", row => Word(row.Finding.Verdict)),
+                new("found", "string", "the value of the statistic; intervals are 95 %", row => row.Finding.Found),
+            ],
+            from run in runs
+            from row in run.Findings
+            select (run.Reproduction.Id, row.Claim, row.Finding)) with
+        {
+            KeyColumns = 5,
+        };
 
     /// <summary>
     /// Returns a headline that counts the confirmed checks and the differences from the recorded verdicts.

@@ -17,7 +17,12 @@ internal sealed class FashionMnist() : Reproduction(
         scheme: vanilla-plain
         episodes: 40
         network: { mec-nodes: 1, devices-per-mec: 10 }
-        learning: { samples-per-device: 300, validation-samples: 1, test-samples: 2000, local-epochs: 1, dirichlet-alpha: 0.1 }
+        learning:
+          samples-per-device: 300
+          validation-samples: 1
+          test-samples: 2000
+          local-epochs: 1
+          dirichlet-alpha: 0.1
         attacks: { malfunctioning-mec-nodes: 0 }
         """;
 
@@ -27,42 +32,49 @@ internal sealed class FashionMnist() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var runs = settings.Run(Scenario, [.. CreateOverrides("iid", 0.3), .. CreateOverrides("dirichlet", 0.1)]);
+        var runs = settings.Run(
+            Scenario, [.. CreateOverrides("iid", malicious: 0.3), .. CreateOverrides("dirichlet", malicious: 0.1)]);
         var iid = runs[..Rules.Length];
         var skewed = runs[Rules.Length..];
-        return new(
+        return new ReproductionResult(
             [
                 PlotAccuracy("iid", "IID data, 3 of 10 clients flip labels", iid),
                 PlotAccuracy("skewed", "strongly skewed data, 1 of 10 clients flips labels", skewed),
             ],
             [
-                new(
-                    "label flipping, IID", "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
-                    "accuracy minus that of FedAvg, paired, with 95 % interval", CompareWithFedAvg(iid, (rule, fedAvg) => rule.Less(fedAvg))),
-                new(
+                new Claim(
+                    "label flipping, IID",
+                    "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
+                    "accuracy minus that of FedAvg, paired, with 95 % interval",
+                    CompareWithFedAvg(iid, (rule, fedAvg) => rule.Less(fedAvg))),
+                new Claim(
                     "label flipping, α = 0.1",
-                    "With strongly skewed data FedAvg is more accurate than robust rules, though 1 of 10 clients flips labels",
+                    "With strongly skewed data FedAvg is more accurate than robust rules, though 1 of 10 clients "
+                        + "flips labels",
                     "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
                     CompareWithFedAvg(skewed, (rule, fedAvg) => fedAvg.Less(rule))),
             ],
-            $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds as there; at most 5 "
-                + "replications.",
+            // Notes on the modelling choices, shown with the results.
+            $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds "
+                + "as there; at most 5 replications.",
             "The robust rules know how many clients flip labels.");
     }
 
     /// <summary>
     /// Returns the scenario overrides of each rule, for a data partition and a share of malicious clients.
     /// </summary>
-    private static IEnumerable<string[]> CreateOverrides(string partition, double malicious) => Rules.Select(rule => (string[])
-    [
-        $"aggregation.rule={rule}", $"learning.partition={partition}",
-        FormattableString.Invariant($"attacks.malicious-fraction={malicious}"),
-        FormattableString.Invariant($"aggregation.assumed-malicious={malicious}"),
-    ]);
+    private static IEnumerable<string[]> CreateOverrides(string partition, double malicious) =>
+        Rules.Select(rule => (string[])
+        [
+            $"aggregation.rule={rule}", $"learning.partition={partition}",
+            FormattableString.Invariant($"attacks.malicious-fraction={malicious}"),
+            FormattableString.Invariant($"aggregation.assumed-malicious={malicious}"),
+        ]);
 
-    private static Figure PlotAccuracy(string id, string where, EpisodeReport[][][] runs) => TrainingRuns.AccuracyByRound(
-        $"attacks-fashion-mnist-{id}", $"Accuracy by rule of aggregation, {where}",
-        $"Test accuracy against the round for FedAvg and robust rules: {where}.", Rules.Zip(runs));
+    private static Figure PlotAccuracy(string id, string where, EpisodeReport[][][] runs) =>
+        TrainingRuns.AccuracyByRound(
+            $"attacks-fashion-mnist-{id}", $"Accuracy by rule of aggregation, {where}",
+            $"Test accuracy against the round for FedAvg and robust rules: {where}.", Rules.Zip(runs));
 
     /// <summary>
     /// Compares each robust rule with FedAvg, both in the last round and in the best round, because the best round

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// three replies.
 /// </summary>
 /// <remarks>
-/// Each time is simulated with link delays alone. A processingMicroseconds time per message is then fitted to the leader's measured
-/// time and used to predict the clients' times.
+/// Each time is simulated with link delays alone. A processingMicroseconds time per message is then fitted to the
+/// leader's measured time and used to predict the clients' times.
 /// </remarks>
 internal sealed class BftSmartAws() : Reproduction(
     "real/bft-smart-aws", "Times of BFT-SMaRt between four regions of AWS",
@@ -22,16 +22,19 @@ internal sealed class BftSmartAws() : Reproduction(
     private static readonly ImmutableArray<string> Regions = ["us-west-2", "eu-west-1", "sa-east-1", "ap-southeast-2"];
 
     /// <summary>Measured times in ms of the clients in some regions.</summary>
-    private static readonly (string Region, double Measured)[] Clients = [("eu-west-1", 415.892), ("ap-southeast-2", 437.612)];
+    private static readonly (string Region, double Measured)[] Clients =
+        [("eu-west-1", 415.892), ("ap-southeast-2", 437.612)];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         var network = LatencyMatrix.Aws.Between(Regions, Regions.Length, LinkBitsPerSecond);
         var deployment = new Deployment("pbft", Regions.Length, network);
         double SimulateLeaderMs(double processingMicroseconds) =>
-            (deployment with { Processing = processingMicroseconds }).Decide(settings.Streams(0)).Leader!.Value.TotalSeconds * 1e3;
-        double SimulateClientMs(double processingMicroseconds, string region) => (deployment with { Processing = processingMicroseconds })
-            .Decide(settings.Streams(0), Regions.IndexOf(region)).Client!.Value.TotalSeconds * 1e3;
+            (deployment with { Processing =
+                processingMicroseconds }).Decide(settings.Streams(0)).Leader!.Value.TotalSeconds * 1e3;
+        double SimulateClientMs(double processingMicroseconds, string region) =>
+            (deployment with { Processing = processingMicroseconds })
+                .Decide(settings.Streams(0), Regions.IndexOf(region)).Client!.Value.TotalSeconds * 1e3;
 
         var fittedProcessing = Deployment.Fit(SimulateLeaderMs, MeasuredLeaderMs, most: 1e4);
         var otherPredictions = Regions.Except(Clients.Select(client => client.Region))
@@ -39,13 +42,20 @@ internal sealed class BftSmartAws() : Reproduction(
         return MeasuredTime.Result(
             Id, "Delphi-BFT/tool",
             [
-                new("leader", "The leader, in us-west-2, decides after its proposal", MeasuredLeaderMs, (MeasuredTime.Plain, SimulateLeaderMs(0))),
+                new MeasuredTime(
+                    "leader", "The leader, in us-west-2, decides after its proposal", MeasuredLeaderMs,
+                    (MeasuredTime.Plain, SimulateLeaderMs(0))),
                 .. Clients.Select(client => new MeasuredTime(
-                    client.Region, $"A client in {client.Region} has its third reply after its request", client.Measured,
-                    (MeasuredTime.Plain, SimulateClientMs(0, client.Region)), (MeasuredTime.Predicted, SimulateClientMs(fittedProcessing, client.Region)))),
+                    client.Region, $"A client in {client.Region} has its third reply after its request",
+                    client.Measured,
+                    (MeasuredTime.Plain, SimulateClientMs(processingMicroseconds: 0, client.Region)),
+                    (MeasuredTime.Predicted, SimulateClientMs(fittedProcessing, client.Region)))),
             ],
-            $"Fitted to the time of the leader alone: {Judge.Text(fittedProcessing)} µs to process a message. The clients are predictions.",
+            // Notes on the modelling choices, shown with the results.
+            $"Fitted to the time of the leader alone: {Judge.Text(fittedProcessing)} µs to process a message. The "
+                + $"clients are predictions.",
             $"Predicted for clients in the other regions: {string.Join(", ", otherPredictions)}.",
-            "PBFT over half the round trips of `backbone.regions`; topologies/bft-smart-aws.yaml is the same as a scenario.");
+            "PBFT over half the round trips of `backbone.regions`; topologies/bft-smart-aws.yaml is the same as "
+                + "a scenario.");
     }
 }

@@ -11,31 +11,36 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// and with an extra delay per message that is fitted to the first row.
 /// </remarks>
 internal sealed class DagLatencies() : Reproduction(
-    "real/dag", "Block latency of DAG protocols over ten regions of AWS", "iotaledger/starfish, README and benchmark results (2026)")
+    "real/dag", "Block latency of DAG protocols over ten regions of AWS",
+    "iotaledger/starfish, README and benchmark results (2026)")
 {
     private const string Timed = "links and timers", Fitted = "with a fitted overhead";
 
     private static readonly (string Protocol, DagTestbed Testbed, double MeasuredMs)[] Rows =
     [
-        ("Mysticeti", new(10, settings => new Mysticeti(settings)), 417.1),
-        ("Starfish", new(10, settings => new Mysticeti(settings), NeedsAcknowledgements: true), 569.0),
-        ("Starfish", new(40, settings => new Mysticeti(settings), NeedsAcknowledgements: true), 590.92),
+        ("Mysticeti", new DagTestbed(Nodes: 10, settings => new Mysticeti(settings)), 417.1),
+        ("Starfish", new DagTestbed(
+            Nodes: 10, settings => new Mysticeti(settings), NeedsAcknowledgements: true), 569.0),
+        ("Starfish", new DagTestbed(
+            Nodes: 40, settings => new Mysticeti(settings), NeedsAcknowledgements: true), 590.92),
 
         // The fast path of Sailfish++ needs ⌈(n+2f-2)/2⌉ echoes besides the author's own.
-        ("Sailfish++", new(10, settings => new Sailfish(settings, 1 + ((settings.Replicas + (2 * settings.Faults) - 1) / 2))), 557.1),
+        ("Sailfish++", new DagTestbed(Nodes: 10, settings =>
+            new Sailfish(settings, 1 + ((settings.Replicas + (2 * settings.Faults) - 1) / 2))), 557.1),
     ];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         double SimulateWithTimers(DagTestbed testbed, double extraMs) =>
             (testbed with { HasTimers = true, ExtraMs = extraMs }).MedianLatencyMs(settings.Streams(0));
-        var fitMs = Deployment.Fit(extraMs => SimulateWithTimers(Rows[0].Testbed, extraMs), Rows[0].MeasuredMs, most: 20);
+        var fitMs =
+            Deployment.Fit(extraMs => SimulateWithTimers(Rows[0].Testbed, extraMs), Rows[0].MeasuredMs, most: 20);
         MeasuredTime Compare((string Protocol, DagTestbed Testbed, double MeasuredMs) row, int index)
         {
             List<(string, double)> simulated =
             [
                 (MeasuredTime.Plain, row.Testbed.MedianLatencyMs(settings.Streams(0))),
-                (Timed, SimulateWithTimers(row.Testbed, 0)),
+                (Timed, SimulateWithTimers(row.Testbed, extraMs: 0)),
             ];
 
             // The first row was used for the fit, so it predicts nothing.
@@ -45,18 +50,21 @@ internal sealed class DagLatencies() : Reproduction(
             }
 
             var nodes = row.Testbed.Nodes;
-            return new($"{row.Protocol} {nodes}", $"{row.Protocol}, {nodes} nodes", row.MeasuredMs, simulated);
+            return new MeasuredTime(
+                $"{row.Protocol} {nodes}", $"{row.Protocol}, {nodes} nodes", row.MeasuredMs, simulated);
         }
 
         return MeasuredTime.Result(
             Id, "iotaledger/starfish",
             [.. Rows.Select(Compare)],
-            "From making a block to its place in the order: the median over all nodes and the blocks of 40 rounds, in one run. "
-                + "A link takes half its round trip, ±3 %.",
-            "Starfish is `mysticeti` that orders a block once a quorum has acknowledged it. Sailfish++ is `sailfish` with the echo "
-                + "threshold of its fast path. Erasure coding and the slow path are left out.",
-            "The timers come from the measured code (69cd889) and are not fitted: it sends echoes every 5 ms and looks for commits "
-                + "every 10 ms. Neither of the first two readings counts processor or disk time, though all nodes shared one host.",
+            // Notes on the modelling choices, shown with the results.
+            "From making a block to its place in the order: the median over all nodes and the blocks of 40 rounds, in "
+                + "one run. A link takes half its round trip, ±3 %.",
+            "Starfish is `mysticeti` that orders a block once a quorum has acknowledged it. Sailfish++ is `sailfish` "
+                + "with the echo threshold of its fast path. Erasure coding and the slow path are left out.",
+            "The timers come from the measured code (69cd889) and are not fitted: it sends echoes every 5 ms and looks "
+                + "for commits every 10 ms. Neither of the first two readings counts processor or disk time, though "
+                + "all nodes shared one host.",
             $"The last reading adds {Judge.Text(fitMs, 2)} ms to every message, fitted to the Mysticeti row alone.");
     }
 }

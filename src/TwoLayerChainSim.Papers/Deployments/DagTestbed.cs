@@ -52,17 +52,20 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
     /// <summary>
     /// Runs the protocol and returns the median time, over blocks and nodes, from creating a block to ordering it.
     /// </summary>
-    public double MedianLatencyMs(RandomStreams streams) => new Run(this, streams.Stream("dag-links")).LatenciesMs().Median();
+    public double MedianLatencyMs(RandomStreams streams) =>
+        new Run(this, streams.Stream("dag-links")).LatenciesMs().Median();
 
     private sealed class Run(DagTestbed testbed, RandomStream draws) : IMessageDelays
     {
         private readonly Simulator _simulator = new();
 
         /// <summary>Creation time of each block, by author and round.</summary>
-        private readonly List<double>[] _createdMs = [.. Enumerable.Range(0, testbed.Nodes).Select(_ => new List<double>())];
+        private readonly List<double>[] _createdMs =
+            [.. Enumerable.Range(0, testbed.Nodes).Select(_ => new List<double>())];
 
         /// <summary>Offset of each node's echo timer, as a share of its period.</summary>
-        private readonly double[] _batchPhases = [.. Enumerable.Range(0, testbed.Nodes).Select(_ => draws.NextDouble())];
+        private readonly double[] _batchPhases =
+            [.. Enumerable.Range(0, testbed.Nodes).Select(_ => draws.NextDouble())];
 
         private readonly List<(int Node, double AtMs, DagBlock Block, bool IsPolled)> _ordered = [];
 
@@ -70,16 +73,18 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
 
         public IEnumerable<double> LatenciesMs()
         {
-            var application = new AgreedProposal(new(Digest.Of([1]), 0));
-            CommitteeMember[] members = [.. Enumerable.Range(0, testbed.Nodes).Select(node => new CommitteeMember(node, application))];
+            var application = new AgreedProposal(new Proposal(Digest.Of([1]), SizeBits: 0));
+            CommitteeMember[] members =
+                [.. Enumerable.Range(0, testbed.Nodes).Select(node => new CommitteeMember(node, application))];
             CommitteeRun.Start(
-                _simulator, new() { ProcessingTime = SimDuration.Zero, ViewsMax = CountedRounds },
-                new(members, new DelayTransport(this), new KeyRing(1))
+                _simulator, new CommitteeOptions { ProcessingTime = SimDuration.Zero, ViewsMax = CountedRounds },
+                new CommitteeWiring(members, new DelayTransport(this), new KeyRing(1))
                 {
                     Protocol = DagReplica.Protocol(testbed.Rules, _ => 0) with { Create = CreateNode },
                 });
             _simulator.Run();
-            Require.That(_ordered.Count == CountedRounds * testbed.Nodes * testbed.Nodes, "not every node ordered every block");
+            Require.That(
+                _ordered.Count == CountedRounds * testbed.Nodes * testbed.Nodes, "not every node ordered every block");
             return _ordered.Select(entry =>
             {
                 var noticedMs = entry.IsPolled ? NextPoll(entry.Node, entry.AtMs) : entry.AtMs;
@@ -90,7 +95,8 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
         /// <summary>
         /// Computes the delay of a message to each receiver, and records the creation time of a block.
         /// </summary>
-        public void Fill(int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits, Span<SimDuration> delays)
+        public void Fill(
+            int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits, Span<SimDuration> delays)
         {
             if (kind is MessageKind.Block or MessageKind.PrePrepare)
             {
@@ -102,12 +108,14 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
                 : NowMs;
             for (var i = 0; i < receivers.Length; i++)
             {
-                var oneWayMs = RoundTripsMs[from % 10][receivers[i] % 10] / 2.0 * (1 + (Jitter * ((2 * draws.NextDouble()) - 1)));
+                var oneWayMs =
+                    RoundTripsMs[from % 10][receivers[i] % 10] / 2.0 * (1 + (Jitter * ((2 * draws.NextDouble()) - 1)));
                 delays[i] = SimDuration.FromMilliseconds(leavesMs - NowMs + oneWayMs + testbed.ExtraMs);
             }
         }
 
-        private static double NextTick(double now, double start, double period) => start + (Math.Ceiling((now - start) / period) * period);
+        private static double NextTick(double now, double start, double period) =>
+            start + (Math.Ceiling((now - start) / period) * period);
 
         /// <summary>
         /// Returns the time of a node's next check for commits. It checks whenever it creates a block, and periodically
@@ -125,7 +133,8 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
 
             // Only protocols that do not certify their blocks (one echo suffices) poll for commits.
             var isPolled = testbed.HasTimers && rules.Echoes == 1;
-            return new(rules, context, application, height: 0, CountedRounds + (2 * MarginRounds), RecordCommit);
+            return new DagNode(
+                rules, context, application, height: 0, CountedRounds + (2 * MarginRounds), RecordCommit);
 
             void RecordCommit(Vertex leader)
             {

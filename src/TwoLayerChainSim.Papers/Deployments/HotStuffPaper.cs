@@ -46,47 +46,53 @@ internal sealed class HotStuffPaper() : Reproduction(
         // Fit the processing time to the growth between the two rows, then the constant to the first row.
         var (first, last) = (DelayedRows[0], DelayedRows[^1]);
         var fit = Deployment.Fit(
-            processing => SimulateMs(last.Replicas, 10, processing) - SimulateMs(first.Replicas, 10, processing),
+            processing =>
+                SimulateMs(last.Replicas, hop: 10, processing) - SimulateMs(first.Replicas, hop: 10, processing),
             last.Latency - first.Latency, most: 1e3);
-        var constant = first.Latency - SimulateMs(first.Replicas, 10, fit);
+        var constant = first.Latency - SimulateMs(first.Replicas, hop: 10, fit);
 
         MeasuredTime Compare(string network, double hop, (int Replicas, double Latency, double Rate) row)
         {
-            List<(string, double)> simulated = [(MeasuredTime.Plain, SimulateMs(row.Replicas, hop, 0))];
+            List<(string, double)> simulated = [(MeasuredTime.Plain, SimulateMs(row.Replicas, hop, processing: 0))];
             if (row != first && row != last)
             {
                 simulated.Add((MeasuredTime.Predicted, SimulateMs(row.Replicas, hop, fit) + constant));
             }
 
-            return new($"{row.Replicas}, {network}", $"{row.Replicas} replicas, {network}", row.Latency, simulated);
+            return new MeasuredTime(
+                $"{row.Replicas}, {network}", $"{row.Replicas} replicas, {network}", row.Latency, simulated);
         }
 
         int[] otherSizes = [8, 32, 64];
-        var others = otherSizes.Select(replicas => $"{replicas} {Judge.Text(SimulateMs(replicas, 10, fit) + constant)} ms");
+        var others =
+            otherSizes.Select(replicas => $"{replicas} {Judge.Text(SimulateMs(replicas, 10, fit) + constant)} ms");
         return MeasuredTime.Result(
             Id, "PODC 2019",
             [
-                .. DelayedRows.Select(row => Compare("10 ms", 10, row)),
-                .. LanRows.Select(row => Compare("LAN", 0.5, row)),
+                .. DelayedRows.Select(row => Compare("10 ms", hop: 10, row)),
+                .. LanRows.Select(row => Compare("LAN", hop: 0.5, row)),
             ],
+            // Notes on the modelling choices, shown with the results.
             "Every link has 10 ms, or 0.5 in the LAN.",
-            $"Fitted to 4 and 128 replicas with 10 ms alone: {Judge.Text(fit)} µs to process a message, and {Judge.Text(constant)} ms in "
-                + "every row (client, batching).",
+            $"Fitted to 4 and 128 replicas with 10 ms alone: {Judge.Text(fit)} µs to process a message, and "
+                + $"{Judge.Text(constant)} ms in every row (client, batching).",
             $"Predicted with 10 ms for other numbers of replicas: {string.Join(", ", others)}.",
-            "Blocks carry digests of 32 B: to send the transactions themselves to 127 others, the leader would have needed 2.9 GB/s; it "
-                + "had 1.2.",
-            $"Latency times rate is {FormatInFlight(DelayedRows)} transactions with 10 ms, that is four batches in flight, and {FormatInFlight(LanRows)} in the "
-                + "LAN, about six: there, blocks wait for each other at busy replicas. The simulator decides one block at a time, so it "
-                + "gives a lower bound.");
+            "Blocks carry digests of 32 B: to send the transactions themselves to 127 others, the leader would have "
+                + "needed 2.9 GB/s; it had 1.2.",
+            $"Latency times rate is {FormatInFlight(DelayedRows)} transactions with 10 ms, that is four batches in "
+                + $"flight, and {FormatInFlight(LanRows)} in the LAN, about six: there, blocks wait for each other at "
+                + "busy replicas. The simulator decides one block at a time, so it gives a lower bound.");
     }
 
     /// <summary>Formats the range of the number of transactions in flight, by Little's law.</summary>
     private static string FormatInFlight((int Replicas, double Latency, double Rate)[] rows) =>
-        $"{Judge.Text(rows.Min(row => row.Latency * row.Rate))} to {Judge.Text(rows.Max(row => row.Latency * row.Rate))}";
+        $"{Judge.Text(rows.Min(row => row.Latency * row.Rate))} to "
+            + $"{Judge.Text(rows.Max(row => row.Latency * row.Rate))}";
 
-    private static BackboneGraph CreateNetwork(int replicas, double hop) => BackboneGraph.FullMesh(replicas, new()
-    {
-        RateBitsPerSecond = 9.6e9,
-        Delay = new(new NormalDistribution(hop, 0), SimDuration.FromMilliseconds(1)),
-    });
+    private static BackboneGraph CreateNetwork(int replicas, double hop) =>
+        BackboneGraph.FullMesh(replicas, new BackboneOptions
+        {
+            RateBitsPerSecond = 9.6e9,
+            Delay = new DelayDistribution(new NormalDistribution(hop, sigma: 0), SimDuration.FromMilliseconds(1)),
+        });
 }

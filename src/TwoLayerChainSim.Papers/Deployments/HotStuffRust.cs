@@ -12,7 +12,8 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// fitted to the first row. Times are means over random placements ("orders") of the replicas.
 /// </remarks>
 internal sealed class HotStuffRust() : Reproduction(
-    "real/hotstuff-rust", "Latency of HotStuff between five regions of AWS", "asonnino/hotstuff, benchmark/data (dc01ac86)")
+    "real/hotstuff-rust", "Latency of HotStuff between five regions of AWS",
+    "asonnino/hotstuff, benchmark/data (dc01ac86)")
 {
     private const int MaxOrders = 20;
     private const string ThreeChain = ConsensusCatalog.ChainedHotStuff, TwoChain = ConsensusCatalog.TwoChainHotStuff;
@@ -31,16 +32,19 @@ internal sealed class HotStuffRust() : Reproduction(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         var orders = Math.Min(MaxOrders, settings.Replications);
-        double SimulateMs((string Protocol, int Replicas, int Rate, double Latency) row, double processing, int rate = 0)
+        double SimulateMs(
+            (string Protocol, int Replicas, int Rate, double Latency) row, double processing, int rate = 0)
         {
-            var deployment = new Deployment(row.Protocol, row.Replicas, LatencyMatrix.Aws.Between(Regions, row.Replicas, 10e9))
+            var deployment = new Deployment(
+                row.Protocol, row.Replicas, LatencyMatrix.Aws.Between(Regions, row.Replicas, rateBitsPerSecond: 10e9))
             {
                 Processing = processing,
                 Order = SiteRule.Random,
                 Port = PortSharing.Shared,
                 Transactions = new() { Rate = rate },
             };
-            return Enumerable.Range(0, orders).Average(order => deployment.Decide(settings.Streams(order)).First.TotalSeconds * 1e3);
+            return Enumerable.Range(0, orders)
+                .Average(order => deployment.Decide(settings.Streams(order)).First.TotalSeconds * 1e3);
         }
 
         var fit = Deployment.Fit(processing => SimulateMs(Rows[0], processing), Rows[0].Latency, most: 2e4);
@@ -48,8 +52,8 @@ internal sealed class HotStuffRust() : Reproduction(
         {
             List<(string, double)> simulated =
             [
-                (MeasuredTime.Plain, SimulateMs(row, 0)),
-                ("links and transactions", SimulateMs(row, 0, row.Rate)),
+                (MeasuredTime.Plain, SimulateMs(row, processing: 0)),
+                ("links and transactions", SimulateMs(row, processing: 0, row.Rate)),
             ];
             if (row != Rows[0])
             {
@@ -57,7 +61,7 @@ internal sealed class HotStuffRust() : Reproduction(
             }
 
             var chain = row.Protocol == ThreeChain ? "3-chain" : "2-chain";
-            return new(
+            return new MeasuredTime(
                 $"{chain}, {row.Replicas}", $"{chain}, {row.Replicas} replicas, {row.Rate} transactions/s", row.Latency,
                 simulated);
         }
@@ -65,13 +69,16 @@ internal sealed class HotStuffRust() : Reproduction(
         return MeasuredTime.Result(
             Id, "asonnino/hotstuff",
             [.. Rows.Select(Compare)],
-            $"From the making of a block to the first commit anywhere, mean over {orders} random orders of the replicas.",
-            $"Fitted to the first row alone: {Judge.Text(fit / 1e3)} ms to process a message. That is far more than a signature takes, so "
-                + "the fit explains nothing: a lower bound is all that the simulator has here.",
-            "Spreading the transactions (512 B, batches of 500 kB or 100 ms) over ports of 10 Gbit/s before the vote adds nothing: a "
-                + "batch comes directly, and the block that names it by way of its leader.",
-            "The measured latency of the 2-chain falls with the number of replicas at the same load, which no part of the protocol does. "
-                + "What is missing lies in the machines and their connections. These leave Nagle's algorithm on, for one thing, so that "
-                + "the end of a batch may wait for an acknowledgement from the other side of the world.");
+            // Notes on the modelling choices, shown with the results.
+            $"From the making of a block to the first commit anywhere, mean over {orders} random orders of "
+                + $"the replicas.",
+            $"Fitted to the first row alone: {Judge.Text(fit / 1e3)} ms to process a message. That is far more than a "
+                + "signature takes, so the fit explains nothing: a lower bound is all that the simulator has here.",
+            "Spreading the transactions (512 B, batches of 500 kB or 100 ms) over ports of 10 Gbit/s before the vote "
+                + "adds nothing: a batch comes directly, and the block that names it by way of its leader.",
+            "The measured latency of the 2-chain falls with the number of replicas at the same load, which no part of "
+                + "the protocol does. What is missing lies in the machines and their connections. These leave Nagle's "
+                + "algorithm on, for one thing, so that the end of a batch may wait for an acknowledgement from the "
+                + "other side of the world.");
     }
 }

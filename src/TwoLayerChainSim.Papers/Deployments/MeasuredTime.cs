@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// <param name="Milliseconds">The measured time.</param>
 /// <param name="Simulated">The simulated time under each reading, that is, each variant of the simulation.</param>
 internal sealed record MeasuredTime(
-    string Name, string What, double Milliseconds, params IReadOnlyList<(string Reading, double Milliseconds)> Simulated)
+    string Name, string What, double Milliseconds,
+    params IReadOnlyList<(string Reading, double Milliseconds)> Simulated)
 {
     /// <summary>The name of the reading with link delays only, in which nothing is fitted.</summary>
     public const string Plain = "links alone";
@@ -16,7 +17,9 @@ internal sealed record MeasuredTime(
     /// <summary>The name of the reading with constants that were fitted to other measurements.</summary>
     public const string Predicted = "links and processing";
 
-    /// <summary>Creates the result of a reproduction: a bar chart of the times and simulated checked claim per time.</summary>
+    /// <summary>
+    /// Creates the result of a reproduction: a bar chart of the times and simulated checked claim per time.
+    /// </summary>
     /// <param name="id">The identifier of the reproduction.</param>
     /// <param name="source">The source of the measurements.</param>
     /// <param name="choices">Notes on the modelling choices.</param>
@@ -27,10 +30,11 @@ internal sealed record MeasuredTime(
         var figure = CurveChart.WithBars(CurveChart.Of(
             id.Replace('/', '-'), "Measured and simulated times",
             "Times that were measured on the deployment, and what the simulator gives.",
-            new("row", "", "1") { Names = [.. times.Select(time => time.Name)] },
-            new("time", "Time", "ms") { Lowest = 0 },
+            new FigureAxis("row", "", Unit: "1") { Names = [.. times.Select(time => time.Name)] },
+            new FigureAxis("time", "Time", "ms") { Lowest = 0 },
             [
-                CurveChart.Curve("measured", 4, CurveLine.Solid, times.Select((time, i) => (i + 1.0, time.Milliseconds))),
+                CurveChart.Curve(
+                    "measured", color: 4, CurveLine.Solid, times.Select((time, i) => (i + 1.0, time.Milliseconds))),
                 .. readings.Select((reading, color) => CurveChart.Curve(
                     reading, color, CurveLine.Solid,
                     from row in times.Select((time, i) => (time.Simulated, X: i + 1.0))
@@ -38,11 +42,12 @@ internal sealed record MeasuredTime(
                     where simulated.Reading == reading
                     select (row.X, simulated.Milliseconds))),
             ]));
-        return new(
+        return new ReproductionResult(
             [figure],
             [.. times.Select(time => new Claim(
                 source, $"{time.What}: {Judge.Text(time.Milliseconds, 5)} ms", "simulated time, within 5 % of it",
-                [.. time.Simulated.Select(simulated => Judge.Measured(simulated.Reading, simulated.Milliseconds, time.Milliseconds))]))],
+                [.. time.Simulated.Select(
+                    simulated => Judge.Measured(simulated.Reading, simulated.Milliseconds, time.Milliseconds))]))],
             choices);
     }
 }

@@ -13,7 +13,8 @@ namespace TwoLayerChainSim.Papers.Eyal2014;
 /// mining.
 /// </remarks>
 internal sealed class Fig2() : Reproduction(
-    "eyal2014/fig2", "Revenue of a selfish miner by its hash power", "Eyal & Sirer 2014 (arXiv:1311.0243), Fig. 2 and Eqs. (8), (9)")
+    "eyal2014/fig2", "Revenue of a selfish miner by its hash power",
+    "Eyal & Sirer 2014 (arXiv:1311.0243), Fig. 2 and Eqs. (8), (9)")
 {
     private const int Blocks = 400;
     private const int HonestMiners = 2;
@@ -33,15 +34,17 @@ internal sealed class Fig2() : Reproduction(
         [
             .. Gammas.Select(gamma => pools.Select(pool => (pool, EstimateRevenue(pool, gamma, settings))).ToArray()),
         ];
-        return new(
+        return new ReproductionResult(
             [
                 CurveChart.Of(
                     "eyal2014-fig2", "Revenue of a selfish miner",
-                    "Share of the blocks of the longest chain that a selfish miner has, against its share of the hash power, if none, half "
-                        + "or all of the others prefer its block when two chains are equally long.",
-                    new("pool", "Share of the hash power", "1"), new("revenue", "Share of the blocks", "1") { Lowest = 0, Highest = 1 },
+                    "Share of the blocks of the longest chain that a selfish miner has, against its share of the hash "
+                        + "power, if none, half or all of the others prefer its block when two chains are equally "
+                        + "long.",
+                    new FigureAxis("pool", "Share of the hash power", Unit: "1"),
+                    new FigureAxis("revenue", "Share of the blocks", Unit: "1") { Lowest = 0, Highest = 1 },
                     [
-                        CurveChart.Curve("honest", 3, CurveLine.Solid, pools.Select(pool => (pool, pool))),
+                        CurveChart.Curve("honest", color: 3, CurveLine.Solid, pools.Select(pool => (pool, pool))),
                         .. Gammas.Select((gamma, i) => CurveChart.Curve(
                             $"Eq. (8), γ = {Judge.Text(gamma)}", i, CurveLine.Solid,
                             pools.Select(pool => (pool, SelfishMining.Revenue(pool, gamma))))),
@@ -50,22 +53,32 @@ internal sealed class Fig2() : Reproduction(
                     ]),
             ],
             [
-                new(
+                new Claim(
                     "Eq. (8)", "The formula gives the revenue of the selfish miner",
                     $"{Judge.AgreementInWords} at 40 % of the hash power",
                     [.. Gammas.Select((gamma, i) => Judge.Agrees(
-                        $"γ = {Judge.Text(gamma)}", simulated[i][^1].Revenue, SelfishMining.Revenue(pools[^1], gamma)))]),
-                new(
+                        $"γ = {Judge.Text(gamma)}", simulated[i][^1].Revenue,
+                        SelfishMining.Revenue(pools[^1], gamma)))]),
+                new Claim(
                     "Eq. (9)", "It pays for every miner above (1 − γ) / (3 − 2γ) of the hash power",
                     "revenue minus hash power, 5 % above this, with 95 % interval",
-                    [.. Gammas.Where(gamma => gamma < 1).Select(gamma => CheckThreshold(gamma, 0.05, 1, settings))]),
-                new(
-                    "Eq. (9)", "It does not pay below that", "hash power minus revenue, 5 % below this, with 95 % interval",
-                    [.. Gammas.Where(gamma => gamma < 1).Select(gamma => CheckThreshold(gamma, -0.05, -1, settings))]),
-                new(
+                    [
+                        .. Gammas.Where(gamma => gamma < 1)
+                            .Select(gamma => CheckThreshold(gamma, offset: 0.05, sign: 1, settings)),
+                    ]),
+                new Claim(
+                    "Eq. (9)", "It does not pay below that",
+                    "hash power minus revenue, 5 % below this, with 95 % interval",
+                    [
+                        .. Gammas.Where(gamma => gamma < 1)
+                            .Select(gamma => CheckThreshold(gamma, offset: -0.05, sign: -1, settings)),
+                    ]),
+                new Claim(
                     "Sec. 4", "A majority has all the revenue", "mean share of the blocks with 60 % of the hash power",
-                    Judge.Level("γ = 0", SimulateRevenues(0.6, 0, settings).Average(), 0.95, 1)),
+                    Judge.Level(
+                        "γ = 0", SimulateRevenues(pool: 0.6, gamma: 0, settings).Average(), low: 0.95, high: 1)),
             ],
+            // Notes on the modelling choices, shown with the results.
             $"Blocks reach all {HonestMiners + 1} miners at once. {Blocks} blocks per replication.",
             "With γ = 1 it pays for every miner, but for small ones too little to be told from noise.");
     }
@@ -78,7 +91,8 @@ internal sealed class Fig2() : Reproduction(
         var pool = ((1 - gamma) / (3 - (2 * gamma))) + offset;
         return Judge.Positive(
             $"γ = {Judge.Text(gamma)}",
-            Estimate.OfMean([.. SimulateRevenues(pool, gamma, settings).Select(revenue => sign * (revenue - pool))]), "difference");
+            Estimate.OfMean([.. SimulateRevenues(pool, gamma, settings).Select(revenue => sign * (revenue - pool))]),
+            "difference");
     }
 
     private static Estimate EstimateRevenue(double pool, double gamma, ReproductionSettings settings) =>
@@ -98,7 +112,8 @@ internal sealed class Fig2() : Reproduction(
         // All miners start at time 0 and mine a fixed number of blocks.
         _ = chain.Settle([.. Enumerable.Repeat(SimTime.Zero, HonestMiners + 1)], int.MaxValue, Blocks);
         simulator.Run();
-        var counted = chain.Tip.Chain().Where(block => block.Height > Margin && block.Height <= chain.Tip.Height - Margin).ToArray();
+        var counted = chain.Tip.Chain()
+            .Where(block => block.Height > Margin && block.Height <= chain.Tip.Height - Margin).ToArray();
         return counted.Count(block => block.Miner == 0) / (double)counted.Length;
     }
 }

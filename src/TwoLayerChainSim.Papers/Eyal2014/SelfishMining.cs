@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Papers.Eyal2014;
 /// <param name="attacker">Index of the selfish miner.</param>
 /// <param name="gamma">Probability that an honest miner switches to the attacker's block in a tie, [0, 1].</param>
 /// <param name="ties">Random stream for these switches.</param>
-internal sealed class SelfishMining(Simulator simulator, PowMiners miners, int attacker, double gamma, RandomStream ties)
+internal sealed class SelfishMining(
+    Simulator simulator, PowMiners miners, int attacker, double gamma, RandomStream ties)
     : LongestChain(simulator, miners)
 {
     private readonly Queue<MinedBlock> _withheld = new();
@@ -55,7 +56,8 @@ internal sealed class SelfishMining(Simulator simulator, PowMiners miners, int a
 
     /// <inheritdoc/>
     protected override bool IsBetter(MinedBlock block, MinedBlock tip) => base.IsBetter(block, tip)
-        || (block.Height == tip.Height && block.Miner == attacker && tip.Miner != attacker && ties.NextDouble() < gamma);
+        || (block.Height == tip.Height && block.Miner == attacker && tip.Miner != attacker
+            && ties.NextDouble() < gamma);
 
     private void PublishUpTo(int height)
     {

@@ -38,8 +38,9 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
     /// <summary>
     /// Reads a shipped scenario and applies overrides of the form <c>key=value</c>. Delay runs get one episode.
     /// </summary>
-    protected static ResolvedScenario Scenario(string file, ReproductionSettings settings, params IEnumerable<string> changes) =>
-        settings.Read(new ShippedScenario(file).Text, file, ["compare.delay-episodes=1", .. changes]);
+    protected static ResolvedScenario Scenario(
+        string file, ReproductionSettings settings, params IEnumerable<string> changes) =>
+            settings.Read(new ShippedScenario(file).Text, file, ["compare.delay-episodes=1", .. changes]);
 
     private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

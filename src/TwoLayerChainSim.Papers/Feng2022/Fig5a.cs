@@ -19,7 +19,8 @@ internal sealed class Fig5a() : FengFigure(
     /// <summary>Maximum difference at which two accuracies count as close.</summary>
     private const double Margin = 0.02;
 
-    private static readonly ImmutableArray<string> Readings = ["cheating devices alone", "and 1 of 3 MEC nodes malfunctions"];
+    private static readonly ImmutableArray<string> Readings =
+        ["cheating devices alone", "and 1 of 3 MEC nodes malfunctions"];
 
     /// <summary>Name suffix of the readings in which every scheme uses the two-layer scheme's quality check.</summary>
     private const string SameCheck = ", every scheme checks updates";
@@ -28,11 +29,11 @@ internal sealed class Fig5a() : FengFigure(
     {
         var scenario = Scenario("topologies/feng2022.yaml", settings, $"replications={Trainings(settings)}");
         var (figures, withOwnChecks) = Measure(scenario, settings, suffix: "");
-        var allChecking = scenario.With([new("aggregation.check", "reference")]).Scenario!;
+        var allChecking = scenario.With([new ScenarioOverride("aggregation.check", "reference")]).Scenario!;
         var (_, withSameCheck) = Measure(allChecking, settings, SameCheck);
         SchemeNumbers[] numbers = [.. withOwnChecks, .. withSameCheck];
         var lastEpisode = scenario.Settings.Episodes;
-        return new(
+        return new ReproductionResult(
             figures,
             [
                 CreateClaim(
@@ -44,19 +45,26 @@ internal sealed class Fig5a() : FengFigure(
                 ClaimMoreAccurateThan(Schemes.FlChain),
                 ClaimMoreAccurateThan(Schemes.Mined),
             ],
-            FormattableString.Invariant($"{settings.Images}, {scenario.Settings.Replications} replications. 30 % of the devices flip ")
+            // Notes on the modelling choices, shown with the results.
+            FormattableString.Invariant(
+                $"{settings.Images}, {scenario.Settings.Replications} replications. 30 % of the devices flip ")
                 + "labels; a malfunction adds noise of 3 times the size of an update. The paper specifies neither.",
-            "The paper compares the two-layer scheme, which checks updates, with schemes that do not. Its claims are judged like that, and "
-                + "once more where every scheme has the same check.",
+            "The paper compares the two-layer scheme, which checks updates, with schemes that do not. Its claims are "
+                + "judged like that, and once more where every scheme has the same check.",
             "Accuracy does not depend on which delays are counted.");
 
         Claim ClaimMoreAccurateThan(string other) => CreateClaim(
-            $"The two-layer scheme is more accurate than {Schemes.Label(other)}", $"minus that of {Schemes.Label(other)}",
+            $"The two-layer scheme is more accurate than {Schemes.Label(other)}",
+            $"minus that of {Schemes.Label(other)}",
             other, (reading, difference) => Judge.Positive(reading, difference, "difference"));
 
         Claim CreateClaim(string says, string what, string other, Func<string, Estimate, Finding> check) => new(
-            "Fig. 5a", says, $"accuracy of the two-layer scheme after the last episode {what}, paired, with 95 % interval",
-            [.. numbers.Select(reading => check(reading.Name, reading.Difference(Schemes.TwoLayer, other, lastEpisode, comparisons: 3)))]);
+            "Fig. 5a", says,
+            $"accuracy of the two-layer scheme after the last episode {what}, paired, with 95 % interval",
+            [
+                .. numbers.Select(reading =>
+                    check(reading.Name, reading.Difference(Schemes.TwoLayer, other, lastEpisode, comparisons: 3))),
+            ]);
     }
 
     private static Finding CheckNotHigher(string reading, Estimate difference) =>
@@ -68,21 +76,24 @@ internal sealed class Fig5a() : FengFigure(
         return Judge.That(reading, isClose, $"difference {Judge.Text(difference)}");
     }
 
-    /// <summary>Runs all schemes without and with the malfunction; returns a figure and the values of each case.</summary>
+    /// <summary>
+    /// Runs all schemes without and with the malfunction; returns a figure and the values of each case.
+    /// </summary>
     /// <param name="suffix">Text appended to the names of the two readings.</param>
     private static (Figure[] Figures, SchemeNumbers[] Numbers) Measure(
         ResolvedScenario scenario, ReproductionSettings settings, string suffix)
     {
         var runs = Comparison.Accuracy(
             scenario,
-            new("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
-            new(Comparison.MalfunctioningNodes, ["0", "1"])).Runs();
+            new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
+            new Axis(Comparison.MalfunctioningNodes, ["0", "1"])).Runs();
         var table = RunBatch.Measure(scenario, runs, settings.Threads);
-        Figure[] figures = [.. ComparisonFigures.Accuracy(Summary.Of(table)).Zip(Readings, (figure, reading) => figure with
-        {
-            Id = $"feng2022-{figure.Id}",
-            Title = $"Accuracy by episode, {reading}",
-        })];
+        Figure[] figures =
+            [.. ComparisonFigures.Accuracy(Summary.Of(table)).Zip(Readings, (figure, reading) => figure with
+            {
+                Id = $"feng2022-{figure.Id}",
+                Title = $"Accuracy by episode, {reading}",
+            })];
         return (
             figures,
             [.. figures.Zip(Readings, (figure, reading) => new SchemeNumbers(reading + suffix, table, figure.Rows!))]);

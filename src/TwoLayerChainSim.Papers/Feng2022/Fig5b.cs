@@ -32,7 +32,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
         var (instant, _) = Measure(
             settings, ", sending takes no time",
             [
-                .. PaperTerms, "compare.delay-schemes=[two-layer, flchain, blockfl-bft]", $"compare.delay-devices=[{few}, {many}]",
+                .. PaperTerms, "compare.delay-schemes=[two-layer, flchain, blockfl-bft]",
+                $"compare.delay-devices=[{few}, {many}]",
                 "compare.stated-delays=false", "delays=stated", "radio.noise-density=-250 dBm/Hz",
             ]);
         var (withoutRedundancy, _) = Measure(settings, ", nothing sent twice", [.. EqualTerms, Compared]);
@@ -40,7 +41,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
         var byMecNodes = new[] { 3, 30 }.SelectMany(nodes => Measure(
             settings, $", {nodes} MEC nodes",
             [.. PaperTerms, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"]).Numbers);
-        return new(
+        return new ReproductionResult(
             [.. figures.Select(figure => figure with { Id = $"feng2022-{figure.Id}" })],
             [
                 ClaimAgainstRivals(
@@ -51,34 +52,44 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                     readings, "The delay of BlockFL grows most with the number of devices",
                     $"growth of the delay in s from {few} to {many} devices of BlockFL minus the closer competitor's",
                     (reading, rival) => reading.ExtraGrowth(Schemes.OneChain, rival, few, many, Rivals.Length)),
-                new(
+                new Claim(
                     "Fig. 5b", "The two-layer scheme is not sensitive to the number of devices",
-                    FormattableString.Invariant($"delay with {many} devices over that with {few}, at most {MaxFlatGrowth}"),
+                    FormattableString.Invariant(
+                        $"delay with {many} devices over that with {few}, at most {MaxFlatGrowth}"),
                     [.. readings.Select(reading => CheckFlatness(reading, few, many))]),
-                new(
+                new Claim(
                     "Fig. 5b", "The two-layer scheme is faster than FLchain",
-                    "delay of FLchain minus that of the two-layer scheme for each number of devices, paired, with simultaneous "
-                        + "95 % intervals",
+                    "delay of FLchain minus that of the two-layer scheme for each number of devices, paired, with "
+                        + "simultaneous 95 % intervals",
                     [
                         .. numbers.Select(reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
                         .. numbers.Select(reading => CheckFasterThanFlChain(
-                            reading with { Name = $"{reading.Name}, at most 10 devices of a cell decide" }, Schemes.Capped, devices)),
+                            reading with { Name = $"{reading.Name}, at most 10 devices of a cell decide" },
+                            Schemes.Capped, devices)),
                         .. byMecNodes.Select(reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
-                        .. withoutRedundancy.Select(reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
+                        .. withoutRedundancy.Select(
+                            reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
                     ]),
             ],
-            $"{Timings(settings)} replications. A task uses 3 of 12 MEC nodes unless stated otherwise; the paper gives no number.",
-            "As the paper counts, FLchain sends the decided model once more to all MEC nodes, and BlockFL a copy of each vote to every "
-                + "device. Where nothing is sent twice, MEC nodes compute the model from its block, and a vote crosses each link once.",
-            "The paper gives powers and Shannon's formula, but no bandwidth: where only its delays count, it is unlimited.");
+            // Notes on the modelling choices, shown with the results.
+            $"{Timings(settings)} replications. A task uses 3 of 12 MEC nodes unless stated otherwise; the paper "
+                + $"gives no number.",
+            "As the paper counts, FLchain sends the decided model once more to all MEC nodes, and BlockFL a copy of "
+                + "each vote to every device. Where nothing is sent twice, MEC nodes compute the model from its block, "
+                + "and a vote crosses each link once.",
+            "The paper gives powers and Shannon's formula, but no bandwidth: where only its delays count, it "
+                + "is unlimited.");
     }
 
-    /// <summary>Runs the delay comparison with scenario overrides; returns the values and figure of each reading.</summary>
+    /// <summary>
+    /// Runs the delay comparison with scenario overrides; returns the values and figure of each reading.
+    /// </summary>
     /// <param name="suffix">Text appended to the names of the readings.</param>
     private static (SchemeNumbers[] Numbers, Figure[] Figures) Measure(
         ReproductionSettings settings, string suffix, params string[] changes)
     {
-        var scenario = Scenario("topologies/feng2022.yaml", settings, [$"compare.delay-replications={Timings(settings)}", .. changes]);
+        var scenario = Scenario(
+            "topologies/feng2022.yaml", settings, [$"compare.delay-replications={Timings(settings)}", .. changes]);
         var table = RunBatch.Measure(scenario, Comparison.Delay(scenario).Runs(), settings.Threads);
         Figure[] figures = [.. ComparisonFigures.Delay(Summary.Of(table))];
         return (
@@ -89,7 +100,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
 
     /// <summary>Creates a claim that a difference is positive against every rival; the smallest one decides.</summary>
     private static Claim ClaimAgainstRivals(
-        SchemeNumbers[] readings, string says, string statistic, Func<SchemeNumbers, string, Estimate> compare) => new(
+        SchemeNumbers[] readings, string says, string statistic,
+        Func<SchemeNumbers, string, Estimate> compare) => new Claim(
             "Fig. 5b", says, $"{statistic}, paired, with 95 % interval",
             [.. readings.Select(reading =>
             {
@@ -109,7 +121,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
             _ when twoLayer < oneChain => ClaimVerdict.TrendOnly,
             _ => ClaimVerdict.Contradicted,
         };
-        return new(
+        return new Finding(
             reading.Name, verdict,
             FormattableString.Invariant($"{twoLayer:0.00}; one chain of all devices {oneChain:0.00}"));
     }
@@ -117,7 +129,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
     /// <summary>Checks at which numbers of devices a scheme is significantly faster than FLchain.</summary>
     private static Finding CheckFasterThanFlChain(SchemeNumbers reading, string scheme, double[] devices)
     {
-        var gains = devices.Select(x => (X: x, Gain: reading.Difference(Schemes.FlChain, scheme, x, devices.Length))).ToArray();
+        var gains =
+            devices.Select(x => (X: x, Gain: reading.Difference(Schemes.FlChain, scheme, x, devices.Length))).ToArray();
         var fasterAt = gains.Where(point => point.Gain.Low > 0).Select(point => Judge.Text(point.X)).ToArray();
         var (verdict, where) = fasterAt.Length switch
         {
@@ -127,7 +140,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
             _ => (ClaimVerdict.NotReproducible, "never"),
         };
         var (first, last) = (gains[0], gains[^1]);
-        return new(
+        return new Finding(
             reading.Name, verdict,
             $"{where}; {Judge.Text(first.Gain)} s with {first.X} devices, {Judge.Text(last.Gain)} s with {last.X}");
     }

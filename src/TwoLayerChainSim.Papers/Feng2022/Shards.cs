@@ -12,8 +12,8 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// many tasks share the MEC nodes.
 /// </summary>
 /// <remarks>
-/// The global chain is split either by area into a given number of shards, or into one chain per task. FindDelayCurve are
-/// measured under two readings: with only the delays that the paper states, and with all delays.
+/// The global chain is split either by area into a given number of shards, or into one chain per task. FindDelayCurve
+/// are measured under two readings: with only the delays that the paper states, and with all delays.
 /// </remarks>
 internal sealed class Shards() : FengFigure("shards", "Delay of an episode by the number of shards", "task sharding")
 {
@@ -41,45 +41,61 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
         Study CreateStudy(int nodes) => new(
             scenario,
             [
-                new("delays", [.. ComparisonFigures.DelayReadings.Select(reading => reading.Word)]),
+                new Axis("delays", [.. ComparisonFigures.DelayReadings.Select(reading => reading.Word)]),
 
                 // A key "a+b" with values "x+y" varies two settings together.
-                new($"{NodesKey}+load.tasks", [$"{nodes}+{nodes / Members}"]) { Column = new(NodesKey, [$"{nodes}"]) },
-                new($"{ChainsKey}+{ShardsKey}", [.. ListShardCounts(nodes).Select(shards => $"area+{shards}"), "task+1"]),
+                new Axis($"{NodesKey}+load.tasks", [$"{nodes}+{nodes / Members}"])
+                {
+                    Column = new Axis(NodesKey, [$"{nodes}"]),
+                },
+                new Axis(
+                    $"{ChainsKey}+{ShardsKey}",
+                    [.. ListShardCounts(nodes).Select(shards => $"area+{shards}"), "task+1"]),
             ],
             scenario.Settings.Replications);
-        var table = RunBatch.Measure(scenario, [.. MecNodes.SelectMany(nodes => CreateStudy(nodes).Runs())], settings.Threads);
+        var table =
+            RunBatch.Measure(scenario, [.. MecNodes.SelectMany(nodes => CreateStudy(nodes).Runs())], settings.Threads);
         var delay = MetricCatalog.Find("load_delay");
         var panels = FigureRows.Panels(Summary.Of(table), delay, ShardsKey);
-        return new(
+        return new ReproductionResult(
             [
                 .. from reading in ComparisonFigures.DelayReadings
                    select CurveChart.Of(
                        $"feng2022-shards{reading.Ending}", $"{Title}, {reading.Name}",
-                       "Mean delay of an episode against the number of shards into which the MEC nodes are divided, for several "
-                           + $"numbers of MEC nodes. {reading.Explanation} Bands are 95 % intervals of the mean over replications.",
-                       new("shards", "Shards", "1", IsLogarithmic: true),
+                       "Mean delay of an episode against the number of shards into which the MEC nodes are divided, "
+                           + $"for several numbers of MEC nodes. {reading.Explanation} Bands are 95 % intervals of the "
+                           + "mean over replications.",
+                       new FigureAxis("shards", "Shards", Unit: "1", IsLogarithmic: true),
                        FigureAxis.Of(delay, "Delay of an episode") with { IsLogarithmic = true },
                        MecNodes.Select((nodes, i) => CurveChart.Curve(
                            $"{nodes} MEC nodes", i, CurveLine.Solid,
-                           FindDelayCurve(reading, nodes, "area").Curve.Points.Select(point => (point.X, point.Estimate))))),
+                           FindDelayCurve(reading, nodes, "area").Curve.Points
+                               .Select(point => (point.X, point.Estimate))))),
             ],
             [
-                new(
+                new Claim(
                     "Sharding", "Task-specific chains are more efficient than one chain of all MEC nodes",
                     "delay on one chain minus that with a chain for each task, in s, paired, with 95 % interval",
-                    [.. ComparisonFigures.DelayReadings.SelectMany(reading => MecNodes.Select(nodes => CheckSpeedup(reading, nodes)))]),
-                new(
+                    [
+                        .. ComparisonFigures.DelayReadings.SelectMany(
+                            reading => MecNodes.Select(nodes => CheckSpeedup(reading, nodes))),
+                    ]),
+                new Claim(
                     "Sharding", "Sharding gives both security and efficiency",
-                    $"probability that some shard of {Members} has too many Byzantine members where one chain just holds",
+                    $"probability that some shard of {Members} has too many Byzantine members where one "
+                        + $"chain just holds",
                     [.. MecNodes.Select(CheckSafety)]),
             ],
-            $"{Timings(settings)} replications of an episode of each task after the first. Tasks share the MEC nodes: there is one for "
-                + $"{Members} of them, with devices in 3 cells. A block repeats the updates, as the paper says.",
-            "The figure divides the MEC nodes by area. From the knee on, no number of shards gains more than a tenth of the delay.");
+            // Notes on the modelling choices, shown with the results.
+            $"{Timings(settings)} replications of an episode of each task after the first. Tasks share the MEC nodes: "
+                + $"there is one for {Members} of them, with devices in 3 cells. A block repeats the updates, as the "
+                + "paper says.",
+            "The figure divides the MEC nodes by area. From the knee on, no number of shards gains more than a tenth "
+                + "of the delay.");
 
         (FigureRows Rows, Curve Curve) FindDelayCurve(DelayReading reading, int nodes, string chains) => panels
-            .Where(panel => panel.Rows.Panel == $"delays = {reading.Word}, {NodesKey} = {nodes}, {ChainsKey} = {chains}")
+            .Where(
+                panel => panel.Rows.Panel == $"delays = {reading.Word}, {NodesKey} = {nodes}, {ChainsKey} = {chains}")
             .Select(panel => (panel.Rows, panel.Curves.Single())).Single();
 
         // Compares one chain of all MEC nodes (the first point of the area curve) with one chain per task.
@@ -100,7 +116,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
     }
 
     /// <summary>Returns the numbers of shards that leave at least two members per shard.</summary>
-    private static IEnumerable<int> ListShardCounts(int nodes) => new[] { 1, 2, 4, 8, 16, 32 }.Where(shards => 2 * shards <= nodes);
+    private static IEnumerable<int> ListShardCounts(int nodes) =>
+        new[] { 1, 2, 4, 8, 16, 32 }.Where(shards => 2 * shards <= nodes);
 
     /// <summary>
     /// Checks the probability that a random split gives some shard too many Byzantine members, when there are as many
@@ -112,6 +129,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
         var byzantine = BftQuorum.Faults(nodes);
         var probability = HypergeometricLaw.SomeHasMore(
             nodes, byzantine, Enumerable.Repeat((Members, BftQuorum.Faults(Members)), nodes / Members));
-        return Judge.That($"{byzantine} of {nodes} MEC nodes are Byzantine", probability < maxRisk, Judge.Text(probability, 2));
+        return Judge.That(
+            $"{byzantine} of {nodes} MEC nodes are Byzantine", probability < maxRisk,
+            Judge.Text(probability, digits: 2));
     }
 }

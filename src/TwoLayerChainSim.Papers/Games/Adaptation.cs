@@ -32,7 +32,7 @@ internal sealed record Adaptation(
             .Select(replication => new Play(createContract(new RandomStreams(seed, replication)), rounds))
             .ToArray();
         var width = rounds / WindowCount;
-        return new(
+        return new Adaptation(
             start,
             [
                 .. Enumerable.Range(0, WindowCount)
@@ -89,6 +89,6 @@ internal readonly record struct PlayMeans(Estimate Cooperation, Estimate Leader,
     {
         Estimate Mean(Func<Adaptation.Play, double[]> series) =>
             Estimate.OfMean([.. plays.Select(play => series(play).AsSpan(from, count).ToArray().Average())]);
-        return new(Mean(play => play.Cooperation), Mean(play => play.Leader), Mean(play => play.Requestor));
+        return new PlayMeans(Mean(play => play.Cooperation), Mean(play => play.Leader), Mean(play => play.Requestor));
     }
 }

@@ -16,7 +16,9 @@ internal class ClientGroup
     [Setting("Training work mu in GHz min (1 GHz min is 6e10 cycles)", "arXiv:2202.10938 (10)", 0, 1e9)]
     public double TrainingGhzMin { get; init; } = 10;
 
-    [Setting("Draw training work uniformly between training-ghz-min and this; 0 gives all clients training-ghz-min", "[P]", 0, 1e9)]
+    [Setting(
+        "Draw training work uniformly between training-ghz-min and this; 0 gives all clients training-ghz-min", "[P]",
+        0, 1e9)]
     public double TrainingToGhzMin { get; init; }
 
     /// <summary>
@@ -32,17 +34,19 @@ internal class ClientGroup
             var (low, high) = (group.TrainingGhzMin, group.TrainingToGhzMin);
             if (high != 0 && high < low)
             {
-                item.Refuse(FormattableString.Invariant($"0, or at least training-ghz-min = {low}"), "training-to-ghz-min");
+                item.Refuse(
+                    FormattableString.Invariant($"0, or at least training-ghz-min = {low}"), "training-to-ghz-min");
             }
 
-            var draws = new RandomStreams(file.Game.Seed, 0).Stream("client-work", index);
+            var draws = new RandomStreams(file.Game.Seed, replication: 0).Stream("client-work", index);
             clients.AddRange(Enumerable.Range(0, group.Count)
                 .Select(_ => (item, high == 0 ? low : low + ((high - low) * draws.NextDouble()))));
         }
 
         if (clients.Count > ClientsMost)
         {
-            file.Diagnostics.Error(file.Origin, "clients", $"found {clients.Count} clients", $"at most {ClientsMost} in sum");
+            file.Diagnostics.Error(
+                file.Origin, "clients", $"found {clients.Count} clients", $"at most {ClientsMost} in sum");
         }
 
         return file.Diagnostics.HasErrors ? null : [.. clients];
@@ -58,7 +62,8 @@ internal class ClientGroup
         for (var first = 0; first < table.Rows.Length;)
         {
             var last = first;
-            while (last + 1 < table.Rows.Length && table.Rows[last + 1].Skip(1).SequenceEqual(table.Rows[first].Skip(1)))
+            while (last + 1 < table.Rows.Length
+                && table.Rows[last + 1].Skip(1).SequenceEqual(table.Rows[first].Skip(1)))
             {
                 last++;
             }

@@ -26,7 +26,8 @@ internal sealed class ContractMenu() : Game(
     [Setting("Local accuracy epsilon of the best type", Kang + " (0.92)", 1e-6, 0.999999)]
     public double AccuracyHigh { get; init; } = 0.92;
 
-    [Setting("Whether frequencies are kept in order, so that nobody gains by choosing another type's item", "[P] ironing")]
+    [Setting(
+        "Whether frequencies are kept in order, so that nobody gains by choosing another type's item", "[P] ironing")]
     public bool InOrder { get; init; } = true;
 
     [Section]
@@ -49,13 +50,13 @@ internal sealed class ContractMenu() : Game(
 
         var contract = InOrder ? Contract.Make(options) : Contract.MakeUnironed(options);
         var violations = ContractCheck.Violations(contract.Items, options);
-        return new()
+        return new GameResult
         {
             Findings =
             [
                 $"The publisher has a profit of {Judge.Text(contract.PublisherProfit)}, the workers a utility of "
-                    + $"{Judge.Text(contract.TotalWorkerUtility)} in sum, for rewards of {Judge.Text(contract.TotalReward)}"
-                    + $"{(contract.IsBudgetBinding ? ", the whole budget." : ".")}",
+                    + $"{Judge.Text(contract.TotalWorkerUtility)} in sum, for rewards of "
+                    + $"{Judge.Text(contract.TotalReward)}{(contract.IsBudgetBinding ? ", the whole budget." : ".")}",
                 violations.Count == 0
                     ? "Every worker gets the most from the item of its own type, and none loses."
                     : $"{violations.Count} conditions are violated, first {violations[0]}.",
@@ -76,8 +77,10 @@ internal sealed class ContractMenu() : Game(
     private static Figure PlotRewards(Contract contract) => CurveChart.WithBars(CurveChart.Of(
         "rewards", "Reward and utility by type",
         "Reward of the item of each type, and what is left of it to a worker of that type.",
-        new("type", "Type", "1"), new("money", "Reward and utility", "1"),
-        CurveChart.Curve("reward", 0, CurveLine.Solid, contract.Items.Select((item, n) => (n + 1.0, item.Reward))),
+        new FigureAxis("type", "Type", Unit: "1"), new FigureAxis("money", "Reward and utility", Unit: "1"),
         CurveChart.Curve(
-            "utility", 1, CurveLine.Dashed, contract.Items.Select((item, n) => (n + 1.0, contract.Options.WorkerUtility(n, item))))));
+            "reward", color: 0, CurveLine.Solid, contract.Items.Select((item, n) => (n + 1.0, item.Reward))),
+        CurveChart.Curve(
+            "utility", color: 1, CurveLine.Dashed,
+            contract.Items.Select((item, n) => (n + 1.0, contract.Options.WorkerUtility(n, item))))));
 }

@@ -28,7 +28,9 @@ internal sealed class DataSubmission() : Game(
         var options = Mechanism with { PrivacyLeakage = PrivacyLeakage };
         if (options.LossPerValue <= 1)
         {
-            file.Refuse("greater than 1: at eta xi <= 1 the device asks for the greatest value, not for v*(s)", "loss-per-value");
+            file.Refuse(
+                "greater than 1: at eta xi <= 1 the device asks for the greatest value, not for v*(s)",
+                "loss-per-value");
             return null;
         }
 
@@ -41,7 +43,7 @@ internal sealed class DataSubmission() : Game(
         var game = new SubmissionGame(options);
         var outcome = game.Solve();
         var published = game.Published()!.Value;
-        return new()
+        return new GameResult
         {
             Findings =
             [
@@ -52,7 +54,8 @@ internal sealed class DataSubmission() : Game(
                         + $"{Judge.Text(outcome.Value)} and submits with probability {Judge.Text(outcome.Probability)} "
                         + $"for a payment of {Judge.Text(outcome.Payment)}.",
                     { IsOffered: true } =>
-                        $"The server offers a profit of {Judge.Text(outcome.Profit)}, the device would lose by it and declines.",
+                        $"The server offers a profit of {Judge.Text(outcome.Profit)}, the device would lose by it "
+                            + $"and declines.",
                     _ => "The server is silent: no offer pays.",
                 },
                 published.IsWithinBounds
@@ -64,19 +67,23 @@ internal sealed class DataSubmission() : Game(
         };
     }
 
-    private static ResultTable CreateTable(SubmissionGame game, SubmissionOutcome exact, PublishedSubmission published) => new(
-        "submission", "Submission of a datum",
-        ["reading", "profit", "value", "probability", "payment", "server_utility", "device_utility"],
-        [
+    private static ResultTable CreateTable(
+        SubmissionGame game, SubmissionOutcome exact, PublishedSubmission published) => new(
+            "submission", "Submission of a datum",
+            ["reading", "profit", "value", "probability", "payment", "server_utility", "device_utility"],
             [
-                "exact", exact.Profit, exact.Value, exact.Probability, exact.Payment, exact.ServerUtility, exact.DeviceUtility,
-            ],
-            [
-                published.IsWithinBounds ? "as published" : "as published, out of bounds", published.Profit, published.Value,
-                game.Probability(published.Value, published.Profit), published.Profit + published.Value,
-                game.ServerUtility(published.Value, published.Profit), game.DeviceUtility(published.Value, published.Profit),
-            ],
-        ]);
+                [
+                    "exact", exact.Profit, exact.Value, exact.Probability, exact.Payment, exact.ServerUtility,
+                    exact.DeviceUtility,
+                ],
+                [
+                    published.IsWithinBounds ? "as published" : "as published, out of bounds", published.Profit,
+                    published.Value,
+                    game.Probability(published.Value, published.Profit), published.Profit + published.Value,
+                    game.ServerUtility(published.Value, published.Profit),
+                    game.DeviceUtility(published.Value, published.Profit),
+                ],
+            ]);
 
     private static Figure PlotUtilities(SubmissionGame game, DataSubmissionOptions options)
     {
@@ -85,10 +92,15 @@ internal sealed class DataSubmission() : Game(
         return CurveChart.Of(
             "utilities",
             "Utilities by the offered profit",
-            "Utilities per period of server and device against the profit that the server offers, when the device answers by its rule.",
-            new("profit", "Offered profit", "1"),
-            new("utility", "Utility per period", "1"),
-            CurveChart.Curve("server", 0, CurveLine.Solid, offers.Select(s => (s, game.ServerUtility(game.Rule.Value(s), s)))),
-            CurveChart.Curve("device", 1, CurveLine.Dashed, offers.Select(s => (s, game.DeviceUtility(game.Rule.Value(s), s)))));
+            "Utilities per period of server and device against the profit that the server offers, when the device "
+                + "answers by its rule.",
+            new FigureAxis("profit", "Offered profit", Unit: "1"),
+            new FigureAxis("utility", "Utility per period", Unit: "1"),
+            CurveChart.Curve(
+                "server", color: 0, CurveLine.Solid,
+                offers.Select(s => (s, game.ServerUtility(game.Rule.Value(s), s)))),
+            CurveChart.Curve(
+                "device", color: 1, CurveLine.Dashed,
+                offers.Select(s => (s, game.DeviceUtility(game.Rule.Value(s), s)))));
     }
 }

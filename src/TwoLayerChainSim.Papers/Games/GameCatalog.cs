@@ -8,7 +8,8 @@ internal static class GameCatalog
     /// <summary>A new game of each kind with its defaults, in the order of <c>docs/games.md</c>.</summary>
     public static ImmutableArray<Game> All =>
     [
-        new StackelbergRound(), new ShapleyShares(), new DataSubmission(), new ZeroDeterminantPayment(), new ContractMenu(),
+        new StackelbergRound(), new ShapleyShares(), new DataSubmission(), new ZeroDeterminantPayment(),
+        new ContractMenu(),
         new PbftTimes(), new PrivacyNoiseLevels(),
     ];
 

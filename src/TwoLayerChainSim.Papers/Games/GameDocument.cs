@@ -51,5 +51,6 @@ public static class GameDocument
 
     private static string Describe(ScenarioKey key) => key.Choices.IsEmpty
         ? key.Description
-        : $"{key.Description}: {string.Join("; ", key.Choices.Select(choice => $"`{choice.Name}` {choice.Description}"))}";
+        : $"{key.Description}: "
+            + $"{string.Join("; ", key.Choices.Select(choice => $"`{choice.Name}` {choice.Description}"))}";
 }

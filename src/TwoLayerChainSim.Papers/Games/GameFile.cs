@@ -26,8 +26,10 @@ internal sealed record GameFile(
     public void Refuse(string allowed, params IReadOnlyList<string> keys)
     {
         var values = keys.Select(key => Values.First(value => value.Key.Path == key)).ToArray();
-        var (faultyKey, value, origin) = values.FirstOrDefault(value => value.Origin != ValueOrigin.Default) ?? values[0];
-        Diagnostics.Error(origin == ValueOrigin.Default ? Origin : origin, Around + faultyKey.Path, $"found '{value.Yaml}'", allowed);
+        var (faultyKey, value, origin) =
+            values.FirstOrDefault(value => value.Origin != ValueOrigin.Default) ?? values[0];
+        Diagnostics.Error(
+            origin == ValueOrigin.Default ? Origin : origin, Around + faultyKey.Path, $"found '{value.Yaml}'", allowed);
     }
 
     /// <summary>Returns YAML that lists every value, including the defaults, and describes the same game.</summary>

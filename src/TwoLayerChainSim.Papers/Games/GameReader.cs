@@ -25,7 +25,8 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             if (!diagnostics.HasErrors)
             {
                 diagnostics.Error(
-                    root?.Origin ?? new(file), "", root is null ? "is empty" : $"found {root.Quoted} at the top level",
+                    root?.Origin ?? new ValueOrigin(file), "",
+                    root is null ? "is empty" : $"found {root.Quoted} at the top level",
                     $"keys such as 'kind: {GameCatalog.All[0].Kind}'");
             }
 
@@ -82,10 +83,11 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             setting.Set(record, value.Value, DelayDistribution.UsualUnit);
         }
 
-        return new(record, diagnostics.Around, values, section.Origin, diagnostics);
+        return new GameFile(record, diagnostics.Around, values, section.Origin, diagnostics);
     }
 
-    private ImmutableArray<GameFile> ReadClients((TextNode Key, ScenarioNode Value)[] lists, Game game, ValueOrigin root)
+    private ImmutableArray<GameFile> ReadClients(
+        (TextNode Key, ScenarioNode Value)[] lists, Game game, ValueOrigin root)
     {
         const string allowed = "a list of one or more clients such as {count: 10, training-ghz-min: 5}";
         if (lists is not [var (_, node)])

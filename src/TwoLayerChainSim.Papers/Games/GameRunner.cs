@@ -11,7 +11,8 @@ public sealed class GameRunner(TimeProvider clock)
 {
     /// <summary>Plays a game.</summary>
     /// <returns>The outcome, or null and all errors. Nothing is written if there are errors.</returns>
-    public (ExperimentOutcome? Outcome, ImmutableArray<ScenarioDiagnostic> Errors) Run(string file, ExperimentSettings settings)
+    public (ExperimentOutcome? Outcome, ImmutableArray<ScenarioDiagnostic> Errors) Run(
+        string file, ExperimentSettings settings)
     {
         var diagnostics = new DiagnosticList();
         var gameFile = new GameReader(diagnostics).ReadFile(file);

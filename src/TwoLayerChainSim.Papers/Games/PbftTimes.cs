@@ -49,7 +49,7 @@ internal sealed class PbftTimes() : Game(
             findings.Add("Numbers of nodes other than 3f+1 tolerate no more faults than the next smaller 3f+1.");
         }
 
-        return new()
+        return new GameResult
         {
             Findings = [.. findings],
             Table = CreateTable(times),
@@ -61,7 +61,8 @@ internal sealed class PbftTimes() : Game(
         "times", "Times", ["nodes", "edge_servers", "reply_quorum_s", "last_commit_s", "leader_commit_s", "messages"],
         [
             .. times.Select(point => ImmutableArray.Create<ResultCell>(
-                point.Nodes, point.EdgeServers, point.Times.ReplyQuorum.TotalSeconds, point.Times.LastCommit.TotalSeconds,
+                point.Nodes, point.EdgeServers, point.Times.ReplyQuorum.TotalSeconds,
+                point.Times.LastCommit.TotalSeconds,
                 point.Times.LeaderCommit.TotalSeconds, point.Times.Messages)),
         ])
     { KeyColumns = 2 };
@@ -78,8 +79,10 @@ internal sealed class PbftTimes() : Game(
         return CurveChart.Of(
             "times", "Time of the consensus",
             "Time until f+1 replies have reached the requestor.",
-            isByNodes ? new FigureAxis("nodes", "Blockchain nodes", "1") : new FigureAxis("edge_servers", "Edge servers", "1"),
-            new("delay", "Time of the consensus", "s"),
+            isByNodes
+                ? new FigureAxis("nodes", "Blockchain nodes", Unit: "1")
+                : new FigureAxis("edge_servers", "Edge servers", Unit: "1"),
+            new FigureAxis("delay", "Time of the consensus", "s"),
             curves);
     }
 

@@ -46,34 +46,39 @@ internal sealed class PrivacyNoiseLevels() : Game(
             .. Enum.GetValues<Accountant>().Select(accountant =>
             {
                 var noise = SampledGaussian.NoiseFor(Epsilon, Rate, Releases, Delta, accountant);
-                return new Row(accountant, noise, new SampledGaussian(noise, Rate).Epsilon(Releases, Delta, Accountant.Exact));
+                return new Row(
+                    accountant, noise, new SampledGaussian(noise, Rate).Epsilon(Releases, Delta, Accountant.Exact));
             }),
         ];
         // The rows are in the order of the accountants: exact, Rényi, central limit.
         var exact = rows[0].Noise;
-        return new()
+        return new GameResult
         {
             Findings =
             [
-                FormattableString.Invariant(
-                    $"Noise of {exact:G4} times the sensitivity keeps epsilon {Epsilon:G4}, delta {Delta:G2} over {Releases} releases."),
-                $"Counted by Rényi divergences it is {FormatDifference(rows[1].Noise, exact)}; the central limit theorem gives "
-                    + $"{FormatDifference(rows[2].Noise, exact)}, "
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Noise of {exact:G4} times the sensitivity keeps epsilon {Epsilon:G4}, delta {Delta:G2} "
+                        + $"over {Releases} releases."),
+                $"Counted by Rényi divergences it is {FormatDifference(rows[1].Noise, exact)}; the central limit "
+                    + $"theorem gives {FormatDifference(rows[2].Noise, exact)}, "
                     + FormattableString.Invariant($"and epsilon is then really {rows[2].RealEpsilon:G4}."),
             ],
             Table = ResultTable.Of<Row>(
                 "noise", "Noise by way of counting",
                 [
-                    new("accountant", "string", "How the privacy of all releases is counted.", row => KeyChoice.Word($"{row.Accountant}")),
-                    new("noise", "number", "Standard deviation over sensitivity.", row => row.Noise),
-                    new("real_epsilon", "number", "What this noise really keeps.", row => row.RealEpsilon),
+                    new Column<Row>("accountant", "string", "How the privacy of all releases is counted.", row =>
+                        KeyChoice.Word($"{row.Accountant}")),
+                    new Column<Row>("noise", "number", "Standard deviation over sensitivity.", row => row.Noise),
+                    new Column<Row>("real_epsilon", "number", "What this noise really keeps.", row => row.RealEpsilon),
                 ],
                 rows),
             Figures =
             [
                 CurveChart.Of(
-                    "noise", "Epsilon by number of releases", "What is spent after each number of releases with the exact noise.",
-                    new("releases", "Releases", "1"), new("epsilon", "Epsilon", "1"),
+                    "noise", "Epsilon by number of releases",
+                    "What is spent after each number of releases with the exact noise.",
+                    new FigureAxis("releases", "Releases", Unit: "1"), new FigureAxis("epsilon", "Epsilon", Unit: "1"),
                     Enum.GetValues<Accountant>().Select((accountant, i) => CurveChart.Curve(
                         KeyChoice.Word($"{accountant}"), i, CurveLine.Solid, ComputeSpentEpsilon(exact, accountant)))),
             ],

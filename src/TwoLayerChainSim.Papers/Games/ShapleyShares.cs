@@ -36,9 +36,9 @@ internal sealed class ShapleyShares() : Game(
 
         var works = clients.Select(client => client.Training).ToArray();
         var game = new ContributionGame(works, Contribution);
-        var shapley = ShapleyValues.Of(game, Orders, new RandomStreams(Seed, 0).Stream("shapley"));
+        var shapley = ShapleyValues.Of(game, Orders, new RandomStreams(Seed, replication: 0).Stream("shapley"));
         var table = CreateTable(works, shapley, Budget);
-        return new()
+        return new GameResult
         {
             Findings = Summarise(game, shapley),
             Table = table,
@@ -60,11 +60,12 @@ internal sealed class ShapleyShares() : Game(
         var all = game.Value(game.Works.Count, game.Works.Sum());
         return
         [
-            $"The values of {game.Works.Count} clients sum to {Judge.Text(shapley.Values.Sum())}, what all of them add to nobody: "
-                + $"{Judge.Text(all)} minus {Judge.Text(game.Value(0, 0))}. Found by {method}.",
+            $"The values of {game.Works.Count} clients sum to {Judge.Text(shapley.Values.Sum())}, what all of them add "
+                + $"to nobody: {Judge.Text(all)} minus {Judge.Text(game.Value(0, 0))}. Found by {method}.",
             negative == 0
                 ? "No value is negative."
-                : $"{negative} of the values {(negative == 1 ? "is" : "are")} negative, which gives a share of 0: such a client moves the "
+                : $"{negative} of the values {(negative == 1 ? "is" : "are")} negative, which gives a share of 0: such "
+                    + $"a client moves the "
                     + "others away from the target.",
         ];
     }
@@ -72,7 +73,7 @@ internal sealed class ShapleyShares() : Game(
     private static ResultTable CreateTable(double[] works, ShapleyValues shapley, double budget)
     {
         var shares = shapley.Shares;
-        return new(
+        return new ResultTable(
             "clients", "Clients", ["client", "training_ghz_min", "shapley_value", "standard_error", "share", "bound"],
             [
                 .. works.Select((work, i) => ImmutableArray.Create<ResultCell>(
@@ -87,14 +88,17 @@ internal sealed class ShapleyShares() : Game(
         var byWork = works.Select((work, i) => (work, i)).OrderBy(pair => pair.work).ThenBy(pair => pair.i).ToArray();
         (double Rank, double Share)[] workShares =
             total > 0 ? [.. byWork.Select((pair, rank) => (rank + 1.0, pair.work / total))] : [];
-        var proportional = CurveChart.Curve("work over all work", 1, CurveLine.Dotted, workShares);
+        var proportional = CurveChart.Curve("work over all work", color: 1, CurveLine.Dotted, workShares);
         return CurveChart.WithBars(CurveChart.Of(
             "shares",
             "Shares of the budget",
-            "Share of each client in the budget by its Shapley value, and in the work, with clients in the order of their work.",
-            new("rank", "Client, by work", "1"),
-            new("share", "Share of the budget", "1"),
-            CurveChart.Curve("Shapley share", 0, CurveLine.Solid, byWork.Select((pair, rank) => (rank + 1.0, shares[pair.i]))),
+            "Share of each client in the budget by its Shapley value, and in the work, with clients in the order of "
+                + "their work.",
+            new FigureAxis("rank", "Client, by work", Unit: "1"),
+            new FigureAxis("share", "Share of the budget", Unit: "1"),
+            CurveChart.Curve(
+                "Shapley share", color: 0, CurveLine.Solid,
+                byWork.Select((pair, rank) => (rank + 1.0, shares[pair.i]))),
             proportional));
     }
 }

@@ -34,7 +34,8 @@ internal sealed class StackelbergRound() : Game(
         }
 
         var works = clients
-            .Select(client => ((StackelbergClient)client.Item.Record).Work(client.Training, DeadlineSeconds / 60)).ToArray();
+            .Select(client => ((StackelbergClient)client.Item.Record).Work(client.Training, DeadlineSeconds / 60))
+            .ToArray();
         foreach (var (item, problem) in clients.Zip(works, (client, work) => (client.Item, work.Problem)).Distinct())
         {
             if (problem is not null)
@@ -53,7 +54,8 @@ internal sealed class StackelbergRound() : Game(
             return null;
         }
 
-        var outcome = new StackelbergGame(Options, works).Play(new RandomStreams(Seed, 0).Stream("shapley"));
+        var outcome =
+            new StackelbergGame(Options, works).Play(new RandomStreams(Seed, replication: 0).Stream("shapley"));
         if (outcome.Clients.All(client => client.Decision == ClientDecision.Abstains))
         {
             var shortestDeadline = outcome.Clients.Min(FindShortestDeadline);
@@ -66,7 +68,7 @@ internal sealed class StackelbergRound() : Game(
         }
 
         var table = CreateTable(outcome);
-        return new()
+        return new GameResult
         {
             Findings = Summarise(outcome),
             Table = table,
@@ -100,7 +102,8 @@ internal sealed class StackelbergRound() : Game(
     private static ResultTable CreateTable(StackelbergOutcome outcome) => new(
         "clients", "Clients",
         [
-            "client", "training_ghz_min", "decision", "training_price", "mining_price", "training_ghz", "mining_ghz", "training_min",
+            "client", "training_ghz_min", "decision", "training_price", "mining_price", "training_ghz", "mining_ghz",
+            "training_min",
             "mining_min", "paid", "utility", "reason",
         ],
         [
@@ -109,7 +112,8 @@ internal sealed class StackelbergRound() : Game(
                 client.Prices?.TrainingPerMinute, client.Prices?.MiningPerMinute,
                 IfTakingPart(client, client.Reply.TrainingGhz), IfTakingPart(client, client.Reply.MiningGhz),
                 IfTakingPart(client, client.Reply.TrainingMinutes), IfTakingPart(client, client.Reply.MiningMinutes),
-                client.TakesPart ? client.Reply.Payment : 0, client.TakesPart ? client.Reply.Utility : 0, client.Reason)),
+                client.TakesPart ? client.Reply.Payment : 0, client.TakesPart ? client.Reply.Utility : 0,
+                client.Reason)),
         ]);
 
     /// <summary>Cuts the reason in the last column to its first clause, for display.</summary>
@@ -123,17 +127,19 @@ internal sealed class StackelbergRound() : Game(
     private static Figure PlotPayments(StackelbergOutcome outcome)
     {
         Curve CreateBars(string label, int color, CurveLine line, Func<ClientReply, double> amount) => CurveChart.Curve(
-            label, color, line, outcome.Clients.Select((client, i) => (i + 1.0, client.TakesPart ? amount(client.Reply) : 0)));
+            label, color, line,
+            outcome.Clients.Select((client, i) => (i + 1.0, client.TakesPart ? amount(client.Reply) : 0)));
         return CurveChart.WithBars(CurveChart.Of(
             "clients",
             "Payment and cost of each client",
-            "What each client is paid for training and for mining, and what its energy costs; 0 where it takes no part.",
-            new("client", "Client", "1"),
-            new("money", "Money", "1"),
-            CreateBars("paid, all", 0, CurveLine.Solid, reply => reply.Payment),
-            CreateBars("paid for training", 1, CurveLine.Dashed, reply => reply.TrainingPaid),
-            CreateBars("paid for mining", 2, CurveLine.Dashed, reply => reply.MiningPaid),
-            CreateBars("cost of energy", 4, CurveLine.Dotted, reply => reply.Payment - reply.Utility)));
+            "What each client is paid for training and for mining, and what its energy costs; 0 where it "
+                + "takes no part.",
+            new FigureAxis("client", "Client", Unit: "1"),
+            new FigureAxis("money", "Money", Unit: "1"),
+            CreateBars("paid, all", color: 0, CurveLine.Solid, reply => reply.Payment),
+            CreateBars("paid for training", color: 1, CurveLine.Dashed, reply => reply.TrainingPaid),
+            CreateBars("paid for mining", color: 2, CurveLine.Dashed, reply => reply.MiningPaid),
+            CreateBars("cost of energy", color: 4, CurveLine.Dotted, reply => reply.Payment - reply.Utility)));
     }
 }
 

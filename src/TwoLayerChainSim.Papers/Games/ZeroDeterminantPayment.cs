@@ -48,7 +48,8 @@ internal sealed class ZeroDeterminantPayment() : Game(
     {
         foreach (var (section, order) in Payoffs.Objections)
         {
-            file.Refuse(order, [.. Setting.KeysOf(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
+            file.Refuse(
+                order, [.. Setting.KeysOf(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
         }
 
         if (!file.Diagnostics.HasErrors && Leader == LeaderPolicy.ZeroDeterminant
@@ -65,9 +66,10 @@ internal sealed class ZeroDeterminantPayment() : Game(
         var leader = Leader.Strategy(Payoffs, ZeroDeterminant);
         var start = new RequestorMix(Q1, Q2);
         var plays = Adaptation.Of(
-            streams => new(Payoffs, leader, Requestor, start, streams, Step), start.AfterCooperation, Rounds, Seed, Replications);
+            streams => new PaymentContract(Payoffs, leader, Requestor, start, streams, Step), start.AfterCooperation,
+            Rounds, Seed, Replications);
         var longRun = LongRunPayoffs.Of(Payoffs, leader, start);
-        return new()
+        return new GameResult
         {
             Findings = Summarise(leader, plays, longRun),
             Table = CreateTable(plays, longRun, start),
@@ -79,22 +81,28 @@ internal sealed class ZeroDeterminantPayment() : Game(
     {
         var findings = new List<string>
         {
-            $"The leader publishes with probability {Judge.Text(strategy.Cc)} after cc, {Judge.Text(strategy.Cd)} after cd, {Judge.Text(strategy.Dc)} after dc, "
-                + $"{Judge.Text(strategy.Dd)} after dd.",
-            $"In the last quarter of the rounds the requestor pays with probability {Judge.Text(plays.Final.Cooperation)}; payoffs are "
-                + $"{Judge.Text(plays.Final.Leader)} of the leader and {Judge.Text(plays.Final.Requestor)} of the requestor.",
+            $"The leader publishes with probability {Judge.Text(strategy.Cc)} after cc, {Judge.Text(strategy.Cd)} "
+                + $"after cd, {Judge.Text(strategy.Dc)} after dc, {Judge.Text(strategy.Dd)} after dd.",
+            "In the last quarter of the rounds the requestor pays with probability "
+                + $"{Judge.Text(plays.Final.Cooperation)}; payoffs are {Judge.Text(plays.Final.Leader)} of the leader "
+                + $"and {Judge.Text(plays.Final.Requestor)} of the requestor.",
         };
         if (Leader == LeaderPolicy.ZeroDeterminant && longRun is { } payoffs)
         {
-            var deviation = payoffs.Leader - Payoffs.Leader.Cc - (ZeroDeterminant.Slope * (payoffs.Requestor - Payoffs.Requestor.Cc));
+            var deviation =
+                payoffs.Leader - Payoffs.Leader.Cc
+                    - (ZeroDeterminant.Slope * (payoffs.Requestor - Payoffs.Requestor.Cc));
             findings.Add(
                 $"The enforced line E_b - {Judge.Text(Payoffs.Leader.Cc)} = {Judge.Text(ZeroDeterminant.Slope)} (E_r - "
-                + $"{Judge.Text(Payoffs.Requestor.Cc)}) holds at the first mix up to {Judge.Text(Math.Abs(deviation))}.");
+                + $"{Judge.Text(Payoffs.Requestor.Cc)}) holds at the first mix up to "
+                + $"{Judge.Text(Math.Abs(deviation))}.");
         }
 
         if (longRun is null)
         {
-            findings.Add("At the first mix the long run depends on the first move: mutual cooperation and mutual defection both last.");
+            findings.Add(
+                "At the first mix the long run depends on the first move: mutual cooperation and mutual "
+                    + "defection both last.");
         }
 
         return [.. findings];
@@ -104,15 +112,17 @@ internal sealed class ZeroDeterminantPayment() : Game(
     {
         static ImmutableArray<ResultCell> CreateRow(string when, PlayMeans means) =>
         [
-            when, means.Cooperation.Mean, means.Cooperation.HalfWidth, means.Leader.Mean, means.Leader.HalfWidth, means.Requestor.Mean,
+            when, means.Cooperation.Mean, means.Cooperation.HalfWidth, means.Leader.Mean, means.Leader.HalfWidth,
+            means.Requestor.Mean,
             means.Requestor.HalfWidth,
         ];
-        return new(
+        return new ResultTable(
             "payoffs", "Payoffs per round",
             ["when", "q1", "q1_ci95_half", "leader", "leader_ci95_half", "requestor", "requestor_ci95_half"],
             [
                 [
-                    "long run of the first mix, closed form", start.AfterCooperation, ResultCell.Missing, longRun?.Leader,
+                    "long run of the first mix, closed form", start.AfterCooperation, ResultCell.Missing,
+                    longRun?.Leader,
                     ResultCell.Missing, longRun?.Requestor, ResultCell.Missing,
                 ],
                 CreateRow("first window", plays.Windows[0].Means),
@@ -122,14 +132,16 @@ internal sealed class ZeroDeterminantPayment() : Game(
 
     private static Figure PlotCooperation(Adaptation plays) => CurveChart.Of(
         "cooperation", "Cooperation of the requestor",
-        "Probability that the requestor pays after the leader published, against the round. The band is a 95 % interval of the mean.",
-        new("round", "Round", "1"), new("cooperation", "Cooperation probability q1", "1") { Lowest = 0, Highest = 1 },
-        plays.Curve("requestor", 0, CurveLine.Solid, means => means.Cooperation));
+        "Probability that the requestor pays after the leader published, against the round. The band is a 95 % "
+            + "interval of the mean.",
+        new FigureAxis("round", "Round", Unit: "1"),
+        new FigureAxis("cooperation", "Cooperation probability q1", Unit: "1") { Lowest = 0, Highest = 1 },
+        plays.Curve("requestor", color: 0, CurveLine.Solid, means => means.Cooperation));
 
     private static Figure PlotPayoffs(Adaptation plays) => CurveChart.Of(
         "payoffs", "Payoffs per round",
         "Payoffs of leader and requestor against the round. Bands are 95 % intervals of the mean.",
-        new("round", "Round", "1"), new("payoff", "Payoff per round", "1"),
-        plays.Curve("leader", 0, CurveLine.Solid, means => means.Leader),
-        plays.Curve("requestor", 1, CurveLine.Solid, means => means.Requestor));
+        new FigureAxis("round", "Round", Unit: "1"), new FigureAxis("payoff", "Payoff per round", Unit: "1"),
+        plays.Curve("leader", color: 0, CurveLine.Solid, means => means.Leader),
+        plays.Curve("requestor", color: 1, CurveLine.Solid, means => means.Requestor));
 }

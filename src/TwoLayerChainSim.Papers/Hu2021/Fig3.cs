@@ -26,12 +26,14 @@ internal sealed class Fig3() : Reproduction(
         SubmissionGame CreateGame(double loss) => new(Setting with { LossPerValue = loss });
 
         // The paper's formulas are defined only for losses above 1.
-        var lowLosses = HuSetting.Geometric(0.1, 1, 20).ToArray();
-        var highLosses = HuSetting.Geometric(1.005, LastLoss, 120).ToArray();
-        var published = new Reading<Utilities>(Finding.AsPublished, highLosses, loss => Utilities.Published(CreateGame(loss))!.Value);
+        var lowLosses = HuSetting.Geometric(first: 0.1, last: 1, count: 20).ToArray();
+        var highLosses = HuSetting.Geometric(first: 1.005, LastLoss, count: 120).ToArray();
+        var published = new Reading<Utilities>(
+            Finding.AsPublished, highLosses, loss => Utilities.Published(CreateGame(loss))!.Value);
         var exact = new Reading<Utilities>(Finding.Exact, highLosses, loss => Utilities.Exact(CreateGame(loss)));
-        var exactForAll = new Reading<Utilities>(Finding.Exact, lowLosses.Concat(highLosses), loss => Utilities.Exact(CreateGame(loss)));
-        return new(
+        var exactForAll = new Reading<Utilities>(
+            Finding.Exact, lowLosses.Concat(highLosses), loss => Utilities.Exact(CreateGame(loss)));
+        return new ReproductionResult(
             [PlotUtilities(published, exactForAll)],
             [
                 .. CheckShapes(published, exact),
@@ -41,14 +43,16 @@ internal sealed class Fig3() : Reproduction(
                 SubmissionClaims.Leakage(Setting),
                 SubmissionClaims.Commitment(Setting),
             ],
+            // Notes on the modelling choices, shown with the results.
             "Only the product ηξ matters; it is swept on a logarithmic axis. Utilities are per period: U / T.");
     }
 
     private static Figure PlotUtilities(Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Of(
         "hu2021-fig3",
         "Maximized utilities by the cost parameters",
-        "Utilities per period of server and device against the product of the cost parameters: the published pair without bounds, and "
-            + "the optimum within the bounds of the model. At a product of at most 1 the server refuses.",
+        "Utilities per period of server and device against the product of the cost parameters: the published pair "
+            + "without bounds, and the optimum within the bounds of the model. At a product of at most 1 the server "
+            + "refuses.",
         HuSetting.Loss,
         HuSetting.Utility,
         Utilities.Curves(published, exact, utility => utility));
@@ -58,7 +62,9 @@ internal sealed class Fig3() : Reproduction(
         // The paper's text seems to swap the two curves, so a third reading swaps them too.
         Reading<Utilities>[] readings =
         [
-            published, exact, new($"exact, {HuSetting.Exchanged}", [.. exact.Points.Select(point => (point.X, point.At.Exchanged))]),
+            published, exact,
+            new Reading<Utilities>(
+                $"exact, {HuSetting.Exchanged}", [.. exact.Points.Select(point => (point.X, point.At.Exchanged))]),
         ];
         const string statistic = "shape of the curve for ηξ > 1";
         return
@@ -68,7 +74,8 @@ internal sealed class Fig3() : Reproduction(
                 at => at.Device) with { Statistic = statistic },
             readings.Claim(
                 "Fig. 3",
-                "The utility of the server rises with η and ξ from zero to a greatest value, and falls behind it to a stable value",
+                "The utility of the server rises with η and ξ from zero to a greatest value, and falls behind it to a "
+                    + "stable value",
                 Course.RisesThenFalls, at => at.Server) with { Statistic = statistic },
         ];
     }
@@ -77,11 +84,13 @@ internal sealed class Fig3() : Reproduction(
     {
         var defined = lowLosses.Count(game => game.Published() is not null);
         var accepted = lowLosses.Count(game => game.Solve().IsAccepted);
-        return new(
+        return new Claim(
             "Eq. (4)",
             "The rule v*(s) serves all η and ξ of the sweep from 0 on",
             $"of {lowLosses.Length} points with ηξ ≤ 1: those where (4) is defined, and where a datum is sold",
             Judge.That(Finding.AsPublished, defined == lowLosses.Length, $"defined at {defined}"),
-            Judge.That(Finding.Exact, accepted == lowLosses.Length, $"the server accepts at {accepted}: the device asks for v̄, more than K"));
+            Judge.That(
+                Finding.Exact, accepted == lowLosses.Length,
+                $"the server accepts at {accepted}: the device asks for v̄, more than K"));
     }
 }

@@ -38,18 +38,24 @@ internal sealed class Fig4() : Reproduction(
                 Sweep($"{Finding.Exact}, ηξ = {loss}", loss, Utilities.Exact),
             ]),
         ];
-        return new(
-            [.. Losses.Select((loss, i) => PlotUtilities(loss, published: readings[2 * i], exact: readings[(2 * i) + 1]))],
+        return new ReproductionResult(
+            [
+                .. Losses.Select(
+                    (loss, i) => PlotUtilities(loss, published: readings[2 * i], exact: readings[(2 * i) + 1])),
+            ],
             [
                 ClaimShape(
-                    "The utility of the server rises with ε and falls behind a peak to almost zero", Course.RisesThenFalls,
+                    "The utility of the server rises with ε and falls behind a peak to almost zero",
+                    Course.RisesThenFalls,
                     at => at.Server),
                 ClaimShape("The utility of the device falls with ε to zero", Course.Falls, at => at.Device),
                 CheckValueFalls(),
             ],
-            FormattableString.Invariant($"ηξ = {string.Join(" and ", Losses)}: the paper does not state it for this figure."),
-            "The published pair has no bounds: its v becomes negative at a small ε or a large ηξ, and below about ε = 0.04 its s is a "
-                + "minimum.");
+            // Notes on the modelling choices, shown with the results.
+            FormattableString.Invariant(
+                $"ηξ = {string.Join(" and ", Losses)}: the paper does not state it for this figure."),
+            "The published pair has no bounds: its v becomes negative at a small ε or a large ηξ, and below about ε = "
+                + "0.04 its s is a minimum.");
 
         Claim ClaimShape(string says, Course course, Func<Utilities, double> utility) => new(
             "Fig. 4", says, "shape of the curve; at its end at most 5 % of its greatest size",
@@ -57,7 +63,8 @@ internal sealed class Fig4() : Reproduction(
                 .. readings.Chunk(2).SelectMany(pair => (Finding[])
                 [
                     .. pair.Select(reading => CheckCurve(reading.Name, course, reading, utility)),
-                    .. pair.Select(reading => CheckCurve($"{reading.Name}, {HuSetting.Exchanged}", course, reading, at => utility(at.Exchanged))),
+                    .. pair.Select(reading => CheckCurve(
+                        $"{reading.Name}, {HuSetting.Exchanged}", course, reading, at => utility(at.Exchanged))),
                 ]),
             ]);
     }
@@ -65,18 +72,21 @@ internal sealed class Fig4() : Reproduction(
     /// <summary>Evaluates the game for evenly spaced ε in (0, 1].</summary>
     private Reading<T> Sweep<T>(FormattableString name, double loss, Func<SubmissionGame, T> evaluate) => new(
         FormattableString.Invariant(name), Enumerable.Range(1, Points).Select(i => (double)i / Points),
-        weight => evaluate(new(Setting with { LossPerValue = loss, ValueWeight = weight })));
+        weight => evaluate(new SubmissionGame(Setting with { LossPerValue = loss, ValueWeight = weight })));
 
-    private static Figure PlotUtilities(double loss, Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Of(
-        FormattableString.Invariant($"hu2021-fig4-loss-{loss}"),
-        FormattableString.Invariant($"Maximized utilities by the weight ε of the value, ηξ = {loss}"),
-        "Utilities per period of server and device against the weight of the value in the probability of submission: the published "
-            + "pair without bounds, and the optimum within the bounds of the model. Utilities of at most 0 are left out.",
-        HuSetting.Weight,
-        HuSetting.Utility with { IsLogarithmic = true },
-        Utilities.Curves(published, exact, utility => utility > 0 ? utility : null));
+    private static Figure PlotUtilities(double loss, Reading<Utilities> published, Reading<Utilities> exact) =>
+        CurveChart.Of(
+            FormattableString.Invariant($"hu2021-fig4-loss-{loss}"),
+            FormattableString.Invariant($"Maximized utilities by the weight ε of the value, ηξ = {loss}"),
+            "Utilities per period of server and device against the weight of the value in the probability of "
+                + "submission: the published pair without bounds, and the optimum within the bounds of the model. "
+                + "Utilities of at most 0 are left out.",
+            HuSetting.Weight,
+            HuSetting.Utility with { IsLogarithmic = true },
+            Utilities.Curves(published, exact, utility => utility > 0 ? utility : null));
 
-    private static Finding CheckCurve(string name, Course course, Reading<Utilities> reading, Func<Utilities, double> utility)
+    private static Finding CheckCurve(
+        string name, Course course, Reading<Utilities> reading, Func<Utilities, double> utility)
     {
         var shape = reading.Shape(at => utility(at));
         var largest = reading.Points.Max(point => Math.Abs(utility(point.At)));
@@ -88,7 +98,7 @@ internal sealed class Fig4() : Reproduction(
             (false, true) when shape.HasTrend(course) => ClaimVerdict.TrendOnly,
             _ => ClaimVerdict.Contradicted,
         };
-        return new(name, verdict, shape.Words);
+        return new Finding(name, verdict, shape.Words);
     }
 
     /// <summary>Checks the paper's remark on Eq. (4): the larger ε, the lower v*.</summary>
@@ -97,7 +107,8 @@ internal sealed class Fig4() : Reproduction(
         var offer = new SubmissionGame(Setting with { LossPerValue = Losses[0] }).Solve().Profit;
         Reading<double>[] readings =
         [
-            Sweep($"as published, at the offer s = {offer:0.00}", Losses[0], game => (game.Rule.Slope * offer) - game.Rule.Offset),
+            Sweep($"as published, at the offer s = {offer:0.00}", Losses[0], game =>
+                (game.Rule.Slope * offer) - game.Rule.Offset),
             Sweep($"exact, at the best offer", Losses[0], game => game.Solve().Value),
         ];
         return readings.Claim("Sec. V-A, Eq. (4)", "The larger ε, the lower v*", Course.Falls, value => value) with

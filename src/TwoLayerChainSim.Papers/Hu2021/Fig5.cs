@@ -11,13 +11,19 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// configuration, replication and round.
 /// </remarks>
 internal sealed class Fig5() : Reproduction(
-    "hu2021/fig5", "Accuracy by the amount of data and by the number of edge servers that share it", $"{HuSetting.Paper}, Fig. 5")
+    "hu2021/fig5", "Accuracy by the amount of data and by the number of edge servers that share it",
+    $"{HuSetting.Paper}, Fig. 5")
 {
     private const string Scenario = """
         scheme: vanilla-ideal
         episodes: 40
         network: { mec-nodes: 5, devices-per-mec: 7 } # 35 edge servers
-        learning: { validation-samples: 1, test-samples: 1000, samples-per-device: 165, batch-size: 10, local-epochs: 1 }
+        learning:
+          validation-samples: 1
+          test-samples: 1000
+          samples-per-device: 165
+          batch-size: 10
+          local-epochs: 1
         """;
 
     /// <summary>Samples per server, each with the fraction of FEMNIST that has as many samples per class.</summary>
@@ -45,27 +51,31 @@ internal sealed class Fig5() : Reproduction(
         string[] servers = [.. Divisions.Select(entry => $"{entry.Servers} servers")];
         double[][] finalAccuracies = [.. amounts.Select(run => run.AtEnd(report => report.Accuracy))];
         double[][] rounds = RoundsToCommonAccuracy(divisions);
-        return new(
+        return new ReproductionResult(
             [
                 TrainingRuns.AccuracyByRound(
-                    "hu2021-fig5-data", "Accuracy by the amount of data", "Test accuracy against the round for three amounts of data.",
+                    "hu2021-fig5-data", "Accuracy by the amount of data",
+                    "Test accuracy against the round for three amounts of data.",
                     shares.Zip(amounts)),
                 TrainingRuns.AccuracyByRound(
                     "hu2021-fig5-servers", "Accuracy by the number of edge servers",
-                    "Test accuracy against the round when 35, 105 or 175 edge servers share the same data.", servers.Zip(divisions)),
+                    "Test accuracy against the round when 35, 105 or 175 edge servers share the same data.",
+                    servers.Zip(divisions)),
             ],
             [
-                new(
+                new Claim(
                     "Fig. 5, left", "The more data, the higher the accuracy",
                     "accuracy after the last round minus that with the next smaller amount, paired, with 95 % interval",
                     CheckIncreases(shares, finalAccuracies)),
-                new(
+                new Claim(
                     "Fig. 5, right", "The more edge servers share the same data, the slower they converge",
-                    "rounds to the accuracy that all three reach, minus those of the next smaller number, paired, with 95 % interval",
+                    "rounds to the accuracy that all three reach, minus those of the next smaller number, paired, with "
+                        + "95 % interval",
                     CheckIncreases(servers, rounds)),
             ],
-            $"{settings.Images} instead of FEMNIST: 10 classes for 62, with as many samples of each at a server. An MLP instead of a "
-                + "CNN, 40 rounds instead of 2000; at most 5 replications.",
+            // Notes on the modelling choices, shown with the results.
+            $"{settings.Images} instead of FEMNIST: 10 classes for 62, with as many samples of each at a server. An "
+                + "MLP instead of a CNN, 40 rounds instead of 2000; at most 5 replications.",
             "No chain: the paper simulates the learning alone, too.");
     }
 
@@ -81,7 +91,8 @@ internal sealed class Fig5() : Reproduction(
     /// </summary>
     private static double[][] RoundsToCommonAccuracy(EpisodeReport[][][] runs)
     {
-        double[] targets = [.. runs[0].Select((_, replication) => runs.Min(run => run[replication][^1].Accuracy!.Value))];
+        double[] targets =
+            [.. runs[0].Select((_, replication) => runs.Min(run => run[replication][^1].Accuracy!.Value))];
         return
         [
             .. runs.Select(run => run.Zip(targets, (episodes, target) =>

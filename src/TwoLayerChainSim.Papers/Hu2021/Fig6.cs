@@ -13,11 +13,12 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// laptop where votes carry the block.
 /// </remarks>
 internal sealed class Fig6() : Reproduction(
-    "hu2021/fig6", "Time of the PBFT consensus by the number of edge servers and of blockchain nodes", $"{HuSetting.Paper}, Fig. 6")
+    "hu2021/fig6", "Time of the PBFT consensus by the number of edge servers and of blockchain nodes",
+    $"{HuSetting.Paper}, Fig. 6")
 {
     private const double MinLinearFit = 0.999;
 
-    private static FigureAxis ServersAxis { get; } = new("edge_servers", "Number of edge servers", "1");
+    private static FigureAxis ServersAxis { get; } = new("edge_servers", "Number of edge servers", Unit: "1");
 
     /// <summary>Numbers of edge servers at 10 nodes. Default 5, 10, ..., 50.</summary>
     public IReadOnlyList<int> EdgeServers { get; init; } = [.. Enumerable.Range(1, 10).Select(i => 5 * i)];
@@ -30,26 +31,31 @@ internal sealed class Fig6() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var byServers = Sweep(EdgeServers, (servers, timing) => PbftRound.Time(10, servers, timing));
-        var byNodes = Sweep(Nodes, (nodes, timing) => PbftRound.Time(nodes, 10, timing));
-        return new(
+        var byServers = Sweep(EdgeServers, (servers, timing) => PbftRound.Time(replicas: 10, servers, timing));
+        var byNodes = Sweep(Nodes, (nodes, timing) => PbftRound.Time(nodes, edgeServers: 10, timing));
+        return new ReproductionResult(
             [
                 // Votes that carry the block (the third reading) get a linear figure of their own.
                 PlotTimes("edge-servers", ServersAxis, byServers, isLogarithmic: false, shown: ..2),
                 PlotTimes("edge-servers-full-votes", ServersAxis, byServers, isLogarithmic: false, shown: 2..),
-                PlotTimes("nodes", new("nodes", "Number of blockchain nodes", "1"), byNodes, isLogarithmic: true, shown: ..),
+                PlotTimes(
+                    "nodes", new FigureAxis("nodes", "Number of blockchain nodes", Unit: "1"), byNodes,
+                    isLogarithmic: true, shown: ..),
             ],
             [
-                new(
-                    "Fig. 6, left", "The time is linear in the number of edge servers", "R² of a straight line, at least 0.999",
+                new Claim(
+                    "Fig. 6, left", "The time is linear in the number of edge servers",
+                    "R² of a straight line, at least 0.999",
                     [.. byServers.Select(CheckLinear)]),
-                byNodes.Claim("Fig. 6, right", "The time grows with the number of blockchain nodes", Course.Rises, time => time),
-                new(
+                byNodes.Claim(
+                    "Fig. 6, right", "The time grows with the number of blockchain nodes", Course.Rises, time => time),
+                new Claim(
                     "Fig. 6, right", "The time grows nearly exponentially with the number of blockchain nodes",
                     "R² of log time against the number (exponential) above that against its logarithm (power law)",
                     [.. byNodes.Select(CheckExponential)]),
                 CheckQuorum(),
             ],
+            // Notes on the modelling choices, shown with the results.
             "Updates of 300 KB as in the paper; all other sizes and speeds are ours, so only shapes are judged.",
             "The paper ran its nodes on one laptop; dedicated machines are shown for comparison.");
     }
@@ -72,10 +78,10 @@ internal sealed class Fig6() : Reproduction(
         string name, FigureAxis x, Reading<double>[] readings, bool isLogarithmic, Range shown) => CurveChart.Of(
         $"hu2021-fig6-{name}",
         $"Time of the consensus by the {x.Title.ToLowerInvariant()}",
-        $"Time until f+1 replies have reached the requestor against the {x.Title.ToLowerInvariant()}, for nodes with machines of their "
-            + "own, on one laptop, or on one laptop with votes that carry the block.",
+        $"Time until f+1 replies have reached the requestor against the {x.Title.ToLowerInvariant()}, for nodes with "
+            + "machines of their own, on one laptop, or on one laptop with votes that carry the block.",
         x,
-        new("delay", "Time of the consensus", "s", isLogarithmic),
+        new FigureAxis("delay", "Time of the consensus", "s", isLogarithmic),
         readings.Select((reading, i) => reading.Curve(reading.Name, i, (CurveLine)i, time => time)).Take(shown));
 
     private static Finding CheckLinear(Reading<double> reading)
@@ -92,11 +98,13 @@ internal sealed class Fig6() : Reproduction(
         var (exponent, power) = FitLine(reading, Math.Log, Math.Log);
         return Judge.That(
             reading.Name, exponential > power,
-            FormattableString.Invariant($"R² = {exponential:0.000} against {power:0.0000} of a power law, exponent {exponent:0.00}"));
+            FormattableString.Invariant(
+                $"R² = {exponential:0.000} against {power:0.0000} of a power law, exponent {exponent:0.00}"));
     }
 
     /// <summary>Fits a least-squares line after transforming both coordinates; returns its slope and R².</summary>
-    private static (double Slope, double RSquared) FitLine(Reading<double> reading, Func<double, double> x, Func<double, double> y)
+    private static (double Slope, double RSquared) FitLine(
+        Reading<double> reading, Func<double, double> x, Func<double, double> y)
     {
         double[] positions = [.. reading.Points.Select(point => x(point.X))];
         double[] heights = [.. reading.Points.Select(point => y(point.At))];
@@ -109,10 +117,11 @@ internal sealed class Fig6() : Reproduction(
     /// </summary>
     private Claim CheckQuorum()
     {
-        return new(
+        return new Claim(
             "Sec. IV-C",
             "f + 1 replies at the leader are enough to agree",
-            "nodes that two quorums share at least, minus the f that may lie, least over the swept numbers of nodes: at least 1",
+            "nodes that two quorums share at least, minus the f that may lie, least over the swept numbers of "
+                + "nodes: at least 1",
             CheckSize("f + 1 replies, as published", faults => faults + 1),
             CheckSize("2f + 1 votes, as in PBFT", faults => (2 * faults) + 1));
 
@@ -125,7 +134,8 @@ internal sealed class Fig6() : Reproduction(
             }
 
             var worst = Nodes.MinBy(CountSharedHonest);
-            return Judge.That(reading, CountSharedHonest(worst) >= 1, $"{Judge.Text(CountSharedHonest(worst))} of {worst} nodes");
+            return Judge.That(
+                reading, CountSharedHonest(worst) >= 1, $"{Judge.Text(CountSharedHonest(worst))} of {worst} nodes");
         }
     }
 }

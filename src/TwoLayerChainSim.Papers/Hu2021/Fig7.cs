@@ -24,12 +24,13 @@ internal sealed class Fig7() : PaymentFigure(
         var zd = Play(ZeroDeterminant.Strategy(Game), settings);
         var tft = Play(LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant), settings);
         var wsls = Play(LeaderPolicy.WinStayLoseShift.Strategy(Game, ZeroDeterminant), settings);
-        return new(
+        return new ReproductionResult(
             [.. zd.Select((rule, i) => PlotCooperation(rule.Name, ("ZD", rule), ("TFT", tft[i]), ("WSLS", wsls[i])))],
             [
                 Claim(
                     "Fig. 7", "ZD drives the requestor to full cooperation from every start",
-                    "cooperation in the last quarter of the rounds, least over the starts, with its 95 % interval: at least 0.99", zd,
+                    "cooperation in the last quarter of the rounds, least over the starts, with its 95 % interval: "
+                        + "at least 0.99", zd,
                     (rule, plays) => CheckCooperation(rule, plays, isClaimed: true)),
                 ClaimFailure("Fig. 7", "TFT", tft),
                 ClaimFailure("Fig. 7", "WSLS", wsls),
@@ -37,30 +38,35 @@ internal sealed class Fig7() : PaymentFigure(
                 CheckTitForTatDiffers(),
                 CheckStableState(),
             ],
+            // Notes on the modelling choices, shown with the results.
             RuleIsOpen,
             FormattableString.Invariant(
                 $"ZD with χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; {Rounds} rounds."));
     }
 
-    private static Figure PlotCooperation(string rule, params (string Name, Reading<Adaptation> Plays)[] leaders) => CurveChart.Of(
-        $"hu2021-fig7-{rule.Replace(' ', '-')}",
-        $"Cooperation of the requestor, rule: {rule}",
-        $"Cooperation probability of the requestor against the round for the strategies of the leader, from a low and from a high start; "
-            + $"the requestor adapts by the rule {rule}. Bands are 95 % intervals of the mean over replications.",
-        HuSetting.Round,
-        HuSetting.Cooperation,
-        leaders.SelectMany((leader, i) => (Curve[])
-        [
-            Curve(leader.Name, i, CurveLine.Solid, leader.Plays.Points[0].At, means => means.Cooperation),
-            Curve(leader.Name, i, CurveLine.Dotted, leader.Plays.Points[^1].At, means => means.Cooperation),
-        ]));
+    private static Figure PlotCooperation(string rule, params (string Name, Reading<Adaptation> Plays)[] leaders) =>
+        CurveChart.Of(
+            $"hu2021-fig7-{rule.Replace(' ', '-')}",
+            $"Cooperation of the requestor, rule: {rule}",
+            "Cooperation probability of the requestor against the round for the strategies of the leader, from a low "
+                + $"and from a high start; the requestor adapts by the rule {rule}. Bands are 95 % intervals of the "
+                + "mean over replications.",
+            HuSetting.Round,
+            HuSetting.Cooperation,
+            leaders.SelectMany((leader, i) => (Curve[])
+            [
+                Curve(leader.Name, i, CurveLine.Solid, leader.Plays.Points[0].At, means => means.Cooperation),
+                Curve(leader.Name, i, CurveLine.Dotted, leader.Plays.Points[^1].At, means => means.Cooperation),
+            ]));
 
     private static Claim ClaimFailure(string source, string leader, Reading<Adaptation>[] plays) => Claim(
         source, $"{leader} fails to do so", "the same for this strategy: below 0.99 from some start", plays,
         (rule, plays) => CheckCooperation(rule, plays, isClaimed: false));
 
     /// <summary>Checks whether the requestor ends in full cooperation from every start.</summary>
-    /// <param name="isClaimed">True if the paper claims that it does; false if the paper claims that it does not.</param>
+    /// <param name="isClaimed">
+    /// True if the paper claims that it does; false if the paper claims that it does not.
+    /// </param>
     private static Finding CheckCooperation(string rule, IEnumerable<Adaptation> plays, bool isClaimed)
     {
         var lowest = plays.Select(play => play.Final.Cooperation).MinBy(cooperation => cooperation.Mean!.Value);
@@ -68,7 +74,7 @@ internal sealed class Fig7() : PaymentFigure(
         var isBelowFull = lowest.High < Full;
         if (!isFull && !isBelowFull)
         {
-            return new(rule, ClaimVerdict.NotReproducible, Judge.Text(lowest));
+            return new Finding(rule, ClaimVerdict.NotReproducible, Judge.Text(lowest));
         }
 
         return Judge.That(rule, isClaimed ? isFull : isBelowFull, Judge.Text(lowest));
@@ -84,13 +90,14 @@ internal sealed class Fig7() : PaymentFigure(
              from scale in (double[])[-0.1, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1]
              select new ZeroDeterminantOptions { Slope = slope, Scale = scale }).ToArray();
         var valid = pairs.Count(pair => pair.Objection(Game) is null);
-        return new(
+        return new Claim(
             "Theorem IV.2",
             "γ ≠ 0 and χ ≥ 1 are enough for a ZD strategy",
             $"of {pairs.Length} pairs with γ ≠ 0 and χ ≥ 1, those that give probabilities",
             Judge.That(
                 Finding.AsPublished, valid == pairs.Length,
-                FormattableString.Invariant($"{valid}; for χ = 2: 0 < γ ≤ {ZeroDeterminantOptions.GreatestScale(Game, 2)}")));
+                FormattableString.Invariant(
+                    $"{valid}; for χ = 2: 0 < γ ≤ {ZeroDeterminantOptions.GreatestScale(Game, 2)}")));
     }
 
     private Claim CheckTitForTatDiffers()
@@ -100,10 +107,11 @@ internal sealed class Fig7() : PaymentFigure(
         var zd = new ZeroDeterminantOptions { Slope = minSlope, Scale = maxScale }.Strategy(Game);
         var tft = LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant);
         var distance = new[] { zd.Cc - tft.Cc, zd.Cd - tft.Cd, zd.Dc - tft.Dc, zd.Dd - tft.Dd }.Max(Math.Abs);
-        return new(
+        return new Claim(
             "Sec. V-C",
             "TFT is another strategy than those proposed",
-            "greatest difference of a probability between TFT and the member with the least χ and the greatest φ: above 1e-9",
+            "greatest difference of a probability between TFT and the member with the least χ and the greatest "
+                + "φ: above 1e-9",
             Judge.That(Finding.AsPublished, distance > 1e-9, $"{Judge.Text(distance)} at χ = {Judge.Text(minSlope)}"));
     }
 
@@ -112,11 +120,11 @@ internal sealed class Fig7() : PaymentFigure(
     /// </summary>
     private Claim CheckStableState()
     {
-        return new(
+        return new Claim(
             "Theorem IV.2",
             "Mutual cooperation is the stable state for every χ ≥ 1",
             "probability that the leader cooperates after mutual defection: above 0",
-            CheckStrategy(1, 0.1), CheckStrategy(ZeroDeterminant.Slope, ZeroDeterminant.Scale));
+            CheckStrategy(slope: 1, scale: 0.1), CheckStrategy(ZeroDeterminant.Slope, ZeroDeterminant.Scale));
 
         Finding CheckStrategy(double slope, double scale)
         {

@@ -24,38 +24,46 @@ internal sealed class Fig8() : PaymentFigure(
     {
         var leader = ZeroDeterminant.Strategy(Game);
         var plays = Play(leader, settings);
-        return new(
+        return new ReproductionResult(
             [.. plays.Select(PlotUtilities)],
             [
                 Claim(
-                    "Fig. 8, left", "In the stable state both have the utility of mutual cooperation, 6, whatever the start",
-                    "utilities in the last quarter of the rounds, farthest from it over the starts, with 95 % interval: within 0.05", plays,
+                    "Fig. 8, left",
+                    "In the stable state both have the utility of mutual cooperation, 6, whatever the start",
+                    "utilities in the last quarter of the rounds, farthest from it over the starts, with 95 % "
+                        + "interval: within 0.05", plays,
                     CheckStableState),
                 Claim(
                     "Sec. V-C", "The scheme is fair: both end with similar utilities",
-                    "utility of the leader minus that of the requestor in the last quarter, greatest over the starts: within 0.05", plays,
+                    "utility of the leader minus that of the requestor in the last quarter, greatest over the starts: "
+                        + "within 0.05", plays,
                     CheckFairness),
                 Claim(
-                    "Fig. 8, right", "The higher the initial cooperation, the faster the greatest utilities are reached",
-                    "rounds until the cooperation probability is 0.95, mean over replications, against the start", plays, CheckSpeed),
+                    "Fig. 8, right",
+                    "The higher the initial cooperation, the faster the greatest utilities are reached",
+                    "rounds until the cooperation probability is 0.95, mean over replications, against the start",
+                    plays, CheckSpeed),
                 CheckEnforcedLine(leader),
             ],
+            // Notes on the modelling choices, shown with the results.
             RuleIsOpen,
-            FormattableString.Invariant(
-                $"χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; {Rounds} rounds, drawn in 40 windows."));
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; "
+                    + $"{Rounds} rounds, drawn in 40 windows."));
     }
 
     private static Figure PlotUtilities(Reading<Adaptation> rule) => CurveChart.Of(
         $"hu2021-fig8-{rule.Name.Replace(' ', '-')}",
         $"Utilities under ZD, rule: {rule.Name}",
-        $"Utilities of leader and requestor against the round from a low and from a high initial cooperation; the requestor adapts by the "
-            + $"rule {rule.Name}. Bands are 95 % intervals of the mean over replications.",
+        "Utilities of leader and requestor against the round from a low and from a high initial cooperation; the "
+            + $"requestor adapts by the rule {rule.Name}. Bands are 95 % intervals of the mean over replications.",
         HuSetting.Round,
-        new("utility", "Utility per round", "1"),
-        Curve("leader", 0, CurveLine.Solid, rule.Points[0].At, means => means.Leader),
-        Curve("requestor", 1, CurveLine.Solid, rule.Points[0].At, means => means.Requestor),
-        Curve("leader", 0, CurveLine.Dotted, rule.Points[^1].At, means => means.Leader),
-        Curve("requestor", 1, CurveLine.Dotted, rule.Points[^1].At, means => means.Requestor));
+        new FigureAxis("utility", "Utility per round", Unit: "1"),
+        Curve("leader", color: 0, CurveLine.Solid, rule.Points[0].At, means => means.Leader),
+        Curve("requestor", color: 1, CurveLine.Solid, rule.Points[0].At, means => means.Requestor),
+        Curve("leader", color: 0, CurveLine.Dotted, rule.Points[^1].At, means => means.Leader),
+        Curve("requestor", color: 1, CurveLine.Dotted, rule.Points[^1].At, means => means.Requestor));
 
     private Finding CheckStableState(string rule, IEnumerable<Adaptation> plays)
     {
@@ -75,9 +83,11 @@ internal sealed class Fig8() : PaymentFigure(
         return Judge.That(rule, gap <= Tolerance, Judge.Text(gap));
     }
 
-    private Finding CheckSpeed(string rule, IEnumerable<Adaptation> plays) => plays.All(play => play.RoundsToCooperate.High < Rounds)
-        ? new Shape(plays.Select(play => (play.Start, play.RoundsToCooperate.Mean!.Value))).Judge(rule, Course.Falls)
-        : new(rule, ClaimVerdict.Contradicted, $"not reached in {Rounds} rounds from some start");
+    private Finding CheckSpeed(string rule, IEnumerable<Adaptation> plays) =>
+        plays.All(play => play.RoundsToCooperate.High < Rounds)
+            ? new Shape(plays.Select(play => (play.Start, play.RoundsToCooperate.Mean!.Value)))
+                .Judge(rule, Course.Falls)
+            : new Finding(rule, ClaimVerdict.Contradicted, $"not reached in {Rounds} rounds from some start");
 
     /// <summary>
     /// Checks the linear relation that Theorem IV.2 promises against any requestor, on a grid of mixes.
@@ -87,12 +97,14 @@ internal sealed class Fig8() : PaymentFigure(
         var deviations =
             from first in Enumerable.Range(0, GridSteps + 1)
             from second in Enumerable.Range(0, GridSteps + 1)
-            let payoffs = LongRunPayoffs.Of(Game, leader, new((double)first / GridSteps, (double)second / GridSteps))
+            let payoffs =
+                LongRunPayoffs.Of(Game, leader, new RequestorMix((double)first / GridSteps, (double)second / GridSteps))
             where payoffs is not null
             select Math.Abs(
-                payoffs.Value.Leader - Game.Leader.Cc - (ZeroDeterminant.Slope * (payoffs.Value.Requestor - Game.Requestor.Cc)));
+                payoffs.Value.Leader - Game.Leader.Cc
+                    - (ZeroDeterminant.Slope * (payoffs.Value.Requestor - Game.Requestor.Cc)));
         var greatest = deviations.Max();
-        return new(
+        return new Claim(
             "Theorem IV.2",
             "ZD enforces E_b − 6 = χ (E_r − 6) whatever the requestor does",
             "greatest deviation of the long-run utilities over a grid of q1 and q2: at most 1e-9",

@@ -15,19 +15,21 @@ internal static class HuSetting
     /// </summary>
     public const string Exchanged = "server and device exchanged";
 
-    public static FigureAxis Utility { get; } = new("utility", "Maximized utility per period", "1");
+    public static FigureAxis Utility { get; } = new("utility", "Maximized utility per period", Unit: "1");
 
-    public static FigureAxis Loss { get; } = new("loss_per_value", "Loss per unit of value", "1", IsLogarithmic: true);
+    public static FigureAxis Loss { get; } =
+        new("loss_per_value", "Loss per unit of value", Unit: "1", IsLogarithmic: true);
 
-    public static FigureAxis Weight { get; } = new("value_weight", "Weight of the value", "1");
+    public static FigureAxis Weight { get; } = new("value_weight", "Weight of the value", Unit: "1");
 
-    public static FigureAxis Cooperation { get; } = new("cooperation", "Cooperation probability of the requestor", "1")
-    {
-        Lowest = 0,
-        Highest = 1,
-    };
+    public static FigureAxis Cooperation { get; } =
+        new("cooperation", "Cooperation probability of the requestor", Unit: "1")
+        {
+            Lowest = 0,
+            Highest = 1,
+        };
 
-    public static FigureAxis Round { get; } = new("round", "Round", "1");
+    public static FigureAxis Round { get; } = new("round", "Round", Unit: "1");
 
     /// <summary>Returns a geometric sequence that includes both ends.</summary>
     public static IEnumerable<double> Geometric(double first, double last, int count) =>
@@ -40,7 +42,7 @@ internal static class HuSetting
     public static DataSubmissionOptions Draw(RandomStream draws)
     {
         double Uniform(double low, double high) => low + (draws.NextDouble() * (high - low));
-        return new()
+        return new DataSubmissionOptions
         {
             Reward = Uniform(5, 20),
             LeakageSlope = Uniform(0, 5),

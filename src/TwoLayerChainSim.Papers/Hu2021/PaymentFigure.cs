@@ -14,9 +14,10 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 internal abstract class PaymentFigure(string id, string title, string source) : Reproduction(id, title, source)
 {
     /// <summary>The note shown with every figure that depends on the requestor's rule.</summary>
-    protected const string RuleIsOpen = "The paper gives no rule by which the requestor adapts; each claim is judged under three: "
-        + "it climbs its long-run payoff, it cooperates more while it is ahead of the leader (our proposal), it climbs the payoff of "
-        + "the round alone.";
+    protected const string RuleIsOpen =
+        "The paper gives no rule by which the requestor adapts; each claim is judged under three: it climbs its "
+            + "long-run payoff, it cooperates more while it is ahead of the leader (our proposal), it climbs the "
+            + "payoff of the round alone.";
 
     private static readonly (string Name, RequestorPolicy Policy)[] Rules =
     [
@@ -44,16 +45,22 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
         Adaptation Simulate(RequestorPolicy policy, double start) => Adaptation.Of(
             streams => new PaymentContract(Game, leader, policy, new RequestorMix(start, start), streams),
             start, Rounds, settings.Seed, settings.Replications);
-        return [.. Rules.Select(rule => new Reading<Adaptation>(rule.Name, Starts, start => Simulate(rule.Policy, start)))];
+        return
+        [
+            .. Rules.Select(rule => new Reading<Adaptation>(rule.Name, Starts, start => Simulate(rule.Policy, start))),
+        ];
     }
 
     /// <summary>Creates a claim with one finding per rule.</summary>
     protected static Claim Claim(
         string source, string says, string statistic, Reading<Adaptation>[] plays,
         Func<string, IEnumerable<Adaptation>, Finding> judge) =>
-        new(source, says, statistic, [.. plays.Select(rule => judge($"rule: {rule.Name}", rule.Points.Select(point => point.At)))]);
+        new Claim(
+            source, says, statistic,
+            [.. plays.Select(rule => judge($"rule: {rule.Name}", rule.Points.Select(point => point.At)))]);
 
     /// <summary>Creates the curve of a quantity against the round, labelled with the initial probability.</summary>
-    protected static Curve Curve(string label, int color, CurveLine line, Adaptation play, Func<PlayMeans, Estimate> quantity) =>
-        play.Curve(FormattableString.Invariant($"{label} from {play.Start}"), color, line, quantity);
+    protected static Curve Curve(
+        string label, int color, CurveLine line, Adaptation play, Func<PlayMeans, Estimate> quantity) =>
+            play.Curve(FormattableString.Invariant($"{label} from {play.Start}"), color, line, quantity);
 }

@@ -27,24 +27,29 @@ internal static class SubmissionClaims
             return game.Published() is { IsWithinBounds: true } pair
                 && game.ServerUtility(best.Value, best.Profit) <= game.ServerUtility(pair.Value, pair.Profit) + 1e-12;
         });
-        return new(
+        return new Claim(
             "Sec. IV-B",
             "The pair v*(s), s* gives the maximized utilities",
-            "share of random parameters with ηξ > 1 for which it is within 0 ≤ v ≤ v̄, 0 ≤ s ≤ s̄ and best there; 95 % interval (exact)",
+            "share of random parameters with ηξ > 1 for which it is within 0 ≤ v ≤ v̄, 0 ≤ s ≤ s̄ and best there; 95 % "
+                + "interval (exact)",
             Judge.That(Finding.AsPublished, share.Low > 0.99, FormatShare(share)));
     }
 
     /// <summary>Checks Theorem IV.1: the server cannot gain by making the offer that belongs to a false θ.</summary>
     public static Claim Truth(DataSubmissionOptions options, ReproductionSettings settings)
     {
-        var exact = EstimateShare(settings, drawn => ComputeLyingGain(drawn, reported => new SubmissionGame(reported).Solve().Profit) <= 1e-12);
+        var exact = EstimateShare(settings, drawn =>
+            ComputeLyingGain(drawn, reported => new SubmissionGame(reported).Solve().Profit) <= 1e-12);
         var published = EstimateShare(settings, drawn => ComputeLyingGain(drawn, PublishedOffer) <= 1e-12);
         var gainInPaperSetting = ComputeLyingGain(options, PublishedOffer);
-        return new(
+        return new Claim(
             "Theorem IV.1",
             "The server gets the greatest utility only by acting on its real privacy leakage θ",
-            "greatest gain of a reported θ in steps of 0.1 over the real one, at most 1e-12; share of random parameters without a gain",
-            Judge.That("as published, setting of the paper", gainInPaperSetting <= 1e-12, Judge.Text(Math.Max(0, gainInPaperSetting))),
+            "greatest gain of a reported θ in steps of 0.1 over the real one, at most 1e-12; share of random "
+                + "parameters without a gain",
+            Judge.That(
+                "as published, setting of the paper", gainInPaperSetting <= 1e-12,
+                Judge.Text(Math.Max(0, gainInPaperSetting))),
             Judge.That("as published, random parameters", published.Low > 0.99, FormatShare(published)),
             Judge.That("exact, random parameters", exact.Low > 0.99, FormatShare(exact)));
 
@@ -57,8 +62,9 @@ internal static class SubmissionClaims
     {
         var utilities = Enumerable.Range(0, GridSteps + 1)
             .Select(i => (double)i / GridSteps)
-            .Select(leakage => (leakage, new SubmissionGame(options with { PrivacyLeakage = leakage }).Solve().ServerUtility));
-        return new(
+            .Select(leakage =>
+                (leakage, new SubmissionGame(options with { PrivacyLeakage = leakage }).Solve().ServerUtility));
+        return new Claim(
             "Sec. III",
             "The mechanism restrains leakage of private data by the server",
             "shape of the utility of the server against its privacy leakage θ: falls",
@@ -81,12 +87,14 @@ internal static class SubmissionClaims
             .Select(i => maxValue * i / steps)
             .Where(value => options.Worth - value <= options.MaxProfit)
             .Max(value => game.DeviceUtility(value, options.Worth - value));
-        return new(
+        return new Claim(
             "Sec. IV-B",
             "v*(s) is the best rule to which the device can commit",
-            "utility of the device under v*(s) against that under the rule \"v for an offer of K − v, else v̄\" with its best v",
+            "utility of the device under v*(s) against that under the rule \"v for an offer of K − v, else v̄\" "
+                + "with its best v",
             Judge.That(
-                Finding.Exact, outcome.DeviceUtility >= best, $"{Judge.Text(outcome.DeviceUtility)} against {Judge.Text(best)}"));
+                Finding.Exact, outcome.DeviceUtility >= best,
+                $"{Judge.Text(outcome.DeviceUtility)} against {Judge.Text(best)}"));
     }
 
     /// <summary>Returns the server's largest gain in true utility from making the offer of a false θ.</summary>
@@ -99,7 +107,8 @@ internal static class SubmissionClaims
             return game.ServerUtility(game.Rule.Value(profit), profit);
         }
 
-        return Enumerable.Range(0, GridSteps + 1).Max(i => Utility((double)i / GridSteps)) - Utility(options.PrivacyLeakage);
+        return Enumerable.Range(0, GridSteps + 1)
+            .Max(i => Utility((double)i / GridSteps)) - Utility(options.PrivacyLeakage);
     }
 
     /// <summary>Estimates the share of random parameter sets for which a condition holds.</summary>

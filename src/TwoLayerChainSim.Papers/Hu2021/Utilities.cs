@@ -15,23 +15,23 @@ internal readonly record struct Utilities(double Server, double Device)
     /// Returns the utilities at the paper's solution, which ignores the bounds; null where it is undefined.
     /// </summary>
     public static Utilities? Published(SubmissionGame game) => game.Published() is { } pair
-        ? new(game.ServerUtility(pair.Value, pair.Profit), game.DeviceUtility(pair.Value, pair.Profit))
+        ? new Utilities(game.ServerUtility(pair.Value, pair.Profit), game.DeviceUtility(pair.Value, pair.Profit))
         : null;
 
     /// <summary>Returns the utilities at the optimum within the bounds.</summary>
     public static Utilities Exact(SubmissionGame game)
     {
         var best = game.Solve();
-        return new(best.ServerUtility, best.DeviceUtility);
+        return new Utilities(best.ServerUtility, best.DeviceUtility);
     }
 
     /// <summary>Creates the four curves of Figs. 3 and 4: server and device, as published and exact.</summary>
     /// <param name="shown">Maps a utility to its plotted value, or to null to omit the point.</param>
     public static Curve[] Curves(Reading<Utilities> published, Reading<Utilities> exact, Func<double, double?> shown) =>
     [
-        published.Curve("server, published", 0, CurveLine.Solid, at => shown(at.Server)),
-        exact.Curve("server, exact", 0, CurveLine.Dashed, at => shown(at.Server)),
-        published.Curve("device, published", 1, CurveLine.Solid, at => shown(at.Device)),
-        exact.Curve("device, exact", 1, CurveLine.Dashed, at => shown(at.Device)),
+        published.Curve("server, published", color: 0, CurveLine.Solid, at => shown(at.Server)),
+        exact.Curve("server, exact", color: 0, CurveLine.Dashed, at => shown(at.Server)),
+        published.Curve("device, published", color: 1, CurveLine.Solid, at => shown(at.Device)),
+        exact.Curve("device, exact", color: 1, CurveLine.Dashed, at => shown(at.Device)),
     ];
 }

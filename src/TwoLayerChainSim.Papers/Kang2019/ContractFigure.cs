@@ -29,54 +29,73 @@ internal sealed class ContractFigure() : Reproduction(
         var published = CreateMenus(Finding.AsPublished, Contract.MakeUnironed);
         var ordered = CreateMenus("in order", Contract.Make);
         Menu[] all = [.. published, .. ordered];
-        return new(
+        return new ReproductionResult(
             [Choices(ordered[0].Contract, "kang2019-contract-choices"), PlotFrequencies(published, ordered)],
             [
-                new(
-                    "Eqs. (18), (19), Fig. 5", "No worker loses, and every worker gets the most from the item of its own type",
-                    "violations of IR, IC, order, time and budget over all types and items: none", [.. all.Select(CheckConditions)]),
-                new(
-                    "Sec. VI", "Frequencies do not fall with the type when all types have the same share, without being forced to",
-                    "shape of the frequency against the type", [.. all.Select(menu => CheckRises(menu, (item, _) => item.Frequency))]),
-                new(
-                    "Fig. 5", "A worker with better data gets more", "shape of the utility from the own item against the type",
-                    [.. ordered.Select(menu => CheckRises(menu, (item, n) => menu.Contract.Options.WorkerUtility(n, item)))]),
-                new(
-                    "Eq. (19)", "The contract satisfies Eq. (19) as it is printed, with θ of the item in the cost of another item",
-                    "pairs of a worker's type and an item that break it: none", [.. ordered.Select(CheckCompatibilityAsPrinted)]),
-                CheckPrinted("The profit of the publisher is 498730", 498_730, ordered, contract => contract.PublisherProfit),
-                CheckPrinted("The utility of all workers is 2810", 2_810, ordered, contract => contract.TotalWorkerUtility),
+                new Claim(
+                    "Eqs. (18), (19), Fig. 5",
+                    "No worker loses, and every worker gets the most from the item of its own type",
+                    "violations of IR, IC, order, time and budget over all types and items: none",
+                    [.. all.Select(CheckConditions)]),
+                new Claim(
+                    "Sec. VI",
+                    "Frequencies do not fall with the type when all types have the same share, without being forced to",
+                    "shape of the frequency against the type",
+                    [.. all.Select(menu => CheckRises(menu, (item, _) => item.Frequency))]),
+                new Claim(
+                    "Fig. 5", "A worker with better data gets more",
+                    "shape of the utility from the own item against the type",
+                    [
+                        .. ordered.Select(
+                            menu => CheckRises(menu, (item, n) => menu.Contract.Options.WorkerUtility(n, item))),
+                    ]),
+                new Claim(
+                    "Eq. (19)",
+                    "The contract satisfies Eq. (19) as it is printed, with θ of the item in the cost of another item",
+                    "pairs of a worker's type and an item that break it: none",
+                    [.. ordered.Select(CheckCompatibilityAsPrinted)]),
+                CheckPrinted("The profit of the publisher is 498730", printed: 498_730, ordered, contract =>
+                    contract.PublisherProfit),
+                CheckPrinted("The utility of all workers is 2810", printed: 2_810, ordered, contract =>
+                    contract.TotalWorkerUtility),
             ],
-            "The paper does not say which logarithm counts the local iterations, nor how the accuracies of the types lie in "
-                + "[0.2, 0.92]: evenly spaced here, and each claim is judged for three logarithms.");
+            // Notes on the modelling choices, shown with the results.
+            "The paper does not say which logarithm counts the local iterations, nor how the accuracies of the types "
+                + "lie in [0.2, 0.92]: evenly spaced here, and each claim is judged for three logarithms.");
     }
 
     /// <summary>Creates Fig. 5: the utility that workers of selected types get from each item.</summary>
     internal static Figure Choices(Contract contract, string id) => CurveChart.Of(
         id,
         "Utility of workers by the item they choose",
-        "Utility of workers of some types against the type for which the chosen item was made. Each is greatest at the own type when "
-            + "the contract makes workers choose their own items.",
-        new("item", "Item made for type", "1"),
-        new("utility", "Utility of the worker", "1"),
-        new[] { 2, 4, 6, 8 }.Where(type => type <= contract.Items.Count).DefaultIfEmpty(1).Select((type, i) => CurveChart.Curve(
-            $"type {type}", i, CurveLine.Solid,
-            contract.Items.Select((item, m) => (m + 1.0, contract.Options.WorkerUtility(type - 1, item))))));
+        "Utility of workers of some types against the type for which the chosen item was made. Each is greatest at the "
+            + "own type when the contract makes workers choose their own items.",
+        new FigureAxis("item", "Item made for type", Unit: "1"),
+        new FigureAxis("utility", "Utility of the worker", Unit: "1"),
+        new[] { 2, 4, 6, 8 }.Where(type => type <= contract.Items.Count).DefaultIfEmpty(1)
+            .Select((type, i) => CurveChart.Curve(
+                $"type {type}", i, CurveLine.Solid,
+                contract.Items.Select((item, m) => (m + 1.0, contract.Options.WorkerUtility(type - 1, item))))));
 
     private Menu[] CreateMenus(string reading, Func<ContractOptions, Contract> make) =>
-        [.. Logarithms.Select(entry => new Menu($"{reading}, {entry.Name}", make(Setting with { Logarithm = entry.Logarithm })))];
+        [
+            .. Logarithms.Select(
+                entry => new Menu($"{reading}, {entry.Name}", make(Setting with { Logarithm = entry.Logarithm }))),
+        ];
 
     private static Figure PlotFrequencies(Menu[] published, Menu[] ordered) => CurveChart.Of(
         "kang2019-contract-frequencies",
         "CPU frequency of each item",
-        "CPU frequency of the item of each type, for three logarithms of the number of local iterations: as published, and with "
-            + "frequencies kept in order.",
-        new("type", "Type", "1"),
-        new("frequency", "CPU frequency", "1"),
+        "CPU frequency of the item of each type, for three logarithms of the number of local iterations: as published, "
+            + "and with frequencies kept in order.",
+        new FigureAxis("type", "Type", Unit: "1"),
+        new FigureAxis("frequency", "CPU frequency", Unit: "1"),
         Logarithms.SelectMany((logarithm, i) => (Curve[])
         [
-            CurveChart.Curve($"{logarithm.Name}, published", i, CurveLine.Solid, ByType(published[i], (item, _) => item.Frequency)),
-            CurveChart.Curve($"{logarithm.Name}, in order", i, CurveLine.Dashed, ByType(ordered[i], (item, _) => item.Frequency)),
+            CurveChart.Curve(
+                $"{logarithm.Name}, published", i, CurveLine.Solid, ByType(published[i], (item, _) => item.Frequency)),
+            CurveChart.Curve(
+                $"{logarithm.Name}, in order", i, CurveLine.Dashed, ByType(ordered[i], (item, _) => item.Frequency)),
         ]));
 
     private static IEnumerable<(double Type, double Y)> ByType(Menu menu, Func<ContractItem, int, double> quantity) =>
@@ -86,7 +105,8 @@ internal sealed class ContractFigure() : Reproduction(
     {
         var violations = ContractCheck.Violations(menu.Contract.Items, menu.Contract.Options);
         return Judge.That(
-            menu.Name, violations.Count == 0, violations.Count == 0 ? "none" : $"{violations.Count}, first {violations[0]}");
+            menu.Name, violations.Count == 0,
+            violations.Count == 0 ? "none" : $"{violations.Count}, first {violations[0]}");
     }
 
     private static Finding CheckRises(Menu menu, Func<ContractItem, int, double> quantity) =>
@@ -104,12 +124,14 @@ internal sealed class ContractFigure() : Reproduction(
     }
 
     /// <summary>Checks a number printed in the paper, within 0.1 %.</summary>
-    private static Claim CheckPrinted(string says, double printed, Menu[] menus, Func<Contract, double> quantity) => new(
-        "Fig. 7", says, "the number, within a thousandth of the printed entry",
-        [
-            .. menus.Select(menu => Judge.Level(
-                menu.Name, quantity(menu.Contract), printed * 0.999, printed * 1.001, "accuracies and logarithm are not stated")),
-        ]);
+    private static Claim CheckPrinted(string says, double printed, Menu[] menus, Func<Contract, double> quantity) =>
+        new(
+            "Fig. 7", says, "the number, within a thousandth of the printed entry",
+            [
+                .. menus.Select(menu => Judge.Level(
+                    menu.Name, quantity(menu.Contract), printed * 0.999, printed * 1.001,
+                    "accuracies and logarithm are not stated")),
+            ]);
 
     private sealed record Menu(string Name, Contract Contract);
 }

@@ -31,15 +31,17 @@ internal sealed class ReputationFigure() : Reproduction(
     {
         var trials = ReputationScheme.All.Select(scheme => RunTrials(Episode, scheme, settings)).ToArray();
         var steady = RunTrials(Steady, ReputationScheme.MultiWeight, settings);
-        return new(
+        return new ReproductionResult(
             [
                 PlotReputations(trials),
                 PlotByGroup("selection", "Selection rate", steady, group => group.SelectionRate),
                 PlotByGroup("income", "Weekly income (tokens)", steady, group => group.Income),
             ],
             [.. CompareSchemes(trials), .. CheckUnreliableWorkers(steady)],
+            // Notes on the modelling choices, shown with the results.
             $"At most {MaxReplications} replications; all schemes see the same workers and tasks.",
-            "The paper does not state how often the quality check rejects: 2 % of honest updates, 50 % of low-quality ones.");
+            "The paper does not state how often the quality check rejects: 2 % of honest updates, 50 % of "
+                + "low-quality ones.");
     }
 
     private static IReadOnlyList<ReputationWeek>[] RunTrials(
@@ -49,33 +51,38 @@ internal sealed class ReputationFigure() : Reproduction(
     private static Figure PlotReputations(IReadOnlyList<ReputationWeek>[][] trials) => CurveChart.Of(
         "kang2019-reputation",
         "Reputation of workers that misbehave for some weeks",
-        "Mean reputation, as honest publishers see it, of workers that flip labels for some weeks, and of honest workers, against the "
-            + "week, for three ways to make reputations of opinions. Bands are 95 % intervals of the mean over replications.",
-        new("week", "Week", "1"),
-        new("reputation", "Reputation", "1") { Lowest = 0, Highest = 1 },
+        "Mean reputation, as honest publishers see it, of workers that flip labels for some weeks, and of honest "
+            + "workers, against the week, for three ways to make reputations of opinions. Bands are 95 % intervals of "
+            + "the mean over replications.",
+        new FigureAxis("week", "Week", Unit: "1"),
+        new FigureAxis("reputation", "Reputation", Unit: "1") { Lowest = 0, Highest = 1 },
         ReputationScheme.All.SelectMany((scheme, i) => new[]
         {
-            CreateCurve($"flippers, {scheme.Name}", i, CurveLine.Solid, trials[i], week => week.LabelFlipper.Reputation),
+            CreateCurve(
+                $"flippers, {scheme.Name}", i, CurveLine.Solid, trials[i], week => week.LabelFlipper.Reputation),
             CreateCurve($"honest, {scheme.Name}", i, CurveLine.Dotted, trials[i], week => week.Honest.Reputation),
         }));
 
     private static Figure PlotByGroup(
-        string name, string title, IReadOnlyList<ReputationWeek>[] trials, Func<GroupWeek, double> quantity) => CurveChart.Of(
+        string name, string title, IReadOnlyList<ReputationWeek>[] trials,
+        Func<GroupWeek, double> quantity) => CurveChart.Of(
         $"kang2019-reputation-{name}",
         $"{title} of workers, multi-weight reputation",
-        $"{title} of honest workers, of workers with few classes of data, and of workers that flip labels, with honest publishers, against "
-            + "the week. Bands are 95 % intervals of the mean over replications.",
-        new("week", "Week", "1"),
-        new(name, title, "1") { Lowest = 0 },
-        CreateCurve("honest", 0, CurveLine.Solid, trials, week => quantity(week.Honest)),
-        CreateCurve("low quality", 1, CurveLine.Dashed, trials, week => quantity(week.LowQuality)),
-        CreateCurve("flippers", 2, CurveLine.Dotted, trials, week => quantity(week.LabelFlipper)));
+        $"{title} of honest workers, of workers with few classes of data, and of workers that flip labels, with honest "
+            + "publishers, against the week. Bands are 95 % intervals of the mean over replications.",
+        new FigureAxis("week", "Week", Unit: "1"),
+        new FigureAxis(name, title, Unit: "1") { Lowest = 0 },
+        CreateCurve("honest", color: 0, CurveLine.Solid, trials, week => quantity(week.Honest)),
+        CreateCurve("low quality", color: 1, CurveLine.Dashed, trials, week => quantity(week.LowQuality)),
+        CreateCurve("flippers", color: 2, CurveLine.Dotted, trials, week => quantity(week.LabelFlipper)));
 
     private static Curve CreateCurve(
-        string label, int color, CurveLine line, IReadOnlyList<ReputationWeek>[] trials, Func<ReputationWeek, double> quantity) =>
+        string label, int color, CurveLine line, IReadOnlyList<ReputationWeek>[] trials,
+        Func<ReputationWeek, double> quantity) =>
         CurveChart.Curve(
             label, color, line,
-            trials[0].Select((week, i) => ((double)week.Week, Estimate.OfMean([.. trials.Select(trial => quantity(trial[i]))]))));
+            trials[0].Select(
+                (week, i) => ((double)week.Week, Estimate.OfMean([.. trials.Select(trial => quantity(trial[i]))]))));
 
     private Claim[] CompareSchemes(IReadOnlyList<ReputationWeek>[][] trials)
     {
@@ -87,17 +94,18 @@ internal sealed class ReputationFigure() : Reproduction(
         return
         [
             Compare(
-                "Fig. 3", "Misbehaviour costs more reputation under the multi-weight logic than under the traditional one",
+                "Fig. 3",
+                "Misbehaviour costs more reputation under the multi-weight logic than under the traditional one",
                 $"flippers in week {lastAttackWeek}, traditional minus multi-weight", lastAttackWeek,
-                week => week.LabelFlipper.Reputation, 1),
+                week => week.LabelFlipper.Reputation, sign: 1),
             Compare(
                 "Fig. 3", "After it the reputation comes back more slowly under the multi-weight logic",
                 $"flippers in week {lastWeek}, traditional minus multi-weight", lastWeek,
-                week => week.LabelFlipper.Reputation, 1),
+                week => week.LabelFlipper.Reputation, sign: 1),
             Compare(
                 "Sec. VII", "Compromised publishers harm honest workers less under the multi-weight logic",
                 $"honest workers in week {lastWeek}, multi-weight minus traditional", lastWeek,
-                week => week.Honest.Reputation, -1),
+                week => week.Honest.Reputation, sign: -1),
         ];
 
         // Checks that sign × (traditional - multi-weight) is positive, paired by replication.
@@ -106,7 +114,7 @@ internal sealed class ReputationFigure() : Reproduction(
         {
             var differences = multiWeight.Select((trial, i) =>
                 sign * (reputation(unweighted[i][week - 1]) - reputation(trial[week - 1])));
-            return new(
+            return new Claim(
                 source, says, $"mean reputation of {subject}, paired, with 95 % interval",
                 Judge.Positive("with recommendations", Estimate.OfMean([.. differences]), "difference"));
         }
@@ -119,14 +127,18 @@ internal sealed class ReputationFigure() : Reproduction(
             ClaimGap(
                 "Workers that flip labels are no longer chosen, honest ones are", "selection rates", "flippers",
                 week => week.Honest.SelectionRate - week.LabelFlipper.SelectionRate),
-            ClaimGap("Misbehaviour does not pay", "income in tokens", "flippers", week => week.Honest.Income - week.LabelFlipper.Income),
+            ClaimGap("Misbehaviour does not pay", "income in tokens", "flippers", week =>
+                week.Honest.Income - week.LabelFlipper.Income),
             ClaimGap(
-                "Workers with few classes of data are chosen less often than honest ones", "selection rates", "low-quality",
+                "Workers with few classes of data are chosen less often than honest ones", "selection rates",
+                "low-quality",
                 week => week.Honest.SelectionRate - week.LowQuality.SelectionRate),
         ];
 
         Claim ClaimGap(string says, string what, string others, Func<ReputationWeek, double> gap) => new(
             "Sec. VII", says, $"{what} in week {Steady.Weeks}, honest minus {others}, with 95 % interval",
-            Judge.Positive("threshold 0.5", Estimate.OfMean([.. steady.Select(trial => gap(trial[Steady.Weeks - 1]))]), "difference"));
+            Judge.Positive(
+                "threshold 0.5", Estimate.OfMean([.. steady.Select(trial => gap(trial[Steady.Weeks - 1]))]),
+                "difference"));
     }
 }

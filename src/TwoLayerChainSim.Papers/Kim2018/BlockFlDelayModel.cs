@@ -32,7 +32,9 @@ internal sealed record BlockFlDelayModel
     /// <summary>Clock of a device in Hz; one cycle handles one bit. Default 1 GHz.</summary>
     public double ClockHz { get; init; } = 1e9;
 
-    /// <summary>Waiting time from the beginning of the epoch to the start of mining, in seconds. Default 0.05.</summary>
+    /// <summary>
+    /// Waiting time from the beginning of the epoch to the start of mining, in seconds. Default 0.05.
+    /// </summary>
     public double WaitSeconds { get; init; } = 0.05;
 
     /// <summary>Shannon capacity of a link, in bit/s.</summary>
@@ -50,7 +52,9 @@ internal sealed record BlockFlDelayModel
     /// <summary>Sum of the transfer times to the other miners, Σ_bp, in seconds.</summary>
     public double PropagationSumSeconds => (Miners - 1) * BlockTransferSeconds;
 
-    /// <summary>The block generation rate per miner that minimises <see cref="EpochSeconds"/>; infinite for one miner.</summary>
+    /// <summary>
+    /// The block generation rate per miner that minimises <see cref="EpochSeconds"/>; infinite for one miner.
+    /// </summary>
     public double OptimalRateHz => OptimalRate(WaitSeconds + BlockTransferSeconds);
 
     /// <summary>The formulas as the paper prints them.</summary>

@@ -11,7 +11,8 @@ namespace TwoLayerChainSim.Papers.Kim2018;
 /// propagation in every mining attempt.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
-    "kim2018/fig3", "Time of an epoch by the block generation rate", "Kim et al. 2018 (arXiv:1808.03949), Fig. 3a and Proposition 1")
+    "kim2018/fig3", "Time of an epoch by the block generation rate",
+    "Kim et al. 2018 (arXiv:1808.03949), Fig. 3a and Proposition 1")
 {
     private const string LiteralReading = "Eq. (4) with every transfer";
 
@@ -26,18 +27,22 @@ internal sealed class Fig3() : Reproduction(
         var published = new Reading<double>("as published, Eq. (9)", rates, Setting.AsPublished.EpochSeconds);
         var exact = new Reading<double>(LiteralReading, rates, Setting.EpochSeconds);
         double[] simulatedRates = [0.04, 0.1, 0.2, 0.4, 0.6, 0.8, 1];
-        var simulated = simulatedRates.Select(rate => (rate, SimulatedEpochs.Seconds(Setting, rate, settings))).ToArray();
-        return new(
+        var simulated =
+            simulatedRates.Select(rate => (rate, SimulatedEpochs.Seconds(Setting, rate, settings))).ToArray();
+        return new ReproductionResult(
             [
                 CurveChart.Of(
                     "kim2018-fig3", "Time of an epoch by the block generation rate",
-                    "Mean time of an epoch of BlockFL against the blocks that a miner finds per second, for three channels.",
-                    new("rate", "Block generation rate of a miner", "Hz"), new("epoch", "Time of an epoch", "s") { Lowest = 0 },
+                    "Mean time of an epoch of BlockFL against the blocks that a miner finds per second, for "
+                        + "three channels.",
+                    new FigureAxis("rate", "Block generation rate of a miner", "Hz"),
+                    new FigureAxis("epoch", "Time of an epoch", "s") { Lowest = 0 },
                     [
                         .. channels.Select((model, color) => CurveChart.Curve(
-                            $"{model.SnrDb} dB", color, CurveLine.Solid, rates.Select(rate => (rate, model.EpochSeconds(rate))))),
-                        published.Curve("10 dB, Eq. (9)", 0, CurveLine.Dashed, seconds => seconds),
-                        CurveChart.Curve("10 dB, simulated", 3, CurveLine.Dotted, simulated),
+                            $"{model.SnrDb} dB", color, CurveLine.Solid,
+                            rates.Select(rate => (rate, model.EpochSeconds(rate))))),
+                        published.Curve("10 dB, Eq. (9)", color: 0, CurveLine.Dashed, seconds => seconds),
+                        CurveChart.Curve("10 dB, simulated", color: 3, CurveLine.Dotted, simulated),
                     ]),
             ],
             [
@@ -46,25 +51,29 @@ internal sealed class Fig3() : Reproduction(
                     Course.FallsThenRises, seconds => seconds),
                 CheckChannels(channels), CheckFormulas(settings), CheckProposition(), CheckBestRate(),
             ],
+            // Notes on the modelling choices, shown with the results.
             "Mean time of an epoch; the paper plots the total training time and does not state its number of epochs.",
             "All miners begin when the waiting time ends, as in the paper's approximation.");
     }
 
     private static Claim CheckChannels(BlockFlDelayModel[] channels) => new(
-        "Fig. 3a", "The worse the channel, the longer the learning and the lower the best rate", "best rate and its time at 10, 9 and 8 dB",
+        "Fig. 3a", "The worse the channel, the longer the learning and the lower the best rate",
+        "best rate and its time at 10, 9 and 8 dB",
         Judge.That(
             LiteralReading,
             channels.Zip(channels.Skip(1)).All(pair => pair.First.OptimalRateHz > pair.Second.OptimalRateHz
-                && pair.First.EpochSeconds(pair.First.OptimalRateHz) < pair.Second.EpochSeconds(pair.Second.OptimalRateHz)),
+                && pair.First.EpochSeconds(pair.First.OptimalRateHz) < pair.Second.EpochSeconds(
+                    pair.Second.OptimalRateHz)),
             string.Join(", ", channels.Select(
-                model => $"{Judge.Text(model.OptimalRateHz)} Hz {Judge.Text(model.EpochSeconds(model.OptimalRateHz))} s"))));
+                model =>
+                    $"{Judge.Text(model.OptimalRateHz)} Hz {Judge.Text(model.EpochSeconds(model.OptimalRateHz))} s"))));
 
     /// <summary>Checks both formulas against a simulated mining race.</summary>
     private Claim CheckFormulas(ReproductionSettings settings)
     {
         var rate = Setting.OptimalRateHz;
         var simulated = SimulatedEpochs.Seconds(Setting, rate, settings);
-        return new(
+        return new Claim(
             "Eq. (9)", "The formula gives the mean time of an epoch", $"{Judge.AgreementInWords} at the best rate",
             Judge.Agrees("as published, Eq. (9)", simulated, Setting.AsPublished.EpochSeconds(rate)),
             Judge.Agrees(LiteralReading, simulated, Setting.EpochSeconds(rate)));
@@ -76,7 +85,7 @@ internal sealed class Fig3() : Reproduction(
         var proposed = Setting.AsPublished.OptimalRateHz;
         var bestTime = Setting.EpochSeconds(best);
         var proposedTime = Setting.EpochSeconds(proposed);
-        return new(
+        return new Claim(
             "Proposition 1", "Its rate gives the least time", "time at this rate over the least time: at most 1.01",
             Judge.That(
                 "ten miners", proposedTime <= 1.01 * bestTime,
@@ -95,7 +104,9 @@ internal sealed class Fig3() : Reproduction(
     private Claim CheckBestRate() => new(
         "Fig. 3a", "At 10 dB the best rate is about 0.11 Hz", "best rate in Hz",
         Judge.Level(
-            LiteralReading, Setting.OptimalRateHz, 0.1, 0.12, "none of the printed formulas gives it with the printed parameters"),
+            LiteralReading, Setting.OptimalRateHz, low: 0.1, high: 0.12,
+            "none of the printed formulas gives it with the printed parameters"),
         Judge.Level(
-            "as published, Eq. (9)", Setting.AsPublished.MinimiserOfEpochHz, 0.1, 0.12, "none of the printed formulas gives it"));
+            "as published, Eq. (9)", Setting.AsPublished.MinimiserOfEpochHz, low: 0.1, high: 0.12,
+            "none of the printed formulas gives it"));
 }

@@ -11,7 +11,8 @@ namespace TwoLayerChainSim.Papers.Ma2022;
 /// Each of the two variants is a <see cref="Reading{T}"/> that holds, per ε, the final accuracy of every replication.
 /// </remarks>
 internal sealed class Fig2() : Reproduction(
-    "ma2022/fig2", "Accuracy by the privacy level ε, with constant and with decaying noise", $"{MaSetting.Paper}, Fig. 2")
+    "ma2022/fig2", "Accuracy by the privacy level ε, with constant and with decaying noise",
+    $"{MaSetting.Paper}, Fig. 2")
 {
     private static readonly double[] Levels = [20, 50, 100];
 
@@ -21,36 +22,47 @@ internal sealed class Fig2() : Reproduction(
         {
             var runs = MaSetting.Run(settings, [.. Levels.Select(level => (string[])
             [
-                FormattableString.Invariant($"privacy.epsilon={level}"), $"privacy.decay={decay}", "privacy.noise=gaussian",
+                FormattableString.Invariant($"privacy.epsilon={level}"), $"privacy.decay={decay}",
+                "privacy.noise=gaussian",
                 "privacy.formula=published", "privacy.delta=0.01", "privacy.clip=10",
             ])]);
-            return new(name, [.. Levels.Zip(runs, (level, replications) => (level, replications.AtEnd(report => report.Accuracy)))]);
+            return new Reading<double[]>(
+                name,
+                [.. Levels.Zip(runs, (level, replications) => (level, replications.AtEnd(report => report.Accuracy)))]);
         }
 
-        Reading<double[]>[] readings = [Sweep("constant noise", decay: "false"), Sweep("decaying noise", decay: "true")];
+        Reading<double[]>[] readings =
+            [Sweep("constant noise", decay: "false"), Sweep("decaying noise", decay: "true")];
         double[] AverageOverLevels(Reading<double[]> reading) =>
-            [.. reading.Points[0].At.Select((_, replication) => reading.Points.Average(point => point.At[replication]))];
-        return new(
+            [
+                .. reading.Points[0].At.Select(
+                    (_, replication) => reading.Points.Average(point => point.At[replication])),
+            ];
+        return new ReproductionResult(
             [
                 CurveChart.Of(
                     "ma2022-fig2", "Accuracy by the privacy level",
-                    "Test accuracy after 15 rounds against the epsilon of a device, with noise that stays or decays. Bands are 95 % "
-                        + "intervals of the mean over replications.",
-                    new("epsilon", "Privacy level ε", "1"), TrainingRuns.Accuracy,
+                    "Test accuracy after 15 rounds against the epsilon of a device, with noise that stays or decays. "
+                        + "Bands are 95 % intervals of the mean over replications.",
+                    new FigureAxis("epsilon", "Privacy level ε", Unit: "1"), TrainingRuns.Accuracy,
                     readings.Select((reading, i) => CurveChart.Curve(
-                        reading.Name, i, (CurveLine)i, reading.Points.Select(point => (point.X, Estimate.OfMean(point.At)))))),
+                        reading.Name, i, (CurveLine)i,
+                        reading.Points.Select(point => (point.X, Estimate.OfMean(point.At)))))),
             ],
             [
                 readings.Claim(
                     "Fig. 2", "A larger ε, which is weaker protection, brings a higher accuracy", Course.Rises,
                     accuracies => accuracies.Average()),
-                new(
+                new Claim(
                     "Fig. 2", "Noise that decays when the accuracy stops rising brings a higher accuracy at the same ε",
                     "accuracy with decaying minus that with constant noise, mean over ε, paired, with 95 % interval",
-                    Judge.Positive("rule of the released code", AverageOverLevels(readings[1]).Less(AverageOverLevels(readings[0])), "difference")),
+                    Judge.Positive(
+                        "rule of the released code",
+                        AverageOverLevels(readings[1]).Less(AverageOverLevels(readings[0])), "difference")),
             ],
+            // Notes on the modelling choices, shown with the results.
             MaSetting.Choices(settings),
-            "Noise by the formula of the released code, sqrt(2 T ln(1/δ)) / ε with δ = 0.01, for updates of length 10 at most; the "
-                + "paper has none. For such ε the formula promises more privacy than it gives.");
+            "Noise by the formula of the released code, sqrt(2 T ln(1/δ)) / ε with δ = 0.01, for updates of length 10 "
+                + "at most; the paper has none. For such ε the formula promises more privacy than it gives.");
     }
 }

@@ -27,12 +27,16 @@ internal sealed class Fig3() : Reproduction(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         Reading<double[]>[] readings = [.. Ratios.Select(ratio => Sweep(ratio, settings))];
-        return new(
+        return new ReproductionResult(
             [PlotLosses(readings)],
-            [CheckOptimum(readings), CheckPrintedSplit(readings[0]), CheckRatioMatters(readings), CheckClosedForm(readings)],
+            [
+                CheckOptimum(readings), CheckPrintedSplit(readings[0]), CheckRatioMatters(readings),
+                CheckClosedForm(readings),
+            ],
+            // Notes on the modelling choices, shown with the results.
             MaSetting.Choices(settings),
-            "T_sum = 200 and t_B = 2 as in the paper; each round trains as many epochs as fit; 20 samples per client, step 0.01, "
-                + "loss of the test set.");
+            "T_sum = 200 and t_B = 2 as in the paper; each round trains as many epochs as fit; 20 samples per client, "
+                + "step 0.01, loss of the test set.");
     }
 
     /// <summary>
@@ -46,7 +50,7 @@ internal sealed class Fig3() : Reproduction(
             $"episodes={number}", $"learning.local-epochs={MaxEpochs(ratio, number)}", "learning.samples-per-device=20",
             "learning.batch-size=10", "learning.learning-rate=0.01", "learning.proximal=0.01",
         ])]);
-        return new(
+        return new Reading<double[]>(
             FormattableString.Invariant($"ratio θ = {ratio}"),
             [.. rounds.Zip(runs, (number, run) => ((double)number, run.AtEnd(report => report.Loss)))]);
     }
@@ -57,18 +61,22 @@ internal sealed class Fig3() : Reproduction(
 
     private static Figure PlotLosses(Reading<double[]>[] readings) => CurveChart.Of(
         "ma2022-fig3", "Loss by the number of rounds",
-        "Loss of the global model at the end of a fixed time against the number of rounds into which it is divided, for two ratios θ of "
-            + "the time of an epoch to that of a block. Bands are 95 % intervals of the mean over replications.",
-        new("rounds", "Number of rounds K", "1"), new("loss", "Loss at the end", "1", IsLogarithmic: true),
+        "Loss of the global model at the end of a fixed time against the number of rounds into which it is divided, "
+            + "for two ratios θ of the time of an epoch to that of a block. Bands are 95 % intervals of the mean over "
+            + "replications.",
+        new FigureAxis("rounds", "Number of rounds K", Unit: "1"),
+        new FigureAxis("loss", "Loss at the end", Unit: "1", IsLogarithmic: true),
         readings.Select((reading, i) => CurveChart.Curve(
             reading.Name, i, CurveLine.Solid, reading.Points.Select(point => (point.X, Estimate.OfMean(point.At))))));
 
-    private static (double X, double[] At) FindBest(Reading<double[]> reading) => reading.Points.MinBy(point => point.At.Average());
+    private static (double X, double[] At) FindBest(Reading<double[]> reading) =>
+        reading.Points.MinBy(point => point.At.Average());
 
     /// <summary>Checks that the best number of rounds is neither the smallest nor the largest.</summary>
     private static Claim CheckOptimum(Reading<double[]>[] readings) => new(
         "Fig. 3", "For each ratio θ there is a number of rounds in between with the least loss",
-        "loss at the fewest and at the most rounds minus that at the best number, the smaller of both, paired, with 95 % interval",
+        "loss at the fewest and at the most rounds minus that at the best number, the smaller of both, paired, with "
+            + "95 % interval",
         [
             .. readings.Select(reading =>
             {
@@ -76,21 +84,25 @@ internal sealed class Fig3() : Reproduction(
                 var smallerGap = new[] { reading.Points[0], reading.Points[^1] }
                     .Select(end => end.At.Less(best.At))
                     .MinBy(gap => gap.Mean);
-                return Judge.Positive(reading.Name, smallerGap, FormattableString.Invariant($"best at {best.X} rounds, difference"));
+                return Judge.Positive(
+                    reading.Name, smallerGap, FormattableString.Invariant($"best at {best.X} rounds, difference"));
             }),
         ]);
 
     private static Claim CheckRatioMatters(Reading<double[]>[] readings) => new(
-        "Fig. 3", "The least loss depends on the ratio θ", "least loss at θ = 2 minus that at θ = 0.4, paired, with 95 % interval",
-        Judge.Positive("best numbers of rounds", FindBest(readings[^1]).At.Less(FindBest(readings[0]).At), "difference"));
+        "Fig. 3", "The least loss depends on the ratio θ",
+        "least loss at θ = 2 minus that at θ = 0.4, paired, with 95 % interval",
+        Judge.Positive(
+            "best numbers of rounds", FindBest(readings[^1]).At.Less(FindBest(readings[0]).At), "difference"));
 
     private static Claim CheckPrintedSplit(Reading<double[]> reading)
     {
-        return new(
+        return new Claim(
             "Sec. IV-C", "The best division of the time is 14 rounds with 15 epochs each",
             "most rounds of 15 epochs within T_sum, at least 14; best number of rounds in runs: 14",
-            CheckFit("θ = 1", 1), CheckFit("θ = 0.4", 0.4),
-            Judge.That("θ = 0.4, in runs", FindBest(reading).X == 14, $"best at {Judge.Text(FindBest(reading).X)} rounds"));
+            CheckFit("θ = 1", ratio: 1), CheckFit("θ = 0.4", ratio: 0.4),
+            Judge.That(
+                "θ = 0.4, in runs", FindBest(reading).X == 14, $"best at {Judge.Text(FindBest(reading).X)} rounds"));
 
         static Finding CheckFit(string name, double ratio)
         {
@@ -107,12 +119,15 @@ internal sealed class Fig3() : Reproduction(
     {
         var fittedEpochTime = Ratios[0] * BlockTime;
         var predictedEpochTime = Ratios[1] * BlockTime;
-        var gain = (Math.Pow(TotalTime / FindBest(readings[0]).X, 2) - (BlockTime * BlockTime)) / (fittedEpochTime * BlockTime);
+        var gain =
+            (Math.Pow(TotalTime / FindBest(readings[0]).X, 2) - (BlockTime * BlockTime))
+                / (fittedEpochTime * BlockTime);
         var sweptRounds = readings[1].Points.Select(point => point.X).ToList();
         var best = sweptRounds.IndexOf(FindBest(readings[1]).X);
-        return new(
+        return new Claim(
             "arXiv 2101.06905", "The best number of rounds follows from a bound of the loss",
-            "closed form derived from the bound of Wang 2019, fitted at θ = 0.4: at θ = 2 next to the best number in runs",
+            "closed form derived from the bound of Wang 2019, fitted at θ = 0.4: at θ = 2 next to the best "
+                + "number in runs",
             Judge.Level(
                 "derived", ResourceSplit.BestRounds(TotalTime, predictedEpochTime, BlockTime, gain),
                 low: sweptRounds[Math.Max(0, best - 1)], high: sweptRounds[Math.Min(sweptRounds.Count - 1, best + 1)],

@@ -20,21 +20,27 @@ internal sealed class Fig4() : Reproduction(
         string[] names = ["no lazy client", "lazy clients", "lazy clients, watermarks"];
         double[][] finalAccuracies = [.. runs.Select(run => run.AtEnd(report => report.Accuracy))];
         var (honest, lazy, watermarked) = (finalAccuracies[0], finalAccuracies[1], finalAccuracies[2]);
-        return new(
+        return new ReproductionResult(
             [
                 TrainingRuns.AccuracyByRound(
                     "ma2022-fig4", "Accuracy with lazy clients",
-                    "Test accuracy against the round: without lazy clients, with 6 of 20 that copy, and when watermarks find them.",
+                    "Test accuracy against the round: without lazy clients, with 6 of 20 that copy, and when "
+                        + "watermarks find them.",
                     names.Zip(runs)),
             ],
             [
-                ClaimPositive("Lazy clients lower the accuracy", "without minus that with lazy clients", honest.Less(lazy)),
-                ClaimPositive("Watermarks win accuracy back", "with minus that without watermarks", watermarked.Less(lazy)),
-                new(
-                    "Fig. 4", "30 % lazy clients cost 20 % of the accuracy", "the share that is lost, within 0.15 to 0.25",
+                ClaimPositive(
+                    "Lazy clients lower the accuracy", "without minus that with lazy clients", honest.Less(lazy)),
+                ClaimPositive(
+                    "Watermarks win accuracy back", "with minus that without watermarks", watermarked.Less(lazy)),
+                new Claim(
+                    "Fig. 4", "30 % lazy clients cost 20 % of the accuracy",
+                    "the share that is lost, within 0.15 to 0.25",
                     Judge.Level(
-                        FindingLabel, 1 - (lazy.Average() / honest.Average()), 0.15, 0.25, "data and models are others")),
+                        FindingLabel, 1 - (lazy.Average() / honest.Average()), low: 0.15, high: 0.25,
+                        "data and models are others")),
             ],
+            // Notes on the modelling choices, shown with the results.
             MaSetting.Choices(settings));
     }
 

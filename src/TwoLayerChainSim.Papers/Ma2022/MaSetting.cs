@@ -26,7 +26,8 @@ internal static class MaSetting
 
     /// <summary>Returns the note on how the scenario differs from the paper's.</summary>
     public static string Choices(ReproductionSettings settings) =>
-        $"{settings.Images} instead of Fashion-MNIST and CIFAR-10; 20 clients with 4 classes each; at most 5 replications.";
+        $"{settings.Images} instead of Fashion-MNIST and CIFAR-10; 20 clients with 4 classes each; at most 5 "
+            + $"replications.";
 
     /// <summary>Runs variants of the scenario; returns the reports by variant, replication and episode.</summary>
     /// <param name="points">The overrides of each variant, each as <c>key=value</c>.</param>

@@ -29,42 +29,62 @@ internal sealed class Table1() : Reproduction(
             "episodes=5", "attacks.malicious-fraction=0.3", "attacks.update-attack=copy", "aggregation.check=watermark",
             FormattableString.Invariant($"aggregation.watermark-snr={row.Snr} dB"), "blade-fl.stake=0",
         ])]);
-        Estimate[] detected = [.. runs.Select(run => EstimateRate(run, counts => counts.RejectedMalicious, counts => counts.SelectedMalicious))];
+        Estimate[] detected =
+        [
+            .. runs.Select(
+                run => EstimateRate(run, counts => counts.RejectedMalicious, counts => counts.SelectedMalicious)),
+        ];
         Estimate[] falseAlarms =
         [
             .. runs.Select(run => EstimateRate(
-                run, counts => counts.Rejected - counts.RejectedMalicious, counts => counts.Selected - counts.SelectedMalicious)),
+                run, counts => counts.Rejected - counts.RejectedMalicious,
+                counts => counts.Selected - counts.SelectedMalicious)),
         ];
-        (double X, double Y)[] Theory(int length) => [.. Printed.Select(row => (row.Snr, Watermark.Theory(length, row.Snr).Detection))];
-        return new(
+        (double X, double Y)[] Theory(int length) =>
+            [.. Printed.Select(row => (row.Snr, Watermark.Theory(length, row.Snr).Detection))];
+        return new ReproductionResult(
             [
                 CurveChart.Of(
                     "ma2022-table1", "Lazy clients that are found",
-                    "Share of the lazy clients that are found, against the power of an update over that of its watermark: in runs, as "
-                        + "printed, and by theory if only 70 parameters were independent.",
-                    new("snr", "Update over watermark", "dB"),
-                    new("detection_rate", "Lazy clients found", "1") { Lowest = 0, Highest = 1 },
-                    CurveChart.Curve("in runs", 0, CurveLine.Solid, Printed.Zip(detected, (row, rate) => (row.Snr, rate))),
-                    CurveChart.Curve("printed", 1, CurveLine.Dashed, Printed),
-                    CurveChart.Curve("theory, 70 parameters", 2, CurveLine.Dotted, Theory(EffectiveParameters))),
+                    "Share of the lazy clients that are found, against the power of an update over that of its "
+                        + "watermark: in runs, as printed, and by theory if only 70 parameters were independent.",
+                    new FigureAxis("snr", "Update over watermark", "dB"),
+                    new FigureAxis("detection_rate", "Lazy clients found", Unit: "1") { Lowest = 0, Highest = 1 },
+                    CurveChart.Curve(
+                        "in runs", color: 0, CurveLine.Solid, Printed.Zip(detected, (row, rate) => (row.Snr, rate))),
+                    CurveChart.Curve("printed", color: 1, CurveLine.Dashed, Printed),
+                    CurveChart.Curve("theory, 70 parameters", color: 2, CurveLine.Dotted, Theory(EffectiveParameters))),
             ],
             [
-                new(
-                    "Table I", "At 3 dB nearly all lazy clients are found", "share of the lazy clients that are found, at least 0.99",
+                new Claim(
+                    "Table I", "At 3 dB nearly all lazy clients are found",
+                    "share of the lazy clients that are found, at least 0.99",
                     Judge.That("in runs", detected[0].Mean >= 0.99, Judge.Text(detected[0]))),
-                new(
-                    "Table I", "At 9 dB 7 % of the lazy clients are not found", "share that is found, within 0.92 to 0.94",
-                    Judge.Level("in runs", detected[^1].Mean!.Value, 0.92, 0.94),
-                    Judge.Level($"theory, {Parameters} parameters", Theory(Parameters)[^1].Y, 0.92, 0.94),
-                    Judge.Level($"theory, {EffectiveParameters} parameters", Theory(EffectiveParameters)[^1].Y, 0.92, 0.94)),
-                new(
-                    "Sec. III-C", "Honest clients are not taken for lazy ones", "share of the honest clients that are refused: none",
-                    [.. Printed.Zip(falseAlarms, (row, rate) => Judge.That($"{row.Snr} dB", rate.Mean == 0, Judge.Text(rate)))]),
+                new Claim(
+                    "Table I", "At 9 dB 7 % of the lazy clients are not found",
+                    "share that is found, within 0.92 to 0.94",
+                    Judge.Level("in runs", detected[^1].Mean!.Value, low: 0.92, high: 0.94),
+                    Judge.Level($"theory, {Parameters} parameters", Theory(Parameters)[^1].Y, low: 0.92, high: 0.94),
+                    Judge.Level(
+                        $"theory, {EffectiveParameters} parameters", Theory(EffectiveParameters)[^1].Y, low: 0.92,
+                        high: 0.94)),
+                new Claim(
+                    "Sec. III-C", "Honest clients are not taken for lazy ones",
+                    "share of the honest clients that are refused: none",
+                    [
+                        .. Printed.Zip(
+                            falseAlarms, (row, rate) => Judge.That($"{row.Snr} dB", rate.Mean == 0, Judge.Text(rate))),
+                    ]),
             ],
+            // Notes on the modelling choices, shown with the results.
             MaSetting.Choices(settings),
             "Each pair of updates is tested; the printed test sums over all watermarks.");
     }
 
-    private static Estimate EstimateRate(EpisodeReport[][] runs, Func<EpisodeCounts, int> hits, Func<EpisodeCounts, int> all) => Estimate.OfMean(
-        [.. runs.Select(run => (double)run.Sum(report => hits(report.Counts)) / run.Sum(report => all(report.Counts)))]);
+    private static Estimate EstimateRate(
+        EpisodeReport[][] runs, Func<EpisodeCounts, int> hits, Func<EpisodeCounts, int> all) => Estimate.OfMean(
+            [
+                .. runs.Select(
+                    run => (double)run.Sum(report => hits(report.Counts)) / run.Sum(report => all(report.Counts))),
+            ]);
 }

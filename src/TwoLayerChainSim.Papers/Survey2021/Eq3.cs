@@ -26,69 +26,87 @@ internal sealed class Eq3() : Reproduction(
     /// <summary>Returns the mean time of a round in seconds, by Eq. (3).</summary>
     /// <param name="attempt">The time of one attempt.</param>
     /// <param name="after">The time that follows the successful attempt.</param>
-    public static double Round(double attempt, double forkProbability, double after) => (attempt / (1 - forkProbability)) + after;
+    public static double Round(double attempt, double forkProbability, double after) =>
+        (attempt / (1 - forkProbability)) + after;
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         // The time of a round by the block generation rate.
         double[] rates = [0.04, 0.1, 0.2, 0.3, 0.4, 0.6, 0.8, 1];
         var rounds = rates.Select(rate => (rate, Time: SimulatedEpochs.Seconds(Setting, rate, settings))).ToArray();
-        var published = new Reading<double>(Finding.AsPublished, rates, rate => PredictRound(rate, 0));
-        var withPropagation = new Reading<double>(WithPropagation, rates, rate => PredictRound(rate, Setting.BlockTransferSeconds));
+        var published = new Reading<double>(Finding.AsPublished, rates, rate => PredictRound(rate, propagation: 0));
+        var withPropagation =
+            new Reading<double>(WithPropagation, rates, rate => PredictRound(rate, Setting.BlockTransferSeconds));
         var checkedRate = Array.IndexOf(rates, 0.4);
 
         // The time until an update is in a block by the number of miners: as a simulated race, and as an M/M/c queue.
         int[] miners = [1, 2, 5, 10, 20];
         var races = miners
-            .Select(count => (Miners: (double)count, Time: new UpdateQueue(ArrivalsHz, BlocksHz, count, 1).Seconds(settings)))
+            .Select(count =>
+                (Miners: (double)count, Time: new UpdateQueue(ArrivalsHz, BlocksHz, count, BlockSize: 1)
+                    .Seconds(settings)))
             .ToArray();
         var queues = miners
-            .Select(count => (Miners: (double)count, Time: new ErlangQueue(ArrivalsHz, BlocksHz / count, count).TotalSeconds))
+            .Select(count =>
+                (Miners: (double)count, Time: new ErlangQueue(ArrivalsHz, BlocksHz / count, count).TotalSeconds))
             .ToArray();
         var checkedMiners = Array.IndexOf(miners, 10);
 
         // That time by the block size. Ten updates arrive per block, so smaller blocks could not keep up.
         int[] sizes = [12, 20, 50, 100];
-        var blocks = sizes.Select(size => (Size: (double)size, Time: new UpdateQueue(2, 0.2, 1, size).Seconds(settings))).ToArray();
-        return new(
+        var blocks =
+            sizes.Select(size =>
+                (Size: (double)size, Time: new UpdateQueue(ArrivalsHz: 2, BlocksHz: 0.2, Miners: 1, size)
+                    .Seconds(settings))).ToArray();
+        return new ReproductionResult(
             [
                 PlotTimes(
-                    "round", "Time of a round by the block generation rate", new("rate", "Block generation rate of a miner", "Hz"),
-                    published.Curve("Eq. (3)", 0, CurveLine.Solid, seconds => seconds),
-                    withPropagation.Curve(WithPropagation, 1, CurveLine.Dashed, seconds => seconds),
-                    CurveChart.Curve("simulated", 2, CurveLine.Dotted, rounds)),
+                    "round", "Time of a round by the block generation rate",
+                    new FigureAxis("rate", "Block generation rate of a miner", "Hz"),
+                    published.Curve("Eq. (3)", color: 0, CurveLine.Solid, seconds => seconds),
+                    withPropagation.Curve(WithPropagation, color: 1, CurveLine.Dashed, seconds => seconds),
+                    CurveChart.Curve("simulated", color: 2, CurveLine.Dotted, rounds)),
                 PlotTimes(
-                    "miners", "Time until an update is in a block, by the number of miners", new("miners", "Miners", "1"),
-                    CurveChart.Curve("M/M/c", 0, CurveLine.Solid, queues),
-                    CurveChart.Curve("simulated race", 2, CurveLine.Dotted, races)),
+                    "miners", "Time until an update is in a block, by the number of miners",
+                    new FigureAxis("miners", "Miners", Unit: "1"),
+                    CurveChart.Curve("M/M/c", color: 0, CurveLine.Solid, queues),
+                    CurveChart.Curve("simulated race", color: 2, CurveLine.Dotted, races)),
                 PlotTimes(
-                    "blocks", "Time until an update is in a block, by the size of blocks", new("block_size", "Updates of a block", "1"),
-                    CurveChart.Curve("simulated", 2, CurveLine.Dotted, blocks)),
+                    "blocks", "Time until an update is in a block, by the size of blocks",
+                    new FigureAxis("block_size", "Updates of a block", Unit: "1"),
+                    CurveChart.Curve("simulated", color: 2, CurveLine.Dotted, blocks)),
             ],
             [
-                new(
-                    "Eq. (3)", "A round takes (τ_out + T_g) / (1 − p_fork) + τ_global + τ_gdn", $"{Judge.AgreementInWords} at 0.4 Hz",
+                new Claim(
+                    "Eq. (3)", "A round takes (τ_out + T_g) / (1 − p_fork) + τ_global + τ_gdn",
+                    $"{Judge.AgreementInWords} at 0.4 Hz",
                     Judge.Agrees(published.Name, rounds[checkedRate].Time, published.Points[checkedRate].At),
-                    Judge.Agrees(withPropagation.Name, rounds[checkedRate].Time, withPropagation.Points[checkedRate].At)),
+                    Judge.Agrees(
+                        withPropagation.Name, rounds[checkedRate].Time, withPropagation.Points[checkedRate].At)),
                 new[] { published, withPropagation }.Claim(
-                    "Sec. IV-A", "There is a block arrival rate with the least delay", Course.FallsThenRises, seconds => seconds),
-                new(
+                    "Sec. IV-A", "There is a block arrival rate with the least delay", Course.FallsThenRises,
+                    seconds => seconds),
+                new Claim(
                     "Sec. IV-B", "Updates wait in an M/M/c queue whose c servers are the miners",
                     $"{Judge.AgreementInWords} with 10 miners",
                     Judge.Agrees("M/M/c", races[checkedMiners].Time, queues[checkedMiners].Time),
                     Judge.Agrees(
-                        "M/M/1 with the rate of all miners", races[checkedMiners].Time, new ErlangQueue(ArrivalsHz, BlocksHz, 1).TotalSeconds)),
-                new(
-                    "Sec. IV-A", "There is a block size with the least delay", "shape of the simulated time until an update is in a block",
-                    new Shape(blocks.Select(block => (block.Size, block.Time.Mean!.Value))).Judge("simulated", Course.FallsThenRises)),
+                        "M/M/1 with the rate of all miners", races[checkedMiners].Time,
+                        new ErlangQueue(ArrivalsHz, BlocksHz, Servers: 1).TotalSeconds)),
+                new Claim(
+                    "Sec. IV-A", "There is a block size with the least delay",
+                    "shape of the simulated time until an update is in a block",
+                    new Shape(blocks.Select(block => (block.Size, block.Time.Mean!.Value)))
+                        .Judge("simulated", Course.FallsThenRises)),
             ],
+            // Notes on the modelling choices, shown with the results.
             "τ_out, T_g, p_fork and the transfers are those of BlockFL with its defaults: the survey gives no numbers.",
             "Miners who race for one block are one server, however many they are.");
     }
 
     private static Figure PlotTimes(string name, string title, FigureAxis x, params Curve[] curves) => CurveChart.Of(
         $"survey2021-eq3-{name}", title, $"{title}: formulas, and means of simulated miners.", x,
-        new("time", "Time", "s") { Lowest = 0 }, curves);
+        new FigureAxis("time", "Time", "s") { Lowest = 0 }, curves);
 
     /// <summary>Evaluates Eq. (3) with the parameters of the chain.</summary>
     /// <param name="propagation">Seconds that each attempt takes in addition to waiting and mining.</param>

@@ -20,7 +20,7 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
     private double Run(RandomStreams streams)
     {
         var simulator = new Simulator();
-        var queue = new BatchQueue<(int Number, SimTime Arrived)>(simulator, new(BlockSize));
+        var queue = new BatchQueue<(int Number, SimTime Arrived)>(simulator, new BatchLimits(BlockSize));
         var miners = new PowMiners(
             [.. Enumerable.Repeat(BlocksHz / Miners, Miners)],
             (_, _) => SimDuration.Zero, // Blocks propagate instantly.
@@ -48,7 +48,8 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
                 var block = await queue.Take();
                 await race.Run([.. Enumerable.Repeat(simulator.Now, Miners)]);
                 queue.Leave(block);
-                foreach (var (_, arrived) in block.Where(update => update.Number is >= WarmUpUpdates and < WarmUpUpdates + MeasuredUpdates))
+                foreach (var (_, arrived) in block.Where(
+                    update => update.Number is >= WarmUpUpdates and < WarmUpUpdates + MeasuredUpdates))
                 {
                     served++;
                     totalSeconds += (simulator.Now - arrived).TotalSeconds;

@@ -12,11 +12,14 @@ internal static class ClientReplies
 
     /// <summary>Returns two series of replies: by the paper's Theorem 3.1, then the utility-maximising ones.</summary>
     /// <param name="getPrices">Returns the prices at a position of the figure's x axis.</param>
-    public static Reading<ClientReply>[] Replies(this ClientWork client, IEnumerable<double> positions, Func<double, Prices> getPrices) =>
-    [
-        new(Finding.AsPublished, positions, x => ClientRule.Published.Reply(client, getPrices(x), Unbounded)),
-        new(Finding.Exact, positions, x => ClientRule.Exact.Reply(client, getPrices(x), Unbounded)),
-    ];
+    public static Reading<ClientReply>[] Replies(
+        this ClientWork client, IEnumerable<double> positions, Func<double, Prices> getPrices) =>
+        [
+            new Reading<ClientReply>(
+                Finding.AsPublished, positions, x => ClientRule.Published.Reply(client, getPrices(x), Unbounded)),
+            new Reading<ClientReply>(
+                Finding.Exact, positions, x => ClientRule.Exact.Reply(client, getPrices(x), Unbounded)),
+        ];
 
     public static double? TrainingGhz(ClientReply reply) => reply.TakesPart ? reply.TrainingGhz : null;
 

@@ -27,7 +27,7 @@ internal sealed class Fig2() : Reproduction(
     {
         int[] numbers = [.. Enumerable.Range(1, Setting.Clients / NumberStep).Select(i => i * NumberStep)];
         var pairs = numbers.Select(number => StrategyPairs.Of(Setting, number, settings)).ToArray();
-        return new(
+        return new ReproductionResult(
             [PlotUtilities(numbers, pairs, isOwner: false), PlotUtilities(numbers, pairs, isOwner: true)],
             [
                 .. CheckRankings(pairs[^1]),
@@ -36,54 +36,61 @@ internal sealed class Fig2() : Reproduction(
                 CheckMiningBound(),
                 CheckIdenticalClients(),
             ],
+            // Notes on the modelling choices, shown with the results.
             "ψ = 5 GHz min and f(x) = x: the paper states neither.",
-            "Random strategies are uniform over what is feasible, and payments are cut at the bounds of the budget unless a row says "
-                + "otherwise: the paper defines neither.");
+            "Random strategies are uniform over what is feasible, and payments are cut at the bounds of the budget "
+                + "unless a row says otherwise: the paper defines neither.");
     }
 
     private static Figure PlotUtilities(int[] numbers, StrategyPairs[] pairs, bool isOwner)
     {
         var who = isOwner ? "the model owner" : "all clients";
-        Curve Plot(string label, int color, CurveLine line, Func<StrategyPairs, PairUtility> select) => CurveChart.Curve(
-            label, color, line, numbers.Select((n, i) => ((double)n, isOwner ? select(pairs[i]).Owner : select(pairs[i]).Clients)));
+        Curve Plot(string label, int color, CurveLine line, Func<StrategyPairs, PairUtility> select) =>
+            CurveChart.Curve(
+                label, color, line,
+                numbers.Select((n, i) => ((double)n, isOwner ? select(pairs[i]).Owner : select(pairs[i]).Clients)));
         return CurveChart.Of(
             isOwner ? "wang2022-fig2-owner" : "wang2022-fig2-clients",
             $"Utility of {who}, client strategy against owner strategy",
-            $"Utility of {who} against the number of clients, for pairs of client strategy and model owner strategy: Theorems 3.1 and "
-                + "3.2 as published, random ones, and exact ones. Bands are 95 % intervals of the mean over replications.",
-            new("clients", "Number of clients", "1"),
+            $"Utility of {who} against the number of clients, for pairs of client strategy and model owner strategy: "
+                + "Theorems 3.1 and 3.2 as published, random ones, and exact ones. Bands are 95 % intervals of the "
+                + "mean over replications.",
+            new FigureAxis("clients", "Number of clients", Unit: "1"),
             WangSetting.Utility,
-            Plot("Thm 3.1 - Thm 3.2", 0, CurveLine.Solid, pair => pair.Published),
-            Plot("random - Thm 3.2", 1, CurveLine.Dotted, pair => pair.RandomClient),
-            Plot("Thm 3.1 - random", 2, CurveLine.Dotted, pair => pair.RandomOwner),
-            Plot("random - random", 3, CurveLine.Dotted, pair => pair.BothRandom),
-            Plot("exact - Thm 3.2", 1, CurveLine.Dashed, pair => pair.ExactClient),
-            Plot("exact - random", 2, CurveLine.Dashed, pair => pair.ExactAgainstRandom),
-            Plot("exact - exact", 0, CurveLine.Dashed, pair => pair.Exact));
+            Plot("Thm 3.1 - Thm 3.2", color: 0, CurveLine.Solid, pair => pair.Published),
+            Plot("random - Thm 3.2", color: 1, CurveLine.Dotted, pair => pair.RandomClient),
+            Plot("Thm 3.1 - random", color: 2, CurveLine.Dotted, pair => pair.RandomOwner),
+            Plot("random - random", color: 3, CurveLine.Dotted, pair => pair.BothRandom),
+            Plot("exact - Thm 3.2", color: 1, CurveLine.Dashed, pair => pair.ExactClient),
+            Plot("exact - random", color: 2, CurveLine.Dashed, pair => pair.ExactAgainstRandom),
+            Plot("exact - exact", color: 0, CurveLine.Dashed, pair => pair.Exact));
     }
 
     private IEnumerable<Claim> CheckRankings(StrategyPairs last)
     {
         var at = $"at {Setting.Clients} clients, mean over replications with 95 % interval";
-        yield return new(
+        yield return new Claim(
             "Fig. 2, left",
             "Clients get the most when both sides play their optimal strategies",
             $"total client utility {at}: both optimal against the best of the other pairs",
             Judge.Best(
-                Finding.AsPublished, last.Published.Clients, ("random clients, optimal owner", last.RandomClient.Clients),
+                Finding.AsPublished, last.Published.Clients,
+                ("random clients, optimal owner", last.RandomClient.Clients),
                 ("optimal clients, random owner", last.RandomOwner.Clients), ("both random", last.BothRandom.Clients)),
             Judge.Best(
                 "as published, payments not cut at the budget", last.Published.Clients,
                 ("random clients, optimal owner", last.RandomClientUncapped.Clients)),
             Judge.Best(
                 Finding.Exact, last.Exact.Clients, ("optimal clients, random owner", last.ExactAgainstRandom.Clients)));
-        yield return new(
+        yield return new Claim(
             "Fig. 2, left",
             "The optimal strategy of a client beats a random one",
             $"total client utility {at}, minus that of random clients at the same prices (Theorem 3.2)",
-            Judge.Positive(Finding.AsPublished, Difference(last.Published.Clients, last.RandomClient.Clients), "difference"),
-            Judge.Positive(Finding.Exact, Difference(last.ExactClient.Clients, last.RandomClient.Clients), "difference"));
-        yield return new(
+            Judge.Positive(
+                Finding.AsPublished, Difference(last.Published.Clients, last.RandomClient.Clients), "difference"),
+            Judge.Positive(
+                Finding.Exact, Difference(last.ExactClient.Clients, last.RandomClient.Clients), "difference"));
+        yield return new Claim(
             "Fig. 2, right",
             "The model owner gets the most when both sides play their optimal strategies",
             $"utility of the model owner {at}: both optimal against the best of the other pairs",
@@ -97,19 +104,21 @@ internal sealed class Fig2() : Reproduction(
     private static IEnumerable<Claim> CheckAxisRanges(int[] numbers, StrategyPairs[] pairs)
     {
         var last = pairs[^1];
-        yield return new(
+        yield return new Claim(
             "Fig. 2, left",
             "The clients' total utility comes near the top of the axis, 1200",
             $"greatest total utility with both optimal at {numbers[^1]} clients, within 1000 to 1200",
-            Judge.Level(Finding.AsPublished, last.Published.Clients.Mean!.Value, 1000, 1200),
-            Judge.Level("exact clients, Theorem 3.2 prices, cut at the budget", last.ExactClient.Clients.Mean!.Value, 1000, 1200));
+            Judge.Level(Finding.AsPublished, last.Published.Clients.Mean!.Value, low: 1000, high: 1200),
+            Judge.Level(
+                "exact clients, Theorem 3.2 prices, cut at the budget", last.ExactClient.Clients.Mean!.Value, low: 1000,
+                high: 1200));
         const string unstated = "f is not stated, f(x) = x here";
-        yield return new(
+        yield return new Claim(
             "Fig. 2, right",
             "The utility of the model owner rises with the number of clients, from about −100 to at most 400",
             $"utility of the model owner with both optimal at {numbers[^1]} clients, within 200 to 400",
-            Judge.Level(Finding.AsPublished, last.Published.Owner.Mean!.Value, 200, 400, unstated),
-            Judge.Level(Finding.Exact, last.Exact.Owner.Mean!.Value, 200, 400, unstated));
+            Judge.Level(Finding.AsPublished, last.Published.Owner.Mean!.Value, low: 200, high: 400, unstated),
+            Judge.Level(Finding.Exact, last.Exact.Owner.Mean!.Value, low: 200, high: 400, unstated));
     }
 
     private Claim CheckTheorem32(StrategyPairs last)
@@ -117,8 +126,10 @@ internal sealed class Fig2() : Reproduction(
         var bounds = Setting.EqualBounds(Setting.Clients);
         var incomplete = LeaderRule.PublishedIncomplete.Quote(Setting.Client, bounds)!.Value;
         var reply = ClientRule.Published.Reply(Setting.Client, incomplete, bounds);
-        var incompleteUtility = new Estimate(1, Setting.Clients * Setting.OwnerUtility(Setting.Client, reply), null, null, null);
-        return new(
+        var incompleteUtility = new Estimate(
+            Count: 1, Setting.Clients * Setting.OwnerUtility(Setting.Client, reply), StandardDeviation: null, Low: null,
+            High: null);
+        return new Claim(
             "Theorem 3.2",
             "The prices of Theorem 3.2 give the model owner the greatest utility",
             $"utility of the model owner at {Setting.Clients} clients against other feasible prices",
@@ -133,7 +144,7 @@ internal sealed class Fig2() : Reproduction(
     private Claim CheckMiningBound()
     {
         var bounds = Setting.EqualBounds(Setting.Clients);
-        return new(
+        return new Claim(
             "Eq. (16)",
             "At the prices of Theorem 3.2 the payment for mining is exactly its bound R_m",
             "payment for mining of a client of Theorem 3.1, relative to R_m, within 1e-9",
@@ -142,7 +153,8 @@ internal sealed class Fig2() : Reproduction(
 
         Finding CheckRule(string reading, LeaderRule pricing)
         {
-            var reply = ClientRule.Published.Reply(Setting.Client, pricing.Quote(Setting.Client, bounds)!.Value, bounds);
+            var reply =
+                ClientRule.Published.Reply(Setting.Client, pricing.Quote(Setting.Client, bounds)!.Value, bounds);
             var share = reply.MiningPaid / bounds.Mining;
             return Judge.That(reading, Math.Abs(share - 1) <= 1e-9, $"{Judge.Text(share)} of R_m");
         }
@@ -151,10 +163,10 @@ internal sealed class Fig2() : Reproduction(
     private Claim CheckIdenticalClients()
     {
         var works = Enumerable.Repeat(Setting.Training, 10).ToArray();
-        var game = new ContributionGame(works, new() { TargetGhzMin = Setting.Training });
-        var shapley = ShapleyValues.Of(game, 2, new RandomStream(0));
+        var game = new ContributionGame(works, new ContributionOptions { TargetGhzMin = Setting.Training });
+        var shapley = ShapleyValues.Of(game, orders: 2, new RandomStream(0));
         var printed = works.Max(work => Math.Abs(work - game.Target));
-        return new(
+        return new Claim(
             "Eqs. (5), (6)",
             "Eq. (6) divides the budget among identical clients whose work is the target g, as in Fig. 2",
             "value v(N) of all clients, by which Eq. (6) divides",
@@ -163,7 +175,8 @@ internal sealed class Fig2() : Reproduction(
                 $"v(N) = {Judge.Text(printed)}{(printed > 0 ? "" : ", so each share is 0/0")}"),
             Judge.That(
                 "W over all sets", game.Value(works.Length, works.Sum()) > 0,
-                $"v(N) = {Judge.Text(game.Value(works.Length, works.Sum()))}, each share is {Judge.Text(shapley.Shares[0])}"));
+                $"v(N) = {Judge.Text(game.Value(works.Length, works.Sum()))}, each share is "
+                    + $"{Judge.Text(shapley.Shares[0])}"));
     }
 
     /// <summary>

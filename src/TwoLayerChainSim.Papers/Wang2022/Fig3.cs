@@ -24,11 +24,16 @@ internal sealed class Fig3() : Reproduction(
     {
         var byTraining = Sweep(work => Setting with { Training = work });
         var byMining = Sweep(work => Setting with { Mining = work });
-        return new(
-            [PlotUtilities("training", WangSetting.TrainingWork, byTraining), PlotUtilities("mining", WangSetting.MiningWork, byMining)],
+        return new ReproductionResult(
+            [
+                PlotUtilities("training", WangSetting.TrainingWork, byTraining),
+                PlotUtilities("mining", WangSetting.MiningWork, byMining),
+            ],
             [.. CheckClaims(byTraining, byMining), CheckTruthfulness()],
-            "50 clients with the same work share the budget equally; the work that is not swept is 2.5 GHz min; f(x) = x. The paper "
-                + "states none of them for this figure. Client utilities are those of all clients together.");
+            // Notes on the modelling choices, shown with the results.
+            "50 clients with the same work share the budget equally; the work that is not swept is 2.5 GHz min; f(x) = "
+                + "x. The paper states none of them for this figure. Client utilities are those of all clients "
+                + "together.");
     }
 
     /// <summary>Computes the three readings for amounts of work up to 5 GHz min.</summary>
@@ -48,44 +53,49 @@ internal sealed class Fig3() : Reproduction(
     private static Figure PlotUtilities(string name, FigureAxis x, Reading<Utilities>[] readings) => CurveChart.Of(
         $"wang2022-fig3-{name}",
         $"Utilities by the work of {name}",
-        $"Utilities of all clients and of the model owner against the work of {name} of each client: Theorems 3.1 and 3.2 (complete "
-            + "information), Theorem 4.1 (incomplete information), and exact play.",
+        $"Utilities of all clients and of the model owner against the work of {name} of each client: Theorems 3.1 and "
+            + "3.2 (complete information), Theorem 4.1 (incomplete information), and exact play.",
         x,
         WangSetting.Utility,
-        readings[0].Curve("owner, complete", 0, CurveLine.Solid, utilities => utilities.Owner),
-        readings[1].Curve("owner, incomplete", 1, CurveLine.Solid, utilities => utilities.Owner),
-        readings[2].Curve("owner, exact", 0, CurveLine.Dashed, utilities => utilities.Owner),
-        readings[0].Curve("clients, complete", 2, CurveLine.Solid, utilities => utilities.Clients),
-        readings[1].Curve("clients, incomplete", 3, CurveLine.Solid, utilities => utilities.Clients),
-        readings[2].Curve("clients, exact", 2, CurveLine.Dashed, utilities => utilities.Clients));
+        readings[0].Curve("owner, complete", color: 0, CurveLine.Solid, utilities => utilities.Owner),
+        readings[1].Curve("owner, incomplete", color: 1, CurveLine.Solid, utilities => utilities.Owner),
+        readings[2].Curve("owner, exact", color: 0, CurveLine.Dashed, utilities => utilities.Owner),
+        readings[0].Curve("clients, complete", color: 2, CurveLine.Solid, utilities => utilities.Clients),
+        readings[1].Curve("clients, incomplete", color: 3, CurveLine.Solid, utilities => utilities.Clients),
+        readings[2].Curve("clients, exact", color: 2, CurveLine.Dashed, utilities => utilities.Clients));
 
     private static Claim[] CheckClaims(Reading<Utilities>[] byTraining, Reading<Utilities>[] byMining)
     {
         var gains = new[] { byTraining, byMining }
-            .SelectMany(readings => readings[0].Points.Zip(readings[1].Points, (complete, incomplete) => incomplete.At.Owner - complete.At.Owner))
+            .SelectMany(readings => readings[0].Points.Zip(
+                readings[1].Points, (complete, incomplete) => incomplete.At.Owner - complete.At.Owner))
             .ToArray();
         return
         [
             byTraining.Claim(
-                "Fig. 3, left", "The utility of the model owner rises with the work of training", Course.Rises, at => at.Owner),
+                "Fig. 3, left", "The utility of the model owner rises with the work of training", Course.Rises,
+                at => at.Owner),
             new[] { byTraining[0], byTraining[2] }.Claim(
-                "Sec. 5.2", "More work of training shortens the round, and that raises the utility of the model owner", Course.Rises,
+                "Sec. 5.2", "More work of training shortens the round, and that raises the utility of the model owner",
+                Course.Rises,
                 at => at.Owner - at.Value) with
             {
                 Statistic = "shape of the utility of the model owner without f: what time and money leave",
             },
             byMining.Claim(
-                "Fig. 3, right", "The utility of the model owner rises with the work of mining", Course.Rises, at => at.Owner),
+                "Fig. 3, right", "The utility of the model owner rises with the work of mining", Course.Rises,
+                at => at.Owner),
             new[]
             {
-                byTraining[0] with { Name = "as published, training" }, byMining[0] with { Name = "as published, mining" }, byTraining[2],
+                byTraining[0] with { Name = "as published, training" },
+                byMining[0] with { Name = "as published, mining" }, byTraining[2],
             }.Claim(
                 "Fig. 3", "Clients get less with more work of training, and with more work of mining", Course.Falls,
                 at => at.Clients) with
             {
                 Statistic = "shape of the total utility of the clients",
             },
-            new(
+            new Claim(
                 "Theorems 3.2, 4.1",
                 "Knowing the clients does not harm the model owner",
                 "utility with complete minus that with incomplete information, least over both sweeps",
@@ -101,8 +111,8 @@ internal sealed class Fig3() : Reproduction(
     private static Claim CheckTruthfulness()
     {
         var client = new WangSetting { Training = 5 }.Client;
-        var bounds = new PaymentBounds(25, 5);
-        return new(
+        var bounds = new PaymentBounds(Training: 25, Mining: 5);
+        return new Claim(
             "Theorem 4.1, Eq. (18)",
             "No client gains by reporting another work than its own",
             "greatest gain over the truth for reports of 0.8 to 3 times the work (μ = ψ = 5, R_t = 25), within 1e-9",
@@ -129,7 +139,9 @@ internal sealed class Fig3() : Reproduction(
             var gain = Utility(best) - Utility(1);
             return Judge.That(
                 reading, gain <= 1e-9,
-                gain <= 1e-9 ? "no report gains" : $"a report of {Judge.Text(best)} times the work gains {Judge.Text(gain)}");
+                gain <= 1e-9
+                    ? "no report gains"
+                    : $"a report of {Judge.Text(best)} times the work gains {Judge.Text(gain)}");
         }
     }
 
@@ -142,7 +154,9 @@ internal sealed class Fig3() : Reproduction(
             var count = setting.Clients;
             var bounds = setting.EqualBounds(count);
             var reply = client.Reply(work, owner.Quote(work, bounds)!.Value, bounds);
-            return new(count * WangSetting.ClientUtility(reply), count * setting.OwnerUtility(work, reply), count * setting.Training);
+            return new Utilities(
+                count * WangSetting.ClientUtility(reply), count * setting.OwnerUtility(work, reply),
+                count * setting.Training);
         }
     }
 }

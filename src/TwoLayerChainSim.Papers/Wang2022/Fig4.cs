@@ -25,41 +25,52 @@ internal sealed class Fig4() : Reproduction(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         var prices = WangSetting.Positions(MaxPrice, count: 40);
-        var byTraining = Setting.Client.Replies(prices, price => new(price, OtherPrice));
-        var byMining = Setting.Client.Replies(prices, price => new(OtherPrice, price));
-        return new(
-            [PlotUtilities("training", WangSetting.TrainingPrice, byTraining), PlotUtilities("mining", WangSetting.MiningPrice, byMining)],
+        var byTraining = Setting.Client.Replies(prices, price => new Prices(price, OtherPrice));
+        var byMining = Setting.Client.Replies(prices, price => new Prices(OtherPrice, price));
+        return new ReproductionResult(
+            [
+                PlotUtilities("training", WangSetting.TrainingPrice, byTraining),
+                PlotUtilities("mining", WangSetting.MiningPrice, byMining),
+            ],
             [.. CheckClaims(byTraining, byMining), CheckTheorem31()],
-            FormattableString.Invariant(
-                $"One client with μ = 10 and ψ = 5 GHz min, the other price {OtherPrice} per min, f(x) = x: the paper states none."));
+            // Notes on the modelling choices, shown with the results.
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"One client with μ = 10 and ψ = 5 GHz min, the other price {OtherPrice} per min, f(x) = x: "
+                    + $"the paper states none."));
     }
 
     private Figure PlotUtilities(string name, FigureAxis x, Reading<ClientReply>[] readings) => CurveChart.Of(
         $"wang2022-fig4-{name}",
         $"Utilities by the unit price of {name}",
-        $"Utility of a client and what it adds to that of the model owner against the unit price of {name}, with the client of "
-            + "Theorem 3.1 and with one that maximises its utility.",
+        $"Utility of a client and what it adds to that of the model owner against the unit price of {name}, with the "
+            + "client of Theorem 3.1 and with one that maximises its utility.",
         x,
         WangSetting.Utility,
-        readings[0].Curve("client, Thm 3.1", 2, CurveLine.Solid, GetClientUtility),
-        readings[1].Curve("client, exact", 2, CurveLine.Dashed, GetClientUtility),
-        readings[0].Curve("owner, Thm 3.1", 0, CurveLine.Solid, GetOwnerUtility),
-        readings[1].Curve("owner, exact", 0, CurveLine.Dashed, GetOwnerUtility));
+        readings[0].Curve("client, Thm 3.1", color: 2, CurveLine.Solid, GetClientUtility),
+        readings[1].Curve("client, exact", color: 2, CurveLine.Dashed, GetClientUtility),
+        readings[0].Curve("owner, Thm 3.1", color: 0, CurveLine.Solid, GetOwnerUtility),
+        readings[1].Curve("owner, exact", color: 0, CurveLine.Dashed, GetOwnerUtility));
 
     private Claim[] CheckClaims(Reading<ClientReply>[] byTraining, Reading<ClientReply>[] byMining) =>
     [
         byTraining.Claim(
-            "Fig. 4, left", "The utility of the model owner rises with the unit price of training", Course.Rises, GetOwnerUtility),
-        new(
+            "Fig. 4, left", "The utility of the model owner rises with the unit price of training", Course.Rises,
+            GetOwnerUtility),
+        new Claim(
             "Fig. 4, left",
             "The utility of a client does not grow much with the unit price of training",
             "share of its growth over the sweep that the second half of the sweep brings, at most 0.25",
             [.. byTraining.Select(CheckSaturation)]),
-        byMining.Claim("Fig. 4, right", "The utility of a client rises with the unit price of mining", Course.Rises, GetClientUtility),
         byMining.Claim(
-            "Fig. 4, right", "The utility of the model owner rises with the unit price of mining", Course.Rises, GetOwnerUtility),
+            "Fig. 4, right", "The utility of a client rises with the unit price of mining", Course.Rises,
+            GetClientUtility),
         byMining.Claim(
-            "Sec. 5.2", "A higher unit price of mining makes clients mine faster", Course.Rises, ClientReplies.MiningGhz) with
+            "Fig. 4, right", "The utility of the model owner rises with the unit price of mining", Course.Rises,
+            GetOwnerUtility),
+        byMining.Claim(
+            "Sec. 5.2", "A higher unit price of mining makes clients mine faster", Course.Rises,
+            ClientReplies.MiningGhz) with
         {
             Statistic = "shape of the frequency of mining",
         },
@@ -73,25 +84,28 @@ internal sealed class Fig4() : Reproduction(
         var grid = WangSetting.Positions(MaxPrice, count: 28);
         var losses =
             (from training in grid
-             let replies = Setting.Client.Replies(grid, mining => new(training, mining))
-             from pair in replies[0].Points.Zip(replies[1].Points, (published, best) => (Published: published.At, Best: best.At))
+             let replies = Setting.Client.Replies(grid, mining => new Prices(training, mining))
+             from pair in replies[0].Points.Zip(
+                 replies[1].Points, (published, best) => (Published: published.At, Best: best.At))
              where pair.Best.TakesPart
              select 1 - ((GetClientUtility(pair.Published) ?? 0) / pair.Best.Utility)).ToArray();
         var optimal = losses.Count(loss => loss <= 1e-9);
-        return new(
+        return new Claim(
             "Theorem 3.1",
             "The frequencies of Theorem 3.1 maximise the utility of a client",
-            $"share of {losses.Length} pairs of prices up to 10 per min at which no other reply is better (within 1e-9)",
+            $"share of {losses.Length} pairs of prices up to 10 per min at which no other reply is better "
+                + $"(within 1e-9)",
             Judge.That(
                 Finding.AsPublished,
                 optimal == losses.Length,
-                $"at {Judge.Text((double)optimal / losses.Length)} of them; loss {Judge.Text(losses.Average())} of the best on average, "
-                    + $"{Judge.Text(losses.Max())} at most"));
+                $"at {Judge.Text((double)optimal / losses.Length)} of them; loss {Judge.Text(losses.Average())} of the "
+                    + $"best on average, {Judge.Text(losses.Max())} at most"));
     }
 
     private static double? GetClientUtility(ClientReply reply) => reply.TakesPart ? reply.Utility : null;
 
-    private double? GetOwnerUtility(ClientReply reply) => reply.TakesPart ? Setting.OwnerUtility(Setting.Client, reply) : null;
+    private double? GetOwnerUtility(ClientReply reply) =>
+        reply.TakesPart ? Setting.OwnerUtility(Setting.Client, reply) : null;
 
     private static Finding CheckSaturation(Reading<ClientReply> reading)
     {
@@ -101,6 +115,7 @@ internal sealed class Fig4() : Reproduction(
         var share = (last - middle) / (last - first);
         return Judge.That(
             reading.Name, share is >= 0 and <= 0.25,
-            $"from {Judge.Text(first)} to {Judge.Text(last)}, of which the second half brings a share of {Judge.Text(share)}");
+            $"from {Judge.Text(first)} to {Judge.Text(last)}, of which the second half brings a share of "
+                + $"{Judge.Text(share)}");
     }
 }

@@ -29,29 +29,35 @@ internal sealed class Fig5() : Reproduction(
         [
             Play("as published, equal shares", works, _ => 1.0 / works.Length, published, ClientRule.Published),
             Play("as published, shares by work", works, i => works[i] / works.Sum(), published, ClientRule.Published),
-            Play("as published, Shapley shares", works, i => ComputeShapley(works).Shares[i], published, ClientRule.Published),
+            Play(
+                "as published, Shapley shares", works, i => ComputeShapley(works).Shares[i], published,
+                ClientRule.Published),
             Play(Finding.Exact, works, _ => 1.0 / works.Length, exact, ClientRule.Exact),
         ];
-        return new(
+        return new ReproductionResult(
             [
                 PlotByWork(
-                    "prices", "Unit price of training", new("price", "Unit price of training", "money/min", IsLogarithmic: true),
+                    "prices", "Unit price of training",
+                    new FigureAxis("price", "Unit price of training", "money/min", IsLogarithmic: true),
                     readings, trade => trade.Prices.TrainingPerMinute),
                 PlotByWork(
-                    "frequencies", "CPU frequency of training", WangSetting.Frequency with { IsLogarithmic = true }, readings,
+                    "frequencies", "CPU frequency of training", WangSetting.Frequency with { IsLogarithmic = true },
+                    readings,
                     trade => trade.Reply.TrainingGhz),
             ],
             [.. CheckClaims(readings), CheckShares(works), CheckContributions()],
-            "50 clients with works of training 0.1, 0.2, ..., 5 GHz min and ψ = 5 GHz min. How shares depend on the work is open in "
-                + "the paper, so each reading of Eq. (5) is judged.",
+            // Notes on the modelling choices, shown with the results.
+            "50 clients with works of training 0.1, 0.2, ..., 5 GHz min and ψ = 5 GHz min. How shares depend on the "
+                + "work is open in the paper, so each reading of Eq. (5) is judged.",
             "Clients whose Shapley value is not positive get nothing and have no price; Fig. 5 shows the others.");
     }
 
     /// <summary>Returns the prices and reply of each client that takes part, given its share of the budget.</summary>
-    private Reading<Trade> Play(string name, double[] works, Func<int, double> share, LeaderRule owner, ClientRule client)
+    private Reading<Trade> Play(
+        string name, double[] works, Func<int, double> share, LeaderRule owner, ClientRule client)
     {
         var budget = Setting.Budget - (Setting.Clients * Setting.MiningBound);
-        return new(
+        return new Reading<Trade>(
             name,
             [
                 .. from i in Enumerable.Range(0, works.Length)
@@ -66,22 +72,24 @@ internal sealed class Fig5() : Reproduction(
     }
 
     private static ShapleyValues ComputeShapley(double[] works) =>
-        ShapleyValues.Of(new ContributionGame(works, new()), 2, new RandomStream(0));
+        ShapleyValues.Of(new ContributionGame(works, new ContributionOptions()), orders: 2, new RandomStream(0));
 
     private static Claim CheckShares(double[] works)
     {
         var shapley = ComputeShapley(works);
-        return new(
+        return new Claim(
             "Eqs. (4)-(6)",
             "Eq. (6) bounds the payment of every client by a share of the budget, in [0, 1]",
             "clients whose share is negative: none",
-            CheckNonNegative("as printed, SV / v(N)", [.. shapley.Values.Select(value => value / shapley.Values.Sum())]),
+            CheckNonNegative(
+                "as printed, SV / v(N)", [.. shapley.Values.Select(value => value / shapley.Values.Sum())]),
             CheckNonNegative("cut at 0", shapley.Shares));
 
         static Finding CheckNonNegative(string reading, IReadOnlyList<double> shares)
         {
             var negative = shares.Count(share => share < 0);
-            return Judge.That(reading, negative == 0, $"{negative} of {shares.Count}, the least share is {Judge.Text(shares.Min())}");
+            return Judge.That(
+                reading, negative == 0, $"{negative} of {shares.Count}, the least share is {Judge.Text(shares.Min())}");
         }
     }
 
@@ -91,9 +99,9 @@ internal sealed class Fig5() : Reproduction(
     /// </summary>
     private static Claim CheckContributions()
     {
-        var works = WangSetting.Positions(MaxWorkGhzMinutes, 10);
-        var game = new ContributionGame(works, new());
-        return new(
+        var works = WangSetting.Positions(MaxWorkGhzMinutes, count: 10);
+        var game = new ContributionGame(works, new ContributionOptions());
+        return new Claim(
             "Eqs. (4), (5)",
             "Shapley values tell clients with different work apart",
             "greatest minus least value of 10 clients with works up to 5 GHz min: above 0",
@@ -108,17 +116,18 @@ internal sealed class Fig5() : Reproduction(
     }
 
     private static Figure PlotByWork(
-        string name, string title, FigureAxis y, Reading<Trade>[] readings, Func<Trade, double?> quantity) => CurveChart.Of(
+        string name, string title, FigureAxis y, Reading<Trade>[] readings,
+        Func<Trade, double?> quantity) => CurveChart.Of(
         $"wang2022-fig5-{name}",
         $"{title} by the work of training",
-        $"{title} against the work of training of a client: the formulas as published under three readings of the shares of the budget, "
-            + "and exact play.",
+        $"{title} against the work of training of a client: the formulas as published under three readings of the "
+            + "shares of the budget, and exact play.",
         WangSetting.TrainingWork,
         y,
-        readings[0].Curve("equal shares", 1, CurveLine.Solid, quantity),
-        readings[1].Curve("shares by work", 2, CurveLine.Solid, quantity),
-        readings[2].Curve("Shapley shares", 3, CurveLine.Solid, quantity),
-        readings[3].Curve("exact", 0, CurveLine.Dashed, quantity));
+        readings[0].Curve("equal shares", color: 1, CurveLine.Solid, quantity),
+        readings[1].Curve("shares by work", color: 2, CurveLine.Solid, quantity),
+        readings[2].Curve("Shapley shares", color: 3, CurveLine.Solid, quantity),
+        readings[3].Curve("exact", color: 0, CurveLine.Dashed, quantity));
 
     private static Claim[] CheckClaims(Reading<Trade>[] readings) =>
     [
@@ -128,13 +137,19 @@ internal sealed class Fig5() : Reproduction(
         readings.Claim(
             "Fig. 5, left", "The frequency of training rises with the work of training", Course.Rises,
             trade => trade.Reply.TrainingGhz),
-        new(
+        new Claim(
             "Fig. 5, right", "Prices stay within the axis, 0 to 10", "greatest price of training",
-            [.. readings.Select(reading => Judge.Level(reading.Name, GetRange(reading, trade => trade.Prices.TrainingPerMinute).Max, 0, 10))]),
-        new(
+            [
+                .. readings.Select(reading => Judge.Level(
+                    reading.Name, GetRange(reading, trade => trade.Prices.TrainingPerMinute).Max, low: 0, high: 10)),
+            ]),
+        new Claim(
             "Fig. 5, left", "Frequencies stay within the axis, 0 to 5 GHz", "greatest frequency of training in GHz",
-            [.. readings.Select(reading => Judge.Level(reading.Name, GetRange(reading, trade => trade.Reply.TrainingGhz).Max, 0, 5))]),
-        new(
+            [
+                .. readings.Select(reading => Judge.Level(
+                    reading.Name, GetRange(reading, trade => trade.Reply.TrainingGhz).Max, low: 0, high: 5)),
+            ]),
+        new Claim(
             "Fig. 5", "Price and frequency of mining hardly depend on the work of training",
             "greatest over least price of mining, and frequency of mining, over the sweep: both at most 1.25",
             [.. readings.Select(CheckMiningIsSteady)]),
@@ -154,7 +169,8 @@ internal sealed class Fig5() : Reproduction(
         var price = Ratio(trade => trade.Prices.MiningPerMinute);
         var frequency = Ratio(trade => trade.Reply.MiningGhz);
         return Judge.That(
-            reading.Name, Math.Max(price, frequency) <= 1.25, $"price × {Judge.Text(price)}, frequency × {Judge.Text(frequency)}");
+            reading.Name, Math.Max(price, frequency) <= 1.25,
+            $"price × {Judge.Text(price)}, frequency × {Judge.Text(frequency)}");
     }
 
     /// <summary>The prices offered to a client, and its reply.</summary>

@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// per minute of training.
 /// </summary>
 /// <remarks>
-/// Each sweep has two readings (interpretations): statedChip the paper's client strategy, Theorem 3.1, then the client's
-/// exact optimum. ρ is the chip constant, which scales the cost of energy; ψ is the mining work and pm the price of
-/// mining.
+/// Each sweep has two readings (interpretations): statedChip the paper's client strategy, Theorem 3.1, then the
+/// client's exact optimum. ρ is the chip constant, which scales the cost of energy; ψ is the mining work and pm the
+/// price of mining.
 /// </remarks>
 internal sealed class Fig6() : Reproduction(
     "wang2022/fig6", "CPU frequencies by the unit price of training", $"{WangSetting.Paper}, Fig. 6")
@@ -30,50 +30,61 @@ internal sealed class Fig6() : Reproduction(
     {
         var statedChip = Sweep(Setting.ChipConstant);
         var secondChip = Sweep(SecondChipConstant);
-        return new(
-            [PlotFrequencies("a", Setting.ChipConstant, statedChip), PlotFrequencies("b", SecondChipConstant, secondChip)],
+        return new ReproductionResult(
+            [
+                PlotFrequencies("a", Setting.ChipConstant, statedChip),
+                PlotFrequencies("b", SecondChipConstant, secondChip),
+            ],
             [
                 statedChip.Claim(
                     "Fig. 6", "The frequency of training rises with the unit price of training", Course.Rises,
                     ClientReplies.TrainingGhz),
                 statedChip.Claim(
-                    "Fig. 6", "The frequency of mining falls with the unit price of training", Course.Falls, ClientReplies.MiningGhz),
-                new(
+                    "Fig. 6", "The frequency of mining falls with the unit price of training", Course.Falls,
+                    ClientReplies.MiningGhz),
+                new Claim(
                     "Fig. 6",
                     "Frequencies stay within the axis, 0 to 5 GHz",
                     "frequency of training at a price of 10",
-                    CheckAxis(Setting.ChipConstant, statedChip[0]), CheckAxis(SecondChipConstant, secondChip[0]), CheckAxis(Setting.ChipConstant, statedChip[1])),
+                    CheckAxis(Setting.ChipConstant, statedChip[0]), CheckAxis(SecondChipConstant, secondChip[0]),
+                    CheckAxis(Setting.ChipConstant, statedChip[1])),
                 CheckTheorem31(secondChip[0].Points),
             ],
+            // Notes on the modelling choices, shown with the results.
             FormattableString.Invariant(
                 $"ψ = {Setting.Mining} GHz min and pm = {MiningPrice} per min: the paper states neither."),
-            FormattableString.Invariant(
-                $"ρ = {Setting.ChipConstant} as stated, and ρ = {SecondChipConstant}, with which frequencies fit the axis."));
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"ρ = {Setting.ChipConstant} as stated, and ρ = {SecondChipConstant}, "
+                    + $"with which frequencies fit the axis."));
     }
 
     private Reading<ClientReply>[] Sweep(double chip) => (Setting with { ChipConstant = chip }).Client.Replies(
-        WangSetting.Positions(last: 10, count: 200), price => new(price, MiningPrice));
+        WangSetting.Positions(last: 10, count: 200), price => new Prices(price, MiningPrice));
 
     private static Figure PlotFrequencies(string name, double chip, Reading<ClientReply>[] readings) => CurveChart.Of(
         $"wang2022-fig6{name}",
         FormattableString.Invariant($"CPU frequencies by the unit price of training, ρ = {chip}"),
-        "CPU frequencies of training and of mining against the unit price of training: Theorem 3.1, and the client that maximises its "
-            + "utility. Where a curve is missing the client takes no part.",
+        "CPU frequencies of training and of mining against the unit price of training: Theorem 3.1, and the client "
+            + "that maximises its utility. Where a curve is missing the client takes no part.",
         WangSetting.TrainingPrice,
         WangSetting.Frequency,
-        readings[0].Curve("training, Thm 3.1", 0, CurveLine.Solid, ClientReplies.TrainingGhz),
-        readings[1].Curve("training, exact", 0, CurveLine.Dashed, ClientReplies.TrainingGhz),
-        readings[0].Curve("mining, Thm 3.1", 1, CurveLine.Solid, ClientReplies.MiningGhz),
-        readings[1].Curve("mining, exact", 1, CurveLine.Dashed, ClientReplies.MiningGhz));
+        readings[0].Curve("training, Thm 3.1", color: 0, CurveLine.Solid, ClientReplies.TrainingGhz),
+        readings[1].Curve("training, exact", color: 0, CurveLine.Dashed, ClientReplies.TrainingGhz),
+        readings[0].Curve("mining, Thm 3.1", color: 1, CurveLine.Solid, ClientReplies.MiningGhz),
+        readings[1].Curve("mining, exact", color: 1, CurveLine.Dashed, ClientReplies.MiningGhz));
 
     private static Finding CheckAxis(double chip, Reading<ClientReply> reading) =>
-        Judge.Level(FormattableString.Invariant($"{reading.Name}, ρ = {chip}"), reading.Points[^1].At.TrainingGhz, 0, 5);
+        Judge.Level(
+            FormattableString.Invariant($"{reading.Name}, ρ = {chip}"), reading.Points[^1].At.TrainingGhz, low: 0,
+            high: 5);
 
     private Claim CheckTheorem31(IReadOnlyList<(double Price, ClientReply Reply)> points)
     {
-        var losing = points.Where(point => point.Reply.Kind == ReplyKind.AtALoss).Select(point => point.Price).ToArray();
+        var losing =
+            points.Where(point => point.Reply.Kind == ReplyKind.AtALoss).Select(point => point.Price).ToArray();
         var late = points.Count(point => point.Reply.Kind == ReplyKind.OutOfTime);
-        return new(
+        return new Claim(
             "Theorem 3.1",
             "Whenever the deadline leaves time for mining, Theorem 3.1 gives a reply that both payments cover",
             FormattableString.Invariant(

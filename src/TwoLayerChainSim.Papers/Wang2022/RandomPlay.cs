@@ -17,12 +17,15 @@ internal static class RandomPlay
     /// <summary>
     /// Draws a client's frequencies until both tasks fit the deadline; optionally caps the payments at the bounds.
     /// </summary>
-    public static ClientReply Client(ClientWork work, Prices prices, PaymentBounds bounds, bool isCapped, RandomStream draws)
+    public static ClientReply Client(
+        ClientWork work, Prices prices, PaymentBounds bounds, bool isCapped, RandomStream draws)
     {
         for (var draw = 0; draw < MaxDraws; draw++)
         {
-            var training = work.TrainingGhzMinutes / DrawFrequency(work, work.TrainingGhzMinutes, prices.TrainingPerMinute, draws);
-            var mining = work.MiningGhzMinutes / DrawFrequency(work, work.MiningGhzMinutes, prices.MiningPerMinute, draws);
+            var training =
+                work.TrainingGhzMinutes / DrawFrequency(work, work.TrainingGhzMinutes, prices.TrainingPerMinute, draws);
+            var mining =
+                work.MiningGhzMinutes / DrawFrequency(work, work.MiningGhzMinutes, prices.MiningPerMinute, draws);
             if (training + mining <= work.DeadlineMinutes)
             {
                 var forTraining = prices.TrainingPerMinute * training;
@@ -48,7 +51,9 @@ internal static class RandomPlay
     {
         for (var draw = 0; draw < MaxDraws; draw++)
         {
-            var prices = new Prices(maxPrices.TrainingPerMinute * draws.NextOpenDouble(), maxPrices.MiningPerMinute * draws.NextOpenDouble());
+            var prices = new Prices(
+                maxPrices.TrainingPerMinute * draws.NextOpenDouble(),
+                maxPrices.MiningPerMinute * draws.NextOpenDouble());
             var reply = client.Reply(work, prices, bounds);
             if (reply.TakesPart)
             {

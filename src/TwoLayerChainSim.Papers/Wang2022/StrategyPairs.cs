@@ -12,15 +12,20 @@ public readonly record struct PairUtility(Estimate Clients, Estimate Owner);
 /// </summary>
 /// <remarks>Theorem 3.1 is the paper's client strategy, and Theorem 3.2 its pricing strategy.</remarks>
 /// <param name="Published">Theorem 3.1 against Theorem 3.2.</param>
-/// <param name="ExactClient">Clients that maximise their utility against Theorem 3.2, payments cut at the bounds.</param>
+/// <param name="ExactClient">
+/// Clients that maximise their utility against Theorem 3.2, payments cut at the bounds.
+/// </param>
 /// <param name="Exact">Clients that maximise their utility against the owner's optimal prices.</param>
 /// <param name="RandomClient">Random clients against Theorem 3.2.</param>
 /// <param name="RandomClientUncapped">Random clients against Theorem 3.2, payments not cut at the bounds.</param>
 /// <param name="RandomOwner">Theorem 3.1 against random prices.</param>
-/// <param name="ExactAgainstRandom">Clients that maximise their utility against random prices, payments cut at the bounds.</param>
+/// <param name="ExactAgainstRandom">
+/// Clients that maximise their utility against random prices, payments cut at the bounds.
+/// </param>
 /// <param name="BothRandom">Random clients against random prices.</param>
 internal sealed record StrategyPairs(
-    PairUtility Published, PairUtility ExactClient, PairUtility Exact, PairUtility RandomClient, PairUtility RandomClientUncapped,
+    PairUtility Published, PairUtility ExactClient, PairUtility Exact, PairUtility RandomClient,
+    PairUtility RandomClientUncapped,
     PairUtility RandomOwner, PairUtility ExactAgainstRandom, PairUtility BothRandom)
 {
     /// <summary>Computes the utilities of all pairs.</summary>
@@ -34,7 +39,9 @@ internal sealed record StrategyPairs(
         PairUtility PlayOnce(ClientRule strategy, Prices prices)
         {
             var reply = strategy.Reply(work, prices, bounds);
-            return new(ToExactEstimate(clients * WangSetting.ClientUtility(reply)), ToExactEstimate(clients * setting.OwnerUtility(work, reply)));
+            return new PairUtility(
+                ToExactEstimate(clients * WangSetting.ClientUtility(reply)),
+                ToExactEstimate(clients * setting.OwnerUtility(work, reply)));
         }
 
         PairUtility PlayRandomly(string streamName, Func<RandomStream, ClientReply> play) =>
@@ -42,12 +49,14 @@ internal sealed record StrategyPairs(
 
         ClientReply AgainstRandom(ClientRule strategy, RandomStream draws) =>
             RandomPlay.Owner(work, published, bounds, strategy, draws).Reply;
-        return new(
+        return new StrategyPairs(
             Published: PlayOnce(ClientRule.Published, published),
             ExactClient: PlayOnce(ClientRule.Capped, published),
             Exact: PlayOnce(ClientRule.Exact, exact),
-            RandomClient: PlayRandomly("random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: true, draws)),
-            RandomClientUncapped: PlayRandomly("random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: false, draws)),
+            RandomClient: PlayRandomly(
+                "random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: true, draws)),
+            RandomClientUncapped: PlayRandomly(
+                "random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: false, draws)),
             RandomOwner: PlayRandomly("random-owner", draws => AgainstRandom(ClientRule.Published, draws)),
             ExactAgainstRandom: PlayRandomly("random-owner", draws => AgainstRandom(ClientRule.Capped, draws)),
             BothRandom: PlayRandomly("both-random", draws =>
@@ -74,8 +83,9 @@ internal sealed record StrategyPairs(
             }
         }
 
-        return new(Estimate.OfMean(clientUtilities), Estimate.OfMean(ownerUtilities));
+        return new PairUtility(Estimate.OfMean(clientUtilities), Estimate.OfMean(ownerUtilities));
     }
 
-    private static Estimate ToExactEstimate(double value) => new(1, value, null, null, null);
+    private static Estimate ToExactEstimate(double value) =>
+        new(Count: 1, value, StandardDeviation: null, Low: null, High: null);
 }

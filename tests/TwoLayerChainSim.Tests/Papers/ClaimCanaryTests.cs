@@ -15,7 +15,10 @@ public class ClaimCanaryTests
     public void A_published_client_beats_random_ones_when_mining_pays_more_than_training()
     {
         var usual = new TwoLayerChainSim.Papers.Wang2022.Fig2();
-        var mining = new TwoLayerChainSim.Papers.Wang2022.Fig2 { Setting = usual.Setting with { MiningBound = 28, Training = 20 } };
+        var mining = new TwoLayerChainSim.Papers.Wang2022.Fig2
+        {
+            Setting = usual.Setting with { MiningBound = 28, Training = 20 },
+        };
         Assert.Equal(ClaimVerdict.Contradicted, Verdict(usual, "optimal strategy of a client", Finding.AsPublished));
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(mining, "optimal strategy of a client", Finding.AsPublished));
     }
@@ -34,7 +37,8 @@ public class ClaimCanaryTests
     {
         var other = new TwoLayerChainSim.Papers.Wang2022.Fig6 { SecondChipConstant = 0.02 };
         Assert.Equal(
-            ClaimVerdict.Reproduced, Verdict(new TwoLayerChainSim.Papers.Wang2022.Fig6(), "within the axis", "as published, ρ = 0.1"));
+            ClaimVerdict.Reproduced,
+            Verdict(new TwoLayerChainSim.Papers.Wang2022.Fig6(), "within the axis", "as published, ρ = 0.1"));
         Assert.Equal(ClaimVerdict.Contradicted, Verdict(other, "within the axis", "as published, ρ = 0.02"));
     }
 
@@ -53,7 +57,8 @@ public class ClaimCanaryTests
     {
         const string reading = "2f + 1 votes, as in PBFT";
         var others = new TwoLayerChainSim.Papers.Hu2021.Fig6 { Nodes = [4, 5, 6] };
-        Assert.Equal(ClaimVerdict.Reproduced, Verdict(new TwoLayerChainSim.Papers.Hu2021.Fig6(), "enough to agree", reading));
+        Assert.Equal(
+            ClaimVerdict.Reproduced, Verdict(new TwoLayerChainSim.Papers.Hu2021.Fig6(), "enough to agree", reading));
         Assert.Equal(ClaimVerdict.Contradicted, Verdict(others, "enough to agree", reading));
     }
 
@@ -61,8 +66,13 @@ public class ClaimCanaryTests
     public void ZD_without_a_way_out_of_defection_is_not_stable()
     {
         const string claim = "stable state for every";
-        var fair = new TwoLayerChainSim.Papers.Hu2021.Fig7 { ZeroDeterminant = new() { Slope = 1, Scale = 0.1 }, Rounds = 80 };
-        var steep = new TwoLayerChainSim.Papers.Hu2021.Fig7 { ZeroDeterminant = new() { Slope = 3, Scale = 0.05 }, Rounds = 80 };
+        var fair =
+            new TwoLayerChainSim.Papers.Hu2021.Fig7 { ZeroDeterminant = new() { Slope = 1, Scale = 0.1 }, Rounds = 80 };
+        var steep = new TwoLayerChainSim.Papers.Hu2021.Fig7
+        {
+            ZeroDeterminant = new() { Slope = 3, Scale = 0.05 },
+            Rounds = 80,
+        };
         Assert.Equal(ClaimVerdict.Contradicted, Verdict(fair, claim, "χ = 1"));
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(steep, claim, "χ = 3"));
     }
@@ -111,7 +121,8 @@ public class ClaimCanaryTests
             Setting = new() { Types = ContractOptions.EvenTypes(10, 0.5) },
         };
         Assert.Equal(
-            ClaimVerdict.Contradicted, Verdict(new TwoLayerChainSim.Papers.Kang2019.ContractFigure(), "Frequencies do not fall", reading));
+            ClaimVerdict.Contradicted,
+            Verdict(new TwoLayerChainSim.Papers.Kang2019.ContractFigure(), "Frequencies do not fall", reading));
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(better, "Frequencies do not fall", reading));
     }
 
@@ -132,7 +143,8 @@ public class ClaimCanaryTests
         string[] few = ["episodes=6", "learning.train-samples=6000"];
         var servers = new TwoLayerChainSim.Papers.Hu2021.Fig5();
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(servers, claim, reading, few));
-        Assert.NotEqual(ClaimVerdict.Reproduced, Verdict(servers, claim, reading, [.. few, "learning.samples-per-device=33"]));
+        Assert.NotEqual(
+            ClaimVerdict.Reproduced, Verdict(servers, claim, reading, [.. few, "learning.samples-per-device=33"]));
     }
 
     private static ClaimVerdict Verdict(

@@ -22,7 +22,8 @@ public class DeploymentTests
         foreach (var row in ReferenceData.Load("wide_area_patterns.json").EnumerateArray())
         {
             // The first leader comes first; the chained protocols go on in the same order.
-            var (id, leader, protocol) = (row.At("id").GetString(), row.At("leader").GetInt32(), row.At("protocol").GetString()!);
+            var (id, leader, protocol) =
+                (row.At("id").GetString(), row.At("leader").GetInt32(), row.At("protocol").GetString()!);
             string[] regions = [.. row.At("regions").EnumerateArray().Select(region => region.GetString()!)];
             double[] expected = [.. row.At("decided_ms").EnumerateArray().Select(time => time.GetDouble())];
             double[] inOrder = [.. expected.Order()];

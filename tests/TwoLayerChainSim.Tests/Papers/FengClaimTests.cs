@@ -28,7 +28,8 @@ public class FengClaimTests
         const string says = "more accurate than FLchain", reading = "cheating devices alone";
         string[] small =
         [
-            "replications=5", "episodes=4", "learning.model=softmax", "learning.train-samples=2000", "learning.test-samples=500",
+            "replications=5", "episodes=4", "learning.model=softmax", "learning.train-samples=2000",
+            "learning.test-samples=500",
             "learning.samples-per-device=40", "learning.validation-samples=40",
         ];
         var cheated = new Fig5a().Run(new() { Changes = [.. small, "attacks.malicious-fraction=0.3"] }).Claims;

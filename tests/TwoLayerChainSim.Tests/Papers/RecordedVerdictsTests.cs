@@ -47,13 +47,15 @@ public sealed class RecordedVerdictsTests : IDisposable
     public void The_report_has_the_published_the_recorded_and_the_new_value()
     {
         static ReproductionRun With(ClaimVerdict verdict, string found) => new(
-            ReproductionCatalog.All[0], new([], [new Claim("Fig. 1", "It takes <3 s", "mean", new Finding("exact", verdict, found))]));
+            ReproductionCatalog.All[0],
+            new([], [new Claim("Fig. 1", "It takes <3 s", "mean", new Finding("exact", verdict, found))]));
         var record = new RecordedVerdicts(ReproductionPage.Section([With(ClaimVerdict.Reproduced, "|2| (s)")], new()));
 
         var page = ReproductionReport.Write([With(ClaimVerdict.Contradicted, "4 s")], new(), record, []);
 
         Assert.Matches(
-            @"(?s)1 verdict differs.*It takes &lt;3 s</h3>.*exact <mark>.*>reproduced</strong>\|2\| \(s\)<.*>contradicted</strong>4 s<",
+            @"(?s)1 verdict differs.*It takes &lt;3 s</h3>.*exact <mark>"
+                + @".*>reproduced</strong>\|2\| \(s\)<.*>contradicted</strong>4 s<",
             page);
     }
 

@@ -18,7 +18,8 @@ public class ReproductionPageTests
         var settings = new ReproductionSettings();
         var page = File.ReadAllText(Page);
         var sections = ReproductionCatalog.All.AsParallel().AsOrdered().Select(one => one.RunsScenarios
-            ? Regex.Match(page, $@"^### {one.Id}\n.*?(?=^### |^<!-- end)", RegexOptions.Multiline | RegexOptions.Singleline).Value
+            ? Regex.Match(
+                page, $@"^### {one.Id}\n.*?(?=^### |^<!-- end)", RegexOptions.Multiline | RegexOptions.Singleline).Value
             : Section(one, settings)).ToArray();
         Assert.DoesNotContain("", sections);
         var expected = ReproductionPage.Replace(page, string.Concat(sections))!;
@@ -44,9 +45,11 @@ public class ReproductionPageTests
         var replaced = ReproductionPage.Replace(page, "new\n")!;
 
         Assert.StartsWith("# Reproducing the papers", replaced, StringComparison.Ordinal);
-        Assert.EndsWith(" -->\n\nnew\n" + page[page.LastIndexOf("<!--", StringComparison.Ordinal)..], replaced, StringComparison.Ordinal);
+        Assert.EndsWith(" -->\n\nnew\n"
+            + page[page.LastIndexOf("<!--", StringComparison.Ordinal)..], replaced, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_page_without_the_section_is_left_alone() => Assert.Null(ReproductionPage.Replace("# Mine\n", "new\n"));
+    public void A_page_without_the_section_is_left_alone() =>
+        Assert.Null(ReproductionPage.Replace("# Mine\n", "new\n"));
 }

@@ -15,7 +15,8 @@ public class ReproductionReferenceTests
     public void Fig_2_of_Wang_has_the_reference_values()
     {
         var figures = new TwoLayerChainSim.Papers.Wang2022.Fig2().Run(Few).Figures;
-        foreach (var row in ReferenceData.Load("stackelberg.json").At("fig2").EnumerateArray().Where(row => row.Number("psi") == 5))
+        foreach (var row in ReferenceData.Load("stackelberg.json").At("fig2").EnumerateArray()
+            .Where(row => row.Number("psi") == 5))
         {
             var number = row.Number("N");
             AssertNear(row.Number("clients_total_published"), At(figures[0], "thm-3-1-thm-3-2", number).Y);
@@ -66,8 +67,10 @@ public class ReproductionReferenceTests
         var compared = 0;
         foreach (var sweep in ReferenceData.Load("mcs_submission.json").At("fig4").EnumerateArray())
         {
-            var figure = new TwoLayerChainSim.Papers.Hu2021.Fig4 { Losses = [sweep.Number("eta_xi")] }.Run(Few).Figures[0];
-            foreach (var row in sweep.At("rows").EnumerateArray().Where(row => row.Number("ud") > 0 && row.Number("eps") * 50 % 1 == 0))
+            var figure =
+                new TwoLayerChainSim.Papers.Hu2021.Fig4 { Losses = [sweep.Number("eta_xi")] }.Run(Few).Figures[0];
+            foreach (var row in sweep.At("rows").EnumerateArray()
+                .Where(row => row.Number("ud") > 0 && row.Number("eps") * 50 % 1 == 0))
             {
                 AssertNear(row.Number("us"), At(figure, "server-exact", row.Number("eps")).Y);
                 AssertNear(row.Number("ud"), At(figure, "device-exact", row.Number("eps")).Y);

@@ -25,7 +25,9 @@ public class RoundFormulaTests
         foreach (var row in ReferenceData.Load("s2_queue.json").At("survey_eq3").EnumerateArray())
         {
             var after = row.Number("tau_global") + row.Number("tau_gdn");
-            Assert.Equal(row.Number("T_n"), Eq3.Round(row.Number("tau_out") + row.Number("T_g"), row.Number("p_fork"), after), 1e-12);
+            Assert.Equal(
+                row.Number("T_n"), Eq3.Round(row.Number("tau_out") + row.Number("T_g"), row.Number("p_fork"), after),
+                1e-12);
         }
     }
 

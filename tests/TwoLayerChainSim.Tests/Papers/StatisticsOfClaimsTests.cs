@@ -19,22 +19,25 @@ public class StatisticsOfClaimsTests
     [InlineData(Course.RisesThenFalls, ClaimVerdict.Reproduced, "0 4 3 1")]
     [InlineData(Course.RisesThenFalls, ClaimVerdict.TrendOnly, "2 1 4 0")]
     [InlineData(Course.RisesThenFalls, ClaimVerdict.Contradicted, "5 3 4")]
-    public void A_claimed_shape_is_checked_against_the_steps_of_the_curve(Course claimed, ClaimVerdict expected, string heights) =>
-        Assert.Equal(expected, Of(heights).Judge("x", claimed).Verdict);
+    public void A_claimed_shape_is_checked_against_the_steps_of_the_curve(
+        Course claimed, ClaimVerdict expected, string heights) =>
+            Assert.Equal(expected, Of(heights).Judge("x", claimed).Verdict);
 
     [Theory]
     [InlineData("is constant at 2", "2 2 2")]
     [InlineData("rises from 1 at 0 to 3 at 1, falls to 2 at 2", "1 3 2")]
     [InlineData("falls from 100.001 at 0 to 100 at 1", "100.001 100")]
     [InlineData("goes up and down from 0 at 0 to 1 at 5", "0 1 0 1 0 1")]
-    public void A_shape_is_described_in_words(string expected, string heights) => Assert.Equal(expected, Of(heights).Words);
+    public void A_shape_is_described_in_words(string expected, string heights) =>
+        Assert.Equal(expected, Of(heights).Words);
 
     [Theory]
     [InlineData(0.1, 0.5, ClaimVerdict.Reproduced)]
     [InlineData(-0.5, -0.1, ClaimVerdict.Contradicted)]
     [InlineData(-0.1, 0.5, ClaimVerdict.NotReproducible)]
-    public void A_difference_is_checked_with_its_whole_interval(double low, double high, ClaimVerdict expected) => Assert.Equal(
-        expected, Judge.Positive("x", new(30, (low + high) / 2, 1, low, high), "difference").Verdict);
+    public void A_difference_is_checked_with_its_whole_interval(double low, double high, ClaimVerdict expected) =>
+        Assert.Equal(
+            expected, Judge.Positive("x", new(30, (low + high) / 2, 1, low, high), "difference").Verdict);
 
     [Theory]
     [InlineData(5, 4, ClaimVerdict.Reproduced)]
@@ -51,8 +54,9 @@ public class StatisticsOfClaimsTests
     [InlineData(3, null, ClaimVerdict.Reproduced)]
     [InlineData(7, null, ClaimVerdict.Contradicted)]
     [InlineData(7, "f is not stated", ClaimVerdict.NotReproducible)]
-    public void A_value_out_of_range_contradicts_only_if_the_paper_states_its_inputs(double value, string? unstated, ClaimVerdict expected) =>
-        Assert.Equal(expected, Judge.Level("x", value, 0, 5, unstated).Verdict);
+    public void A_value_out_of_range_contradicts_only_if_the_paper_states_its_inputs(
+        double value, string? unstated, ClaimVerdict expected) =>
+            Assert.Equal(expected, Judge.Level("x", value, 0, 5, unstated).Verdict);
 
     private static Shape Of(string heights) =>
         new(heights.Split(' ').Select((height, i) => ((double)i, double.Parse(height, CultureInfo.InvariantCulture))));

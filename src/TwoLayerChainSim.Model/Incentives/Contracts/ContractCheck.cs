@@ -32,12 +32,12 @@ public static class ContractCheck
             Check(
                 iteration <= options.LongestTime * (1 + RelativeTolerance),
                 $"a local iteration of type {n + 1} would take {iteration:g6}, T_max is {options.LongestTime}");
+            var (frequency, reward) = items[n];
             var isInOrder = n == 0
-                || (items[n].Frequency >= items[n - 1].Frequency && items[n].Reward >= items[n - 1].Reward - tolerance);
+                || (frequency >= items[n - 1].Frequency && reward >= items[n - 1].Reward - tolerance);
             Check(
                 isInOrder,
-                $"order: type {n + 1} has frequency {items[n].Frequency:g6} and reward {items[n].Reward:g6}, less "
-                    + $"than type {n}");
+                $"order: type {n + 1} has frequency {frequency:g6} and reward {reward:g6}, less than type {n}");
             for (var m = 0; m < items.Count; m++)
             {
                 var gain = options.WorkerUtility(n, items[m]) - own;

@@ -67,10 +67,9 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
         var mining = work.ShortestAffordableMinutes(work.MiningGhzMinutes, bounds.Mining);
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"training {work.TrainingGhzMinutes:g6} GHz min for at most {bounds.Training:g6} takes {training:g6} "
-                + $"min or more, "
-            + $"mining {work.MiningGhzMinutes:g6} GHz min for at most {bounds.Mining:g6} takes {mining:g6} min or more "
-            + $"(highest frequency {work.FrequencyMaxGhz:g6} GHz); "
-            + $"together they must end within the deadline of {work.DeadlineMinutes:g6} min");
+            $"training {work.TrainingGhzMinutes:g6} GHz min for at most {bounds.Training:g6} takes {training:g6} min "
+                + $"or more, mining {work.MiningGhzMinutes:g6} GHz min for at most {bounds.Mining:g6} takes "
+                + $"{mining:g6} min or more (highest frequency {work.FrequencyMaxGhz:g6} GHz); together they must end "
+                + $"within the deadline of {work.DeadlineMinutes:g6} min");
     }
 }

@@ -157,7 +157,8 @@ public class ReputationTests
 
     private static double Number(JsonElement element, string name) => element.GetProperty(name).GetDouble();
 
-    private static Opinion Read(JsonElement array) => new(array[0].GetDouble(), array[1].GetDouble(), array[2].GetDouble());
+    private static Opinion Read(JsonElement array) =>
+        new(array[0].GetDouble(), array[1].GetDouble(), array[2].GetDouble());
 
     private static double[] Workers(JsonElement judgements) => [.. Enumerable.Range(1, 5)
         .Select(worker => judgements.TryGetProperty($"w{worker}", out var value) ? value.GetDouble() : double.NaN)];

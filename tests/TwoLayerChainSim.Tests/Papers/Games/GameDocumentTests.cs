@@ -3,7 +3,9 @@ using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Papers.Games;
 
-/// <summary>docs/games.md describes the keys that the program has; with UPDATE_GOLDEN=1 its tables are written anew.</summary>
+/// <summary>
+/// docs/games.md describes the keys that the program has; with UPDATE_GOLDEN=1 its tables are written anew.
+/// </summary>
 public class GameDocumentTests
 {
     private static readonly string Page = Path.Combine(SourceTree.Root, GameDocument.FileName);

@@ -15,7 +15,10 @@ public class GameFileTests
     [Fact]
     public void A_round_at_exact_prices_pays_the_closed_form()
     {
-        var table = Play("kind: stackelberg\nmargin: 0\nclients: [{count: 3, training-ghz-min: 10, mining-ghz-min: 5, rho: 0.01}]").Table;
+        var table =
+            Play(
+                "kind: stackelberg\nmargin: 0\nclients: [{count: 3, training-ghz-min: 10, mining-ghz-min: 5, "
+                    + "rho: 0.01}]").Table;
 
         // rho (mu + psi)^3 / T^2 at equal speeds (mu + psi) / T.
         Assert.Equal(3, table.Rows.Length);
@@ -32,7 +35,8 @@ public class GameFileTests
 
         // The client of Fig. 2 that maximises its utility under capped payments, see ReproductionReferenceTests.
         var bounds = new PaymentBounds(25, 5);
-        var work = new ClientWork { TrainingGhzMinutes = 10, MiningGhzMinutes = 5, DeadlineMinutes = 15, ChipConstant = 0.01 };
+        var work =
+            new ClientWork { TrainingGhzMinutes = 10, MiningGhzMinutes = 5, DeadlineMinutes = 15, ChipConstant = 0.01 };
         var reply = ClientRule.Capped.Reply(work, LeaderRule.PublishedComplete.Quote(work, bounds)!.Value, bounds);
         AssertNear(reply.Utility, Cell(result.Table, 49, "utility"));
     }
@@ -115,7 +119,9 @@ public class GameFileTests
         Assert.NotEmpty(Errors(With(0.999)));
 
         string With(double factor) =>
-            string.Create(CultureInfo.InvariantCulture, $"{rest}{double.Parse(named, CultureInfo.InvariantCulture) * factor} min\n");
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{rest}{double.Parse(named, CultureInfo.InvariantCulture) * factor} min\n");
     }
 
     [Theory]

@@ -3,7 +3,9 @@ using TwoLayerChainSim.Papers.Games;
 
 namespace TwoLayerChainSim.Tests.Papers.Games;
 
-/// <summary>Every key of every kind of game has an effect: in a fitting game another value gives another table.</summary>
+/// <summary>
+/// Every key of every kind of game has an effect: in a fitting game another value gives another table.
+/// </summary>
 public class GameSensitivityTests
 {
     private const string Uneven = "clients: [{count: 4}, {training-ghz-min: 6}]";
@@ -133,7 +135,8 @@ public class GameSensitivityTests
             from key in GameCatalog.KeysOf(game).Select(key => (key.Path, Key: key))
                 .Concat((game.NewClient() is { } client ? Setting.KeysOf(client) : [])
                     .Select(key => (Path: $"clients.{key.Path}", Key: key)))
-            from value in key.Key.Choices.Select(choice => choice.Name).Where(word => word != key.Key.Default).DefaultIfEmpty("")
+            from value in key.Key.Choices.Select(choice => choice.Name).Where(word => word != key.Key.Default)
+                .DefaultIfEmpty("")
             let wanted = $"{game.Kind} {key.Path}: {value}"
             where !changed.Any(one => one.StartsWith(wanted, StringComparison.Ordinal))
             select wanted;
@@ -146,7 +149,8 @@ public class GameSensitivityTests
         var isClient = change.StartsWith("clients.", StringComparison.Ordinal);
         var client = isClient ? change["clients.".Length..] : "";
         var key = change.Split(':')[0];
-        var kept = rest.Split(", ").Where(part => part.Length > 0 && !part.StartsWith(key + ":", StringComparison.Ordinal));
+        var kept =
+            rest.Split(", ").Where(part => part.Length > 0 && !part.StartsWith(key + ":", StringComparison.Ordinal));
         var hasClients = kind is "stackelberg" or "shapley" && !rest.Contains("clients:", StringComparison.Ordinal);
         IEnumerable<string> parts =
         [

@@ -5,7 +5,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus.Timing;
 
-/// <summary>The timing model of Fig. 6 of Hu et al. 2021 against an independent implementation and closed forms.</summary>
+/// <summary>
+/// The timing model of Fig. 6 of Hu et al. 2021 against an independent implementation and closed forms.
+/// </summary>
 public class PbftRoundTests
 {
     private static readonly JsonElement Reference = ReferenceData.Load("pbft_timing.json");
@@ -75,7 +77,8 @@ public class PbftRoundTests
     [InlineData(PbftTimingMode.Dedicated, 0.945)]
     [InlineData(PbftTimingMode.SingleHost, 1.258)]
     [InlineData(PbftTimingMode.SingleHostFullVotes, 2.106)]
-    public void The_growth_exponent_in_the_replica_count_depends_on_the_shared_hardware(PbftTimingMode mode, double expected)
+    public void The_growth_exponent_in_the_replica_count_depends_on_the_shared_hardware(
+        PbftTimingMode mode, double expected)
     {
         // Hu et al. 2021 call the growth near-exponential: it is a power law in every mode.
         double[] logarithms = [.. Sweep(mode).Select(x => Math.Log(x))];
@@ -83,7 +86,8 @@ public class PbftRoundTests
         var (_, exponentialFit) = Line(Replicas, logarithms);
         Assert.InRange(exponent, expected - 0.005, expected + 0.005);
         Assert.True(powerFit > 0.997, FormattableString.Invariant($"R2 {powerFit} of the power law"));
-        Assert.True(exponentialFit <= 0.901, FormattableString.Invariant($"R2 {exponentialFit} of the exponential law"));
+        Assert.True(
+            exponentialFit <= 0.901, FormattableString.Invariant($"R2 {exponentialFit} of the exponential law"));
     }
 
     [Theory]

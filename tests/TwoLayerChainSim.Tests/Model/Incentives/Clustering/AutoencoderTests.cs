@@ -42,8 +42,9 @@ public class AutoencoderTests
     }
 
     /// <summary>Returns the mean squared reconstruction error.</summary>
-    private static double Loss(Autoencoder network, IReadOnlyList<double[]> points) => points.Average(point => network.Layers
-        .Aggregate(point, (values, layer) => layer.Forward(values)).Zip(point, (a, b) => (a - b) * (a - b)).Sum());
+    private static double Loss(Autoencoder network, IReadOnlyList<double[]> points) =>
+        points.Average(point => network.Layers
+            .Aggregate(point, (values, layer) => layer.Forward(values)).Zip(point, (a, b) => (a - b) * (a - b)).Sum());
 
     private static double Derivative(Autoencoder network, double[][] points, AutoencoderLayer layer, int parameter)
     {

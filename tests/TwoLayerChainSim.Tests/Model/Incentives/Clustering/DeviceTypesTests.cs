@@ -19,7 +19,8 @@ public class DeviceTypesTests
             .. Enumerable.Range(0, 4).Select(n => Device(0.75 + (0.001 * n), 0.7)),
         ];
         var types = DeviceTypes.Of(devices, new() { Method = method }, new RandomStream(1));
-        int?[] expected = [.. Enumerable.Repeat<int?>(2, 10), .. Enumerable.Repeat<int?>(0, 6), .. Enumerable.Repeat<int?>(1, 4)];
+        int?[] expected =
+            [.. Enumerable.Repeat<int?>(2, 10), .. Enumerable.Repeat<int?>(0, 6), .. Enumerable.Repeat<int?>(1, 4)];
         Assert.Equal(expected, types.TypeOf);
         Assert.Equal([0.3, 0.2, 0.5], types.Shares);
     }
@@ -33,7 +34,8 @@ public class DeviceTypesTests
     }
 
     [Fact]
-    public void Devices_that_do_not_differ_are_of_one_type() => Assert.Equal([1.0], Types([Device(0.5, 1), Device(0.5, 1)]).Shares);
+    public void Devices_that_do_not_differ_are_of_one_type() =>
+        Assert.Equal([1.0], Types([Device(0.5, 1), Device(0.5, 1)]).Shares);
 
     [Fact]
     public void There_are_no_types_if_every_device_is_rejected()

@@ -18,19 +18,21 @@ public class KMeansTests
     {
         var found = Find(points, clusters);
         double ToOwn(int n) => Distance(points[n], found.Centres[found.Members[n]]);
-        return points.Index().All(point => found.Centres.All(centre => Distance(point.Item, centre) >= ToOwn(point.Index) - 1e-9))
+        return points.Index()
+            .All(point => found.Centres.All(centre => Distance(point.Item, centre) >= ToOwn(point.Index) - 1e-9))
             && found.Centres.Index().All(centre =>
                 Distance(centre.Item, Middle(points.Where((_, n) => found.Members[n] == centre.Index))) < 1e-18);
     });
 
     [Fact]
-    public void Clusters_are_nonempty_and_as_many_as_requested_or_as_distinct_points() => ForClouds((points, clusters) =>
-    {
-        var found = Find(points, clusters);
-        var different = points.Select(point => (point[0], point[1])).Distinct().Count();
-        return found.Centres.Count == Math.Min(clusters, different)
-            && found.Members.Distinct().Count() == found.Centres.Count;
-    });
+    public void Clusters_are_nonempty_and_as_many_as_requested_or_as_distinct_points() =>
+        ForClouds((points, clusters) =>
+        {
+            var found = Find(points, clusters);
+            var different = points.Select(point => (point[0], point[1])).Distinct().Count();
+            return found.Centres.Count == Math.Min(clusters, different)
+                && found.Members.Distinct().Count() == found.Centres.Count;
+        });
 
     [Fact]
     public void Ten_restarts_nearly_always_find_the_best_of_all_partitions_of_few_points()
@@ -39,7 +41,8 @@ public class KMeansTests
         var best = 0;
         for (var trial = 0; trial < 200; trial++)
         {
-            double[][] points = [.. Enumerable.Range(0, 7).Select(_ => (double[])[draws.NextNormal(), draws.NextNormal()])];
+            double[][] points =
+                [.. Enumerable.Range(0, 7).Select(_ => (double[])[draws.NextNormal(), draws.NextNormal()])];
             var (found, least) = (Find(points, 3).SquaredDistances, LeastOfAllPartitions(points, 3));
             Assert.True(found >= least * (1 - 1e-9));
             best += found <= least * (1 + 1e-9) ? 1 : 0;
@@ -66,11 +69,13 @@ public class KMeansTests
     public void Z_scores_have_mean_0_and_deviation_1_and_constants_become_0()
     {
         var scores = KMeans.ZScores([[1, 0.1], [3, 0.1], [5, 0.1]]);
-        Assert.Equal([-Math.Sqrt(1.5), 0, Math.Sqrt(1.5)], scores.Select(score => score[0]), (a, b) => Math.Abs(a - b) < 1e-14);
+        Assert.Equal(
+            [-Math.Sqrt(1.5), 0, Math.Sqrt(1.5)], scores.Select(score => score[0]), (a, b) => Math.Abs(a - b) < 1e-14);
         Assert.All(scores, score => Assert.Equal(0, score[1]));
     }
 
-    private static Clusters Find(double[][] points, int clusters) => KMeans.Of(points, clusters, 10, new RandomStream(1));
+    private static Clusters Find(double[][] points, int clusters) =>
+        KMeans.Of(points, clusters, 10, new RandomStream(1));
 
     private static void ForClouds(Func<double[][], int, bool> holds) => Prop.ForAll(
         Arb.From(from points in Clouds from clusters in Gen.Choose(1, 5) select (points, clusters)),
@@ -99,7 +104,9 @@ public class KMeansTests
         return least;
     }
 
-    private static double[] Middle(IEnumerable<double[]> points) => [points.Average(point => point[0]), points.Average(point => point[1])];
+    private static double[] Middle(IEnumerable<double[]> points) =>
+        [points.Average(point => point[0]), points.Average(point => point[1])];
 
-    private static double Distance(double[] a, double[] b) => ((a[0] - b[0]) * (a[0] - b[0])) + ((a[1] - b[1]) * (a[1] - b[1]));
+    private static double Distance(double[] a, double[] b) =>
+        ((a[0] - b[0]) * (a[0] - b[0])) + ((a[1] - b[1]) * (a[1] - b[1]));
 }

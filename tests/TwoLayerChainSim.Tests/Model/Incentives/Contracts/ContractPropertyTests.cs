@@ -10,7 +10,9 @@ public class ContractPropertyTests
 {
     [Fact]
     public void No_type_gains_by_choosing_the_item_of_another() => ForContracts(contract =>
-        Pairs(contract).All(pair => Utility(contract, pair.Type, pair.Item) <= Utility(contract, pair.Type, pair.Type) + Slack(contract)));
+        Pairs(contract)
+            .All(pair =>
+                Utility(contract, pair.Type, pair.Item) <= Utility(contract, pair.Type, pair.Type) + Slack(contract)));
 
     [Fact]
     public void No_type_loses_and_the_first_type_breaks_even() => ForContracts(contract =>
@@ -20,12 +22,14 @@ public class ContractPropertyTests
     [Fact]
     public void Frequencies_and_rewards_do_not_decrease() => ForContracts(contract =>
         contract.Items.Zip(contract.Items.Skip(1)).All(pair =>
-            pair.Second.Frequency >= pair.First.Frequency && pair.Second.Reward >= pair.First.Reward - Slack(contract)));
+            pair.Second.Frequency >= pair.First.Frequency
+                && pair.Second.Reward >= pair.First.Reward - Slack(contract)));
 
     [Fact]
     public void The_budget_is_never_exceeded_and_is_used_up_where_it_binds() => ForContracts(contract =>
     {
-        var paid = contract.Options.Workers * contract.Items.Select((item, n) => contract.Options.Types[n].Share * item.Reward).Sum();
+        var paid = contract.Options.Workers * contract.Items.Select(
+            (item, n) => contract.Options.Types[n].Share * item.Reward).Sum();
         return paid <= contract.Options.Budget * (1 + 1e-9)
             && (!contract.IsBudgetBinding || paid >= contract.Options.Budget * (1 - 1e-6));
     });
@@ -42,7 +46,8 @@ public class ContractPropertyTests
 
             var items = Rewarded(contract, frequencies);
             return ContractCheck.Violations(items, contract.Options).Count > 0
-                || Profit(contract, items) <= Profit(contract, contract.Items) + (1e-9 * Math.Abs(contract.PublisherProfit));
+                || Profit(contract, items) <= Profit(contract, contract.Items)
+                    + (1e-9 * Math.Abs(contract.PublisherProfit));
         })));
 
     [Fact]
@@ -67,8 +72,9 @@ public class ContractPropertyTests
     private static double Utility(Contract contract, int type, int item)
     {
         var (chosen, options) = (contract.Items[item], contract.Options);
-        return chosen.Reward - (options.EnergyCost * (options.CommunicationEnergy + (Iterations(options, type) * options.EnergyCoefficient
-            * options.CyclesPerSample * options.Samples * chosen.Frequency * chosen.Frequency)));
+        return chosen.Reward - (options.EnergyCost * (options.CommunicationEnergy
+            + (Iterations(options, type) * options.EnergyCoefficient
+                * options.CyclesPerSample * options.Samples * chosen.Frequency * chosen.Frequency)));
     }
 
     private static double Iterations(ContractOptions options, int type) =>

@@ -22,11 +22,14 @@ public class ContractTests
     {
         var expected = Reference.At(entry);
         var options = Options(entry);
-        var contract = entry.EndsWith("ironed", StringComparison.Ordinal) ? Contract.Make(options) : Contract.MakeUnironed(options);
+        var contract = entry.EndsWith("ironed", StringComparison.Ordinal)
+            ? Contract.Make(options)
+            : Contract.MakeUnironed(options);
         AssertEqual(expected.At("f"), n => contract.Items[n].Frequency, "frequency");
         AssertEqual(expected.At("R"), n => contract.Items[n].Reward, "reward");
         AssertEqual(expected.At("T_iter"), n => contract.Options.Time(n, contract.Items[n].Frequency), "time");
-        AssertEqual(expected.At("worker_utility"), n => contract.Options.WorkerUtility(n, contract.Items[n]), "utility");
+        AssertEqual(
+            expected.At("worker_utility"), n => contract.Options.WorkerUtility(n, contract.Items[n]), "utility");
         Relative.Equal(expected.Number("task_publisher_profit"), contract.PublisherProfit);
         Relative.Equal(expected.Number("total_worker_utility"), contract.TotalWorkerUtility);
         Relative.Equal(expected.Number("total_reward"), contract.TotalReward);
@@ -49,7 +52,8 @@ public class ContractTests
         {
             var type = row.Name[0] - '1';
             AssertEqual(
-                row.Value, item => contract.Options.WorkerUtility(type, contract.Items[item]), $"utility of type {row.Name} from item");
+                row.Value, item => contract.Options.WorkerUtility(type, contract.Items[item]),
+                $"utility of type {row.Name} from item");
         }
 
         AssertEqual(expected.At("psi_over_theta"), contract.Options.Iterations, "iterations");
@@ -76,9 +80,13 @@ public class ContractTests
     {
         // The paper's contract under costs, a budget and a time that it was not made for.
         var contract = Contract.Make(new());
-        Assert.Contains("IR: type 1 would lose", Under(options => options with { EnergyCost = 2 }), StringComparison.Ordinal);
-        Assert.Contains("budget: rewards are 6233.4", Under(options => options with { Budget = 6000 }), StringComparison.Ordinal);
-        Assert.Contains("type 1 would need 141.181", Under(options => options with { LongestTime = 140 }), StringComparison.Ordinal);
+        Assert.Contains(
+            "IR: type 1 would lose", Under(options => options with { EnergyCost = 2 }), StringComparison.Ordinal);
+        Assert.Contains(
+            "budget: rewards are 6233.4", Under(options => options with { Budget = 6000 }), StringComparison.Ordinal);
+        Assert.Contains(
+            "type 1 would need 141.181", Under(options => options with { LongestTime = 140 }),
+            StringComparison.Ordinal);
 
         string Under(Func<ContractOptions, ContractOptions> change) =>
             string.Join("; ", ContractCheck.Violations(contract.Items, change(contract.Options)));
@@ -88,8 +96,10 @@ public class ContractTests
     [MemberData(nameof(BadInput))]
     public void Bad_input_is_rejected_with_the_allowed_range(string what, string expected)
     {
-        var options = what == nameof(ContractOptions.Budget) ? new ContractOptions { Budget = 0 } : new() { LongestTime = 10 };
-        Assert.Contains(expected, Assert.Throws<ArgumentException>(() => Contract.Make(options)).Message, StringComparison.Ordinal);
+        var options =
+            what == nameof(ContractOptions.Budget) ? new ContractOptions { Budget = 0 } : new() { LongestTime = 10 };
+        Assert.Contains(
+            expected, Assert.Throws<ArgumentException>(() => Contract.Make(options)).Message, StringComparison.Ordinal);
     }
 
     private static void AssertEqual(JsonElement expected, Func<int, double> actual, string what)

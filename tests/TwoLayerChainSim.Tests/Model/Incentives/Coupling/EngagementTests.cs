@@ -53,9 +53,14 @@ public class EngagementTests
     [InlineData("two-layer-capped", 2)]
     public void Validation_and_consensus_messages_use_the_consensus_frequency(string scheme, double speed)
     {
-        string[] settings = [.. Equal, .. SchemeRuns.Constant, "consensus.store=0 t", "d2d.enabled=false", "radio.uplink-bandwidth=1 GHz"];
+        string[] settings =
+        [
+            .. Equal, .. SchemeRuns.Constant, "consensus.store=0 t", "d2d.enabled=false",
+            "radio.uplink-bandwidth=1 GHz",
+        ];
         FinishedRun At(double hz) => SchemeRuns.Execute(SchemeRuns.Compose(
-            scheme, settings, incentive: new GivenTerms(job => new(job.Device) { TrainingHz = Ghz, ConsensusHz = hz })));
+            scheme, settings,
+            incentive: new GivenTerms(job => new(job.Device) { TrainingHz = Ghz, ConsensusHz = hz })));
         var (normal, fast) = (At(Ghz).First.Delay, At(speed * Ghz).First.Delay);
 
         Assert.Equal(normal.Train, fast.Train);
@@ -128,7 +133,8 @@ public class EngagementTests
             Assert.Equal(2, run.Reports.Count);
             Assert.All(terms.Works, work => Assert.Empty(work.Used));
             Assert.All(run.Verdicts, verdict => Assert.Equal(
-                scheme is "blockfl-bft" or "blade-fl" ? VerdictKind.NoProgress : VerdictKind.SafeAndLive, verdict.Kind));
+                scheme is "blockfl-bft" or "blade-fl" ? VerdictKind.NoProgress : VerdictKind.SafeAndLive,
+                verdict.Kind));
         }
 
         Assert.Null(abstaining.Run.First.Incentive.MeanTrainingHz);
@@ -140,7 +146,8 @@ public class EngagementTests
     {
         var run = SchemeRuns.Execute(SchemeRuns.Compose(
             "two-layer", ["two-layer.lmuc-committee=1"],
-            incentive: new GivenTerms(job => new(job.Device) { TakesPart = job.ConsensusCycles == 0, Reason = "full" })));
+            incentive: new GivenTerms(
+                job => new(job.Device) { TakesPart = job.ConsensusCycles == 0, Reason = "full" })));
 
         Assert.Equal((9, 0), (run.First.Counts.Selected, run.First.Counts.Aggregated));
     }
@@ -152,7 +159,8 @@ public class EngagementTests
         SchemeRun With(double share)
         {
             var run = SchemeRuns.Create("vanilla-ideal", training);
-            var task = run.Tasks[0].Task with { Incentive = new GivenTerms(job => new(job.Device) { TrainingShare = share }) };
+            var task =
+                run.Tasks[0].Task with { Incentive = new GivenTerms(job => new(job.Device) { TrainingShare = share }) };
             return new(run.World, [(task, new VanillaFl(run.World, task))], 1);
         }
 
@@ -172,9 +180,10 @@ public class EngagementTests
         Assert.All(Jobs("blockfl-bft"), job => Assert.True(job.ConsensusCycles > 0));
         Assert.All(Jobs("flchain"), job => Assert.Equal(0, job.ConsensusCycles));
 
-        // PBFT of 4 devices and the MEC node: 2 * 5 * 4 messages, a fifth each, 5 ms at 2 GHz; a reference trained on 20
-        // samples; the lengths of 4 updates, their cosines to the reference, and those of 6 pairs of them.
-        Assert.Equal((8 * 0.005 * 2e9) + (6 * 7850 * 20) + (2 * (4 + 4 + 6) * 7850), Jobs("two-layer")[0].ConsensusCycles, 1e-3);
+        // PBFT of 4 devices and the MEC node: 2 * 5 * 4 messages, a fifth each, 5 ms at 2 GHz; a reference trained on
+        // 20 samples; the lengths of 4 updates, their cosines to the reference, and those of 6 pairs of them.
+        Assert.Equal(
+            (8 * 0.005 * 2e9) + (6 * 7850 * 20) + (2 * (4 + 4 + 6) * 7850), Jobs("two-layer")[0].ConsensusCycles, 1e-3);
     }
 
     private static List<DeviceJob> Jobs(string scheme, params string[] settings)

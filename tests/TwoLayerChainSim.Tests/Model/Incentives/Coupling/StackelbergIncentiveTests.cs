@@ -180,18 +180,23 @@ public class StackelbergIncentiveTests
             };
             options = options with { MiningBudget = 0.5 * options.Budget };
             var (incentive, terms) = Offered(options, jobs);
-            var paid = Tokens(incentive.Settle(new(1, [.. terms.Where(device => device.TakesPart).Select(device => device.Device)], [])));
+            var paid =
+                Tokens(incentive.Settle(
+                    new(1, [.. terms.Where(device => device.TakesPart).Select(device => device.Device)], [])));
 
             Assert.All(terms.Where(device => device.TakesPart), device =>
             {
                 var limit = jobs[device.Device].FrequencyMaxHz * (1 + 1e-6);
-                Assert.True(device.TrainingHz is null || (device.TrainingHz > 0 && device.TrainingHz <= limit), $"{device}");
-                Assert.True(device.ConsensusHz is null || (device.ConsensusHz > 0 && device.ConsensusHz <= limit), $"{device}");
+                Assert.True(
+                    device.TrainingHz is null || (device.TrainingHz > 0 && device.TrainingHz <= limit), $"{device}");
+                Assert.True(
+                    device.ConsensusHz is null || (device.ConsensusHz > 0 && device.ConsensusHz <= limit), $"{device}");
                 Assert.InRange(device.TrainingShare, 0.1, 1);
             });
             Assert.All(terms.Where(device => !device.TakesPart), device => Assert.NotEmpty(device.Reason));
             Assert.True(paid >= 0);
-            if (options.Client == ClientRule.Capped || options is { Leader: LeaderRule.Exact, Client: ClientRule.Exact })
+            if (options.Client == ClientRule.Capped
+                || options is { Leader: LeaderRule.Exact, Client: ClientRule.Exact })
             {
                 Assert.InRange(paid, 0, (options.Budget * (1 + 1e-6)) + (1e-6 * jobs.Length));
             }
@@ -202,7 +207,8 @@ public class StackelbergIncentiveTests
     public void Reported_payments_match_the_ledger(string scheme)
     {
         // The contract of BLADE-FL pays from books of its own.
-        var run = SchemeRuns.Run(scheme, "incentive=stackelberg", "episodes=3", "blade-fl.sample-cost=0", "blade-fl.block-reward=0");
+        var run = SchemeRuns.Run(
+            scheme, "incentive=stackelberg", "episodes=3", "blade-fl.sample-cost=0", "blade-fl.block-reward=0");
         var books = ((StackelbergIncentive)run.Run.Tasks[0].Task.Incentive).Books;
 
         Assert.Null(new TokenAudit().Problem(books));
@@ -217,20 +223,23 @@ public class StackelbergIncentiveTests
     {
         string[] settings = ["incentive=stackelberg", "devices.cpu-min=2 GHz", "episodes=1"];
         var quick = SchemeRuns.Run("two-layer", settings);
-        var slowed = SchemeRuns.Run("two-layer", [.. settings, "faults=[{kind: slow-device, on: devices, nodes: [3], factor: 3}]"]);
+        var slowed = SchemeRuns.Run(
+            "two-layer", [.. settings, "faults=[{kind: slow-device, on: devices, nodes: [3], factor: 3}]"]);
 
         Assert.Equal((0, 1), (quick.First.Incentive.Late, slowed.First.Incentive.Late));
-        Assert.Equal(11.0 / 12, (double)slowed.First.Incentive.Payment.Micro / quick.First.Incentive.Payment.Micro, 1e-3);
+        Assert.Equal(
+            11.0 / 12, (double)slowed.First.Incentive.Payment.Micro / quick.First.Incentive.Payment.Micro, 1e-3);
     }
 
-    private static void AssertClose(IReadOnlyList<DeviceTerms> before, IReadOnlyList<DeviceTerms> after, double factor) =>
-        Assert.All(before.Zip(after), pair =>
-        {
-            var (a, b) = pair;
-            Assert.Equal(a.TakesPart, b.TakesPart);
-            Assert.Equal((a.TrainingHz ?? 0) * factor, b.TrainingHz ?? 0, 1);
-            Assert.Equal((a.ConsensusHz ?? 0) * factor, b.ConsensusHz ?? 0, 1);
-        });
+    private static void AssertClose(
+        IReadOnlyList<DeviceTerms> before, IReadOnlyList<DeviceTerms> after, double factor) =>
+            Assert.All(before.Zip(after), pair =>
+            {
+                var (a, b) = pair;
+                Assert.Equal(a.TakesPart, b.TakesPart);
+                Assert.Equal((a.TrainingHz ?? 0) * factor, b.TrainingHz ?? 0, 1);
+                Assert.Equal((a.ConsensusHz ?? 0) * factor, b.ConsensusHz ?? 0, 1);
+            });
 
     private static double Tokens(IReadOnlyList<Payment> payments) => (double)Micro(payments) / 1_000_000;
 

@@ -114,7 +114,8 @@ public class SubmissionGameTests
         {
             var game = new SubmissionGame(options);
             var outcome = game.Solve();
-            return NoOfferBeats(game, options, outcome.Profit) || (!outcome.IsAccepted && NoOfferBeatsSilence(game, options));
+            return NoOfferBeats(game, options, outcome.Profit)
+                || (!outcome.IsAccepted && NoOfferBeatsSilence(game, options));
         }).QuickCheckThrowOnFailure();
 
     [Fact]
@@ -208,7 +209,8 @@ public class SubmissionGameTests
         {
             var (game, outcome) = (new SubmissionGame(options), new SubmissionGame(options).Solve());
             return outcome is { ServerUtility: >= 0, DeviceUtility: >= 0 }
-                && (game.Published() is not { IsWithinBounds: true } pair || game.DeviceUtility(pair.Value, pair.Profit) >= -1e-12);
+                && (game.Published() is not { IsWithinBounds: true } pair
+                    || game.DeviceUtility(pair.Value, pair.Profit) >= -1e-12);
         }).QuickCheckThrowOnFailure();
 
     [Fact]

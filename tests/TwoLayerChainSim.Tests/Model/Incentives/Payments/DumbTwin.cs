@@ -58,7 +58,8 @@ internal static class DumbTwin
             {
                 if (ledger.Balance(account) != balances[account])
                 {
-                    return $"after {operation} account {account} has {ledger.Balance(account)} instead of {balances[account]}";
+                    return $"after {operation} account {account} has {ledger.Balance(account)} instead of "
+                        + $"{balances[account]}";
                 }
             }
         }
@@ -66,11 +67,12 @@ internal static class DumbTwin
         return null;
     }
 
-    private static bool IsAllowed(Operation operation, BigInteger[] balances) => operation.Micro >= 1 && operation.Kind switch
-    {
-        OperationKind.Mint => balances.Aggregate(BigInteger.Add) + operation.Micro <= long.MaxValue,
-        _ => operation.From != operation.To && balances[operation.From] >= operation.Micro,
-    };
+    private static bool IsAllowed(Operation operation, BigInteger[] balances) =>
+        operation.Micro >= 1 && operation.Kind switch
+        {
+            OperationKind.Mint => balances.Aggregate(BigInteger.Add) + operation.Micro <= long.MaxValue,
+            _ => operation.From != operation.To && balances[operation.From] >= operation.Micro,
+        };
 
     private static void Apply(Operation operation, BigInteger[] balances)
     {

@@ -12,7 +12,8 @@ public class TokenLedgerTests
 {
     private static readonly Account[] Accounts =
     [
-        new(AccountOwner.Requestor, 0), new(AccountOwner.Device, 0), new(AccountOwner.Device, 1), new(AccountOwner.Contract, 0),
+        new(AccountOwner.Requestor, 0), new(AccountOwner.Device, 0), new(AccountOwner.Device, 1),
+        new(AccountOwner.Contract, 0),
     ];
 
     [Fact]
@@ -35,7 +36,8 @@ public class TokenLedgerTests
     {
         Operation[] operations =
         [
-            new(OperationKind.Mint, 0, 0, 1000), new(OperationKind.Transfer, 0, 1, 100), new(OperationKind.Transfer, 1, 2, 1),
+            new(OperationKind.Mint, 0, 0, 1000), new(OperationKind.Transfer, 0, 1, 100),
+            new(OperationKind.Transfer, 1, 2, 1),
         ];
         Assert.Null(DumbTwin.Problem(operations, new HonestLedger(new())));
         Assert.NotNull(DumbTwin.Problem(operations, new FaultyLedger(fault)));
@@ -96,7 +98,8 @@ public class TokenLedgerTests
     {
         LedgerEntry[] journal =
         [
-            new(null, Accounts[0], new(5)), new(Accounts[0], Accounts[1], new(6)), new(Accounts[1], Accounts[0], new(6)),
+            new(null, Accounts[0], new(5)), new(Accounts[0], Accounts[1], new(6)),
+            new(Accounts[1], Accounts[0], new(6)),
         ];
         Assert.Equal($"entry 1 overdraws {Accounts[0]}", new TokenAudit().Problem(new Books(journal, 5, (0, 5))));
     }
@@ -108,7 +111,8 @@ public class TokenLedgerTests
     public void An_audit_notices_an_entry_that_no_ledger_may_book(int from, int to, long micro)
     {
         LedgerEntry[] journal = [new(null, Accounts[0], new(5)), new(Accounts[from], Accounts[to], new(micro))];
-        Assert.StartsWith("entry 1 moves", new TokenAudit().Problem(new Books(journal, 5, (0, 5))), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "entry 1 moves", new TokenAudit().Problem(new Books(journal, 5, (0, 5))), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -126,7 +130,8 @@ public class TokenLedgerTests
     }
 
     /// <summary>Books as a faulty or dishonest ledger might keep them.</summary>
-    private sealed class Books(IReadOnlyList<LedgerEntry> journal, long supply, params (int Account, long Micro)[] balances)
+    private sealed class Books(
+        IReadOnlyList<LedgerEntry> journal, long supply, params (int Account, long Micro)[] balances)
         : ITokenBooks
     {
         public IReadOnlyDictionary<Account, Tokens> Balances { get; } =

@@ -3,7 +3,9 @@ using TwoLayerChainSim.Model.Incentives.ReputationTrials;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.ReputationTrials;
 
-/// <summary>Reputation, selection and income of honest and unreliable workers in the setting of Kang et al. 2019, Table II.</summary>
+/// <summary>
+/// Reputation, selection and income of honest and unreliable workers in the setting of Kang et al. 2019, Table II.
+/// </summary>
 public class ReputationTrialTests
 {
     [Fact]
@@ -14,7 +16,8 @@ public class ReputationTrialTests
         Assert.True(weeks[0].LabelFlipper.Income < weeks[0].LowQuality.Income);
         Assert.All(weeks, week => Assert.True(week.LowQuality.Income < 0.7 * week.Honest.Income));
         Assert.All(weeks.Skip(1), week => Assert.Equal(0, week.LabelFlipper.Income));
-        Assert.All(weeks.Skip(1), week => Assert.True(week.Honest.SelectionRate > 0.99 && week.LowQuality.SelectionRate < 0.2));
+        Assert.All(weeks.Skip(1), week =>
+            Assert.True(week.Honest.SelectionRate > 0.99 && week.LowQuality.SelectionRate < 0.2));
     }
 
     [Fact]
@@ -61,8 +64,10 @@ public class ReputationTrialTests
     [Fact]
     public void The_same_seed_gives_the_same_trial_and_another_seed_another() => Assert.Multiple(
         () => Assert.Equal(Run(new(), ReputationScheme.MultiWeight), Run(new(), ReputationScheme.MultiWeight)),
-        () => Assert.NotEqual(Run(new(), ReputationScheme.MultiWeight), Run(new(), ReputationScheme.MultiWeight, seed: 2)));
+        () => Assert.NotEqual(
+            Run(new(), ReputationScheme.MultiWeight), Run(new(), ReputationScheme.MultiWeight, seed: 2)));
 
-    private static IReadOnlyList<ReputationWeek> Run(ReputationTrialOptions options, ReputationScheme scheme, ulong seed = 1) =>
-        new ReputationTrial(options, scheme, new RandomStreams(seed, 0)).Run();
+    private static IReadOnlyList<ReputationWeek> Run(
+        ReputationTrialOptions options, ReputationScheme scheme, ulong seed = 1) =>
+            new ReputationTrial(options, scheme, new RandomStreams(seed, 0)).Run();
 }

@@ -27,7 +27,8 @@ public class ShapleyTests
             var reading = expected.GetProperty("kind").GetString() == "mean_sq"
                 ? ContributionReading.Squared
                 : ContributionReading.Mean;
-            var game = new ContributionGame(Numbers(expected, "mu"), new() { TargetGhzMin = expected.Number("g"), Reading = reading });
+            var game = new ContributionGame(
+                Numbers(expected, "mu"), new() { TargetGhzMin = expected.Number("g"), Reading = reading });
             Assert.Equal(expected.Number("W"), game.Ceiling, 1e-9);
             Assert.Equal(expected.Number("v_empty"), game.Value(0), 1e-9);
             var values = ShapleyValues.Of(game, 2, new(1));
@@ -41,7 +42,8 @@ public class ShapleyTests
     public void Fifty_clients_with_whole_works_are_solved_exactly()
     {
         var expected = Reference.GetProperty("N50_integer");
-        var values = ShapleyValues.Of(new(Numbers(expected, "mu"), new() { TargetGhzMin = expected.Number("g") }), 2, new(1));
+        var values =
+            ShapleyValues.Of(new(Numbers(expected, "mu"), new() { TargetGhzMin = expected.Number("g") }), 2, new(1));
         Assert.Equal(ShapleyMethod.SubsetSums, values.Method);
         AssertEqual(Numbers(expected, "sv_exact_dp"), values.Values);
     }
@@ -77,7 +79,8 @@ public class ShapleyTests
     [Fact]
     public void Clients_with_equal_work_have_equal_values() => Prop.ForAll(Arb.From(Games), game =>
     {
-        var twins = new ContributionGame([.. game.Works, game.Works[0]], new() { TargetGhzMin = game.Target, Reading = game.Reading });
+        var twins = new ContributionGame(
+            [.. game.Works, game.Works[0]], new() { TargetGhzMin = game.Target, Reading = game.Reading });
         var values = ShapleyEnumeration.Of(twins.Works.Count, twins.Value);
         return Math.Abs(values[0] - values[^1]) < 1e-9;
     }).QuickCheckThrowOnFailure();
@@ -110,7 +113,9 @@ public class ShapleyTests
     public void Identical_clients_have_equal_shares_even_if_they_contribute_nothing() =>
         Assert.Equal([0.25, 0.25, 0.25, 0.25], ShapleyValues.Of(new([0, 0, 0, 0], new()), 2, new(1)).Shares);
 
-    /// <summary>The first client has a value of exactly 0 and the second a negative one; floating point leaves 2e-16 of the 0.</summary>
+    /// <summary>
+    /// The first client has a value of exactly 0 and the second a negative one; floating point leaves 2e-16 of the 0.
+    /// </summary>
     [Theory]
     [InlineData(ContributionReading.Mean, 1.1, 2.3, 2.5)]
     [InlineData(ContributionReading.Mean, 3.6, 7.3, 7.5)]

@@ -21,7 +21,8 @@ public class ClientReplyTests
         Reference.At("client", "points").EnumerateArray()
             .Concat(Reference.At("client", "edge_cases").EnumerateArray())
             .Select(point => (
-                Client(point.At("inputs")), new Prices(point.Number("inputs", "pt"), point.Number("inputs", "pm")), point))
+                Client(point.At("inputs")), new Prices(point.Number("inputs", "pt"), point.Number("inputs", "pm")),
+                point))
             .Concat(Sweep(0.01))
             .Concat(Sweep(0.1));
 
@@ -43,7 +44,9 @@ public class ClientReplyTests
         }
     }
 
-    /// <summary>Reference "gap_statistics", tolerance ±0.01: 200,000 draws, of which 173,060 leave a client enough time.</summary>
+    /// <summary>
+    /// Reference "gap_statistics", tolerance ±0.01: 200,000 draws, of which 173,060 leave a client enough time.
+    /// </summary>
     [Fact]
     public void Over_a_wide_prior_the_published_reply_is_optimal_in_four_of_ten_cases_and_loses_much_in_the_others()
     {
@@ -101,14 +104,16 @@ public class ClientReplyTests
         foreach (var point in Reference.At("leader", "points").EnumerateArray())
         {
             var (work, bounds) = (
-                Client(point.At("inputs")), new PaymentBounds(point.Number("inputs", "Rt"), point.Number("inputs", "Rm")));
+                Client(point.At("inputs")),
+                new PaymentBounds(point.Number("inputs", "Rt"), point.Number("inputs", "Rm")));
             var prices = LeaderRule.PublishedComplete.Quote(work, bounds)!.Value;
             var capped = ClientRule.Capped.Reply(work, prices, bounds);
             var expected = point.GetProperty("capped_br_to_published_prices");
             AssertClose(expected.Number("U"), capped.Utility);
             AssertClose(expected.Number("paid_t"), capped.TrainingPaid);
             Assert.Equal(expected.Number("Tt"), capped.TrainingMinutes, 1e-6 * work.DeadlineMinutes);
-            AssertReply(point.GetProperty("clients_true_br_to_published_prices"), ClientRule.Exact.Reply(work, prices, bounds));
+            AssertReply(
+                point.GetProperty("clients_true_br_to_published_prices"), ClientRule.Exact.Reply(work, prices, bounds));
         }
     }
 

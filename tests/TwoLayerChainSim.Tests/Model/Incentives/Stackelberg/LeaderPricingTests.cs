@@ -10,7 +10,8 @@ public class LeaderPricingTests
 {
     private static IEnumerable<(ClientWork Work, PaymentBounds Bounds, JsonElement Expected)> Points =>
         Reference.At("leader", "points").EnumerateArray().Select(point => (
-            Client(point.At("inputs")), new PaymentBounds(point.Number("inputs", "Rt"), point.Number("inputs", "Rm")), point));
+            Client(point.At("inputs")), new PaymentBounds(point.Number("inputs", "Rt"), point.Number("inputs", "Rm")),
+            point));
 
     [Fact]
     public void Published_prices_agree_with_the_reference_corrected_as_printed_and_for_incomplete_information()
@@ -19,7 +20,8 @@ public class LeaderPricingTests
         {
             AssertClose(point.Number("pt_star"), Training(LeaderRule.PublishedComplete, work, bounds));
             AssertClose(point.Number("pm_star_corrected"), Mining(LeaderRule.PublishedComplete, work, bounds));
-            AssertClose(point.Number("pm_star_as_printed"), Mining(LeaderRule.PublishedCompleteAsPrinted, work, bounds));
+            AssertClose(
+                point.Number("pm_star_as_printed"), Mining(LeaderRule.PublishedCompleteAsPrinted, work, bounds));
             AssertClose(point.Number("pt_star"), Training(LeaderRule.PublishedIncomplete, work, bounds));
             AssertClose(point.Number("pm_star_incomplete"), Mining(LeaderRule.PublishedIncomplete, work, bounds));
         }
@@ -29,7 +31,8 @@ public class LeaderPricingTests
     public void The_optimum_agrees_with_the_reference()
     {
         var edges = Reference.At("leader", "edge_cases").EnumerateArray().Select(point => (
-            Client(point.At("inputs")), new PaymentBounds(point.Number("inputs", "Rt"), point.Number("inputs", "Rm")), point));
+            Client(point.At("inputs")), new PaymentBounds(point.Number("inputs", "Rt"), point.Number("inputs", "Rm")),
+            point));
         foreach (var (work, bounds, point) in Points.Concat(edges))
         {
             var (optimum, expected) = (LeaderOptimum.Of(work, bounds), point.GetProperty("exact_leader"));

@@ -22,7 +22,8 @@ public class RedistributionTests
             WorkShareMin = 1,
             Contribution = new() { Reading = ContributionReading.Sum },
         };
-        var taking = new StackelbergGame(options, clients).Play(Draws).Clients.Where(client => client.TakesPart).ToArray();
+        var taking =
+            new StackelbergGame(options, clients).Play(Draws).Clients.Where(client => client.TakesPart).ToArray();
         return taking.Length == 0
             || (Math.Abs(taking.Sum(client => client.Bounds.Training) - 40) < 1e-9
                 && taking.All(client => client.Reply.TrainingPaid <= client.Bounds.Training * (1 + 1e-9)));

@@ -44,10 +44,12 @@ internal static class StackelbergCases
 
     /// <summary>Returns a client's payment at the model owner's optimum.</summary>
     public static double Payment(this LeaderOptimum optimum) =>
-        (optimum.Prices.TrainingPerMinute * optimum.TrainingMinutes) + (optimum.Prices.MiningPerMinute * optimum.MiningMinutes);
+        (optimum.Prices.TrainingPerMinute * optimum.TrainingMinutes)
+            + (optimum.Prices.MiningPerMinute * optimum.MiningMinutes);
 
     public static ClientWork Client(
-        double training = 10, double mining = 5, double deadline = 15, double chip = 0.01, double limit = double.PositiveInfinity) =>
+        double training = 10, double mining = 5, double deadline = 15, double chip = 0.01,
+        double limit = double.PositiveInfinity) =>
         new()
         {
             TrainingGhzMinutes = training,
@@ -69,5 +71,6 @@ internal static class StackelbergCases
 
     /// <summary>Equal up to 1e-9, relative above 1 and absolute below.</summary>
     public static void AssertClose(double expected, double actual) =>
-        Assert.True(Math.Abs(expected - actual) <= 1e-9 * Math.Max(1, Math.Abs(expected)), $"{actual} instead of {expected}");
+        Assert.True(
+            Math.Abs(expected - actual) <= 1e-9 * Math.Max(1, Math.Abs(expected)), $"{actual} instead of {expected}");
 }

@@ -5,7 +5,9 @@ using static TwoLayerChainSim.Tests.Model.Incentives.Stackelberg.StackelbergCase
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Stackelberg;
 
-/// <summary>Whole rounds of the game: Fig. 2 of the paper, and what happens to clients that prices do not suit.</summary>
+/// <summary>
+/// Whole rounds of the game: Fig. 2 of the paper, and what happens to clients that prices do not suit.
+/// </summary>
 public class StackelbergGameTests
 {
     [Fact]
@@ -21,7 +23,8 @@ public class StackelbergGameTests
             AssertClose(row.Number("clients_total_published"), published.ClientUtility);
             AssertClose(row.Number("mo_published_f_identity"), published.ModelOwnerUtility);
 
-            var incomplete = Play(options with { Client = ClientRule.Published, Leader = LeaderRule.PublishedIncomplete });
+            var incomplete =
+                Play(options with { Client = ClientRule.Published, Leader = LeaderRule.PublishedIncomplete });
             AssertClose(row.Number("mo_incomplete_f_identity"), incomplete.ModelOwnerUtility);
 
             var capped = Play(options with { Client = ClientRule.Capped, Leader = LeaderRule.PublishedComplete });
@@ -41,7 +44,8 @@ public class StackelbergGameTests
         var outcome = Play(
             new() { Leader = LeaderRule.PublishedComplete, Client = ClientRule.Published, IsSelective = false },
             Client(5), Client(10, limit: 3));
-        Assert.Equal([ClientDecision.AsQuoted, ClientDecision.Requoted], outcome.Clients.Select(client => client.Decision));
+        Assert.Equal(
+            [ClientDecision.AsQuoted, ClientDecision.Requoted], outcome.Clients.Select(client => client.Decision));
         Assert.Contains("do not suit: TooFast", outcome.Clients[1].Reason, StringComparison.Ordinal);
     }
 
@@ -58,7 +62,8 @@ public class StackelbergGameTests
     [Fact]
     public void A_client_that_has_no_time_for_all_its_work_trains_the_largest_part_that_fits()
     {
-        var outcome = Play(new() { WorkShareMin = 0.1, IsSelective = false }, Client(10), Client(10, 2, deadline: 3, limit: 2));
+        var outcome =
+            Play(new() { WorkShareMin = 0.1, IsSelective = false }, Client(10), Client(10, 2, deadline: 3, limit: 2));
         Assert.Equal(ClientDecision.WorkCut, outcome.Clients[1].Decision);
         AssertClose(4, outcome.Clients[1].Work.TrainingGhzMinutes);
         AssertClose(2, outcome.Clients[1].Reply.TrainingGhz);
@@ -67,7 +72,8 @@ public class StackelbergGameTests
     [Fact]
     public void Two_clients_whose_work_is_cut_and_one_that_takes_part_stay_within_the_budget()
     {
-        // 0.18 is there for training. The first client gets 0.1001, the second one its share of 0.06, the last one what is left.
+        // 0.18 is there for training. The first client gets 0.1001, the second one its share of 0.06, the last one what
+        // is left.
         var outcome = Play(
             new() { Budget = 300.18, MiningBudget = 300, WorkShareMin = 0.1, IsSelective = false },
             Client(10), Client(10, deadline: 5), Client(10, deadline: 5));
@@ -82,15 +88,19 @@ public class StackelbergGameTests
     [Fact]
     public void With_diminishing_returns_the_largest_client_is_selected_first()
     {
-        // Alone each of them is worth its cost of about 1.5: f(4) = 1.65, f(10) = 2.59. Together they are not: f(14) = 2.82.
-        var outcome = Play(new() { Value = ModelValue.Saturating, ValueScale = 3, ValueReference = 5 }, Client(4), Client(10));
-        Assert.Equal([ClientDecision.NotTaken, ClientDecision.AsQuoted], outcome.Clients.Select(client => client.Decision));
+        // Alone each of them is worth its cost of about 1.5: f(4) = 1.65, f(10) = 2.59. Together they are not: f(14) =
+        // 2.82.
+        var outcome =
+            Play(new() { Value = ModelValue.Saturating, ValueScale = 3, ValueReference = 5 }, Client(4), Client(10));
+        Assert.Equal(
+            [ClientDecision.NotTaken, ClientDecision.AsQuoted], outcome.Clients.Select(client => client.Decision));
     }
 
     [Fact]
     public void A_client_that_costs_more_than_it_adds_is_not_taken()
     {
-        var outcome = Play(new() { Contribution = new() { Reading = ContributionReading.Sum } }, Client(10), Client(5), Client(1.4));
+        var outcome = Play(
+            new() { Contribution = new() { Reading = ContributionReading.Sum } }, Client(10), Client(5), Client(1.4));
         Assert.Equal(
             [ClientDecision.AsQuoted, ClientDecision.AsQuoted, ClientDecision.NotTaken],
             outcome.Clients.Select(client => client.Decision));
@@ -120,7 +130,8 @@ public class StackelbergGameTests
     public void Infeasible_work_is_reported_with_the_allowed_range()
     {
         Assert.Equal(
-            "deadline is 4 min, must be at least 6 to do 10 + 5 GHz min at up to 2.5 GHz", Client(deadline: 4, limit: 2.5).Problem);
+            "deadline is 4 min, must be at least 6 to do 10 + 5 GHz min at up to 2.5 GHz",
+            Client(deadline: 4, limit: 2.5).Problem);
         Assert.Equal("works are 0 and 0 GHz min, must be at least 0 and not both 0", Client(0, 0).Problem);
         Assert.Null(Client(deadline: 6, limit: 2.5).Problem);
     }

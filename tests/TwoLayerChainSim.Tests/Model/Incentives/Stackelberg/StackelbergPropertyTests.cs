@@ -24,7 +24,8 @@ public class StackelbergPropertyTests
     public void The_grid_search_finds_improvements_over_the_published_reply()
     {
         var (work, prices) = (Client(12, 7.123, 6.037, 0.002979), new Prices(5.699, 0.07531));
-        Assert.False(HasNoBetterDeviation(work, ClientRule.Published.Reply(work, prices, Unbounded), prices, Unbounded));
+        Assert.False(
+            HasNoBetterDeviation(work, ClientRule.Published.Reply(work, prices, Unbounded), prices, Unbounded));
     }
 
     [Fact]
@@ -43,14 +44,16 @@ public class StackelbergPropertyTests
         Array.TrueForAll(Pricings, pricing => pricing.Quote(work, bounds, 1e-3, 8) is not { } quote
             || (quote.TrainingPerMinute >= 0 && quote.MiningPerMinute >= 0
                 && double.IsFinite(quote.TrainingPerMinute + quote.MiningPerMinute)
-                && Array.TrueForAll(Strategies, strategy => double.IsFinite(strategy.Reply(work, quote, bounds).Utility)))));
+                && Array.TrueForAll(
+                    Strategies, strategy => double.IsFinite(strategy.Reply(work, quote, bounds).Utility)))));
 
     [Fact]
-    public void No_prices_bring_a_rational_client_to_work_for_less_than_the_optimum() => ForOffers((work, prices, bounds) =>
-    {
-        var reply = ClientRule.Exact.Reply(work, prices, Unbounded);
-        return !reply.TakesPart || reply.Payment >= LeaderOptimum.Of(work, Unbounded)!.Value.Payment() * (1 - 1e-9);
-    });
+    public void No_prices_bring_a_rational_client_to_work_for_less_than_the_optimum() =>
+        ForOffers((work, prices, bounds) =>
+        {
+            var reply = ClientRule.Exact.Reply(work, prices, Unbounded);
+            return !reply.TakesPart || reply.Payment >= LeaderOptimum.Of(work, Unbounded)!.Value.Payment() * (1 - 1e-9);
+        });
 
     [Fact]
     public void At_exact_prices_a_rational_client_works_within_the_bounds() => ForOffers((work, prices, bounds) =>
@@ -88,7 +91,8 @@ public class StackelbergPropertyTests
             var outcomes = Pricings.Select(pricing => options with { Client = ClientRule.Capped, Leader = pricing })
                 .Concat(Margins.Select(margin => options with { Margin = margin }))
                 .Select(each => new StackelbergGame(each, game.clients).Play(Draws));
-            return outcomes.All(outcome => outcome.Payment <= game.budget * (1 + 1e-9) && outcome.ClientUtility >= -1e-9);
+            return outcomes.All(
+                outcome => outcome.Payment <= game.budget * (1 + 1e-9) && outcome.ClientUtility >= -1e-9);
         }).QuickCheckThrowOnFailure();
     }
 
@@ -135,7 +139,8 @@ public class StackelbergPropertyTests
             from prices in SomePrices
             from bounds in SomeBounds
             select (work, prices, bounds);
-        Prop.ForAll(Arb.From(offers), offer => holds(offer.work, offer.prices, offer.bounds)).QuickCheckThrowOnFailure();
+        Prop.ForAll(Arb.From(offers), offer => holds(offer.work, offer.prices, offer.bounds))
+            .QuickCheckThrowOnFailure();
     }
 
     // The grid covers all pairs of durations, also those that do not use the whole deadline.
@@ -148,7 +153,8 @@ public class StackelbergPropertyTests
             {
                 var (training, mining) = (work.DeadlineMinutes * i / Steps, work.DeadlineMinutes * j / Steps);
                 var payoffs = (
-                    Training: Math.Min(prices.TrainingPerMinute * training, bounds.Training) - work.TrainingCost(training),
+                    Training: Math.Min(prices.TrainingPerMinute * training, bounds.Training)
+                        - work.TrainingCost(training),
                     Mining: Math.Min(prices.MiningPerMinute * mining, bounds.Mining) - work.MiningCost(mining));
                 var isFeasible = payoffs is { Training: >= 0, Mining: >= 0 }
                     && work.TrainingGhzMinutes / training <= work.FrequencyMaxGhz

@@ -21,7 +21,8 @@ public class LongRunPayoffsTests
         foreach (var pair in Reference.At("pairs").EnumerateArray())
         {
             var leader = Read(pair.At("p"));
-            var longRun = LongRunPayoffs.Of(Game, leader, new(pair.At("q")[0].GetDouble(), pair.At("q")[1].GetDouble()));
+            var longRun =
+                LongRunPayoffs.Of(Game, leader, new(pair.At("q")[0].GetDouble(), pair.At("q")[1].GetDouble()));
             if (pair.At("stationary").ValueKind == JsonValueKind.Null)
             {
                 Assert.Null(longRun);
@@ -50,7 +51,8 @@ public class LongRunPayoffsTests
         foreach (var row in Reference.At("validity").EnumerateArray())
         {
             var (slope, greatest) = (row.Number("chi"), row.Number("phi_max"));
-            var options = new ZeroDeterminantOptions { Slope = slope, Scale = ZeroDeterminantOptions.GreatestScale(Game, slope) };
+            var options =
+                new ZeroDeterminantOptions { Slope = slope, Scale = ZeroDeterminantOptions.GreatestScale(Game, slope) };
             Relative.Equal(greatest, options.Scale, "phi");
             Assert.Null(options.Objection(Game));
             AssertEqual(Read(row.At("p_at_max")), options.Strategy(Game));
@@ -72,9 +74,11 @@ public class LongRunPayoffsTests
     public void An_invalid_slope_or_scale_is_rejected_with_the_allowed_range()
     {
         Assert.Equal(
-            ("phi", "0 < phi <= 0.125 at chi = 2"), new ZeroDeterminantOptions { Slope = 2, Scale = 0.2 }.Objection(Game));
+            ("phi", "0 < phi <= 0.125 at chi = 2"),
+            new ZeroDeterminantOptions { Slope = 2, Scale = 0.2 }.Objection(Game));
         Assert.Equal(
-            ("chi", "chi >= 1, and then 0 < phi <= 0.2 at chi = 1"), new ZeroDeterminantOptions { Slope = 0.5 }.Objection(Game));
+            ("chi", "chi >= 1, and then 0 < phi <= 0.2 at chi = 1"),
+            new ZeroDeterminantOptions { Slope = 0.5 }.Objection(Game));
         Assert.NotNull(new ZeroDeterminantOptions { Scale = 0 }.Objection(Game));
         Assert.NotNull(new ZeroDeterminantOptions { Slope = double.NaN }.Objection(Game));
         Assert.NotNull(new ZeroDeterminantOptions { Scale = double.NaN }.Objection(Game));
@@ -84,7 +88,8 @@ public class LongRunPayoffsTests
     public void Payoffs_out_of_order_are_rejected_for_both_players()
     {
         var game = new PaymentGameOptions { Leader = new(6, 5, 8, 3), Requestor = new(8, 6, 3, 5) };
-        Assert.Equal([("leader-payoffs", "dc > cc > dd > cd"), ("requestor-payoffs", "cd > cc > dd > dc")], game.Objections);
+        Assert.Equal(
+            [("leader-payoffs", "dc > cc > dd > cd"), ("requestor-payoffs", "cd > cc > dd > dc")], game.Objections);
         Assert.Empty(Game.Objections);
     }
 
@@ -107,13 +112,15 @@ public class LongRunPayoffsTests
             var (game, options, mix) = instance;
             var longRun = LongRunPayoffs.Of(game, options.Strategy(game), mix);
             return longRun is not { } payoffs
-                || Math.Abs(payoffs.Leader - game.Leader.Cc - (options.Slope * (payoffs.Requestor - game.Requestor.Cc))) < 1e-6;
+                || Math.Abs(
+                    payoffs.Leader - game.Leader.Cc - (options.Slope * (payoffs.Requestor - game.Requestor.Cc))) < 1e-6;
         }).QuickCheckThrowOnFailure();
 
     [Fact]
     public void A_strategy_that_is_not_zero_determinant_leaves_the_line()
     {
-        var payoffs = LongRunPayoffs.Of(Game, LeaderPolicy.WinStayLoseShift.Strategy(Game, new()), new(0.3, 0.6))!.Value;
+        var payoffs =
+            LongRunPayoffs.Of(Game, LeaderPolicy.WinStayLoseShift.Strategy(Game, new()), new(0.3, 0.6))!.Value;
         Assert.True(Math.Abs(payoffs.Leader - 6 - (2 * (payoffs.Requestor - 6))) > 0.1);
     }
 
@@ -165,7 +172,8 @@ public class LongRunPayoffsTests
     [Fact]
     public void Full_cooperation_is_the_best_that_a_requestor_gets_from_a_zero_determinant_leader() =>
         Prop.ForAll(Arb.From(Instances), instance =>
-            LongRunPayoffs.Of(Game, new ZeroDeterminantOptions().Strategy(Game), instance.Mix)!.Value.Requestor <= 6 + 1e-12)
+            LongRunPayoffs.Of(Game, new ZeroDeterminantOptions().Strategy(Game), instance.Mix)!.Value.Requestor <= 6
+                + 1e-12)
             .QuickCheckThrowOnFailure();
 
     private static Gen<double> Share => Gen.Choose(0, 1000).Select(i => i / 1000.0);

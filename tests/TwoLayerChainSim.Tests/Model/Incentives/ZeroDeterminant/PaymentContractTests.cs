@@ -24,7 +24,8 @@ public class PaymentContractTests
     {
         var mix = new RequestorMix(0.2, 0.6);
         var law = LongRunPayoffs.Of(Game, Leader(name), mix)!.Value.Law;
-        var references = Enum.GetValues<PaymentOutcome>().Select(outcome => new ReferenceMean($"{name} {outcome}", law[outcome], 0));
+        var references =
+            Enum.GetValues<PaymentOutcome>().Select(outcome => new ReferenceMean($"{name} {outcome}", law[outcome], 0));
         TwoStage.Means([.. references], replications: 60, index =>
         {
             var contract = Contract(Leader(name), RequestorPolicy.Fixed, mix, index);
@@ -45,7 +46,8 @@ public class PaymentContractTests
         {
             var contract = Contract(ZeroDeterminant, RequestorPolicy.Fixed, new(0.3, 0.5), index);
             var rounds = Play(contract, 2000);
-            return rounds.Average(round => round.LeaderPayoff) - 6 - (2 * (rounds.Average(round => round.RequestorPayoff) - 6));
+            return rounds.Average(round => round.LeaderPayoff) - 6
+                - (2 * (rounds.Average(round => round.RequestorPayoff) - 6));
         });
 
     [Fact]
@@ -80,7 +82,8 @@ public class PaymentContractTests
     {
         var means = Runs().Select(run =>
         {
-            var contract = Contract(WinStayLoseShift, RequestorPolicy.FairnessAdaptive, new(run.Start, run.Start), run.Seed);
+            var contract =
+                Contract(WinStayLoseShift, RequestorPolicy.FairnessAdaptive, new(run.Start, run.Start), run.Seed);
             Play(contract, Rounds - 500);
             return Enumerable.Range(0, 500).Average(_ =>
             {
@@ -159,10 +162,12 @@ public class PaymentContractTests
     [Fact]
     public void Payoffs_of_a_round_are_those_of_its_outcome()
     {
-        foreach (var round in Play(Contract(LeaderPolicy.Random.Strategy(Game, new()), RequestorPolicy.Fixed, new(0.5, 0.5), 0), 50))
+        foreach (var round in Play(
+            Contract(LeaderPolicy.Random.Strategy(Game, new()), RequestorPolicy.Fixed, new(0.5, 0.5), 0), 50))
         {
             Assert.Equal(
-                (Game.Leader[round.Outcome], Game.Requestor[round.Outcome]), (round.LeaderPayoff, round.RequestorPayoff));
+                (Game.Leader[round.Outcome], Game.Requestor[round.Outcome]),
+                (round.LeaderPayoff, round.RequestorPayoff));
         }
     }
 
@@ -179,8 +184,9 @@ public class PaymentContractTests
         _ => LeaderPolicy.AlwaysDefect.Strategy(Game, new()),
     };
 
-    private static PaymentContract Contract(PerOutcome leader, RequestorPolicy rule, RequestorMix mix, int replication) =>
-        new(Game, leader, rule, mix, new RandomStreams(7, replication));
+    private static PaymentContract Contract(
+        PerOutcome leader, RequestorPolicy rule, RequestorMix mix, int replication) =>
+            new(Game, leader, rule, mix, new RandomStreams(7, replication));
 
     private static PaymentRound[] Play(PaymentContract contract, int rounds) =>
         [.. Enumerable.Range(0, rounds).Select(_ => contract.Play(0))];

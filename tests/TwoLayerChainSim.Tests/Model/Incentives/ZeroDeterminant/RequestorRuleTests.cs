@@ -5,7 +5,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.ZeroDeterminant;
 
-/// <summary>How requestors adapt, in expectation and against reference paths; the realised paths are in the contract's tests.</summary>
+/// <summary>
+/// How requestors adapt, in expectation and against reference paths; the realised paths are in the contract's tests.
+/// </summary>
 public class RequestorRuleTests
 {
     private static readonly JsonElement Reference = ReferenceData.Load("zd_payment.json").At("adaptation");
@@ -72,7 +74,8 @@ public class RequestorRuleTests
     }
 
     [Fact]
-    public void A_fixed_requestor_keeps_its_mix() => Assert.Equal(new(0.3, 0.7), Adapt(RequestorPolicy.Fixed, new(0.3, 0.7), ZeroDeterminant));
+    public void A_fixed_requestor_keeps_its_mix() =>
+        Assert.Equal(new(0.3, 0.7), Adapt(RequestorPolicy.Fixed, new(0.3, 0.7), ZeroDeterminant));
 
     private static RequestorMix Adapt(
         RequestorPolicy policy, RequestorMix mix, PerOutcome leader, double eta = 0.02, bool isShared = true) =>
@@ -92,7 +95,8 @@ public class RequestorRuleTests
     private static RequestorMix Expected(PerOutcome leader, double eta, RequestorMix mix)
     {
         var payoffs = LongRunPayoffs.Of(Game, leader, mix)!.Value;
-        return mix.Adapt(RequestorPolicy.FairnessAdaptive, new(default, payoffs.Leader, payoffs.Requestor), Game, leader, eta);
+        return mix.Adapt(
+            RequestorPolicy.FairnessAdaptive, new(default, payoffs.Leader, payoffs.Requestor), Game, leader, eta);
     }
 
     private static void AssertPaths(string name, Func<double, RequestorMix, RequestorMix> adapt)
@@ -110,7 +114,8 @@ public class RequestorRuleTests
 
             foreach (var point in path.At("q_at_t").EnumerateObject())
             {
-                Relative.Equal(point.Value.GetDouble(), reached[int.Parse(point.Name, CultureInfo.InvariantCulture)], point.Name);
+                Relative.Equal(
+                    point.Value.GetDouble(), reached[int.Parse(point.Name, CultureInfo.InvariantCulture)], point.Name);
             }
 
             Assert.Equal((int)path.Number("t95"), reached.FindIndex(q => q >= 0.95 - 1e-12));
