@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// three replies.
 /// </summary>
 /// <remarks>
-/// Each time is simulated with link delays alone. A processingMicroseconds time per message is then fitted to the
+/// Each time is simulated with link delays alone. A processing time per message is then fitted to the
 /// leader's measured time and used to predict the clients' times.
 /// </remarks>
 internal sealed class BftSmartAws() : Reproduction(

@@ -18,7 +18,7 @@ internal sealed record MeasuredTime(
     public const string Predicted = "links and processing";
 
     /// <summary>
-    /// Creates the result of a reproduction: a bar chart of the times and simulated checked claim per time.
+    /// Creates the result of a reproduction: a bar chart of the times and one checked claim per time.
     /// </summary>
     /// <param name="id">The identifier of the reproduction.</param>
     /// <param name="source">The source of the measurements.</param>

@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// many tasks share the MEC nodes.
 /// </summary>
 /// <remarks>
-/// The global chain is split either by area into a given number of shards, or into one chain per task. FindDelayCurve
+/// The global chain is split either by area into a given number of shards, or into one chain per task. Delays
 /// are measured under two readings: with only the delays that the paper states, and with all delays.
 /// </remarks>
 internal sealed class Shards() : FengFigure("shards", "Delay of an episode by the number of shards", "task sharding")

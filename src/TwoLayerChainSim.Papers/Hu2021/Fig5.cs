@@ -80,7 +80,7 @@ internal sealed class Fig5() : Reproduction(
     }
 
     /// <summary>
-    /// Checks that each configuration's values exceed those of the previous entry, paired by replication.
+    /// Checks that each configuration's values exceed those of the previous one, paired by replication.
     /// </summary>
     private static Finding[] CheckIncreases(string[] names, double[][] values) =>
         [.. names.Skip(1).Select((name, i) => Judge.Positive(name, values[i + 1].Less(values[i]), "difference"))];

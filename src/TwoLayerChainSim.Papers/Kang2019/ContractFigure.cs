@@ -4,11 +4,11 @@ using TwoLayerChainSim.Model.Incentives.Contracts;
 namespace TwoLayerChainSim.Papers.Kang2019;
 
 /// <summary>
-/// The reproduction of the contract results of Kang et al. 2019: a task publisher offers a menu with entry item (CPU
+/// The reproduction of the contract results of Kang et al. 2019: a task publisher offers a menu with one item (CPU
 /// frequency and reward) for each type of worker, where higher types have better data.
 /// </summary>
 /// <remarks>
-/// Claims are checked for the paper's menu and for entry whose frequencies are forced to be in order, each with three
+/// Claims are checked for the paper's menu and for one whose frequencies are forced to be in order, each with three
 /// bases of the logarithm that gives a type's local iterations. IR is individual rationality (no worker loses), IC is
 /// incentive compatibility (each type prefers its own item), and θ is the paper's symbol for a type.
 /// </remarks>
@@ -126,7 +126,7 @@ internal sealed class ContractFigure() : Reproduction(
     /// <summary>Checks a number printed in the paper, within 0.1 %.</summary>
     private static Claim CheckPrinted(string says, double printed, Menu[] menus, Func<Contract, double> quantity) =>
         new(
-            "Fig. 7", says, "the number, within a thousandth of the printed entry",
+            "Fig. 7", says, "the number, within a thousandth of the printed one",
             [
                 .. menus.Select(menu => Judge.Level(
                     menu.Name, quantity(menu.Contract), printed * 0.999, printed * 1.001,

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// per minute of training.
 /// </summary>
 /// <remarks>
-/// Each sweep has two readings (interpretations): statedChip the paper's client strategy, Theorem 3.1, then the
+/// Each sweep has two readings (interpretations): first the paper's client strategy, Theorem 3.1, then the
 /// client's exact optimum. ρ is the chip constant, which scales the cost of energy; ψ is the mining work and pm the
 /// price of mining.
 /// </remarks>
@@ -22,7 +22,7 @@ internal sealed class Fig6() : Reproduction(
     public double MiningPrice { get; init; } = 1;
 
     /// <summary>
-    /// A secondChip chip constant, with which the frequencies fit the axis of the paper's figure. Default 0.1.
+    /// A second chip constant, with which the frequencies fit the axis of the paper's figure. Default 0.1.
     /// </summary>
     public double SecondChipConstant { get; init; } = 0.1;
 

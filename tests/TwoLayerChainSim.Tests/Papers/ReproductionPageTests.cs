@@ -44,7 +44,7 @@ public class ReproductionPageTests
         var page = File.ReadAllText(Page);
         var replaced = ReproductionPage.Replace(page, "new\n")!;
 
-        Assert.StartsWith("# Reproducing the papers", replaced, StringComparison.Ordinal);
+        Assert.StartsWith(page[..page.IndexOf("<!--", StringComparison.Ordinal)], replaced, StringComparison.Ordinal);
         Assert.EndsWith(" -->\n\nnew\n"
             + page[page.LastIndexOf("<!--", StringComparison.Ordinal)..], replaced, StringComparison.Ordinal);
     }
