@@ -4,20 +4,18 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>What an earlier run left in a result folder.</summary>
-/// <param name="Basis">What it followed from; see <see cref="ResultPlan.Basis"/>.</param>
-/// <param name="Finished">The manifest when everything was done; else null.</param>
-/// <param name="Build">What made the kept runs; null where that was not recorded.</param>
+/// <summary>The state in which an earlier command left a result folder: finished, or with a journal of runs.</summary>
+/// <param name="Basis">The settings of that command; see <see cref="ResultBasis"/>.</param>
+/// <param name="Finished">The manifest of a finished folder; null if the folder still has a journal.</param>
+/// <param name="Build">The build that made the journal's runs; null if it was not recorded.</param>
 internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? Build = null)
 {
     private Func<IReadOnlyList<KeptRun>> _kept = () => [];
 
-    /// <summary>
-    /// The runs that need not be done again; their numbers stay in the journal. They are read each time.
-    /// </summary>
+    /// <summary>The finished runs in the journal. Each access reads the journal again.</summary>
     public IReadOnlyList<KeptRun> Kept => _kept();
 
-    /// <returns>Null when this is no result folder of this program.</returns>
+    /// <summary>Reads a folder; returns null if it has neither a readable journal nor a readable manifest.</summary>
     public static EarlierRun? In(string folder, IResultStore store)
     {
         var journal = Path.Combine(folder, ReplicationJournal.FileName);
@@ -25,7 +23,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         {
             using var file = store.Open(journal);
             return ReplicationJournal.HeadOf(file) is { } head
-                ? new(head.Basis, null, head.Build) { _kept = () => KeptIn(journal, store) }
+                ? new(head.Basis, null, head.Build) { _kept = () => ReadKeptRuns(journal, store) }
                 : null;
         }
 
@@ -49,7 +47,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
             Path.Combine(folder, name) is var path && store.KindOf(path) == EntryKind.File ? store.Read(path) : null;
     }
 
-    private static List<KeptRun> KeptIn(string journal, IResultStore store)
+    private static List<KeptRun> ReadKeptRuns(string journal, IResultStore store)
     {
         using var file = store.Open(journal);
         return
@@ -58,7 +56,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
                 .Select(run => run with { Result = OnDisk(run.Result, run.Start, run.Length) }),
         ];
 
-        // Without the run itself, which has all its numbers in memory.
+        // A separate function, so that the closure does not keep the run's measurements in memory.
         ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
         {
             using var again = store.Open(journal);
@@ -66,7 +64,9 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         });
     }
 
-    /// <summary>Whether a folder that cannot be taken up has results of an earlier version of this program.</summary>
+    /// <summary>
+    /// Returns true if a folder that cannot be resumed holds results of an earlier version of this program.
+    /// </summary>
     public static bool IsOfAnEarlierVersion(string folder, IResultStore store)
     {
         (string File, string Mark)[] marks =
@@ -76,22 +76,22 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
             (ReplicationJournal.FileName, "{\"Scenario\":\""),
         ];
         return marks.Any(mark => Path.Combine(folder, mark.File) is var path && store.KindOf(path) == EntryKind.File
-            && Begins(store, path).AsSpan().IndexOf(Encoding.UTF8.GetBytes(mark.Mark)) >= 0);
+            && ReadPrefix(store, path).AsSpan().IndexOf(Encoding.UTF8.GetBytes(mark.Mark)) >= 0);
     }
 
-    private static byte[] Begins(IResultStore store, string path)
+    private static byte[] ReadPrefix(IResultStore store, string path)
     {
-        const int enough = 1 << 16;
+        const int prefixLength = 1 << 16;
         using var file = store.Open(path);
-        var begin = new byte[enough];
-        return begin[..file.ReadAtLeast(begin, enough, throwOnEndOfStream: false)];
+        var begin = new byte[prefixLength];
+        return begin[..file.ReadAtLeast(begin, prefixLength, throwOnEndOfStream: false)];
     }
 
-    /// <summary>Refuses to mix numbers of two models.</summary>
-    /// <exception cref="ResultFolderException">Another build made the kept runs.</exception>
-    /// <param name="otherwise">What to say before the builds.</param>
-    /// <param name="objection">What is against a build that is not known; null for nothing.</param>
-    public void RequireSameBuild(ToolBuild build, string otherwise, Func<string?> objection)
+    /// <summary>Checks that this build may add runs, so that a result never mixes the numbers of two models.</summary>
+    /// <param name="errorPrefix">The beginning of the error message.</param>
+    /// <param name="objection">Checks a journal that names no build; returns the problem, or null.</param>
+    /// <exception cref="ResultFolderException">Another build made the journal's runs.</exception>
+    public void RequireSameBuild(ToolBuild build, string errorPrefix, Func<string?> objection)
     {
         if (Build == build || (Build is null && objection() is null))
         {
@@ -100,26 +100,27 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
 
         throw new ResultFolderException(
             Build is null
-                ? $"{otherwise}: its runs are of a version that did not record its commit, this is "
+                ? $"{errorPrefix}: its runs are of a version that did not record its commit, this is "
                     + $"{build.Beside(build)}, and {objection()}"
-                : $"{otherwise}: its runs are of another build ({Build.Beside(build)}), and this is "
+                : $"{errorPrefix}: its runs are of another build ({Build.Beside(build)}), and this is "
                     + $"{build.Beside(Build)}, "
                     + "whose numbers may differ",
             isBadInput: true);
     }
 
-    /// <summary>Refuses to mix results of two plans.</summary>
-    /// <exception cref="ResultFolderException">The earlier run followed from something else.</exception>
-    /// <param name="otherwise">What to say before the differences.</param>
-    public void RequireSame(string basis, string otherwise)
+    /// <summary>Checks that the earlier command had the same settings.</summary>
+    /// <param name="errorPrefix">The beginning of the error message, which goes on with the differences.</param>
+    /// <exception cref="ResultFolderException">The settings differ.</exception>
+    public void RequireSame(string basis, string errorPrefix)
     {
-        const int most = 5;
+        const int maximumShown = 5;
         var different = ResultBasis.DescribeDifferences(Basis, basis);
         if (different.Count > 0)
         {
-            var others = different.Count > most ? $"; and {different.Count - most} more" : string.Empty;
+            var others = different.Count > maximumShown ? $"; and {different.Count - maximumShown} more" : string.Empty;
             throw new ResultFolderException(
-                $"{otherwise}, which was begun differently: {string.Join("; ", different.Take(most))}{others}",
+                $"{errorPrefix}, which was begun differently: "
+                    + $"{string.Join("; ", different.Take(maximumShown))}{others}",
                 isBadInput: true);
         }
     }

@@ -2,13 +2,14 @@ using System.Text;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>
-/// The folder of one experiment while it runs. Each finished replication is durable when <see cref="Append"/> returns;
-/// each file is there as a whole or not at all. Safe to use from several threads.
-/// </summary>
+/// <summary>The result folder of a running study. It is safe to use from several threads.</summary>
+/// <remarks>
+/// Each finished run goes into the journal, and is durable when <see cref="Append"/> returns. Every other file is
+/// written completely or not at all. The manifest is written last and marks the folder as finished.
+/// </remarks>
 internal sealed class ResultFolder : IDisposable
 {
-    /// <summary>Ending of a file that is being written.</summary>
+    /// <summary>Extension of a file that is being written.</summary>
     public const string TemporaryEnding = ".tmp";
 
     public const string ConfigName = "config.yaml";
@@ -48,20 +49,16 @@ internal sealed class ResultFolder : IDisposable
     public bool HasRunsOfAnotherModel { get; private set; }
 
     /// <summary>
-    /// Numbers that are kept in memory, by default some 40 MB; those of later runs are read from the journal.
+    /// Maximum number of measurements in memory, by default about 40 MB. Those of later runs are read from the journal.
     /// </summary>
     public int MostNumbersInMemory { get; set; } = 1_000_000;
 
-    /// <summary>The manifest when an earlier run left nothing to do; else null.</summary>
+    /// <summary>The manifest if an earlier command finished the folder; otherwise null.</summary>
     public Manifest? Finished { get; private set; }
 
-    /// <summary>
-    /// Makes the folder with its parents and takes its lock, or takes up what an earlier run left in it.
-    /// </summary>
+    /// <summary>Creates and locks the folder, or resumes the work that an earlier command left in it.</summary>
     /// <param name="clock">The wall clock, for the name of the folder and timing.json only.</param>
-    /// <param name="objection">
-    /// What is against continuing runs that do not say which build made them; null for nothing.
-    /// </param>
+    /// <param name="objection">Checks earlier runs that name no build; returns the problem, or null.</param>
     /// <exception cref="ResultFolderException">The folder is in use, not empty, or cannot be created.</exception>
     public static ResultFolder Create(
         ResultLocation location, ResultPlan plan, IResultStore store, TimeProvider clock,
@@ -83,10 +80,10 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
-    /// <summary>Whether a run is done, now or earlier.</summary>
+    /// <summary>Returns true if this or an earlier command has completed the run.</summary>
     public bool Holds(RunKey run) => Find(run) is not null;
 
-    /// <summary>What a run left, now or earlier; null when it is not done.</summary>
+    /// <summary>Returns the result of a run; null if it is not completed.</summary>
     public ReplicationResult? Find(RunKey run)
     {
         lock (_gate)
@@ -95,11 +92,11 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
-    /// <summary>Keeps the result of a run; it is on the disk when this returns.</summary>
-    /// <exception cref="ResultFolderException">The disk refuses it.</exception>
+    /// <summary>Stores the result of a run. It is on the disk when this method returns.</summary>
+    /// <exception cref="ResultFolderException">The journal cannot be written.</exception>
     public void Append(ReplicationResult result)
     {
-        // A row that cannot be written is found here, not when everything else is done.
+        // Validate the rows now, so that an invalid one does not fail the study after its last run.
         _ = new MetricTable(Plan.SweptKeys, result.Rows());
         var line = ReplicationJournal.Line(result);
         lock (_gate)
@@ -118,7 +115,7 @@ internal sealed class ResultFolder : IDisposable
     }
 
     /// <summary>
-    /// One result for each planned or made run, in the order of the table; runs not appended are censored.
+    /// Returns one result per run, in the order of the tables. A run that was not appended counts as censored.
     /// </summary>
     public IReadOnlyList<ReplicationResult> Results()
     {
@@ -131,10 +128,8 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
-    /// <summary>
-    /// The rows of metrics.csv in their order, one run after the other, so that there may be more than fit into memory.
-    /// </summary>
-    /// <param name="seen">Told of each run with its numbers.</param>
+    /// <summary>Streams the rows of metrics.csv in order, so that they need not fit into memory.</summary>
+    /// <param name="seen">Called for each run with its measurements.</param>
     public IEnumerable<MetricRow> Rows(Action<ReplicationResult, IEnumerable<Measurement>> seen) =>
         Results().SelectMany(result =>
         {
@@ -143,7 +138,7 @@ internal sealed class ResultFolder : IDisposable
             return rows;
         });
 
-    /// <summary>Those rows that answers are made of.</summary>
+    /// <summary>Returns the rows that answers and figures need; see <see cref="LastRows{TRow}"/>.</summary>
     public MetricTable LastRows() => new(Plan.SweptKeys, Results().SelectMany(result => result.LastRows()));
 
     /// <summary>
@@ -151,62 +146,60 @@ internal sealed class ResultFolder : IDisposable
     /// </summary>
     /// <param name="name">Path relative to the folder, with <c>/</c>.</param>
     /// <param name="text">Content, with <c>\n</c> as line end.</param>
-    /// <exception cref="ResultFolderException">
-    /// The disk refuses it; the file is not there, or as it was before.
-    /// </exception>
+    /// <exception cref="ResultFolderException">Writing failed; an earlier file of this name is unchanged.</exception>
     /// <returns>The file as the manifest lists it.</returns>
     public WrittenFile Write(string name, string text, int? rows = null) =>
         Write(name, Encoding.UTF8.GetBytes(text), rows);
 
-    /// <summary>The same for text that is in UTF-8 already.</summary>
+    /// <summary>Writes a file from bytes and returns its entry in the manifest.</summary>
     public WrittenFile Write(string name, byte[] content, int? rows = null)
     {
-        WriteWhole(Full(name), content);
-        return List(new(name, content.Length, FileHash.Of(content), rows));
+        WriteWhole(GetFullPath(name), content);
+        return AddToManifest(new(name, content.Length, FileHash.Of(content), rows));
     }
 
-    /// <summary>The same for a table, which may be long.</summary>
-    /// <param name="write">Writes it and gives the number of its rows.</param>
+    /// <summary>Streams a table to a file and returns its entry in the manifest.</summary>
+    /// <param name="write">Writes the table and returns the number of rows.</param>
     public WrittenFile Write(string name, Func<Stream, int> write)
     {
         var rows = 0;
-        var (length, sha256) = WriteWhole(Full(name), text => rows = write(text));
-        return List(new(name, length, sha256, rows));
+        var (length, sha256) = WriteWhole(GetFullPath(name), text => rows = write(text));
+        return AddToManifest(new(name, length, sha256, rows));
     }
 
     /// <summary>Writes a picture, which no manifest lists: its bytes depend on the fonts of the machine.</summary>
-    /// <exception cref="ResultFolderException">The disk refuses it.</exception>
-    public void WritePicture(string name, byte[] content) => WriteWhole(Full(name), content);
+    /// <exception cref="ResultFolderException">The file cannot be written.</exception>
+    public void WritePicture(string name, byte[] content) => WriteWhole(GetFullPath(name), content);
 
     /// <summary>Reads back a file that was written here.</summary>
     public T Read<T>(string name, Func<Stream, T> read)
     {
         T content = default!;
-        Attempt("read", Full(name), () =>
+        Attempt("read", GetFullPath(name), () =>
         {
-            using var file = _store.Open(Full(name));
+            using var file = _store.Open(GetFullPath(name));
             content = read(file);
         });
         return content;
     }
 
     /// <summary>
-    /// Ends the folder: writes timing.json, then the manifest, deletes the journal unless runs are missing, and in the
-    /// default layout lets <c>latest</c> beside the folder name it.
+    /// Writes timing.json and the manifest, and deletes the journal unless runs are missing. Without <c>--output</c>,
+    /// it also writes this folder's path to the file <c>latest</c> beside it.
     /// </summary>
-    /// <param name="facts">What the manifest says beside the files and the runs.</param>
+    /// <param name="facts">The contents of the manifest other than its files and runs.</param>
     internal void Finish(ExperimentFacts facts)
     {
         if (facts.IsInterrupted)
         {
-            List(
+            AddToManifest(
                 new(ReplicationJournal.FileName, _journalLength, Read(ReplicationJournal.FileName, FileHash.Of), null));
         }
 
         var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow() };
         Write(RunTiming.FileName, ResultJson.Write(timing));
         var manifest = Manifest.Of(Plan, Results(), facts, [.. _files.Values]);
-        WriteWhole(Full(Manifest.FileName), Encoding.UTF8.GetBytes(ResultJson.Write(manifest)));
+        WriteWhole(GetFullPath(Manifest.FileName), Encoding.UTF8.GetBytes(ResultJson.Write(manifest)));
         if (!facts.IsInterrupted)
         {
             Delete(ReplicationJournal.FileName);
@@ -222,7 +215,7 @@ internal sealed class ResultFolder : IDisposable
     /// <summary>Releases the lock. The files stay.</summary>
     public void Dispose() => _lock.Dispose();
 
-    private WrittenFile List(WrittenFile file)
+    private WrittenFile AddToManifest(WrittenFile file)
     {
         lock (_gate)
         {
@@ -277,7 +270,7 @@ internal sealed class ResultFolder : IDisposable
     /// <remarks>Call it before deleting the manifest: without both, the folder is not recognised as a result.</remarks>
     private void RewriteJournal(KeptRun[] kept, ToolBuild? build)
     {
-        var path = Full(ReplicationJournal.FileName);
+        var path = GetFullPath(ReplicationJournal.FileName);
         var copied = new List<KeptRun>();
         (_journalLength, _) = WriteWhole(path, journal =>
         {
@@ -292,13 +285,13 @@ internal sealed class ResultFolder : IDisposable
 
     private void AppendToJournal(byte[] line)
     {
-        // A full disk may leave half a line; a line behind it would be unreadable too.
+        // A full disk may leave half a line, and any line after it would be unreadable too.
         if (_journalFailure is not null)
         {
             throw _journalFailure;
         }
 
-        var journal = Full(ReplicationJournal.FileName);
+        var journal = GetFullPath(ReplicationJournal.FileName);
         try
         {
             Attempt("write", journal, () =>
@@ -314,9 +307,9 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
-    private string Full(string name) => System.IO.Path.Combine([Path, .. name.Split('/')]);
+    private string GetFullPath(string name) => System.IO.Path.Combine([Path, .. name.Split('/')]);
 
-    private void Delete(string name) => Attempt("delete", Full(name), () => _store.Delete(Full(name)));
+    private void Delete(string name) => Attempt("delete", GetFullPath(name), () => _store.Delete(GetFullPath(name)));
 
     private void WriteWhole(string path, byte[] content) => WriteWhole(path, file => file.Write(content));
 

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>What a result folder is for, known before the first run starts.</summary>
+/// <summary>The name, configuration and runs of a study, as far as they are known before the first run.</summary>
 internal sealed record ResultPlan
 {
     /// <param name="configYaml">The resolved configuration; running it again gives the same bytes.</param>
@@ -39,18 +39,16 @@ internal sealed record ResultPlan
 
     public IReadOnlyList<string> SweptKeys { get; }
 
-    /// <summary>
-    /// What the results follow from, a line each: two plans with the same basis lead to the same bytes.
-    /// </summary>
+    /// <summary>The text of <see cref="ResultBasis"/>. Two plans with the same basis give the same bytes.</summary>
     public string Basis => ResultBasis.Create(ToolVersion.Text, SweptKeys, ConfigYaml);
 
-    /// <summary>Known beforehand; none where <see cref="IsOpen"/>.</summary>
+    /// <summary>The runs that are known in advance; empty if <see cref="IsOpen"/>.</summary>
     public IReadOnlyList<RunKey> Runs { get; }
 
-    /// <summary>Whether which runs are needed shows only as they are made. Default false.</summary>
+    /// <summary>True for a search, which chooses each run from the results so far. Default false.</summary>
     public bool IsOpen { get; init; }
 
-    /// <summary>With what the ids of its runs begin. Default: that of the runs that are known.</summary>
+    /// <summary>The configuration hash with which run ids begin. Default: the hash of the known runs.</summary>
     public string Configuration
     {
         get => field ?? (Runs.Count > 0 ? Runs[0].Configuration : string.Empty);

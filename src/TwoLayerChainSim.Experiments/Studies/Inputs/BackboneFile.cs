@@ -5,56 +5,30 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The network between MEC nodes that a scenario names: a GraphML file, or places with given round trips.
+/// The loader of the backbone, the network between MEC nodes. A scenario names a GraphML file, places with a table of
+/// round trips, or neither for a full mesh.
 /// </summary>
 internal static class BackboneFile
 {
-    /// <summary>Loads the network.</summary>
-    /// <returns>The full mesh where it names none.</returns>
-    /// <exception cref="InputException">
-    /// A file cannot be used, or the network does not have the nodes that the scenario needs.
-    /// </exception>
+    /// <summary>Loads the backbone of a scenario.</summary>
+    /// <exception cref="InputException">A file is invalid, or lacks nodes that the scenario needs.</exception>
     public static BackboneGraph Load(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        var graph = world.Backbone.HasPlaces ? AtPlaces(scenario)
+        var graph = world.Backbone.HasPlaces
+            ? LoadLatencyTable(scenario)
             : Import(scenario)?.Graph ?? BackboneGraph.FullMesh(world.MecNodes, world.Backbone);
-        var client = world.Chain.Client;
-        if (client.Length > 0 && graph.Find(client) is null)
+        ValidateConsensusNodes(scenario, graph);
+        if (!graph.IsFullMesh)
         {
-            throw At(scenario, "consensus.client", $"found '{client}', but no backbone node has that name");
+            ValidateSites(scenario, graph);
         }
 
-        if (world.Chain.LeaderNode is { } leader
-            && (graph.Find(leader) is not { } node
-                || (world.Sites.Rule == SiteRule.First && !graph.Places.Take(world.MecNodes).Contains(node))))
-        {
-            throw At(
-                scenario, "consensus.leader",
-                $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
-        }
-
-        if (graph.IsFullMesh)
-        {
-            return graph;
-        }
-
-        var (nodes, mecNodes) = (graph.Places.Count(), world.MecNodes);
-        var unknown = world.Sites.Names.Where(name => graph.Find(name) is null).ToArray();
-        var problem = world.Sites.Rule == SiteRule.All && nodes > mecNodes
-            ? $"backbone.sites is all and the network has {nodes} nodes: network.mec-nodes must be at least {nodes}, "
-                + $"found {mecNodes}"
-            : unknown.Length > 0
-                ? $"backbone.site-names: '{string.Join("', '", unknown)}' is neither the id nor the label of one node"
-            : null;
-        return problem is null
-            ? graph
-            : throw new InputException($"{world.BackboneFile ?? "backbone.regions"}: {problem}");
+        return graph;
     }
 
-    /// <summary>What becomes of keys in whose place the network of a scenario says something.</summary>
-    /// <returns>A remark for each such key; none for the full mesh.</returns>
-    /// <exception cref="InputException">The file cannot be used.</exception>
+    /// <summary>Returns a remark for each key that the loaded network overrides; none for a full mesh.</summary>
+    /// <exception cref="InputException">The file is invalid.</exception>
     public static IReadOnlyDictionary<string, string> Precedence(ResolvedScenario scenario)
     {
         var hasPlaces = scenario.Settings.World.Backbone.HasPlaces;
@@ -74,21 +48,63 @@ internal static class BackboneFile
             return new Dictionary<string, string>();
         }
 
-        var (links, without, unplaced) =
-            (import.Graph.Links.Length, import.Notes.DefaultedRates, import.Notes.DefaultedDelays);
-        if (unplaced > 0)
+        var links = import.Graph.Links.Length;
+        var withoutRate = import.Notes.DefaultedRates;
+        var withoutPositions = import.Notes.DefaultedDelays;
+        if (withoutPositions > 0)
         {
             remarks["backbone.delay-mean"] = remarks["backbone.delay-deviation"] =
-                $"used for the {unplaced} of {links} links without positions in backbone.file";
+                $"used for the {withoutPositions} of {links} links without positions in backbone.file";
         }
 
-        remarks["backbone.rate"] = without == 0
+        remarks["backbone.rate"] = withoutRate == 0
             ? $"not used: backbone.file gives the speeds of all {links} links"
-            : $"used for the {without} of {links} links without a speed in backbone.file";
+            : $"used for the {withoutRate} of {links} links without a speed in backbone.file";
         return remarks;
     }
 
-    private static BackboneGraph AtPlaces(ResolvedScenario scenario)
+    private static void ValidateConsensusNodes(ResolvedScenario scenario, BackboneGraph graph)
+    {
+        var world = scenario.Settings.World;
+        var client = world.Chain.Client;
+        if (client.Length > 0 && graph.Find(client) is null)
+        {
+            throw CreateError(scenario, "consensus.client", $"found '{client}', but no backbone node has that name");
+        }
+
+        if (world.Chain.LeaderNode is { } leader && !CanHostMecNode(leader))
+        {
+            throw CreateError(
+                scenario,
+                "consensus.leader",
+                $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
+        }
+
+        bool CanHostMecNode(string name) => graph.Find(name) is { } node
+            && (world.Sites.Rule != SiteRule.First || graph.Places.Take(world.MecNodes).Contains(node));
+    }
+
+    private static void ValidateSites(ResolvedScenario scenario, BackboneGraph graph)
+    {
+        var world = scenario.Settings.World;
+        var source = world.BackboneFile ?? "backbone.regions";
+        var nodes = graph.Places.Count();
+        if (world.Sites.Rule == SiteRule.All && nodes > world.MecNodes)
+        {
+            throw new InputException(
+                $"{source}: backbone.sites is all and the network has {nodes} nodes: "
+                + $"network.mec-nodes must be at least {nodes}, found {world.MecNodes}");
+        }
+
+        var unknown = world.Sites.Names.Where(name => graph.Find(name) is null).ToArray();
+        if (unknown.Length > 0)
+        {
+            throw new InputException(
+                $"{source}: backbone.site-names: '{string.Join("', '", unknown)}' "
+                + "is neither the id nor the label of one node");
+        }
+    }
+    private static BackboneGraph LoadLatencyTable(ResolvedScenario scenario)
     {
         const int MaximumPlacesShown = 25;
         var world = scenario.Settings.World;
@@ -102,11 +118,11 @@ internal static class BackboneFile
         catch (FormatException exception)
         {
             // The message begins with the line.
-            throw At(scenario, "backbone.round-trips", $"{path}:{exception.Message}");
+            throw CreateError(scenario, "backbone.round-trips", $"{path}:{exception.Message}");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw At(scenario, "backbone.round-trips", $"{path}: {exception.Message}");
+            throw CreateError(scenario, "backbone.round-trips", $"{path}: {exception.Message}");
         }
 
         var unknown = regions.Except(matrix.Places).ToArray();
@@ -114,7 +130,7 @@ internal static class BackboneFile
         {
             var known = string.Join(", ", matrix.Places.Take(MaximumPlacesShown).Select(LatencyError.Echo));
             var more = matrix.Places.Length > MaximumPlacesShown ? ", ..." : "";
-            throw At(
+            throw CreateError(
                 scenario,
                 "backbone.regions",
                 $"found '{string.Join("', '", unknown)}', expected places of {path ?? "AWS"}: {known}{more}");
@@ -124,7 +140,7 @@ internal static class BackboneFile
             regions.IsEmpty ? matrix.Places : regions, world.MecNodes, world.Backbone.RateBitsPerSecond);
     }
 
-    private static InputException At(ResolvedScenario scenario, string key, string problem) =>
+    private static InputException CreateError(ResolvedScenario scenario, string key, string problem) =>
         new([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem)]);
 
     private static BackboneImport? Import(ResolvedScenario scenario)

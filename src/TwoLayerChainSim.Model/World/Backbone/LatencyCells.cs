@@ -55,7 +55,7 @@ internal sealed class LatencyCells
             rows = rows.ConvertAll(row => new LatencyRow(row.Line, Array.ConvertAll(columns, column => row[column])));
         }
 
-        var isNote = rows.Skip(1).ToLookup(row => row[0].Length == 0 && !row.Cells.Any(IsNumber));
+        var isNote = rows.Skip(1).ToLookup(IsNote);
         Notes = [.. isNote[true]];
         Rows = [rows[0], .. isNote[false]];
         Width = Rows.Max(row => row.Length);
@@ -92,6 +92,11 @@ internal sealed class LatencyCells
         && cells.SequenceEqual(Enumerable.Range(cells[0] == "0" ? 0 : 1, cells.Length).Select(ToLabel));
 
     public static string ToLabel(int number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private bool IsNote(LatencyRow row) => row[0] is "" or "-" && !row.Cells.Any(IsNumber) && !row.Cells.All(IsDash);
+
+    /// <summary>A row of dashes is the last row of an upper triangle without names.</summary>
+    private static bool IsDash(string cell) => cell == "-";
 
     /// <summary>A lone 0 is no title: it is the first row of a lower triangle without names.</summary>
     private bool IsTitle(LatencyRow row) =>

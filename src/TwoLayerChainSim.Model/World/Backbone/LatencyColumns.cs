@@ -78,7 +78,9 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
     {
         var isHeaderless = columns.All(column => cells.IsNumber(column.FirstCell));
         var hasWordsAsHeadings = columns.Skip(1).All(column => cells.IsText(column.FirstCell));
-        var hasRowNames = columns[0].IsText && !columns[0].HasDates;
+        var headings = columns.Select(column => column.FirstCell).Where(cells.IsText).ToHashSet();
+        var hasRowNames = (columns[0].IsText && !columns[0].HasDates)
+            || columns.Any(column => column.IsText && column.Values.IsSubsetOf(headings));
         if (hasRowNames || !(hasWordsAsHeadings || (isHeaderless && columns.Length == 3)))
         {
             return null;
@@ -118,7 +120,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
     }
 
     private static bool IsStatisticOrDelay(LatencyHeading heading) =>
-        heading.IsDelay || heading.IsMean || heading.IsMedian || heading.IsExtreme;
+        (heading.IsDelay && !heading.MayBeClock) || heading.IsMean || heading.IsMedian || heading.IsExtreme;
 
     /// <summary>
     /// Orders headings from the best: typical before extreme values, round trips first, means before medians.
@@ -140,8 +142,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             var texts = values.Count(cells.IsText);
             IsText = texts > values.Length / 2;
             HasNumbers = !IsText && values.Any(cells.IsNumber);
-            HasWholeNumbers =
-                values.Count(value => value.Length > 0 && value.All(char.IsAsciiDigit)) > values.Length / 2;
+            HasWholeNumbers = values.Count(value => cells.Numbers.Read(value) % 1 == 0) > values.Length / 2;
             HasDates = IsText && Values.All(value => DateTime.TryParse(value, CultureInfo.InvariantCulture, out _));
         }
 
@@ -162,6 +163,6 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         public bool HasDates { get; }
 
         /// <summary>False for decimal numbers, such as coordinates.</summary>
-        public bool CanHoldPlaces => !HasNumbers || !Values.Any(value => value.AsSpan().ContainsAny('.', ','));
+        public bool CanHoldPlaces => !HasNumbers || HasWholeNumbers;
     }
 }

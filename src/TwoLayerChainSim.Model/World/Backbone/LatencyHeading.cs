@@ -42,6 +42,9 @@ internal sealed partial class LatencyHeading
     /// <summary>True for a distance, a bandwidth, a jitter, a timestamp or another quantity that is no delay.</summary>
     public bool IsOtherQuantity => _hasLengthUnit || OtherQuantityWords().IsMatch(_words);
 
+    /// <summary>True for a heading such as <c>time (s)</c>, which may say when a row was measured.</summary>
+    public bool MayBeClock => ClockWords().IsMatch(_words);
+
     public bool IsMean => MeanWords().IsMatch(_words);
 
     public bool IsMedian => MedianWords().IsMatch(_words);
@@ -81,6 +84,9 @@ internal sealed partial class LatencyHeading
         + @"|[kmg] ?b s|loss|lost|jitter|mdev|std|stdev|stddev|sd|deviation|variance|hops?|ttl|costs?|prices?|count"
         + @"|samples|sent|received|timestamp|date|epoch|latitude|longitude|lon|lng|port)\b")]
     private static partial Regex OtherQuantityWords();
+
+    [GeneratedRegex(@"\A(t|time|elapsed|elapsed time)( in)?( [mnuµ]?s| \w*sec\w*)?\z")]
+    private static partial Regex ClockWords();
 
     [GeneratedRegex(@"\b(avg|average|mean)\b")]
     private static partial Regex MeanWords();
