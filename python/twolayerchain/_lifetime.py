@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import atexit
 import gc
 import io
 import os
+import select
 import signal
 import sys
 import threading
@@ -17,13 +19,17 @@ from typing import NoReturn
 _EXIT_TIMEOUT = 5
 
 
-def prepare() -> None:
-    """Sets up the process group and the signal handlers of a program that the simulator started."""
+def prepare(answers: int) -> None:
+    """Sets up the process group and the signal handlers of a program that the simulator started.
+
+    answers: the file descriptor of the pipe to the simulator.
+    """
     if sys.platform != "win32":
-        with suppress(OSError):
-            # On Linux the simulator has already created a session, possibly for a wrapper script.
-            if sys.platform != "linux":
+        # On Linux the simulator has already created a session, possibly for a wrapper script.
+        if sys.platform != "linux":
+            with suppress(OSError):
                 os.setsid()
+        atexit.register(_terminate_orphans, os.getpid(), answers)
         os.register_at_fork(after_in_child=_restore_terminate_signal)
     if threading.current_thread() is threading.main_thread():
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # On Ctrl-C the simulator ends the program.
@@ -45,6 +51,17 @@ def enforce_exit(is_busy: bool) -> NoReturn:
     if sys.platform != "win32":
         _signal_family(signal.SIGKILL)
     os._exit(0)
+
+
+def _terminate_orphans(program: int, answers: int) -> None:
+    """Terminates the program's children if the simulator, which normally does that, was killed."""
+    if sys.platform != "win32" and os.getpid() == program:
+        # A pipe without a reader reports an error. A living simulator keeps its end open until the program is gone.
+        errors = select.poll()
+        errors.register(answers, select.POLLERR)
+        if errors.poll(0):
+            signal.signal(signal.SIGTERM, signal.SIG_IGN)
+            _signal_family(signal.SIGTERM)
 
 
 def _signal_family(number: int) -> None:

@@ -105,8 +105,9 @@ def _connect() -> tuple[int, int] | None:
     if is_worker() or _CONNECTED_VARIABLE in os.environ:
         return None
     os.environ[_CONNECTED_VARIABLE] = "1"
-    _lifetime.prepare()
-    return _take_over_standard_streams()
+    requests, answers = _take_over_standard_streams()
+    _lifetime.prepare(answers)
+    return requests, answers
 
 
 _pipes = _connect()

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Cli.Output;
 
@@ -20,11 +21,15 @@ internal static class ProgramNotice
     public static IEnumerable<string> Describe(IEnumerable<ResolvedScenario> scenarios)
     {
         var withProgram = scenarios.Where(scenario => !scenario.Settings.World.Learning.Program.IsNone);
+        var described = new HashSet<ProgramCommand>();
         foreach (var scenario in withProgram.DistinctBy(scenario => scenario.Settings.World.Learning.Program))
         {
             var command = ProgramLocator.Locate(scenario);
             var origin = scenario[ProgramRecord.ProgramKey].Origin;
-            yield return $"'{command}' in {command.Folder} ({origin}: {ProgramRecord.ProgramKey})";
+            if (described.Add(command))
+            {
+                yield return $"'{command}' in {command.Folder} ({origin}: {ProgramRecord.ProgramKey})";
+            }
         }
     }
 }

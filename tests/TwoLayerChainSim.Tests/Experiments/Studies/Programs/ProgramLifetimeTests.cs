@@ -67,6 +67,27 @@ public class ProgramLifetimeTests
     }
 
     [PythonFact]
+    public void Children_of_an_idle_program_do_not_outlive_a_killed_simulator()
+    {
+        // The first process is idle while the second one draws the initial model.
+        using var folder = new ProgramFolder(StartChildren + """
+            if not first_time("once"):
+                (here / "ready").touch()
+            serve(net, train, score)
+            """);
+        using var cli = new CliRunner();
+        using var simulator = cli.Start("run", folder.Scenario, "--output", folder.PathOf("results"), "--threads", "1");
+        while (!File.Exists(folder.PathOf("ready")) && !simulator.HasExited)
+        {
+            Thread.Sleep(20);
+        }
+
+        simulator.Kill();
+        Assert.True(File.Exists(folder.PathOf("ready")));
+        Assert.Empty(folder.Left());
+    }
+
+    [PythonFact]
     public void A_thread_that_never_ends_does_not_cost_the_log()
     {
         using var folder = new ProgramFolder("""
