@@ -31,7 +31,7 @@ Aggregate = Callable[[NDArray[Any], NDArray[Any], NDArray[Any]], Any]
 def serve(
     net: Any, train: Train, score: Score, *, data: Data | None = None, aggregate: Any = None, operations: float = 0
 ) -> None:
-    """Lets the simulator train and score a model. Never returns: the program exits when the study ends.
+    """Lets the simulator train and score a model. Raises SystemExit when the study ends.
 
     net: a PyTorch module, a numpy array of floats, or a list, dictionary or object that holds such values.
     train(net, samples, labels): trains one device for one episode. It either changes `net` or returns the new model.
@@ -48,6 +48,8 @@ def serve(
     operations: arithmetic operations of training per sample and episode, which determine the training time.
         By default they are measured if `train` uses PyTorch, and otherwise assumed to be 6 per parameter.
     """
+    if _pipe.is_worker():
+        return  # A spawned worker imports the script only for its definitions.
     _Server(_pipe.Pipe(), Model(net), train, score, data, aggregate, operations).run()
 
 

@@ -17,7 +17,7 @@ public class ProgramLifetimeTests
         """;
 
     [PythonFact]
-    public void Every_process_flushes_its_log_runs_its_exit_handlers_and_leaves_no_child()
+    public void A_program_flushes_its_log_runs_its_exit_handlers_and_leaves_no_child()
     {
         using var folder = new ProgramFolder(StartChildren + """
             import atexit
@@ -29,8 +29,11 @@ public class ProgramLifetimeTests
         var result = Run(folder);
 
         Assert.True(result.ExitCode == 0, result.Error);
-        const int ProcessesPerStart = 3;
-        var expected = Enumerable.Repeat<string[]>(["start", "exit"], folder.Started.Length / ProcessesPerStart);
+
+        // Each start records three processes. The process of the self-check is killed, so that it leaves no log.
+        var normalExits = (folder.Started.Length / 3) - 1;
+        Assert.True(normalExits > 0);
+        var expected = Enumerable.Repeat<string[]>(["start", "exit"], normalExits);
         Assert.Equal(expected.SelectMany(lines => lines), File.ReadAllLines(folder.PathOf("log")));
         Assert.Empty(folder.Left());
     }
@@ -101,6 +104,23 @@ public class ProgramLifetimeTests
 
         Assert.True(result.ExitCode == 0, result.Error);
         Assert.Equal(folder.Started.Length, File.ReadAllLines(folder.PathOf("log")).Length);
+        Assert.Empty(folder.Left());
+    }
+
+    [PythonFact]
+    public void Training_may_spawn_workers_without_a_main_guard()
+    {
+        using var folder = new ProgramFolder("""
+            import functools, multiprocessing
+            get_pool = functools.cache(lambda: multiprocessing.get_context("spawn").Pool(1))
+            def train_with_worker(net, x, y):
+                assert get_pool().apply(abs, (-1,)) == 1
+                train(net, x, y)
+            serve(net, train_with_worker, score)
+            """);
+        var result = Run(folder);
+
+        Assert.True(result.ExitCode == 0, result.Error);
         Assert.Empty(folder.Left());
     }
 
