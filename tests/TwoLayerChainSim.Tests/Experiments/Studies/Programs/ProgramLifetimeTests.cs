@@ -70,12 +70,14 @@ public class ProgramLifetimeTests
     }
 
     [PythonFact]
-    public void Children_of_an_idle_program_do_not_outlive_a_killed_simulator()
+    public void Children_of_a_program_do_not_outlive_a_killed_simulator()
     {
-        // The first process is idle while the second one draws the initial model.
+        // The program waits until the simulator is gone, so it has to end its children itself.
         using var folder = new ProgramFolder(StartChildren + """
-            if not first_time("once"):
-                (here / "ready").touch()
+            simulator = os.getppid()
+            (here / "ready").touch()
+            while os.getppid() == simulator:
+                time.sleep(0.02)
             serve(net, train, score)
             """);
         using var cli = new CliRunner();
