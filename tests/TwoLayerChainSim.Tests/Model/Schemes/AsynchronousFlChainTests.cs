@@ -8,7 +8,7 @@ public class AsynchronousFlChainTests
     private const string Asynchronous = "flchain.mode=asynchronous";
 
     [Fact]
-    public void Blocks_of_all_devices_are_those_of_the_synchronous_scheme()
+    public void Blocks_that_hold_every_update_reproduce_the_synchronous_scheme()
     {
         string[] settings = [SchemeRuns.Training, "episodes=3"];
         var together = SchemeRuns.Run("flchain", settings);
@@ -21,7 +21,7 @@ public class AsynchronousFlChainTests
     }
 
     [Fact]
-    public void A_straggler_holds_up_nobody_and_its_update_comes_late()
+    public void A_straggler_does_not_delay_blocks_and_its_update_is_stale()
     {
         // Device 0 trains for about 20 s.
         string[] settings =
@@ -40,7 +40,7 @@ public class AsynchronousFlChainTests
     }
 
     [Fact]
-    public void A_chain_that_waited_long_enough_makes_an_empty_block()
+    public void An_empty_block_is_closed_at_the_block_timeout()
     {
         var run = SchemeRuns.Run("flchain", Asynchronous, "flchain.block-timeout=1 us", "episodes=1");
         Assert.Equal((0, null), (run.First.Counts.Aggregated, run.First.Counts.Staleness));
@@ -48,9 +48,9 @@ public class AsynchronousFlChainTests
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));
     }
 
-    /// <summary>As a weight on average, age would change nothing here.</summary>
+    /// <summary>If age were only a weight in the average, equal ages would have no effect.</summary>
     [Fact]
-    public void The_model_moves_less_when_all_updates_are_equally_old()
+    public void Staleness_shrinks_the_step_even_if_all_updates_are_equally_old()
     {
         var learning = SchemeRuns.Create("flchain", SchemeRuns.Training).Tasks[0].Task.Learning;
         var updates = learning.Train(learning.InitialModel, [new(0), new(1)], episode: 1);

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>A learning task with two parameters whose average can be seen.</summary>
+/// <summary>A fake learning task with two parameters, so that tests can check averages directly.</summary>
 internal sealed class Averaging : ILearningTask
 {
     private readonly List<(int Episode, Trainee Trainee)> _trained = [];

@@ -9,7 +9,7 @@ public class CellSelectionTests
     private static readonly int[] Devices = [0, 1, 2, 3];
 
     [Fact]
-    public void Devices_of_which_nothing_is_known_are_selected()
+    public void Devices_without_a_history_are_selected()
     {
         // T = a = 0.5, the threshold itself.
         var selection = Select(new ReputationBook(1, [1, 1, 1, 1], new()), new());
@@ -56,7 +56,7 @@ public class CellSelectionTests
     }
 
     [Fact]
-    public void Equal_reputations_are_ranked_by_number() =>
+    public void Equal_reputations_are_ranked_by_device_number() =>
         Assert.Equal([0, 1], Select(new ReputationBook(1, [1, 1, 1, 1], new()), new() { SelectedDevices = 2 }).Selected.AsEnumerable());
 
     [Fact]

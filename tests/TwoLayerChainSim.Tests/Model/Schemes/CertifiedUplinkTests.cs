@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>Full devices that decide without their MEC node, and what it is told.</summary>
+/// <summary>Tests of the upload to a MEC node that does not vote on its local chain.</summary>
 public class CertifiedUplinkTests
 {
     private static readonly string[] Certified =
@@ -36,7 +36,7 @@ public class CertifiedUplinkTests
     [InlineData("two-layer.opinions=mec", true)]
     [InlineData("two-layer.opinions=certified", false)]
     [InlineData("two-layer.uplink=certified", false)]
-    public void A_lying_node_costs_honest_devices_their_reputation_unless_the_block_counts(string setting, bool isHeard)
+    public void A_lying_MEC_node_harms_honest_reputations_unless_opinions_are_certified(string setting, bool isHeard)
     {
         var run = SchemeRuns.Run(
             "two-layer", "attacks.malfunctioning-mec-nodes=1", "attacks.lying-mec-nodes=true", "episodes=3", setting);

@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>What a chain carries, against published systems and an independent simulation of ports, processors and stores.</summary>
+/// <summary>Tests of a chain's throughput against published systems and an independent simulation.</summary>
 public class ChainCapacityTests
 {
     private static readonly string[] Shared =
@@ -31,7 +31,7 @@ public class ChainCapacityTests
             $"network.mec-nodes={members}", $"consensus.leader={leader}", $"gmuc.window={expected.Second}", "gmuc.block-limit=1 kB").Rate));
 
     [Fact]
-    public void A_leader_that_stays_is_bound_by_its_port() => AssertNear(0.909, 0.08, Feed(
+    public void A_fixed_leader_is_limited_by_its_port() => AssertNear(0.909, 0.08, Feed(
         40, 0, 0, "network.mec-nodes=12", "consensus.leader=first", "consensus.block-header=1.25 MB", "gmuc.block-limit=1 kB",
         "backbone.rate=100 Mbit/s").Rate);
 
@@ -40,7 +40,7 @@ public class ChainCapacityTests
     [InlineData(4, 19_170, 0.0842)]
     [InlineData(16, 18_620, 0.0866)]
     [InlineData(128, 15_110, 0.106)]
-    public void Chained_HotStuff_carries_what_was_published(int members, double transactionsPerSecond, double latencySeconds)
+    public void Chained_HotStuff_matches_the_published_throughput(int members, double transactionsPerSecond, double latencySeconds)
     {
         string[] settings =
         [
@@ -102,7 +102,7 @@ public class ChainCapacityTests
     [Theory]
     [InlineData(4, "shared", "325,520")]
     [InlineData(10, "pair", "2,441,406")]
-    public void The_links_bound_the_transactions(int members, string port, string most) => Assert.Contains(
+    public void Link_capacity_limits_the_transaction_rate(int members, string port, string most) => Assert.Contains(
         $"at most {most} transactions/s",
         Overload.Of(SchemeRuns.Create("two-layer", $"network.mec-nodes={members}", $"backbone.port={port}", "transactions.rate=5000000")),
         StringComparison.Ordinal);
@@ -125,7 +125,7 @@ public class ChainCapacityTests
     private static void AssertNear(double expected, double tolerance, double found) =>
         Assert.InRange(found, (1 - tolerance) * expected, (1 + tolerance) * expected);
 
-    /// <summary>Hands parts to a chain, as a Poisson stream or, at a rate of 0, all at once.</summary>
+    /// <summary>Submits parts to a chain as a Poisson stream or, at a rate of 0, all at once.</summary>
     private static (double Rate, double WaitSeconds, double DecisionSeconds, int ViewChanges) Feed(
         int parts, double arrivalsPerSecond, long partBits, params string[] settings)
     {

@@ -13,7 +13,7 @@ public class ChainVerdictTests
     private static readonly ConsensusOutcome Split = Outcome(ConsensusStatus.Diverged, "two correct members decided different values");
 
     [Fact]
-    public void A_ledger_on_which_all_went_well_is_safe_and_live()
+    public void A_ledger_without_failures_is_safe_and_live()
     {
         var verdict = Assert.Single(Honest.Verdicts);
         Assert.Equal((VerdictKind.SafeAndLive, "safe and live", 0), (verdict.Kind, verdict.Words, verdict.Stalls));
@@ -38,7 +38,7 @@ public class ChainVerdictTests
     }
 
     [Fact]
-    public void A_divergence_stays_whatever_comes_after_and_names_its_height()
+    public void A_divergence_is_permanent_and_names_its_height()
     {
         var verdict = Of(Audit((1, null), (2, Split), (3, null), (4, Stalled)));
         Assert.Equal((VerdictKind.Diverged, 1L), (verdict.Kind, verdict.DivergedAt));
@@ -69,7 +69,7 @@ public class ChainVerdictTests
     }
 
     [Fact]
-    public void A_run_in_which_a_committee_stalls_now_and_then_is_live_and_says_how_often()
+    public void A_run_with_temporary_stalls_is_live_and_counts_them()
     {
         string[] settings =
         [
@@ -95,7 +95,7 @@ public class ChainVerdictTests
     private static ChainVerdict Of(LedgerAudit audit) =>
         ChainVerdict.Of(new(new Blockchain("chain"), [], audit), new KeyRing(1));
 
-    /// <summary>An audit of decisions that were due at some seconds, those without outcome reached; two entries each.</summary>
+    /// <summary>Builds an audit from timed decisions of two entries each; one without an outcome succeeded.</summary>
     private static LedgerAudit Audit(params (int Second, ConsensusOutcome? Outcome)[] decisions)
     {
         var (audit, height) = (new LedgerAudit(), 0);

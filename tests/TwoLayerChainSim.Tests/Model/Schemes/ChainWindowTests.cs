@@ -13,7 +13,7 @@ public class ChainWindowTests
     ];
 
     [Fact]
-    public void Blocks_in_flight_end_the_wait_for_a_turn()
+    public void Concurrent_blocks_remove_the_queueing_delay()
     {
         var (alone, four) = (Load("gmuc.window=1"), Load("gmuc.window=4"));
 
@@ -29,7 +29,7 @@ public class ChainWindowTests
     [InlineData("hotstuff")]
     [InlineData("ibft")]
     [InlineData("hotstuff-chained")]
-    public void Ledgers_stay_whole_when_decisions_fail(string protocol)
+    public void Ledgers_stay_consistent_when_decisions_fail(string protocol)
     {
         var run = SchemeRuns.Run(
             "two-layer",
@@ -54,7 +54,7 @@ public class ChainWindowTests
     [InlineData(4, 16, 4.66)]
     [InlineData(12, 16, 4.63)]
     [InlineData(40, 16, 2.53)]
-    public void The_bound_is_what_a_busy_chain_reaches(int members, int window, double blocksPerSecond)
+    public void The_capacity_bound_is_close_to_the_throughput_of_a_saturated_chain(int members, int window, double blocksPerSecond)
     {
         var world = SchemeRuns.World(
             $"network.mec-nodes={members}", "network.devices-per-mec=1", "load.tasks=2", "load.task-cells=2", "gmuc.chains=area",
@@ -72,7 +72,7 @@ public class ChainWindowTests
     [InlineData("attacks.malfunctioning-mec-nodes=2")]
     [InlineData("faults=[{kind: crash, on: mec-nodes, layer: global, count: 6, start: 4 s, stop: 20 s}]")]
     [InlineData("faults=[{kind: mec-down, count: 1, from-episode: 3, to-episode: 5}]")]
-    public void A_chained_protocol_gains_by_one_long_run(string trouble)
+    public void A_chained_protocol_is_faster_in_one_long_run(string trouble)
     {
         var run = SchemeRuns.Run("two-layer", [.. OneTaskPerBlock, "gmuc.consensus=hotstuff-chained", trouble]);
         var alone = Load("gmuc.consensus=hotstuff-chained", "gmuc.window=1", trouble);

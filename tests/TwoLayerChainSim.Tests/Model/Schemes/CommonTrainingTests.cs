@@ -12,7 +12,7 @@ public class CommonTrainingTests
     private int _computed;
 
     [Fact]
-    public void What_one_run_computed_another_takes_once()
+    public void A_cached_update_is_reused_once_by_another_run()
     {
         var common = new CommonTraining();
         var first = Train(common, episodes: 3);
@@ -24,7 +24,7 @@ public class CommonTrainingTests
     }
 
     [Fact]
-    public void Beyond_its_limit_nothing_is_held_for_others()
+    public void Nothing_is_cached_beyond_the_size_limit()
     {
         var common = new CommonTraining(mostParameters: 2 * 10);
         Train(common, episodes: 3);
@@ -34,7 +34,7 @@ public class CommonTrainingTests
     }
 
     [Fact]
-    public void What_nobody_took_gives_way_to_later_replications()
+    public void Unused_entries_are_evicted_for_later_replications()
     {
         var common = new CommonTraining(mostParameters: 2 * 10);
         Train(common, episodes: 3);
@@ -45,7 +45,7 @@ public class CommonTrainingTests
     }
 
     [Fact]
-    public void Other_samples_labels_or_orders_are_told_apart() => Assert.Equal(
+    public void The_cache_distinguishes_samples_labels_and_orders() => Assert.Equal(
         4,
         new[]
         {
@@ -53,11 +53,11 @@ public class CommonTrainingTests
             Shard.WithLabels([.. Shard.Labels.ToArray().Select(label => (byte)(9 - label))]),
         }.Select(shard => shard.Hash()).Distinct().Count());
 
-    /// <summary>Malicious devices strike in both, and a MEC node that malfunctions spoils updates on their way.</summary>
+    /// <summary>Malicious devices strike in both, and a malfunctioning MEC node corrupts updates in transit.</summary>
     [Theory]
     [InlineData("flchain")]
     [InlineData("blockfl-pow")]
-    public void Schemes_learn_the_same_in_common_as_alone(string scheme)
+    public void Shared_training_gives_the_same_models_as_separate_training(string scheme)
     {
         var common = new CommonTraining();
         Learn("flchain", common);

@@ -79,7 +79,7 @@ public class ConsensusSelectionTests
 
     [Theory]
     [MemberData(nameof(Refused))]
-    public void A_protocol_that_makes_no_sense_somewhere_is_refused_there_with_the_reason(string key, string protocol)
+    public void A_protocol_unsuited_to_a_layer_is_rejected_with_the_reason(string key, string protocol)
     {
         var (scenario, diagnostics) = SchemeRuns.Read($"{key}={protocol}");
         Assert.Null(scenario);

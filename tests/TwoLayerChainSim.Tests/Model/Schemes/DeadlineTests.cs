@@ -2,14 +2,14 @@ using TwoLayerChainSim.Engine;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>Stragglers in every scheme in which devices train: who misses learning.deadline is left out.</summary>
+/// <summary>Tests that every scheme drops devices that miss learning.deadline.</summary>
 public class DeadlineTests
 {
     public static TheoryData<string> Schemes => [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing")];
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void Who_needs_longer_gives_up_and_holds_up_nobody(string scheme)
+    public void A_straggler_is_dropped_at_the_deadline(string scheme)
     {
         var run = SchemeRuns.Run(scheme, "learning.deadline=1 ms", "episodes=1");
         var learning = run.Run.Tasks[0].Task.Learning;

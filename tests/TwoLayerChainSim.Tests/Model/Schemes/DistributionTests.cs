@@ -5,13 +5,13 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>A malfunctioning MEC node also spoils the model that it distributes: what devices make of it.</summary>
+/// <summary>Tests of how devices handle a model that a malfunctioning MEC node corrupts.</summary>
 public class DistributionTests
 {
     private static readonly string[] Reversing = ["attacks.malfunction=sign-reversal", "attacks.malfunction-strength=1"];
 
     [Fact]
-    public void Without_a_chain_devices_train_from_the_spoiled_model()
+    public void Without_a_chain_devices_train_from_the_corrupted_model()
     {
         var (run, learning) = Run("vanilla-plain", [.. Reversing, "attacks.malfunctioning-mec-nodes=1", "seed=3"]);
         var world = run.Run.World;
@@ -22,7 +22,7 @@ public class DistributionTests
             Assert.Equal(world.CellOf(device) == node, held is not null);
         }
 
-        // The first update of all is the model after the first episode; reversed, its signs are others.
+        // The model after episode 1 equals the first update, so reversing the update flips its signs.
         var spoiled = learning.Held(episode: 2).Select(trainee => trainee.Model).OfType<GlobalModel>().First();
         Assert.True(spoiled.Parameters![1] < 0);
         Assert.Equal(1, spoiled.Version);
@@ -33,7 +33,7 @@ public class DistributionTests
     [InlineData("flchain")]
     [InlineData("blockfl-pow")]
     [InlineData("blockfl-bft")]
-    public void With_a_chain_they_get_a_valid_copy_elsewhere_which_takes_time(string scheme)
+    public void With_a_chain_devices_spend_time_fetching_a_valid_copy_elsewhere(string scheme)
     {
         var (sound, _) = Run(scheme, []);
         Assert.Equal(SimDuration.Zero, sound.First.Delay.Recovery);
@@ -43,7 +43,7 @@ public class DistributionTests
     }
 
     [Fact]
-    public void Where_no_copy_is_valid_they_go_on_with_the_model_before()
+    public void Without_a_valid_copy_devices_keep_the_previous_model()
     {
         var (_, learning) = Run("blockfl-pow", [.. Reversing, "attacks.malfunctioning-mec-nodes=3"]);
         Assert.All(learning.Held(episode: 2), trainee => Assert.Same(learning.InitialModel, trainee.Model));
@@ -59,7 +59,7 @@ public class DistributionTests
         Assert.NotEqual(Train(other, null).Digest, Train(task.InitialModel, null).Digest);
     }
 
-    /// <summary>Two episodes of a scheme whose learning tells what devices hold.</summary>
+    /// <summary>Runs two episodes with a fake learning task that records the devices' models.</summary>
     private static (FinishedRun Run, Averaging Learning) Run(string scheme, IEnumerable<string> settings)
     {
         var (world, learning) = (SchemeRuns.World(settings), new Averaging());

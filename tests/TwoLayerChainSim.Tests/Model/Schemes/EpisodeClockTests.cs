@@ -33,7 +33,7 @@ public class EpisodeClockTests
     }
 
     [Fact]
-    public void A_restart_makes_everything_before_it_lost_time()
+    public void A_restart_counts_all_earlier_stages_as_lost_time()
     {
         var simulator = new Simulator();
         var clock = new EpisodeClock(simulator);

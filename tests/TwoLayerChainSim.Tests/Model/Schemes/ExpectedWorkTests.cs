@@ -14,11 +14,11 @@ public class ExpectedWorkTests
     /// 24 messages, 6 for each member, of 5 ms at 2 GHz.
     /// </summary>
     [Fact]
-    public void A_member_of_a_committee_processes_what_it_receives() =>
+    public void The_work_of_a_committee_member_follows_from_its_received_messages() =>
         Assert.Equal(6 * 0.005 * 2e9, ExpectedWork.OfMessages(World, "pbft", 4), 1e-3);
 
     [Fact]
-    public void A_race_takes_as_long_as_the_first_of_its_members()
+    public void A_mining_race_ends_with_the_first_block_found()
     {
         const int races = 4_000;
         var draws = new RandomStreams(1, 0).Stream("races");

@@ -32,14 +32,14 @@ public class ForwardingTests
     }
 
     [Fact]
-    public void The_same_malfunction_spoils_in_the_same_way_and_another_episode_in_another()
+    public void Corruption_is_reproducible_and_differs_between_episodes()
     {
         var digests = new[] { 1, 1, 2 }.Select(episode => Forwarding("gaussian", episode: episode).Forward(Update)!.Digest);
         Assert.Equal(2, digests.Distinct().Count());
     }
 
     [Fact]
-    public void A_dropping_node_loses_updates_and_a_stale_one_those_without_predecessor()
+    public void A_dropping_node_loses_updates_and_a_stale_node_loses_those_without_a_predecessor()
     {
         Assert.Null(Forwarding("drop").Forward(Update));
         Assert.Null(Forwarding("stale").Forward(LocalUpdate.Of(8, 40, [1, 1, 1])));
@@ -51,7 +51,7 @@ public class ForwardingTests
     [InlineData("drop", 7, false)]
     [InlineData("stale", 7, true)]
     [InlineData("stale", 8, false)]
-    public void What_is_lost_does_not_depend_on_whether_devices_really_train(string attack, int device, bool arrives)
+    public void The_same_updates_are_lost_with_and_without_real_training(string attack, int device, bool arrives)
     {
         var forwarding = Forwarding(attack);
         var standIn = LocalUpdate.StandIn(device, 40, episode: 1);

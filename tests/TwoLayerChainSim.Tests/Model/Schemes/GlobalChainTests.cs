@@ -20,7 +20,7 @@ public class GlobalChainTests
     }
 
     [Fact]
-    public void The_right_aggregate_is_decided_whoever_leads()
+    public void The_correct_aggregate_is_decided_under_any_leader()
     {
         // Local chains of four devices decide without their MEC node.
         string[] settings = [.. FourNodes, SchemeRuns.Training, "network.devices-per-mec=4", "episodes=6", "seed=2"];
@@ -49,9 +49,9 @@ public class GlobalChainTests
     }
 
     [Fact]
-    public void Without_the_certificate_check_spoiled_blocks_reach_the_model()
+    public void Without_the_certificate_check_corrupted_blocks_reach_the_model()
     {
-        // The canary of the check: the same attack that costs nothing above.
+        // Control case: with the check, the same attack costs no accuracy.
         string[] settings = [.. FourNodes, SchemeRuns.Training, "episodes=3", "attacks.malfunction=sign-reversal"];
         var honest = SchemeRuns.Run("two-layer", settings);
         var open = SchemeRuns.Run("two-layer", [.. settings, "attacks.malfunctioning-mec-nodes=1", "two-layer.certificate-check=false"]);
@@ -61,7 +61,7 @@ public class GlobalChainTests
     }
 
     [Fact]
-    public void A_block_that_every_neighbour_spoils_too_is_lost()
+    public void A_block_is_lost_if_every_neighbour_corrupts_it_too()
     {
         // Both MEC nodes of the shard malfunction, and there is no other base station.
         var run = SchemeRuns.Run("two-layer", "network.mec-nodes=2", "attacks.malfunctioning-mec-nodes=2", "episodes=1");
@@ -76,7 +76,7 @@ public class GlobalChainTests
     [InlineData(3, 3)]
     [InlineData(4, 2)]
     [InlineData(4, 4)]
-    public void A_shard_without_a_quorum_of_working_nodes_keeps_the_model_and_says_so(int nodes, int malfunctioning)
+    public void A_shard_without_a_quorum_keeps_the_model_and_reports_the_loss(int nodes, int malfunctioning)
     {
         var run = SchemeRuns.Run(
             "two-layer", SchemeRuns.Training, $"network.mec-nodes={nodes}", $"attacks.malfunctioning-mec-nodes={malfunctioning}");
@@ -91,7 +91,7 @@ public class GlobalChainTests
     [Theory]
     [InlineData(0, 3.5, (511 * 3.5) + 10)]
     [InlineData(2, 7, 7.5)]
-    public void Giving_up_takes_the_patience_of_the_chain_or_at_most_the_timers_of_all_views(double patience, double least, double most)
+    public void A_stalled_committee_gives_up_at_its_time_limit_or_after_all_views(double patience, double least, double most)
     {
         var run = SchemeRuns.Run("two-layer", "attacks.malfunctioning-mec-nodes=2", "episodes=4", $"consensus.patience={patience}");
         Assert.All(run.Reports, report => Assert.InRange(report.Delay.GlobalChain.TotalSeconds, least, most));
@@ -119,7 +119,7 @@ public class GlobalChainTests
     }
 
     [Fact]
-    public void The_order_of_FLchain_survives_a_malfunctioning_node_but_its_content_does_not()
+    public void FLchain_keeps_deciding_but_records_the_corrupt_updates_of_a_malfunctioning_node()
     {
         // Nobody but the malfunctioning node has seen the updates that it collected.
         string[] settings = [.. FourNodes, SchemeRuns.Training];

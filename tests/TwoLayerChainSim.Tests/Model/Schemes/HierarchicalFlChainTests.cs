@@ -8,14 +8,14 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 public class HierarchicalFlChainTests
 {
     [Fact]
-    public void A_twist_of_FLchain_is_short()
+    public void A_variant_of_FLchain_needs_few_lines()
     {
         var path = Path.Combine(SourceTree.Root, "tests/TwoLayerChainSim.Tests/Model/Schemes/HierarchicalFlChain.cs");
         Assert.InRange(File.ReadLines(path).Count(), 10, 25);
     }
 
     [Fact]
-    public void Less_crosses_the_backbone_and_the_same_is_learned()
+    public void Cell_means_reduce_backbone_traffic_and_give_the_same_model()
     {
         string[] settings = [SchemeRuns.Training, "episodes=3"];
         var (all, means) = (SchemeRuns.Run("flchain", settings), Run(settings));
@@ -33,7 +33,7 @@ public class HierarchicalFlChainTests
     [InlineData("aggregation.rule=median")]
     [InlineData("attacks.malfunctioning-mec-nodes=1", "attacks.malfunction=sign-reversal")]
     [InlineData("incentive=contract")]
-    public void A_mean_is_judged_aggregated_spoiled_and_paid_for_like_an_update(params string[] settings)
+    public void A_mean_is_validated_aggregated_corrupted_and_paid_for_like_an_update(params string[] settings)
     {
         var run = Run([SchemeRuns.Training, .. settings]);
 
@@ -42,7 +42,7 @@ public class HierarchicalFlChainTests
     }
 
     [Fact]
-    public void A_variant_may_choose_who_trains()
+    public void A_variant_can_select_the_training_devices()
     {
         var run = Run((world, task) => new EveryOther(world, task), []);
 

@@ -25,7 +25,7 @@ public class LocalBlockTests
     }
 
     [Fact]
-    public void Spoiled_updates_do_not_verify()
+    public void Corrupted_updates_do_not_verify()
     {
         Assert.False(Decided().Through(Malfunction("gaussian")).Verifies(Keys));
     }
@@ -62,7 +62,7 @@ public class LocalBlockTests
     }
 
     [Fact]
-    public void A_certificate_of_too_few_or_of_strangers_does_not_verify()
+    public void A_certificate_with_too_few_signers_or_non_members_does_not_verify()
     {
         var decided = Decided();
         Assert.False(WithSigners(decided, 3, 4).Verifies(Keys));

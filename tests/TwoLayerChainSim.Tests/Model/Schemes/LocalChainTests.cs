@@ -13,7 +13,7 @@ public class LocalChainTests
     private const double JudgingCycles = 7850 * ((6.0 * 20) + 8);
 
     [Fact]
-    public void Devices_spend_energy_on_computing_and_on_the_air_over_the_uplink_and_from_device_to_device()
+    public void Device_energy_covers_computing_uplink_and_D2D()
     {
         // A mined block is not sent over the radio, so that two updates are all that is on the air.
         var run = SchemeRuns.Run("two-layer", [
@@ -44,7 +44,7 @@ public class LocalChainTests
     }
 
     [Fact]
-    public void A_cell_without_a_full_device_trains_in_vain()
+    public void A_cell_without_a_full_device_trains_but_produces_no_block()
     {
         // One device of each cell would be in the committee, and it abstains.
         var run = SchemeRuns.Execute(SchemeRuns.Compose(

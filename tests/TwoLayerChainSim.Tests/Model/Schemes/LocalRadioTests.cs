@@ -49,7 +49,7 @@ public class LocalRadioTests
     [Theory]
     [InlineData("members")]
     [InlineData("all")]
-    public void One_relay_serves_members_out_of_range_and_the_base_station_those_whom_none_reaches(string relays)
+    public void Members_out_of_range_are_served_by_a_relay_or_else_by_the_base_station(string relays)
     {
         // Two of the six devices only relay, where that is wanted.
         var scene = Scene.Of([.. OneCell, $"d2d.relays={relays}"], idle: [4, 5]);
@@ -67,7 +67,7 @@ public class LocalRadioTests
     }
 
     [Fact]
-    public void Devices_without_a_place_relay_only_where_they_are_asked_to()
+    public void Unselected_devices_relay_only_if_enabled()
     {
         string[] settings = ["network.devices-per-mec=12", "two-layer.selected-devices=4", "d2d.range=40 m"];
         var (none, members, all) = (Run("none"), Run("members"), Run("all"));
@@ -103,7 +103,7 @@ public class LocalRadioTests
     }
 
     [Fact]
-    public void Only_the_wanted_members_are_told_and_each_once()
+    public void Only_the_addressed_members_receive_a_message_and_each_once()
     {
         var scene = Scene.Of([.. OneCell, "d2d.range=100 m"]);
         Assert.Equal([2, 4], scene.Send(0, [2, 4]).Keys.Order());
@@ -133,7 +133,7 @@ public class LocalRadioTests
             return new(world, new(world, 0, selection, episode), episode.Traffic, new(world));
         }
 
-        /// <summary>Seconds until each member is told.</summary>
+        /// <summary>Returns the seconds until each member receives the message.</summary>
         public Dictionary<int, double> Send(int from, int[] to)
         {
             var arrivals = new Dictionary<int, double>();

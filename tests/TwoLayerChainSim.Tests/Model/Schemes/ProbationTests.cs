@@ -4,11 +4,11 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>Reputation with its way back, against episodes that were computed by another program.</summary>
+/// <summary>Tests of reputation and probation against episodes computed by an independent program.</summary>
 public class ProbationTests
 {
     [Fact]
-    public void A_device_that_fell_out_trains_again_and_returns_when_it_passes()
+    public void A_device_on_probation_trains_again_and_returns_when_it_passes()
     {
         foreach (var row in ReferenceData.Load("quality.json").EnumerateArray()
             .Where(row => row.GetProperty("function").GetString() == "reputation"))

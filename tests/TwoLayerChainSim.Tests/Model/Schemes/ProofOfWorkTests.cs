@@ -42,7 +42,7 @@ public class ProofOfWorkTests
     }
 
     [Fact]
-    public void The_limit_of_attempts_gives_the_episode_up()
+    public void The_episode_is_given_up_at_the_attempt_limit()
     {
         var run = Execute(new() { MiningRateHz = 1e6, Wait = SimDuration.Zero, AttemptsMax = 3 });
         Assert.Equal(3, run.First.Counts.Forks);
@@ -127,7 +127,7 @@ public class ProofOfWorkTests
     }
 
     [Fact]
-    public void A_spoiled_block_of_proof_of_work_is_fetched_elsewhere_too()
+    public void A_corrupted_proof_of_work_block_is_also_refetched()
     {
         string[] settings = ["two-layer.lmuc-consensus=pow", "attacks.malfunctioning-mec-nodes=1"];
         Assert.All(SchemeRuns.Run("two-layer", settings).Reports, report => Assert.Equal(1, report.Counts.Refetches));

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>Episode 0: what happens once before the devices hold the first model.</summary>
+/// <summary>Tests of episode 0, the set-up before devices hold the initial model.</summary>
 public class RegistrationTests
 {
     private const long Message = 256 + 512;
@@ -38,7 +38,7 @@ public class RegistrationTests
     [InlineData("vanilla-plain")]
     [InlineData("blockfl-pow")]
     [InlineData("blockfl-bft")]
-    public void Where_no_MEC_nodes_decide_there_is_nothing_to_set_up(string scheme) => Assert.Empty(SetUp(scheme).Reports);
+    public void Schemes_without_a_chain_of_MEC_nodes_have_no_set_up(string scheme) => Assert.Empty(SetUp(scheme).Reports);
 
     private static FinishedRun SetUp(string scheme, params IEnumerable<string> settings) => SchemeRuns.Execute(
         new RunFactory(SchemeRuns.Scenario([.. settings, $"scheme={scheme}"]), data: null).CreateSetUp(0));

@@ -72,7 +72,7 @@ public class RelayTransportTests
     }
 
     [Fact]
-    public void Traffic_is_booked_on_every_leg()
+    public void Traffic_is_counted_on_every_leg()
     {
         var traffic = new TrafficMeter();
         Propose(TwoCells, [0, 1], traffic);

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>What the ledgers of each scheme record.</summary>
+/// <summary>Tests of the entries on each scheme's ledgers.</summary>
 public class SchemeLedgerTests
 {
     private static readonly string[] Attacked =
@@ -26,7 +26,7 @@ public class SchemeLedgerTests
     }
 
     [Fact]
-    public void A_local_chain_records_the_updates_that_passed_and_the_devices_whose_did_not()
+    public void A_local_chain_records_accepted_updates_and_rejected_devices()
     {
         var run = SchemeRuns.Run("two-layer", [.. Attacked, "episodes=1"]);
         var world = run.Run.World;
@@ -53,7 +53,7 @@ public class SchemeLedgerTests
                 chains[..^1].Select(local => local.Blocks[height].Header.ComputeDigest()),
                 block.Transactions.Where(entry => entry.Kind == TransactionKind.RelayedBlock).Select(entry => entry.PayloadDigest));
 
-            // And what each MEC node thinks of each device that trained.
+            // The block also records each MEC node's opinion of every device that trained.
             var opinions = block.Transactions.Where(entry => entry.Kind == TransactionKind.Reputation).ToArray();
             Assert.Equal([0, 1, 2, 3], opinions.Select(entry => entry.Sender));
             Assert.Equal(256 * run.Reports[height].Counts.Selected, opinions.Sum(entry => entry.PayloadBits));
@@ -64,7 +64,7 @@ public class SchemeLedgerTests
     }
 
     [Fact]
-    public void Without_a_local_block_the_global_chain_records_what_working_MEC_nodes_say_of_their_devices()
+    public void Without_a_local_block_the_global_chain_records_the_opinions_of_working_MEC_nodes()
     {
         var run = SchemeRuns.Run(
             "two-layer", "network.mec-nodes=4", "episodes=1", "attacks.malfunctioning-mec-nodes=1",

@@ -14,7 +14,7 @@ public class SchemeRunTests
     }
 
     [Fact]
-    public void A_scheme_that_throws_ends_the_run_with_the_instant() => Assert.Contains(
+    public void An_exception_in_a_scheme_ends_the_run_and_reports_the_simulated_time() => Assert.Contains(
         "a process failed at 0 s: broken",
         Assert.Throws<SimulationException>(() => Run(_ => throw new InvariantException("broken"))).Message,
         StringComparison.Ordinal);

@@ -59,7 +59,7 @@ internal static class SchemeRuns
     /// <summary>All schemes as theory data.</summary>
     public static TheoryData<string> Schemes => [.. AllSchemes];
 
-    /// <summary>What the reader makes of the small world with settings.</summary>
+    /// <summary>Parses the small test scenario with the given settings.</summary>
     public static ScenarioReadResult Read(params IEnumerable<string> settings) => ScenarioReader.ReadText(
         SmallWorld,
         "small-world.yaml",
@@ -67,7 +67,7 @@ internal static class SchemeRuns
             .GroupBy(pair => pair[0], pair => pair[1])
             .Select(key => new ScenarioOverride(key.Key, key.Last())));
 
-    /// <summary>The small world with settings; they must be valid.</summary>
+    /// <summary>Returns the small test scenario with the given settings, which must be valid.</summary>
     public static ResolvedScenario Scenario(params IEnumerable<string> settings)
     {
         var (scenario, diagnostics) = Read(settings);
@@ -136,7 +136,7 @@ internal static class SchemeRuns
         : DataSource.Load(scenario).Images;
 }
 
-/// <summary>A run with what it reported.</summary>
+/// <summary>A finished run and its reports.</summary>
 internal sealed record FinishedRun(SchemeRun Run, IReadOnlyList<EpisodeReport> Reports, IReadOnlyList<ChainVerdict> Verdicts)
 {
     /// <summary>The first episode.</summary>

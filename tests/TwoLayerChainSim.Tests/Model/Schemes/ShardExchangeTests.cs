@@ -37,7 +37,7 @@ public class ShardExchangeTests
     }
 
     [Fact]
-    public void Everybody_waits_for_the_last_shard_and_stores_the_result()
+    public void All_shards_wait_for_the_last_one_and_store_the_result()
     {
         var world = SchemeRuns.World([.. TwoShards, .. SchemeRuns.Constant]);
         var (exchange, shards) = Exchange(world);
@@ -62,7 +62,7 @@ public class ShardExchangeTests
     }
 
     [Fact]
-    public void A_single_shard_has_nobody_to_exchange_with()
+    public void A_single_shard_does_not_exchange()
     {
         string[] one = ["gmuc.strategy=cooperation", "gmuc.exchange-interval=1"];
         Assert.Equal(SchemeRuns.Run("two-layer").Reports, SchemeRuns.Run("two-layer", one).Reports);

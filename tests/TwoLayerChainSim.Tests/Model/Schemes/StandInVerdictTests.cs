@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>Malicious devices where nothing is learned: the same world as where devices train.</summary>
+/// <summary>Tests of the detection of malicious devices in timing-only runs.</summary>
 public class StandInVerdictTests
 {
     private static readonly string[] Attacked =
@@ -18,11 +18,11 @@ public class StandInVerdictTests
     [InlineData("attacks.label-attack=none")]
     [InlineData("two-layer.quality-check=none")]
     [InlineData("attacks.detected=0")]
-    public void Nothing_is_found_where_nobody_tampers_or_checks(string setting) => Assert.All(
+    public void No_update_is_rejected_without_an_attack_or_without_a_check(string setting) => Assert.All(
         SchemeRuns.Run("two-layer", [.. Attacked, setting]).Reports, report => Assert.Equal(0, report.Counts.Rejected));
 
     [Fact]
-    public void A_device_that_was_not_found_at_first_is_not_found_until_the_model_learns()
+    public void An_attacker_missed_at_first_stays_undetected_until_the_model_learns()
     {
         // Nothing is recorded: two of three MEC nodes malfunction, and so nothing is learned.
         var run = SchemeRuns.Run(
@@ -31,7 +31,7 @@ public class StandInVerdictTests
     }
 
     [Fact]
-    public void Honest_updates_are_refused_as_often_as_said()
+    public void Honest_updates_are_rejected_at_the_configured_rate()
     {
         var run = SchemeRuns.Run("two-layer", "attacks.suspected=1");
         Assert.Equal(12, run.First.Counts.Rejected);
@@ -40,7 +40,7 @@ public class StandInVerdictTests
     [Theory]
     [InlineData("drop", 9)]
     [InlineData("stale", 12)]
-    public void An_update_that_an_attacker_loses_is_lost_here_too(string attack, int aggregated)
+    public void An_update_that_an_attacker_drops_is_also_lost_in_timing_only_runs(string attack, int aggregated)
     {
         var run = SchemeRuns.Run(
             "vanilla-plain", "attacks.malicious-fraction=0.25", $"attacks.update-attack={attack}", "episodes=1");

@@ -7,7 +7,7 @@ public class StatedDelayTests
     [InlineData("vanilla-plain", 4)] // To the server and back.
     [InlineData("flchain", 10)] // To the leader; PBFT in 2 hops, as 3 nodes tolerate no fault; stored; to all; stored.
     [InlineData("blockfl-bft", 7)] // To all; PBFT in 2 hops, as votes of the leader's cell come with its proposal; stored.
-    public void Nothing_else_takes_time(string scheme, double units)
+    public void Only_hops_and_storage_take_time(string scheme, double units)
     {
         string[] settings =
         [

@@ -11,7 +11,7 @@ public class BladeFlTests
         [SchemeRuns.Training, "attacks.malicious-fraction=0.25", "attacks.update-attack=copy", "episodes=3"];
 
     [Fact]
-    public void One_client_alone_trains_then_mines_for_the_time_that_its_draw_says()
+    public void A_single_client_trains_and_then_mines_for_its_drawn_time()
     {
         string[] alone =
             [
@@ -21,7 +21,7 @@ public class BladeFlTests
         var run = SchemeRuns.Run("blade-fl", alone);
         var race = 5 * run.Run.World.Streams.Stream("mining-client", 0, 1).NextExponential();
 
-        // And the storing of the block, 1 t.
+        // Storing the block adds 1 t.
         Assert.Equal(race + 0.1, (run.First.Delay.Total - run.First.Delay.Train).TotalSeconds, 1e-8);
     }
 
@@ -29,7 +29,7 @@ public class BladeFlTests
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(5)]
-    public void Blocks_reach_every_client_over_a_graph_in_which_nobody_has_too_many_peers(int peers)
+    public void The_peer_graph_is_connected_and_respects_the_peer_limit(int peers)
     {
         var run = SchemeRuns.Create("blade-fl", "network.devices-per-mec=9");
         var graph = new PeerGraph(run.World, episode: 1, [.. Enumerable.Range(0, 27)], peers);
@@ -46,7 +46,7 @@ public class BladeFlTests
     }
 
     [Fact]
-    public void The_contract_takes_the_fast_and_cheap_clients_and_keeps_no_stake_of_honest_ones()
+    public void The_contract_selects_fast_cheap_clients_and_refunds_honest_ones()
     {
         var run = SchemeRuns.Run("blade-fl", "blade-fl.clients=5", "blade-fl.sample-cost=0.1");
         var books = Books(run);
@@ -54,7 +54,7 @@ public class BladeFlTests
         Assert.Null(new TokenAudit().Problem(books));
         Assert.Equal(100_000 + (12 * 10), books.Supply.InTokens);
 
-        // Training on 40 samples costs 2 to 6 tokens; whoever is not chosen has its stake back.
+        // Training on 40 samples costs 2 to 6 tokens; unselected clients get their stakes back.
         var paid = run.Reports.Sum(report => report.Incentive.Payment.InTokens);
         Assert.Equal(100_000 - paid, books.Balances[new(AccountOwner.Contract, 0)].InTokens, 1e-6);
         Assert.InRange(paid, 2 * (3 + (5 * 2)), 2 * (3 + (5 * 6)));
@@ -64,7 +64,7 @@ public class BladeFlTests
     }
 
     [Fact]
-    public void Lazy_clients_are_caught_by_their_watermarks_lose_their_stakes_and_are_out()
+    public void Watermarks_expose_lazy_clients_which_lose_their_stakes_and_are_excluded()
     {
         var run = SchemeRuns.Run("blade-fl", [.. Lazy, "aggregation.check=watermark"]);
         Assert.Equal([(3, 3, 3), (0, 0, 0), (0, 0, 0)], run.Reports.Select(
@@ -78,7 +78,7 @@ public class BladeFlTests
     }
 
     [Fact]
-    public void Lazy_clients_mine_in_the_time_in_which_others_train()
+    public void Lazy_clients_mine_while_the_others_train()
     {
         // A quarter of an hour of training against a race of 2 s.
         var run = SchemeRuns.Run("blade-fl", [.. Lazy, "devices.cycles-per-operation=1000000"]);
@@ -96,7 +96,7 @@ public class BladeFlTests
     }
 
     [Fact]
-    public void Rounds_in_a_given_time_have_the_reference_values()
+    public void The_round_count_formulas_match_the_reference_values()
     {
         var reference = ReferenceData.Load("bladefl.json");
         Assert.All(reference.At("kmax").EnumerateArray(), row => Assert.Equal(

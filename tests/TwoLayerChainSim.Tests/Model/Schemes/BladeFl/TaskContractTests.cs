@@ -3,13 +3,13 @@ using TwoLayerChainSim.Model.Schemes.BladeFl;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.BladeFl;
 
-/// <summary>The contract of a task against accounts kept by hand.</summary>
+/// <summary>Tests of a task's contract against balances computed by hand.</summary>
 public class TaskContractTests
 {
     [Theory]
     [InlineData(100_000)]
     [InlineData(4)]
-    public void What_the_contract_takes_and_pays_adds_up(double deposit)
+    public void The_stakes_and_payments_of_the_contract_balance(double deposit)
     {
         var run = SchemeRuns.Create("blade-fl");
         var options =
@@ -22,7 +22,7 @@ public class TaskContractTests
         var (caught, honest) = (clients[0], clients[1..]);
         var payments = contract.Settle(clients, [caught], honest, miner: honest[0]);
 
-        // 40 samples at half to one and a half times the usual cost; the stake of who was caught stays in the contract.
+        // 40 samples at half to one and a half times the usual cost; a caught client's stake stays in the contract.
         var paid = payments.Sum(payment => payment.Amount.InTokens);
         Assert.Equal(deposit + 10 - paid, contract.Deposit.InTokens, 1e-9);
         Assert.All(payments.SkipLast(1), payment => Assert.InRange(payment.Amount.InTokens, 0.2, 0.6));

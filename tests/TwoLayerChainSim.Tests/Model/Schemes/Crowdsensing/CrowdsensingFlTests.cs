@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Crowdsensing;
 
-/// <summary>Learning at the edge with a consortium chain (incentives.md B4).</summary>
+/// <summary>Learning at the edge with a consortium chain.</summary>
 public class CrowdsensingFlTests
 {
     private static readonly string[] Market = ["crowdsensing.max-value=2", "crowdsensing.max-profit=20", "network.mec-nodes=4"];
@@ -12,7 +12,7 @@ public class CrowdsensingFlTests
         [.. Market, SchemeRuns.Training, "learning.samples-per-device=50", "learning.train-samples=1000", "learning.learning-rate=0.3"];
 
     [Fact]
-    public void Edge_servers_learn_from_what_they_have_bought()
+    public void Edge_servers_learn_from_the_data_they_bought()
     {
         var run = SchemeRuns.Run("crowdsensing", [.. Learning, "episodes=10"]);
         Assert.True(run.Last.Accuracy > 0.5, $"{run.Last.Accuracy}");
@@ -54,7 +54,7 @@ public class CrowdsensingFlTests
     }
 
     [Fact]
-    public void A_malfunctioning_edge_server_spoils_the_model_and_as_leader_costs_a_view_change()
+    public void A_malfunctioning_edge_server_corrupts_the_model_and_as_leader_costs_a_view_change()
     {
         string[] settings = [.. Learning, "episodes=12"];
         var attacked = SchemeRuns.Run("crowdsensing", [.. settings, "attacks.malfunctioning-mec-nodes=1"]);
@@ -95,7 +95,7 @@ public class CrowdsensingFlTests
     [Theory]
     [InlineData(1, 0)]
     [InlineData(2, 1)]
-    public void With_f_silent_replicas_blocks_are_decided_and_with_one_more_not(int silent, int lost)
+    public void Consensus_tolerates_f_silent_replicas_but_not_one_more(int silent, int lost)
     {
         var run = SchemeRuns.Run("crowdsensing", [.. Market, $"faults=[{{kind: silent, on: mec-nodes, count: {silent}}}]"]);
         Assert.All(run.Reports, report => Assert.Equal(lost, report.Counts.Lost));

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Crowdsensing;
 
-/// <summary>The negotiation about sensing data on the network (incentives.md B1).</summary>
+/// <summary>The negotiation about sensing data on the network.</summary>
 public class DataMarketTests
 {
     /// <summary>About every third datum is sold.</summary>
@@ -28,7 +28,7 @@ public class DataMarketTests
         });
 
     [Fact]
-    public void What_is_sold_is_not_offered_again_and_stays_with_the_servers()
+    public void Sold_data_stay_with_the_servers_and_are_not_offered_again()
     {
         var run = SchemeRuns.Run("crowdsensing", [.. Market, "episodes=12"]);
         var (sold, held) = (0, 0);
@@ -43,7 +43,7 @@ public class DataMarketTests
     }
 
     [Fact]
-    public void A_negotiation_is_a_rule_and_an_offer_and_a_sale_the_datum_on_the_air()
+    public void Traffic_consists_of_rules_offers_and_sold_data()
     {
         var run = SchemeRuns.Run("crowdsensing", [.. Market, "crowdsensing.message-size=100 B", "crowdsensing.sample-size=50 B"]);
         foreach (var report in run.Reports)
@@ -82,7 +82,7 @@ public class DataMarketTests
     }
 
     [Fact]
-    public void An_offer_that_comes_after_the_timeout_is_in_vain()
+    public void An_offer_after_the_timeout_is_ignored()
     {
         var run = SchemeRuns.Run("crowdsensing", [.. Market, "crowdsensing.reply-timeout=0 t"]);
         Assert.All(run.Reports, report => Assert.Equal(
@@ -107,7 +107,7 @@ public class DataMarketTests
     }
 
     [Fact]
-    public void The_published_pair_is_the_exact_one_within_the_bounds_and_buys_nothing_outside()
+    public void The_published_solution_is_exact_within_the_bounds_and_buys_nothing_outside()
     {
         string[] outside = [.. Market, "crowdsensing.loss-per-value=100"];
         const string published = "crowdsensing.solution=published";
@@ -117,9 +117,9 @@ public class DataMarketTests
     }
 
     [Fact]
-    public void More_leakage_makes_a_datum_worth_more_and_be_paid_better()
+    public void Higher_privacy_leakage_raises_the_value_and_price_of_a_datum()
     {
-        // Nothing in the mechanism punishes leakage (incentives.md M7b).
+        // Nothing in the mechanism punishes leakage.
         var options = new CrowdsensingOptions().Submission;
         var terms = Enumerable.Range(0, 11).Select(i => SubmissionTerms.Of(
             options with { PrivacyLeakage = i / 10.0 }, SubmissionSolution.Exact)).ToArray();

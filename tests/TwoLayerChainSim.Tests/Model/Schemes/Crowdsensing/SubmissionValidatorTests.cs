@@ -8,7 +8,7 @@ using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Crowdsensing;
 
-/// <summary>What a leader takes and what it drops (incentives.md B4).</summary>
+/// <summary>Tests of which submissions a leader accepts.</summary>
 public class SubmissionValidatorTests
 {
     private const int Task = 3;
@@ -75,7 +75,7 @@ public class SubmissionValidatorTests
     }
 
     [Fact]
-    public void A_forgery_does_not_use_up_the_place_of_the_server_in_whose_name_it_comes()
+    public void A_forgery_does_not_block_the_genuine_update_of_that_server()
     {
         var validator = Intake();
         Assert.Equal(SubmissionVerdict.BadSignature, validator.Take(Signed(2) with { Signature = default }));
@@ -83,11 +83,11 @@ public class SubmissionValidatorTests
     }
 
     [Fact]
-    public void Nobody_that_is_not_registered_submits() =>
+    public void An_unregistered_sender_is_rejected() =>
         Assert.Equal(SubmissionVerdict.BadSignature, Intake().Take(Signed(Servers)));
 
     [Fact]
-    public void A_desk_that_is_closed_takes_nothing()
+    public void A_closed_validator_accepts_nothing()
     {
         var validator = Intake();
         validator.Close();
@@ -122,7 +122,7 @@ public class SubmissionValidatorTests
     }
 
     [Fact]
-    public void At_the_deadline_the_leader_goes_on_without_those_who_are_missing()
+    public void At_the_deadline_the_leader_proceeds_without_missing_servers()
     {
         var (simulator, validator) = (new Simulator(), Intake());
         var inbox = new LeaderInbox(simulator, validator, SimDuration.Zero, awaited: 3);

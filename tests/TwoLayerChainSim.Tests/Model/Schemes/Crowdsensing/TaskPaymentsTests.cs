@@ -8,7 +8,7 @@ using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Crowdsensing;
 
-/// <summary>The settlement of a task (incentives.md B2 and B4).</summary>
+/// <summary>The settlement of a task.</summary>
 public class TaskPaymentsTests
 {
     private static readonly string[] Market =
@@ -18,7 +18,7 @@ public class TaskPaymentsTests
     ];
 
     [Fact]
-    public void What_is_billed_is_W_to_the_last_micro_token()
+    public void The_bill_matches_the_formula_to_the_micro_token()
     {
         // W = sum (v+s) + w_l E rounds + w_a rounds + w_b blocks, E being those with a valid update.
         var run = SchemeRuns.Run("crowdsensing", Market);
@@ -34,7 +34,7 @@ public class TaskPaymentsTests
     }
 
     [Fact]
-    public void Money_is_neither_made_nor_lost()
+    public void The_token_supply_is_conserved()
     {
         var run = SchemeRuns.Run("crowdsensing", Market);
         var books = Books(run);
@@ -72,7 +72,7 @@ public class TaskPaymentsTests
     }
 
     [Fact]
-    public void Whatever_is_sold_settled_or_taken_back_the_books_are_right_and_every_block_records_them() =>
+    public void Accounts_and_blocks_agree_after_any_sales_settlements_and_cancellations() =>
         Prop.ForAll(Arb.From(Gen.Choose(0, 4).ListOf(40)), Arb.From(Gen.Choose(0, 100)), (steps, share) =>
         {
             var payments = Payments(new() { DefectionShare = share / 100.0, Budget = 9 });
@@ -106,9 +106,9 @@ public class TaskPaymentsTests
         }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void A_block_that_records_other_payments_than_the_books_is_found()
+    public void A_block_whose_payments_differ_from_the_accounts_is_detected()
     {
-        // The canary of the check after every commit.
+        // This shows that the check after every commit can fail.
         var (payments, settlement) = Prepared();
         var entries = payments.Entries(settlement);
         payments.Book(settlement);
@@ -123,7 +123,7 @@ public class TaskPaymentsTests
     }
 
     [Fact]
-    public void A_requestor_that_defects_pays_its_share_and_one_that_cooperates_all()
+    public void A_defecting_requestor_pays_its_share_and_a_cooperating_one_pays_in_full()
     {
         var run = SchemeRuns.Run("crowdsensing", Market);
         var settlements = run.Reports.Select(report => report.Crowdsensing!.Settlement!).ToArray();
@@ -136,7 +136,7 @@ public class TaskPaymentsTests
     }
 
     [Fact]
-    public void The_game_goes_on_from_leader_to_leader_as_if_one_had_played_it()
+    public void The_payment_game_is_unaffected_by_leader_changes()
     {
         // Leaders change with every block; the contract alone, with the same streams, plays the same rounds.
         var run = SchemeRuns.Run("crowdsensing", Market);

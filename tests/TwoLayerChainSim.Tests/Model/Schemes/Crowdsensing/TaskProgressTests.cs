@@ -3,14 +3,14 @@ using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Crowdsensing;
 
-/// <summary>The states of a task (incentives.md B4).</summary>
+/// <summary>The states of a task.</summary>
 public class TaskProgressTests
 {
     private static readonly TaskState[] Round =
         [TaskState.LocalTraining, TaskState.Verifying, TaskState.Aggregated, TaskState.BlockProposed];
 
     [Fact]
-    public void Rounds_follow_each_other_whether_they_leave_a_block_or_not_and_end()
+    public void A_task_passes_through_decided_and_undecided_rounds_to_its_final_state()
     {
         var progress = new TaskProgress();
         foreach (var state in (TaskState[])[.. Round, TaskState.Committed, .. Round, TaskState.Undecided, TaskState.Final])

@@ -12,7 +12,7 @@ public class ContractIncentiveTests
     private static readonly Account Mec = new(AccountOwner.EdgeServer, 0);
 
     [Fact]
-    public void Types_get_their_own_items_by_reputation()
+    public void Each_reputation_type_gets_its_own_contract_item()
     {
         var terms = Incentive().Offer(1, [Job(0, 0.6), Job(1, 0.9), Job(2, 0.6), Job(3, 0.75)]);
         var items = Items(0.5, 0.25, 0.25);
@@ -20,7 +20,7 @@ public class ContractIncentiveTests
     }
 
     [Fact]
-    public void A_device_that_is_too_slow_for_its_item_takes_the_next_slower_one_and_says_so()
+    public void A_device_too_slow_for_its_contract_item_takes_the_next_slower_one()
     {
         var terms = Incentive().Offer(1, [Job(0, 0.6), Job(1, 0.9, 1.35e9), Job(2, 0.6), Job(3, 0.75)]);
         Assert.Equal(Items(0.5, 0.25, 0.25)[1] * 2e9, terms[1].TrainingHz!.Value, 1e-3);
@@ -28,7 +28,7 @@ public class ContractIncentiveTests
     }
 
     [Fact]
-    public void A_device_that_is_too_slow_for_every_item_or_has_no_reputation_stands_aside()
+    public void A_device_too_slow_for_every_item_or_without_reputation_abstains()
     {
         var terms = Incentive().Offer(1, [Job(0, 0.9), Job(1, 0.6), Job(2, 0.9, 1e9), Job(3, 0.49)]);
         Assert.Equal([true, true, false, false], terms.Select(device => device.TakesPart));
@@ -37,7 +37,7 @@ public class ContractIncentiveTests
     }
 
     [Fact]
-    public void Used_updates_are_paid_the_reward_of_their_item_blocks_and_relays_their_rates()
+    public void Used_updates_earn_their_contract_reward_and_blocks_and_relays_earn_flat_rates()
     {
         var incentive = Incentive();
         incentive.Offer(1, [Job(0, 0.9), Job(1, 0.9)]);
@@ -53,7 +53,7 @@ public class ContractIncentiveTests
     }
 
     [Fact]
-    public void Whose_update_was_refused_gets_nothing_not_even_for_a_block()
+    public void A_device_with_a_rejected_update_earns_nothing_even_for_a_block()
     {
         var incentive = Incentive();
         incentive.Offer(1, [Job(0, 0.9), Job(1, 0.9)]);
@@ -62,7 +62,7 @@ public class ContractIncentiveTests
     }
 
     [Fact]
-    public void A_device_that_was_refused_before_falls_into_a_lower_type_than_one_of_the_same_reputation()
+    public void An_earlier_rejection_lowers_the_type_of_a_device_at_equal_reputation()
     {
         var incentive = Incentive(types: 2);
         DeviceJob[] jobs = [Job(0, 0.9), Job(1, 0.85), Job(2, 0.9), Job(3, 0.9)];
@@ -73,7 +73,7 @@ public class ContractIncentiveTests
     }
 
     [Fact]
-    public void A_device_that_took_longer_than_agreed_is_of_another_type()
+    public void A_device_that_took_longer_than_agreed_changes_its_type()
     {
         var incentive = Incentive(types: 2);
         DeviceJob[] jobs = [Job(0, 0.9), Job(1, 0.9), Job(2, 0.9)];

@@ -34,16 +34,16 @@ public class ContractRunTests
     }
 
     [Fact]
-    public void Where_updates_are_not_judged_malicious_devices_earn_as_much()
+    public void Without_validation_malicious_devices_earn_as_much_as_honest_ones()
     {
-        // The canary of the tests above.
+        // Control case for the tests above.
         var run = SchemeRuns.Run("two-layer", [.. Attacked, "two-layer.quality-check=none"]);
         Assert.True(Earned(run, Malicious) > 0.5 * Earned(run, Honest));
         Assert.True(Malicious(run.Last).SelectionRate > 0.5 * Honest(run.Last).SelectionRate);
     }
 
     [Fact]
-    public void Payments_are_the_incomes_of_devices_and_block_rewards_of_MEC_nodes_in_books_that_add_up()
+    public void Payments_equal_device_incomes_plus_block_rewards_and_the_accounts_balance()
     {
         var run = SchemeRuns.Run("two-layer", Attacked);
         var books = ((ContractIncentive)run.Run.Tasks[0].Task.Incentive).Books;
@@ -75,7 +75,7 @@ public class ContractRunTests
     [Theory]
     [InlineData("two-layer")]
     [InlineData("flchain")]
-    public void A_block_and_the_time_for_it_grow_by_the_size_of_its_payments(string scheme)
+    public void Payments_increase_the_size_and_the_delay_of_a_block(string scheme)
     {
         // Twelve devices, one of which is due nothing; the leader sends the block to two others at 1 Gbit/s.
         var unpaid = Paid(scheme, _ => 0);

@@ -12,7 +12,7 @@ public class CaptureProbabilityTests
     [InlineData(2, "0 0 0 0.217 0.13 1 1")]
     [InlineData(3, "0 0 0.083 0.573 0.368 1 1")]
     [InlineData(4, "0 0.093 0.273 0.878 0.639 1 1")]
-    public void Small_shards_are_captured_by_few(int byzantine, string expected)
+    public void Few_Byzantine_nodes_suffice_to_capture_small_shards(int byzantine, string expected)
     {
         var captured = new[] { 1, 2, 3, 4, 6, 8, 12 }.Select(
             shards => Math.Round(Captured(byzantine, shards), 3));

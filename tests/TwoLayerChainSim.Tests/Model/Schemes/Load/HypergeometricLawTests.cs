@@ -22,11 +22,11 @@ public class HypergeometricLawTests
     [InlineData(10, 3, 10, 4, 0)]
     [InlineData(10, 3, 4, 0, 1)]
     [InlineData(1, 1, 1, 1, 1)]
-    public void What_is_certain_or_impossible_is_exact(int population, int marked, int sample, int count, double expected) =>
+    public void Certain_and_impossible_events_have_exact_probabilities(int population, int marked, int sample, int count, double expected) =>
         Assert.Equal(expected, new HypergeometricLaw(population, marked, sample).AtLeast(count));
 
     [Fact]
-    public void Every_case_up_to_9_nodes_is_that_of_counting_all_samples()
+    public void Probabilities_up_to_9_nodes_match_an_enumeration_of_all_samples()
     {
         for (var population = 1; population <= 9; population++)
         {
@@ -41,12 +41,12 @@ public class HypergeometricLawTests
     }
 
     [Fact]
-    public void More_marked_ones_than_there_are_is_refused() =>
+    public void More_marked_items_than_the_population_are_rejected() =>
         Assert.Throws<InvariantException>(() => new HypergeometricLaw(3, 4, 1).AtLeast(1));
 
-    /// <summary>Committees that are unsafe with probability 2^-bits at most, up to 2000 nodes, from whole numbers.</summary>
+    /// <summary>Integer-arithmetic reference sizes for a failure probability of at most 2^-bits, up to 2000 nodes.</summary>
     [Fact]
-    public void Safe_committees_are_as_large_as_they_must_be() => Assert.All(
+    public void Minimum_safe_committee_sizes_match_the_exact_values() => Assert.All(
         ReferenceData.Load("planning.json").At("safe_committee").EnumerateArray(),
         setting =>
         {

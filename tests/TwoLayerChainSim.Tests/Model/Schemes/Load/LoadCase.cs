@@ -26,7 +26,7 @@ internal sealed record LoadCase
 
     public TaskPlacement Placement { get; init; }
 
-    /// <summary>Who is a member of which chain: area, task, or flchain.</summary>
+    /// <summary>The way in which chains are formed: area, task, or flchain.</summary>
     public string Design { get; init; } = "area";
 
     public int Committee { get; init; } = 4;
@@ -41,10 +41,10 @@ internal sealed record LoadCase
 
     public PortSharing Port { get; init; } = PortSharing.Shared;
 
-    /// <summary>Seconds of the local phase but for the radio.</summary>
+    /// <summary>Seconds of the local phase, excluding the radio.</summary>
     public double Local { get; init; } = 0.8;
 
-    /// <summary>What the devices of a cell send together, in bit/s.</summary>
+    /// <summary>The combined uplink rate of a cell's devices, in bit/s.</summary>
     public double Radio { get; init; } = 160e6;
 
     public double UnitSeconds { get; init; } = 0.1;
@@ -81,7 +81,7 @@ internal sealed record LoadCase
         return one;
     }
 
-    /// <summary>Tasks that begin at all, the first ones.</summary>
+    /// <summary>Number of tasks that run; the remaining ones stay idle.</summary>
     public int Begun { get; init; } = int.MaxValue;
 
     /// <summary>Runs all tasks side by side.</summary>
@@ -108,7 +108,7 @@ internal sealed record LoadCase
         var unit = SimDuration.FromSeconds(UnitSeconds);
         var backbone = new BackboneOptions { Port = Port, RateBitsPerSecond = Rate };
 
-        // FLchain has no seam for the cells: there the radio takes no time, and the training all of it.
+        // FLchain's cells cannot be replaced, so its radio takes no time and training takes the whole local phase.
         var updateBits = (32.0 * Parameters) + 512;
         var training = Local + (Devices * updateBits / Radio);
         var isFlChain = Design == "flchain";

@@ -22,7 +22,7 @@ public class LoadLawTests
     }
 
     [Fact]
-    public void Stations_do_the_work_that_chains_and_tasks_bring_and_no_other()
+    public void Station_busy_times_equal_the_work_of_chains_and_tasks()
     {
         var one = new LoadCase { Shards = 6 };
         var run = one.Run(10);
@@ -41,7 +41,7 @@ public class LoadLawTests
     [Theory]
     [InlineData(0.8)]
     [InlineData(2)]
-    public void Tasks_of_a_busy_chain_wait_for_a_block_of_each_whatever_they_do_before(double local)
+    public void On_a_saturated_chain_an_episode_lasts_one_block_per_task(double local)
     {
         var run = new LoadCase { Shards = 2, Cells = 2, Local = local }.Run(25);
         var block = run.World.Shared!.Chains.Average(chain => chain.BusyTime.TotalSeconds / chain.Use.Blocks);
@@ -67,7 +67,7 @@ public class LoadLawTests
     }
 
     [Fact]
-    public void A_task_whose_shard_serves_nobody_else_is_as_fast_as_alone()
+    public void A_task_with_its_own_shard_is_unaffected_by_other_tasks()
     {
         var all = new LoadCase { Shards = 6, Tasks = 6 };
         var (together, alone) = (all.Run(10), (all with { Begun = 1 }).Run(10));
@@ -90,7 +90,7 @@ public class LoadLawTests
     }
 
     [Fact]
-    public void A_task_in_two_shards_learns_what_it_learns_in_one()
+    public void A_task_learns_the_same_model_in_two_shards_as_in_one()
     {
         string[] settings =
             [SchemeRuns.Training, "network.mec-nodes=4", "load.tasks=1", "gmuc.chains=area", "episodes=1", "learning.train-samples=1000"];

@@ -28,7 +28,7 @@ public class LoadReferenceTests
         ["use_store"] = report => report.Busy[(int)StationKind.Store],
     };
 
-    /// <summary>Systems that show nothing that the others do not, and take twice as long as those together.</summary>
+    /// <summary>Cases that add no coverage and take twice as long as all others together.</summary>
     private static readonly string[] LeftOut =
     [
         "near, T=12, S=3", "near, T=12, S=12", "near, T=6, S=2", "near, T=6, S=6", "near, T=24, S=4", "far, T=12, S=2",
@@ -52,7 +52,7 @@ public class LoadReferenceTests
         Assert.Equal("", string.Join("; ", wrong));
     }
 
-    /// <summary>One replication of the same length varies as each of those of the reference.</summary>
+    /// <summary>One replication has the same variance as a reference replication of equal length.</summary>
     private static string? Difference(ReferenceMean expected, double actual)
     {
         var (ours, theirs) = (expected.Ci95 * Math.Sqrt(Replications) / Quantile, expected.Ci95 / 1.96);
