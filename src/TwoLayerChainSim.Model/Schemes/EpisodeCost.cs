@@ -1,31 +1,33 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What the work of an episode depends on.</summary>
-/// <param name="SamplesPerDevice">Mean number of samples of a device.</param>
+/// <summary>The inputs from which the simulation effort of an episode is estimated before a run.</summary>
+/// <param name="SamplesPerDevice">The mean number of samples per device.</param>
 public sealed record EpisodePlan(
     WorldOptions World, SchemeOptions Schemes, int ParameterCount, int SamplesPerDevice)
 {
-    /// <summary>MEC nodes that have devices, over all tasks.</summary>
+    /// <summary>Number of cells with devices, summed over all tasks.</summary>
     public int Cells => World.Tasks * World.CellsPerTask;
 
-    /// <summary>Devices over all tasks.</summary>
+    /// <summary>Number of devices, summed over all tasks.</summary>
     public int Devices => Cells * World.DevicesPerMec;
 }
 
 /// <summary>
-/// About how many events of the simulator the phases of an episode take. The factors were counted in runs without
-/// faults; a test compares them with what the simulator executes.
+/// Estimates of the number of simulation events in an episode, excluding consensus. The factors were counted in
+/// fault-free runs, and a test compares them with the simulator.
 /// </summary>
 internal static class EpisodeCost
 {
-    private const double OfDevice = 8;
-    private const double OfCell = 7;
-    private const double OfMessageBetweenCells = 4;
+    private const double EventsPerDevice = 8;
+    private const double EventsPerCell = 7;
+    private const double EventsPerBackboneMessage = 4;
 
-    /// <summary>Every device trains, uploads and downloads.</summary>
-    public static double Transfers(EpisodePlan plan) => (OfDevice * plan.Devices) + (OfCell * plan.Cells);
+    /// <summary>Returns the events for every device to train, upload and download.</summary>
+    public static double Transfers(EpisodePlan plan) => (EventsPerDevice * plan.Devices) + (EventsPerCell * plan.Cells);
 
-    /// <summary>Transfers, and every MEC node sends its local block to all others of its shard.</summary>
+    /// <summary>
+    /// Returns <see cref="Transfers"/> plus the events for each MEC node to send to all others of its shard.
+    /// </summary>
     public static double Relaying(EpisodePlan plan) =>
-        Transfers(plan) + (OfMessageBetweenCells * plan.Cells * (plan.World.ChainSize - 1));
+        Transfers(plan) + (EventsPerBackboneMessage * plan.Cells * (plan.World.ChainSize - 1));
 }

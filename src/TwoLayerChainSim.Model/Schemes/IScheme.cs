@@ -2,20 +2,26 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A federated learning scheme: the story of an episode for one task, and the ledgers that it leaves.</summary>
+/// <summary>
+/// A federated learning scheme for one task: the steps of an episode, and the ledgers that they write.
+/// </summary>
 public interface IScheme
 {
     /// <summary>The global model that the honest devices hold.</summary>
     GlobalModel Model { get; }
 
-    /// <summary>The ledgers, each with the committee that certifies its blocks (null where blocks carry no certificate).</summary>
+    /// <summary>
+    /// The ledgers, each with the committee that certifies its blocks (null where blocks carry no certificate).
+    /// </summary>
     IReadOnlyList<CertifiedChain> Chains { get; }
 
-    /// <summary>Runs episode 0: what happens once before the devices hold the first model.</summary>
-    /// <returns>Its end; null (default) when the scheme has nothing to set up.</returns>
+    /// <summary>Runs episode 0, the one-off set-up that ends when the devices hold the initial model.</summary>
+    /// <returns>The running set-up; null (the default) if the scheme needs none.</returns>
     Task? SetUp(Episode episode) => null;
 
-    /// <summary>Runs one episode: from the devices holding the current global model to the devices holding the next one.</summary>
-    /// <param name="episode">The episode; the scheme books stages, traffic and counts in it.</param>
+    /// <summary>
+    /// Runs one episode. It starts when devices hold the current model and ends when they hold the next.
+    /// </summary>
+    /// <param name="episode">The episode, in which the scheme records its stages, traffic and counts.</param>
     Task Run(Episode episode);
 }

@@ -1,28 +1,30 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// Measures shared MEC nodes while all tasks are at work: from the instant at which each has ended a fifth of its episodes to the
-/// instant at which the slowest has ended its last one. Observing never changes the run.
+/// The measurement of throughput and utilisation when tasks share MEC nodes. It starts when every task has finished its
+/// warm-up, the first fifth of its episodes, and ends when the slowest task has finished its last one. It does not
+/// affect the run.
 /// </summary>
 /// <param name="tasks">Number of tasks.</param>
-/// <param name="episodes">Episodes that each task has to do at least.</param>
+/// <param name="episodes">The minimum number of episodes per task.</param>
 internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tasks, int episodes)
 {
-    private const int MostByzantine = 4;
+    private const int MaxByzantineNodes = 4;
+    private const int WarmUpDivisor = 5;
 
-    private readonly int _warmUp = episodes / 5;
+    private readonly int _warmUpEpisodes = episodes / WarmUpDivisor;
     private readonly List<SimDuration> _delays = [];
-    private int _warm = episodes < 5 ? tasks : 0;
-    private int _done;
+    private int _warmedUpTasks = episodes < WarmUpDivisor ? tasks : 0;
+    private int _finishedTasks;
     private long _updates;
     private long _parts;
     private long _crossingBits;
     private Reading? _start;
 
-    /// <summary>The result; null as long as a task has episodes to do.</summary>
+    /// <summary>The result; null until every task has finished its episodes.</summary>
     public LoadReport? Report { get; private set; }
 
-    /// <summary>Told of each episode that ends.</summary>
+    /// <summary>Records an episode that has just ended.</summary>
     public void Ended(Episode episode)
     {
         if (Report is not null)
@@ -30,35 +32,37 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             return;
         }
 
-        if (_warm == tasks)
+        if (_warmedUpTasks == tasks)
         {
             _delays.Add(world.Simulator.Now - episode.StartedAt);
             _updates += episode.Counts.Aggregated;
             _parts += episode.Counts.Parts;
             _crossingBits += episode.Traffic.CrossingBits;
         }
-        else if (episode.Number == _warmUp && ++_warm == tasks)
+        else if (episode.Number == _warmUpEpisodes && ++_warmedUpTasks == tasks)
         {
             _start = Read();
         }
 
-        if (episode.Number == episodes && ++_done == tasks)
+        if (episode.Number == episodes && ++_finishedTasks == tasks)
         {
-            Report = Since(_start);
+            Report = CreateReport(_start);
         }
     }
 
-    private LoadReport Since(Reading? start)
+    /// <param name="start">The counters at the end of the warm-up; null if there was none.</param>
+    private LoadReport CreateReport(Reading? start)
     {
         var end = Read();
         var length = end.At - (start?.At ?? SimTime.Zero);
-        double[][] busy =
+        double[] ComputeUtilisations(ImmutableArray<SimDuration> busyAtEnd, int kind) =>
         [
-            .. end.Busy.Select((times, kind) => times
-                .Select((time, i) => (time - (start?.Busy[kind][i] ?? SimDuration.Zero)).TotalSeconds / length.TotalSeconds)
-                .ToArray()),
+            .. busyAtEnd.Select((time, i) =>
+                (time - (start?.Busy[kind][i] ?? SimDuration.Zero)).TotalSeconds / length.TotalSeconds),
         ];
-        return new()
+
+        double[][] utilisationsByKind = [.. end.Busy.Select(ComputeUtilisations)];
+        return new LoadReport
         {
             Length = length,
             Delays = [.. _delays.Order()],
@@ -66,12 +70,15 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             Parts = _parts,
             CrossingBits = _crossingBits,
             Chains = start is null ? end.Chains : end.Chains.Since(start.Chains),
-            Busy = [.. busy.Select(shares => shares.DefaultIfEmpty().Max())],
-            ChainsAtWork = busy[(int)StationKind.Chain].Sum(),
-            CaptureProbabilities = [.. Enumerable.Range(1, MostByzantine).Select(nodes.CaptureProbabilityOf)],
+            Busy = [.. utilisationsByKind.Select(utilisations => utilisations.DefaultIfEmpty().Max())],
+            ChainsAtWork = utilisationsByKind[(int)StationKind.Chain].Sum(),
+            CaptureProbabilities = [.. Enumerable.Range(1, MaxByzantineNodes).Select(nodes.CaptureProbabilityOf)],
         };
     }
 
+    /// <summary>
+    /// Reads the current counters. The lists of busy times are in the order of <see cref="StationKind"/>.
+    /// </summary>
     private Reading Read() => new(
         world.Simulator.Now,
         [
@@ -83,6 +90,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         ],
         nodes.Chains.Aggregate(default(ChainUse), (sum, chain) => sum.And(chain.Use)));
 
-    /// <summary>What stations did until an instant: busy times by kind and number.</summary>
+    /// <summary>
+    /// A snapshot of the counters: each resource's busy time, by kind and number, and the chains' usage.
+    /// </summary>
     private sealed record Reading(SimTime At, ImmutableArray<ImmutableArray<SimDuration>> Busy, ChainUse Chains);
 }

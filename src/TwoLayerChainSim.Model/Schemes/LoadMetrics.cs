@@ -2,74 +2,94 @@ using System.Collections.Concurrent;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The metrics of runs in which tasks share MEC nodes.</summary>
+/// <summary>
+/// The metrics of runs in which tasks share MEC nodes. Each has a name, a unit ("1" for none), a description and a
+/// function that computes it. A "part" is one task's submission to a chain.
+/// </summary>
 public static class LoadMetrics
 {
-    private const string DelayOfShare = "load_delay_p";
+    private const string PercentilePrefix = "load_delay_p";
 
-    /// <summary>What the faster half of the episodes takes.</summary>
+    /// <summary>The median duration of an episode.</summary>
     public static readonly Metric<LoadReport> DelayOfHalf =
-        new(DelayOfShare + "50", "s", "Median duration of an episode.", report => report.DelaySeconds(0.5));
+        new(PercentilePrefix + "50", "s", "Median duration of an episode.", report => report.DelaySeconds(0.5));
 
-    /// <summary>What all but the slowest episodes take.</summary>
+    /// <summary>The 95th percentile of the duration of an episode.</summary>
     public static readonly Metric<LoadReport> DelayOfMost =
-        new(DelayOfShare + "95", "s", "Time within which 95 % of episodes finish.", report => report.DelaySeconds(0.95));
+        new(PercentilePrefix + "95", "s", "Time within which 95 % of episodes finish.", report =>
+            report.DelaySeconds(0.95));
 
-    /// <summary>The same of other shares, as far as somebody asked; a metric is one object.</summary>
-    private static readonly ConcurrentDictionary<string, Metric<LoadReport>> OtherDelays =
+    /// <summary>
+    /// The delay percentiles requested so far. Metrics are compared by identity, so each is created only once.
+    /// </summary>
+    private static readonly ConcurrentDictionary<string, Metric<LoadReport>> DelayPercentiles =
         new() { ["50"] = DelayOfHalf, ["95"] = DelayOfMost };
 
-    /// <summary>What a task waits for chains.</summary>
+    /// <summary>The mean time that a task queues for a chain.</summary>
     public static readonly Metric<LoadReport> ChainWait = new(
         "chain_wait", "s", "Time that a task waits for its turn on a chain.",
         report => report.Chains.Waited.TotalSeconds / report.Chains.Parts);
 
-    /// <summary>How often it waits for one.</summary>
+    /// <summary>The mean number of chain decisions that an episode needs.</summary>
     public static readonly Metric<LoadReport> PartsPerEpisode = new(
         "parts_per_episode", "1", "Shards that must decide for one task.",
         report => (double)report.Parts / report.Delays.Length);
 
-    /// <summary>Episodes in a second.</summary>
+    /// <summary>The episodes completed per second.</summary>
     public static readonly Metric<LoadReport> Throughput = new(
         "throughput", "1/s", "Episodes completed per second, all tasks together.", report => report.EpisodesPerSecond);
 
-    /// <summary>How much of the chains is in use.</summary>
+    /// <summary>The mean number of busy chains.</summary>
     public static readonly Metric<LoadReport> ChainsAtWork = new(
         "chains_at_work", "1", "Mean number of busy chains.", report => report.ChainsAtWork);
 
-    /// <summary>How busy stations are, by <see cref="StationKind"/>.</summary>
+    /// <summary>The utilisation of the busiest resource of each <see cref="StationKind"/>.</summary>
     public static ImmutableArray<Metric<LoadReport>> Busy { get; } =
     [
         .. Enum.GetValues<StationKind>().Select(kind => new Metric<LoadReport>(
-            $"busy_{kind.ToString().ToLowerInvariant()}", "1",
-            $"Utilisation of the busiest {kind.ToString().ToLowerInvariant()}.", report => report.Busy[(int)kind])),
+            $"busy_{GetName(kind)}", "1", $"Utilisation of the busiest {GetName(kind)}.",
+            report => report.Busy[(int)kind])),
     ];
 
-    /// <summary>How safe chains are against 1 Byzantine MEC node, 2 and so on.</summary>
+    /// <summary>The probability that a chain is captured by 1, 2, 3 and 4 Byzantine MEC nodes.</summary>
     public static ImmutableArray<Metric<LoadReport>> Captures { get; } =
     [
         .. Enumerable.Range(1, 4).Select(byzantine => new Metric<LoadReport>(
             $"capture_probability_{byzantine}", "1",
-            $"With {byzantine} Byzantine MEC nodes some shard (where chains share nodes: a given chain) has more than it tolerates "
+            $"With {byzantine} Byzantine MEC nodes some shard (where chains share nodes: a given chain) has more than "
+                + $"it tolerates "
                 + "with this probability.",
             report => report.CaptureProbabilities[byzantine - 1])),
     ];
 
-    /// <summary>The time that a share of the episodes takes at most.</summary>
-    /// <param name="percent">The share in percent, such as <c>90</c> or <c>97.5</c>.</param>
-    public static Metric<LoadReport> DelayOf(string percent) => OtherDelays.GetOrAdd(percent, share => new(
-        DelayOfShare + share.Replace('.', '_'), "s", $"Time within which {share} % of episodes finish.",
+    /// <summary>Returns the metric for a percentile of the episodes' duration.</summary>
+    /// <param name="percent">The percentile, such as <c>90</c> or <c>97.5</c>.</param>
+    public static Metric<LoadReport> DelayOf(string percent) => DelayPercentiles.GetOrAdd(percent, share => new(
+        PercentilePrefix + share.Replace('.', '_'), "s", $"Time within which {share} % of episodes finish.",
         report => report.DelaySeconds(double.Parse(share, CultureInfo.InvariantCulture) / 100)));
 
-    /// <summary>The same by the name of the metric; null for the name of another one.</summary>
-    public static Metric<LoadReport>? DelayNamed(string name) =>
-        name.StartsWith(DelayOfShare, StringComparison.Ordinal) && name[DelayOfShare.Length..].Replace('_', '.') is var percent
-            && double.TryParse(percent, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
-            && number is > 0 and < 100
-            ? DelayOf(percent)
-            : null;
+    /// <summary>
+    /// Returns the percentile metric for a name such as <c>load_delay_p97_5</c>; null for other names.
+    /// </summary>
+    public static Metric<LoadReport>? DelayNamed(string name)
+    {
+        if (!name.StartsWith(PercentilePrefix, StringComparison.Ordinal))
+        {
+            return null;
+        }
 
-    /// <summary>All rows.</summary>
+        var percent = name[PercentilePrefix.Length..].Replace('_', '.');
+        var isNumber =
+            double.TryParse(percent, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number);
+        return isNumber && number is > 0 and < 100 ? DelayOf(percent) : null;
+    }
+
+    private static string GetName(StationKind kind) => kind.ToString().ToLowerInvariant();
+
+    private static string ListStationCodes() =>
+        string.Join(", ", Enum.GetValues<StationKind>().Select(kind => $"{(int)kind} {GetName(kind)}"));
+
+    /// <summary>The metrics that every run with shared MEC nodes reports.</summary>
     public static ImmutableArray<Metric<LoadReport>> All { get; } =
     [
         new("load_delay", "s", "Mean duration of an episode over all tasks, after the warm-up.",
@@ -87,8 +107,7 @@ public static class LoadMetrics
             report => report.CrossingBits / 8.0 / report.Delays.Length),
         .. Busy,
         ChainsAtWork,
-        new("binding_station", "1", $"The bottleneck, as a code: {string.Join(", ", Enum.GetValues<StationKind>()
-            .Select(kind => $"{(int)kind} {kind.ToString().ToLowerInvariant()}"))}.", report => (int)report.Binding),
+        new("binding_station", "1", $"The bottleneck, as a code: {ListStationCodes()}.", report => (int)report.Binding),
         .. Captures,
     ];
 }

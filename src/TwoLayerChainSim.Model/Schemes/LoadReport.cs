@@ -1,62 +1,67 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What tasks share, in the order of the metric that says which of them binds.</summary>
+/// <summary>
+/// A kind of resource (a station, in queueing terms) that tasks share. The numeric values are the codes of the metric
+/// <c>binding_station</c>.
+/// </summary>
 public enum StationKind
 {
     /// <summary>The uplink of a cell.</summary>
     Cell,
 
-    /// <summary>What a MEC node sends with.</summary>
+    /// <summary>The backbone port through which a MEC node sends.</summary>
     Port,
 
     /// <summary>The processor of a MEC node.</summary>
     Processor,
 
-    /// <summary>The store of a MEC node.</summary>
+    /// <summary>The block storage of a MEC node.</summary>
     Store,
 
-    /// <summary>A chain, which decides on one block at a time.</summary>
+    /// <summary>A chain, which decides a limited number of blocks at a time.</summary>
     Chain,
 }
 
-/// <summary>What tasks that share MEC nodes got of them and did to them, after a warm-up.</summary>
+/// <summary>The throughput, delays and utilisation of a run in which tasks share MEC nodes, after a warm-up.</summary>
 public sealed record LoadReport
 {
-    /// <summary>Length of the measurement.</summary>
+    /// <summary>Duration of the measurement.</summary>
     public required SimDuration Length { get; init; }
 
-    /// <summary>Lengths of the episodes that ended in it, the shortest first.</summary>
+    /// <summary>Durations of the episodes that ended during the measurement, ascending.</summary>
     public required ImmutableArray<SimDuration> Delays { get; init; }
 
-    /// <summary>Updates that these aggregated.</summary>
+    /// <summary>Number of updates that those episodes aggregated.</summary>
     public required long Updates { get; init; }
 
-    /// <summary>Decisions for which they waited.</summary>
+    /// <summary>Number of chain decisions that those episodes waited for.</summary>
     public required long Parts { get; init; }
 
-    /// <summary>Bits that they sent from shard to shard.</summary>
+    /// <summary>Bits that those episodes sent from one shard to another.</summary>
     public required long CrossingBits { get; init; }
 
-    /// <summary>What all chains did.</summary>
+    /// <summary>The usage counters of all chains together.</summary>
     public required ChainUse Chains { get; init; }
 
-    /// <summary>Busy share of the busiest station of each <see cref="StationKind"/>, [0, 1].</summary>
+    /// <summary>The utilisation of the busiest resource of each <see cref="StationKind"/>, in [0, 1].</summary>
     public required ImmutableArray<double> Busy { get; init; }
 
-    /// <summary>Mean number of chains that are at work.</summary>
+    /// <summary>Mean number of busy chains.</summary>
     public required double ChainsAtWork { get; init; }
 
-    /// <summary>For 1 to 4 Byzantine MEC nodes: how probable it is that a chain has more of them than it tolerates.</summary>
+    /// <summary>
+    /// The probability that a chain has more Byzantine members than it tolerates, for 1 to 4 Byzantine MEC nodes.
+    /// </summary>
     public required ImmutableArray<double> CaptureProbabilities { get; init; }
 
-    /// <summary>Episodes that all tasks together ended in a second.</summary>
+    /// <summary>Episodes completed per second by all tasks together.</summary>
     public double EpisodesPerSecond => Delays.Length / Length.TotalSeconds;
 
-    /// <summary>The station that is busy most.</summary>
+    /// <summary>The bottleneck: the kind of resource with the highest utilisation.</summary>
     public StationKind Binding => (StationKind)Busy.IndexOf(Busy.Max());
 
-    /// <summary>The delay in seconds that a share of the episodes did not exceed; not a number without episodes.</summary>
-    /// <param name="share">In (0, 1].</param>
+    /// <summary>Returns a quantile of the episodes' duration in seconds; NaN if there are no episodes.</summary>
+    /// <param name="share">The quantile's level, in (0, 1].</param>
     public double DelaySeconds(double share) =>
         Delays.IsEmpty ? double.NaN : Delays[Rounding.Up(share * Delays.Length) - 1].TotalSeconds;
 }

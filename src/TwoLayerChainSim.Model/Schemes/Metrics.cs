@@ -1,9 +1,17 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The metrics of all schemes. Those that figures or other tables name are properties, the others only rows.</summary>
+/// <summary>The metrics that all schemes report.</summary>
+/// <remarks>
+/// Each has a name, a unit ("1" for none), a description, and a function that reads it from an episode's report. A
+/// metric has its own property if other code refers to it; the others appear only in the lists. In names, "lmuc" stands
+/// for the local chains and "gmuc" for the global chain.
+/// </remarks>
 public static class Metrics
 {
-    /// <summary>Written for every planned run.</summary>
+    /// <summary>Number of classes for which recall is reported.</summary>
+    private const int ClassCount = 10;
+
+    /// <summary>The flag that a run finished; it is written for every planned run.</summary>
     public static Metric Completed { get; } =
         new("completed", "1", "Set to 1 for a finished run, 0 for one that was planned but did not finish.");
 
@@ -38,7 +46,7 @@ public static class Metrics
         "payment", "token", "Total payment to all devices.", report => report.Incentive.Payment.InTokens)
     { HasMean = true };
 
-    /// <summary>Devices that an incentive does not win.</summary>
+    /// <summary>Number of devices that declined the incentive's terms.</summary>
     public static Metric<EpisodeReport> Abstaining { get; } = new(
         "devices_abstaining", "1", "Candidates that declined the incentive.",
         report => report.Incentive.Abstaining)
@@ -84,7 +92,7 @@ public static class Metrics
             report => report.Counts.ViewChanges),
     ];
 
-    /// <summary>Further columns of that table where an incentive brings devices to work.</summary>
+    /// <summary>Additional columns of that table for runs with an incentive mechanism.</summary>
     public static ImmutableArray<Metric<EpisodeReport>> ShownOfIncentives { get; } =
     [
         Energy,
@@ -94,7 +102,8 @@ public static class Metrics
             report => report.Incentive.Renegotiated) { HasMean = true },
         Late,
         TrainingFrequency,
-        new("selection_honest", "1", "Share of honest devices that took part.", report => report.Incentive.Honest?.SelectionRate),
+        new("selection_honest", "1", "Share of honest devices that took part.", report =>
+            report.Incentive.Honest?.SelectionRate),
         new("selection_malicious", "1", "Share of malicious devices that took part.",
             report => report.Incentive.Malicious?.SelectionRate),
         new("income_honest", "token", "Mean income of honest devices, including those that did not take part.",
@@ -103,7 +112,7 @@ public static class Metrics
             report => report.Incentive.Malicious?.Income),
     ];
 
-    /// <summary>What schemes with a chain of MEC nodes need once, before the first episode.</summary>
+    /// <summary>The metrics of the one-off set-up, in schemes with a chain of MEC nodes.</summary>
     public static ImmutableArray<Metric<EpisodeReport>> SetUp { get; } =
     [
         new("setup_delay", "s", "One-off setup time until all devices hold the initial model.",
@@ -120,7 +129,7 @@ public static class Metrics
             report => report.Effort.GlobalChainMessages),
     ];
 
-    /// <summary>Those that stand in files only.</summary>
+    /// <summary>The metrics that appear only in result files.</summary>
     public static ImmutableArray<Metric<EpisodeReport>> Others { get; } =
     [
         new("messages_lmuc", "1", "Consensus messages on the local chains.",
@@ -128,10 +137,12 @@ public static class Metrics
         new("messages_gmuc", "1", "Consensus messages on the global chain, or the only chain.",
             report => report.Effort.GlobalChainMessages),
         new("bytes_uplink", "B", "Bytes from devices to base stations.", report => report.Effort.UplinkBits / 8.0),
-        new("bytes_downlink", "B", "Bytes from base stations; a multicast counts once.", report => report.Effort.DownlinkBits / 8.0),
+        new("bytes_downlink", "B", "Bytes from base stations; a multicast counts once.", report =>
+            report.Effort.DownlinkBits / 8.0),
         new("bytes_d2d", "B", "Bytes between devices; a broadcast counts once.", report => report.Effort.D2dBits / 8.0),
         new("bytes_backbone", "B", "Bytes between MEC nodes.", report => report.Effort.BackboneBits / 8.0),
-        new("energy_mec", "J", "Energy that MEC nodes spend on consensus and mining.", report => report.Effort.MecEnergyJoules)
+        new("energy_mec", "J", "Energy that MEC nodes spend on consensus and mining.", report =>
+            report.Effort.MecEnergyJoules)
         {
             HasMean = true,
         },
@@ -139,10 +150,11 @@ public static class Metrics
             report => report.Counts.SelectedMalicious),
         new("updates_rejected_malicious", "1", "Rejected updates that came from malicious devices.",
             report => report.Counts.RejectedMalicious),
-        DecidedAfter("decided_first", "The first member of the global chain, or of the only chain,", times => times.First),
-        DecidedAfter("decided_leader", "The first leader of this chain", times => times.Leader),
-        DecidedAfter("decided_quorum", "A quorum of this chain", times => times.Quorum),
-        DecidedAfter("decided_last", "The last member of this chain", times => times.Last),
+        DefineDecisionLatency(
+            "decided_first", "The first member of the global chain, or of the only chain,", times => times.First),
+        DefineDecisionLatency("decided_leader", "The first leader of this chain", times => times.Leader),
+        DefineDecisionLatency("decided_quorum", "A quorum of this chain", times => times.Quorum),
+        DefineDecisionLatency("decided_last", "The last member of this chain", times => times.Last),
         new("client_wait", "s", "Time from a client's request to the last reply that it needs.",
             report => report.Counts.Decided?.Client?.TotalSeconds) { HasMean = true },
         Aggregated,
@@ -152,8 +164,9 @@ public static class Metrics
             report => report.Counts.HonestUsed) { HasMean = true, IsShare = true },
         new("malicious_kept_out", "1", "Share of malicious devices whose updates were kept out.",
             report => report.Counts.MaliciousKeptOut) { HasMean = true, IsShare = true },
-        .. Enumerable.Range(0, 10).Select(label => new Metric<EpisodeReport>(
-            $"recall_{label}", "1", $"The global model classifies this share of the test images of class {label} correctly.",
+        .. Enumerable.Range(0, ClassCount).Select(label => new Metric<EpisodeReport>(
+            $"recall_{label}", "1",
+            $"The global model classifies this share of the test images of class {label} correctly.",
             report => label < report.Recall?.Of.Length ? report.Recall.Of[label] : null) { IsShare = true }),
         new("epsilon", "1", "Largest privacy loss of a device so far.",
             report => report.Privacy?.Largest),
@@ -169,18 +182,24 @@ public static class Metrics
             report => report.Handovers?.Count),
         new("updates_lost_handover", "1", "Updates lost in a handover.",
             report => report.Handovers?.UpdatesLost),
-        new("d2d_share", "1", "Share of local-chain messages sent over D2D.",
-            report => report.Counts is { MessagesOverD2d: var near, MessagesOverCellular: var far } && near + far > 0
-                ? (double)near / (near + far)
-                : null),
+        new("d2d_share", "1", "Share of local-chain messages sent over D2D.", report => ComputeD2dShare(report.Counts)),
         new("d2d_relayed", "1", "Local-chain messages that a device relayed.",
             report => report.Counts.MessagesRelayed),
     ];
 
-    private static Metric<EpisodeReport> DecidedAfter(string name, string who, Func<DecisionTimes, SimDuration?> time) => new(
-        name, "s", $"{who} decided this long after the proposal of its last block.",
-        report => report.Counts.Decided is { } times ? time(times)?.TotalSeconds : null)
+    private static double? ComputeD2dShare(EpisodeCounts counts)
     {
-        HasMean = true,
-    };
+        var total = counts.MessagesOverD2d + counts.MessagesOverCellular;
+        return total > 0 ? (double)counts.MessagesOverD2d / total : null;
+    }
+
+    /// <summary>Defines a metric for the time from a block's proposal until some members had decided on it.</summary>
+    /// <param name="members">The subject of the description's sentence.</param>
+    private static Metric<EpisodeReport> DefineDecisionLatency(
+        string name, string members, Func<DecisionTimes, SimDuration?> time) => new(
+            name, "s", $"{members} decided this long after the proposal of its last block.",
+            report => report.Counts.Decided is { } times ? time(times)?.TotalSeconds : null)
+        {
+            HasMean = true,
+        };
 }

@@ -4,60 +4,71 @@ using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What the instances of a scheme in one run are made of.</summary>
+/// <summary>The inputs from which a scheme's instances for one run are created.</summary>
 public sealed record SchemeContext(SimulatedWorld World, ImmutableArray<FederatedTask> Tasks, SchemeOptions Options);
 
-/// <summary>A selectable scheme. Its choices, looks, warnings and estimates follow from this entry.</summary>
-/// <param name="Name">Name in scenario files, tables and figures.</param>
-/// <param name="Description">What it is, in a sentence.</param>
-/// <param name="Create">Makes an instance for each task, in their order.</param>
+/// <summary>
+/// The catalogue entry of a scheme. The list of choices, the plot style, warnings and effort estimates derive from it.
+/// </summary>
+/// <param name="Name">The name in scenario files, tables and figures.</param>
+/// <param name="Description">A description in one sentence.</param>
+/// <param name="Source">The publication that describes the scheme.</param>
+/// <param name="Create">Creates one instance per task, in the order of the tasks.</param>
 public sealed record SchemeEntry(
     string Name, string Description, string Source, Func<SchemeContext, IEnumerable<IScheme>> Create) : ICatalogueEntry
 {
-    /// <summary>How it looks in figures.</summary>
+    /// <summary>The label, colour, dash pattern and marker in figures.</summary>
     public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, "3 2", Marker.Diamond, IsOpen: true);
 
     /// <summary>The former name of <see cref="Style"/>.</summary>
     [Obsolete("Use Style.")]
     public Look Look { get => Style; init => Style = value; }
 
-    /// <summary>True for the upper reference, in whose world nobody misbehaves. Default false.</summary>
+    /// <summary>True for an ideal baseline that runs without attacks and malfunctions. Default false.</summary>
     public bool IgnoresAttacks { get; init; }
 
     /// <summary>
-    /// True when every device trains from the global model in every episode, so that such schemes often compute the same updates.
-    /// Default false.
+    /// True if every device trains from the global model in every episode. Such schemes often compute identical
+    /// updates, which a study then shares. Default false.
     /// </summary>
     public bool TrainsAll { get; init; }
 
     /// <summary>The committees that decide in an episode. Default none.</summary>
     public ImmutableArray<CommitteeOf> Committees { get; init; } = [];
 
-    /// <summary>Whether something happens once before the first episode: MEC nodes that decide form a chain.</summary>
+    /// <summary>
+    /// True if the scheme has a set-up before its first episode, which is so if MEC nodes form a committee.
+    /// </summary>
     public bool HasSetUp => Committees.Any(committee => committee.Members.Contains(FaultTarget.MecNodes));
 
-    /// <summary>How it judges updates before it aggregates them. Default as <c>aggregation.check</c> says.</summary>
+    /// <summary>
+    /// Returns the quality check that the scheme applies to updates; by default <c>aggregation.check</c>.
+    /// </summary>
     public Func<WorldOptions, SchemeOptions, QualityCheck> Check { get; init; } = (world, _) => world.Aggregation.Check;
 
-    /// <summary>About how many events an episode takes beside its committees. Default those of transfers.</summary>
+    /// <summary>
+    /// Estimates the simulation events per episode, excluding consensus. By default it counts only the devices'
+    /// training and transfers.
+    /// </summary>
     public Func<EpisodePlan, double> Cost { get; init; } = EpisodeCost.Transfers;
 
-    /// <summary>What it measures beside the metrics of all schemes; null for nothing.</summary>
+    /// <summary>The scheme's own metrics; null if it has only the common ones.</summary>
     public SchemeMetrics? Metrics { get; init; }
 }
 
-/// <summary>Committees of one kind in a scheme: warnings about faults and estimates of the work follow.</summary>
-/// <param name="Layer">The layer on which they decide; a single chain counts as global.</param>
-/// <param name="Consensus">The scenario key that names their protocol.</param>
+/// <summary>The description of one kind of committee in a scheme, for fault warnings and effort estimates.</summary>
+/// <param name="Layer">The layer on which it decides. A scheme's only chain counts as global.</param>
+/// <param name="Consensus">The scenario key that names its protocol.</param>
+/// <param name="Members">The kinds of node that are members.</param>
 public sealed record CommitteeOf(ChainLayers Layer, string Consensus, params ImmutableArray<FaultTarget> Members)
 {
-    /// <summary>How many of them decide in an episode, and how many members each has.</summary>
+    /// <summary>Returns the number of such committees in an episode and the number of members of each.</summary>
     public required Func<EpisodePlan, (int Committees, int Members)> Sizes { get; init; }
 
     /// <summary>True when messages go through base stations and MEC nodes. Default false.</summary>
     public bool IsRelayed { get; init; }
 
-    /// <summary>One committee a task: the MEC nodes of its shard.</summary>
+    /// <summary>Describes the usual case of one committee per task, formed by the MEC nodes of its shard.</summary>
     /// <param name="consensus">The scenario key that names its protocol.</param>
     internal static CommitteeOf OfShards(string consensus) => new(ChainLayers.Global, consensus, FaultTarget.MecNodes)
     {

@@ -7,7 +7,7 @@ using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Parameters of the schemes.</summary>
+/// <summary>The settings of the individual schemes, each in its own section of the scenario file.</summary>
 public sealed record SchemeOptions
 {
     /// <summary>The two-layer scheme.</summary>
@@ -19,7 +19,8 @@ public sealed record SchemeOptions
     public BlockFlOptions BlockFl { get; init; } = new();
 
     [Section("blockfl")]
-    [ConsensusSetting("Consensus protocol among all devices in blockfl-bft", "[P] not given by Feng 2022", Name = "consensus")]
+    [ConsensusSetting(
+        "Consensus protocol among all devices in blockfl-bft", "[P] not given by Feng 2022", Name = "consensus")]
     public string BlockFlConsensus { get; init; } = "pbft";
 
     /// <summary>FLchain.</summary>
@@ -30,10 +31,12 @@ public sealed record SchemeOptions
     [Section("blade-fl")]
     public BladeFlOptions BladeFl { get; init; } = new();
 
-    /// <summary>The scheme crowdsensing.</summary>
+    /// <summary>The crowdsensing scheme.</summary>
     [Section("crowdsensing")]
     public CrowdsensingOptions Crowdsensing { get; init; } = new();
 
-    /// <summary>Full devices of a cell in the scheme two-layer-capped, at least 1. Default 10.</summary>
+    /// <summary>
+    /// Maximum number of voting devices per cell in the scheme two-layer-capped, at least 1. Default 10.
+    /// </summary>
     public int CappedCommittee { get; init; } = 10;
 }

@@ -3,59 +3,70 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A device that trains and then uploads.</summary>
-/// <param name="Index">Its number among all that do.</param>
-/// <param name="Training">How long it trains.</param>
-/// <param name="Sends">False when it has no update to send then.</param>
+/// <param name="Index">The index of its update among all updates of the episode.</param>
+/// <param name="Training">The duration of its training.</param>
+/// <param name="Sends">False if it has no update to send after training.</param>
 internal readonly record struct Uploader(int Index, int Device, SimDuration Training, bool Sends);
 
-/// <summary>The devices of one cell train and upload while nobody else uses its uplink: a run of its own.</summary>
-/// <param name="sizeBits">Size of an update in bit.</param>
-internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray<Uploader> devices, long sizeBits) : IEventHandler
+/// <summary>
+/// The training and uploads of one cell, simulated in advance on a separate event calendar. This is valid while nothing
+/// else uses the cell's uplink. The main simulation then reads the finishing times in order.
+/// </summary>
+/// <param name="sizeBits">The size of one upload.</param>
+internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray<Uploader> devices, long sizeBits)
+    : IEventHandler
 {
-    private const int Steps = 3;
-    private readonly List<(SimTime At, int Place)> _ends = new(devices.Length);
+    // An event's token is device index × StepCount + the step that has just ended.
+    private const int Trained = 0;
+    private const int Transmitted = 1;
+    private const int StepCount = 3; // The last step is the optional access delay.
+
+    /// <summary>The time at which each device finished, with its index, in order of time.</summary>
+    private readonly List<(SimTime At, int Index)> _ends = new(devices.Length);
     private Simulator? _simulator;
     private RadioChannel? _uplink;
     private int _next;
 
-    /// <summary>The cell.</summary>
+    /// <summary>The cell's number.</summary>
     public int Cell => cell;
 
-    /// <summary>When the next device is done that was not <see cref="Take">taken</see> yet; null after the last.</summary>
+    /// <summary>The finishing time of the device that <see cref="Take"/> returns next; null after the last.</summary>
     public SimTime? NextAt => _next < _ends.Count ? _ends[_next].At : null;
 
-    /// <summary>When the last device is done; null without one.</summary>
+    /// <summary>The finishing time of the last device; null if there is none.</summary>
     public SimTime? LastAt => _ends.Count > 0 ? _ends[^1].At : null;
 
-    /// <summary>This device.</summary>
-    public Uploader Take() => devices[_ends[_next++].Place];
+    /// <summary>Returns the next device in order of finishing time.</summary>
+    public Uploader Take() => devices[_ends[_next++].Index];
 
+    /// <summary>Schedules the end of each device's training on the separate calendar.</summary>
     public void Begin(Simulator simulator)
     {
-        (_simulator, _uplink) = (simulator, world.Cellular.UplinkApart(cell, simulator));
+        _simulator = simulator;
+        _uplink = world.Cellular.UplinkApart(cell, simulator);
         for (var i = 0; i < devices.Length; i++)
         {
-            simulator.After(devices[i].Training, this, Steps * (long)i);
+            simulator.After(devices[i].Training, this, StepCount * (long)i);
         }
     }
 
     /// <inheritdoc/>
     public void Handle(long token)
     {
-        var (place, step) = Math.DivRem(token, Steps);
-        var device = devices[(int)place];
-        if (step == 0 && device.Sends)
+        var (index, step) = Math.DivRem(token, StepCount);
+        var device = devices[(int)index];
+        if (step == Trained && device.Sends)
         {
-            // A new path: the network would keep one for each of a million devices.
+            // Create a temporary radio path, because the network would cache one for each of up to a million devices.
             _uplink!.Start(device.Device, world.Cellular.UplinkPath(device.Device, cell), sizeBits, this, token + 1);
         }
-        else if (step == 1 && world.Options.Radio.Access is not null)
+        else if (step == Transmitted && world.Options.Radio.Access is not null)
         {
             _simulator!.After(world.Cellular.AccessDelay(device.Device), this, token + 1);
         }
         else
         {
-            _ends.Add((_simulator!.Now, (int)place));
+            _ends.Add((_simulator!.Now, (int)index));
         }
     }
 }

@@ -20,22 +20,25 @@ public static class CheckedAggregation
     internal static AggregatedModel Aggregate(
         this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int? judge)
     {
-        var (world, learning) = (episode.World, episode.Task.Learning);
+        var world = episode.World;
+        var learning = episode.Task.Learning;
         var check = world.Options.Aggregation.Check;
         if (check == QualityCheck.None)
         {
             return learning.Aggregate(model, updates).WithDevicesOf(updates);
         }
 
-        var refused = new HashSet<int>();
-        foreach (var judged in updates.GroupBy(update => judge ?? world.CellOf(update)))
+        // Each validating MEC node sees its updates in order of arrival, which tells an original from its copy.
+        var rejectedSenders = new HashSet<int>();
+        foreach (var group in updates.GroupBy(update => judge ?? world.CellOf(update)))
         {
-            LocalUpdate[] arrived = [.. judged.OrderBy(update => episode.Arrivals.IndexOf(update.Device))];
-            var passed = learning.Judge(check, judged.Key, model, arrived, episode.Number);
-            refused.UnionWith(arrived.Where((_, i) => !passed[i]).Select(update => update.Device));
+            LocalUpdate[] arrived = [.. group.OrderBy(update => episode.Arrivals.IndexOf(update.Device))];
+            var passed = learning.Judge(check, group.Key, model, arrived, episode.Number);
+            rejectedSenders.UnionWith(arrived.Where((_, i) => !passed[i]).Select(update => update.Device));
         }
 
-        var devices = LocalUpdate.DevicesIn(updates.Where(update => refused.Contains(update.Device)));
+        // A rejected mean of a cell counts against all devices behind it. The list of devices is sorted.
+        var devices = LocalUpdate.DevicesIn(updates.Where(update => rejectedSenders.Contains(update.Device)));
         episode.Work = episode.Work with { Refused = devices };
         episode.Counts = episode.Counts with
         {
@@ -43,7 +46,7 @@ public static class CheckedAggregation
             RejectedMalicious = episode.Work.Updates.Count(
                 update => devices.BinarySearch(update.Device) >= 0 && world.IsMalicious[update.Device]),
         };
-        LocalUpdate[] good = [.. updates.Where(update => !refused.Contains(update.Device))];
-        return learning.Aggregate(model, good).WithDevicesOf(good);
+        LocalUpdate[] accepted = [.. updates.Where(update => !rejectedSenders.Contains(update.Device))];
+        return learning.Aggregate(model, accepted).WithDevicesOf(accepted);
     }
 }

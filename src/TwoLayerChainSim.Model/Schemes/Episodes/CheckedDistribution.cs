@@ -2,45 +2,59 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Distribution to devices that check what they get against a chain.</summary>
+/// <summary>
+/// The download of a model or block by devices that verify it against a ledger, and so detect a copy that their MEC
+/// node has corrupted.
+/// </summary>
 internal static class CheckedDistribution
 {
-    /// <summary>Awaits the model or block that a chain recorded to some devices of each cell: the end of an episode.</summary>
-    /// <param name="before">The global model before, with which devices go on that find no valid copy.</param>
-    /// <param name="receivers">The devices of a cell that get it. Default all.</param>
+    /// <summary>Sends the recorded model or block to the devices of every cell; the last step of an episode.</summary>
+    /// <param name="previousModel">The model that devices keep if they get no valid copy.</param>
+    /// <param name="receivers">Returns the receiving devices of a cell; null for all that do not abstain.</param>
     public static Task DistributeRecorded(
-        this Episode episode, GlobalModel before, long sizeBits,
-        Func<int, IReadOnlyList<int>>? receivers = null) => episode.World.ForEach(episode.Task.Cells, async cell =>
+        this Episode episode, GlobalModel previousModel, long sizeBits, Func<int, IReadOnlyList<int>>? receivers = null)
+    {
+        return episode.World.ForEach(episode.Task.Cells, async cell =>
         {
             var devices = receivers?.Invoke(cell) ?? episode.DevicesIn(cell);
             if (!await episode.DistributeChecked(cell, devices, sizeBits, Stage.Download, Stage.SecondDownload))
             {
-                episode.SetHeldModel(devices, before);
+                episode.SetHeldModel(devices, previousModel);
             }
         });
+    }
 
     /// <summary>
-    /// Awaits a content to devices of a cell. What a malfunctioning MEC node sent they get again from the nearest other base station,
-    /// then the next, until a copy is valid.
+    /// Sends content to devices of a cell. If their MEC node malfunctions, they download it again from the other base
+    /// stations, nearest first, until a copy is valid.
     /// </summary>
-    /// <param name="first">The stage of the first copy.</param>
-    /// <param name="again">The stage of the others.</param>
-    /// <returns>False when no copy was valid.</returns>
+    /// <param name="firstStage">The stage to which the first download counts.</param>
+    /// <param name="retryStage">The stage to which further downloads count.</param>
+    /// <returns>False if no copy was valid.</returns>
     public static async Task<bool> DistributeChecked(
-        this Episode episode, int cell, IReadOnlyList<int> devices, long sizeBits, Stage first, Stage again)
+        this Episode episode, int cell, IReadOnlyList<int> devices, long sizeBits, Stage firstStage, Stage retryStage)
     {
-        var world = episode.World;
         await episode.Distribute(cell, devices, sizeBits);
-        episode.Clock.Finish(first);
-        var isValid = devices.Count == 0 || !episode.Forwarding[cell].Malfunctions;
-        foreach (var other in isValid ? [] : world.Neighbours(cell).Where(
-            other => !isValid && !world.Faults.IsDown(other, episode.Number, episode.StartedAt)))
+        episode.Clock.Finish(firstStage);
+        if (devices.Count == 0 || !episode.Forwarding[cell].Malfunctions)
         {
-            await world.Simulator.Because(EpisodeCauses.NotVerified(cell), episode.Distribute(other, devices, sizeBits));
-            episode.Clock.Finish(again);
-            isValid = !episode.Forwarding[other].Malfunctions;
+            return true;
         }
 
-        return isValid;
+        var world = episode.World;
+        var runningNeighbours =
+            world.Neighbours(cell).Where(other => !world.Faults.IsDown(other, episode.Number, episode.StartedAt));
+        foreach (var neighbour in runningNeighbours)
+        {
+            var download = episode.Distribute(neighbour, devices, sizeBits);
+            await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
+            episode.Clock.Finish(retryStage);
+            if (!episode.Forwarding[neighbour].Malfunctions)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 }

@@ -3,8 +3,12 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What the malicious devices of a task do in one episode.</summary>
-/// <param name="previous">Updates of the episode before, by device.</param>
+/// <summary>The behaviour of a task's malicious devices in one episode.</summary>
+/// <remarks>
+/// A malicious device "strikes" when it actually attacks; it may behave honestly until it has earned enough reputation.
+/// A lazy attacker does not train but copies the update of another device in its cell.
+/// </remarks>
+/// <param name="previous">The previous episode's updates by device, for the attack that resends them.</param>
 /// <param name="activity">The counter of the devices that attack in this run.</param>
 internal sealed class DeviceAttacks(
     SimulatedWorld world, int episode, IReadOnlyDictionary<int, LocalUpdate> previous, ActivityCounter activity)
@@ -13,8 +17,8 @@ internal sealed class DeviceAttacks(
     private readonly HashSet<int> _striking = [];
     private readonly Dictionary<int, SimDuration> _waits = [];
 
-    /// <summary>Those who take part decide whether they strike: as soon as they are trusted enough.</summary>
-    /// <param name="reputation">Recorded reputation of a device; null where none is recorded.</param>
+    /// <summary>Determines the devices that strike: the malicious ones whose reputation is high enough.</summary>
+    /// <param name="reputation">Returns a device's reputation; if null, every malicious device strikes.</param>
     public void Decide(IEnumerable<int> devices, Func<int, double>? reputation)
     {
         foreach (var device in devices)
@@ -27,40 +31,55 @@ internal sealed class DeviceAttacks(
         }
     }
 
-    /// <summary>True for a malicious device that tampers in this episode.</summary>
+    /// <summary>Returns true for a malicious device that attacks in this episode.</summary>
     public bool Strikes(int device) => _striking.Contains(device);
 
     /// <summary>
-    /// How long a lazy device waits, instead of training, until it has heard the others whom it copies; null for one that trains.
+    /// Returns how long a lazy device waits to hear the others' updates; null for a device that trains.
     /// </summary>
     public SimDuration? Waits(int device) => _waits.TryGetValue(device, out var wait) ? wait : null;
 
-    /// <summary>The updates that are sent, by device; some may be missing.</summary>
-    /// <param name="updates">The updates as they were computed.</param>
-    /// <param name="trainingTime">How long a device trains.</param>
-    public IReadOnlyList<LocalUpdate> Tamper(IReadOnlyList<LocalUpdate> updates, Func<int, SimDuration> trainingTime) =>
-        _options.UpdateAttack == LearningAttack.None.Name || _options.UpdateStrength == 0
-            ? updates
-            : [.. updates.Select(update => Strikes(update.Device) ? Tamper(update, updates, trainingTime) : update).OfType<LocalUpdate>()];
+    /// <summary>Applies the update attack to the striking devices' updates. The attack may drop some.</summary>
+    /// <param name="updates">The honestly computed updates.</param>
+    /// <param name="trainingTime">Returns the duration of a device's training.</param>
+    public IReadOnlyList<LocalUpdate> Tamper(IReadOnlyList<LocalUpdate> updates, Func<int, SimDuration> trainingTime)
+    {
+        if (_options.UpdateAttack == LearningAttack.None.Name || _options.UpdateStrength == 0)
+        {
+            return updates;
+        }
 
-    private LocalUpdate? Tamper(LocalUpdate update, IReadOnlyList<LocalUpdate> updates, Func<int, SimDuration> trainingTime)
+        var sent = updates.Select(update => Strikes(update.Device) ? Falsify(update, updates, trainingTime) : update);
+        return [.. sent.OfType<LocalUpdate>()];
+    }
+
+    /// <summary>Returns the update that an attacker sends instead of its own, or null if it sends none.</summary>
+    private LocalUpdate? Falsify(
+        LocalUpdate update, IReadOnlyList<LocalUpdate> updates, Func<int, SimDuration> trainingTime)
     {
         activity.AddUpdateFalsifier(update.Device);
         var attack = MisbehaviourCatalog.FindAttack(_options.UpdateAttack);
-        LocalUpdate[] others = !attack.NeedsOthers ? [] :
-            [.. updates.Where(other => !Strikes(other.Device) && world.CellOf(other.Device) == world.CellOf(update.Device))];
+
+        // A lazy attacker copies the fastest honest device in its cell, and sends when the slowest has finished.
+        bool IsHonestNeighbour(LocalUpdate other) =>
+            !Strikes(other.Device) && world.CellOf(other.Device) == world.CellOf(update.Device);
+        LocalUpdate[] others = attack.NeedsOthers ? [.. updates.Where(IsHonestNeighbour)] : [];
         var heard = others.MinBy(other => trainingTime(other.Device));
         if (heard is not null)
         {
             _waits[update.Device] = others.Max(other => trainingTime(other.Device));
         }
 
-        var sent = attack.Update!(new(
-            update.Delta ?? [],
-            previous.GetValueOrDefault(update.Device)?.Delta ?? update.Delta ?? [],
-            heard?.Delta,
-            _options.UpdateStrength,
-            world.Streams.Stream("update-tampering", update.Device, episode)));
-        return sent is null ? null : update.Delta is null ? update : LocalUpdate.Of(update.Device, update.Samples, sent);
+        var delta = update.Delta ?? [];
+        var previousDelta = previous.GetValueOrDefault(update.Device)?.Delta ?? delta;
+        var stream = world.Streams.Stream("update-tampering", update.Device, episode);
+        var falsified = attack.Update!(new(delta, previousDelta, heard?.Delta, _options.UpdateStrength, stream));
+        if (falsified is null)
+        {
+            return null;
+        }
+
+        // An update of a timing-only run has no content to replace.
+        return update.Delta is null ? update : LocalUpdate.Of(update.Device, update.Samples, falsified);
     }
 }

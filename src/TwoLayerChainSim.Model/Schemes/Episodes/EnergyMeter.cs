@@ -1,23 +1,26 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What processors spend in an episode: κ f² a cycle (Li et al. 2020).</summary>
+/// <summary>
+/// The processors' energy use in one episode. A cycle at frequency f costs κ f² joules, where κ is
+/// <see cref="DeviceOptions.EnergyCoefficient"/> (Li et al. 2020).
+/// </summary>
 internal sealed class EnergyMeter(DeviceOptions options)
 {
-    /// <summary>Energy of the processors of devices so far.</summary>
+    /// <summary>Energy used by the devices' processors so far.</summary>
     public double DeviceJoules { get; private set; }
 
-    /// <summary>Energy that consensus, mining and references took at MEC nodes so far.</summary>
+    /// <summary>Energy used by MEC nodes so far, for consensus, mining and training reference updates.</summary>
     public double MecJoules { get; private set; }
 
-    /// <summary>Books a computation of a device.</summary>
+    /// <summary>Adds the energy of a computation on a device.</summary>
     public void Compute(double cycles, double frequencyHz) =>
         DeviceJoules += options.EnergyCoefficient * cycles * frequencyHz * frequencyHz;
 
-    /// <summary>Books a computation of a MEC node.</summary>
+    /// <summary>Adds the energy of a computation on a MEC node.</summary>
     public void ComputeAtMec(double cycles, double frequencyHz) =>
         MecJoules += options.EnergyCoefficient * cycles * frequencyHz * frequencyHz;
 
-    /// <summary>Books processor time at the reference frequency, in which messages are processed and blocks are mined.</summary>
+    /// <summary>Adds the energy of processing messages or mining, given as time at the reference frequency.</summary>
     public void Process(double deviceSeconds, double mecSeconds)
     {
         var watts = options.EnergyCoefficient * Math.Pow(options.ReferenceFrequencyHz, 3);

@@ -8,8 +8,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// One episode of one task while it runs: what schemes share of their stories (train, upload, distribute, send between MEC
-/// nodes), with the accounting of time, traffic and energy.
+/// One running episode of one task. It offers the steps that schemes share, such as training and storing, and accounts
+/// for time, traffic and energy. Transfers are in <see cref="EpisodeTransfers"/>.
 /// </summary>
 public sealed class Episode
 {
@@ -17,26 +17,30 @@ public sealed class Episode
     private readonly SimDuration _airtimeBefore;
     private Tokens _paid;
 
-    /// <summary>An episode that begins now.</summary>
-    /// <param name="number">Episode number, from 1; 0 for what happens once before.</param>
-    /// <param name="previous">Updates of the episode before, by device.</param>
+    /// <summary>Starts an episode now and attaches the task's devices to their cells.</summary>
+    /// <param name="number">The episode number, from 1; 0 for the one-off set-up.</param>
+    /// <param name="previous">The previous episode's updates by device, which some attacks replay.</param>
     public Episode(SimulatedWorld world, FederatedTask task, int number, IReadOnlyDictionary<int, LocalUpdate> previous)
     {
-        (World, Task, Number) = (world, task, number);
+        World = world;
+        Task = task;
+        Number = number;
+        StartedAt = world.Simulator.Now;
         _devices = world.DevicesOf(task);
-        (_airtimeBefore, Handovers) = (world.UplinkAirtime(_devices), new(world, task, number));
-        (StartedAt, Clock) = (world.Simulator.Now, new(world.Simulator));
-        Participation = new(world, task, number);
+        _airtimeBefore = world.UplinkAirtime(_devices);
+        Handovers = new Handovers(world, task, number);
+        Clock = new EpisodeClock(world.Simulator);
+        Participation = new Participation(world, task, number);
         var activity = (task.Learning as ICountsActivity)?.Activity ?? new ActivityCounter();
         Attacks = new DeviceAttacks(world, number, previous, activity);
         Energy = new EnergyMeter(world.Options.Devices);
-        Work = new(number, [], []);
+        Work = new EpisodeWork(number, [], []);
         Forwarding = CountedMalfunction.Wrap(world.Forwarding(number, previous), activity);
         ModelBits = ChainOptions.ModelBits(task.Learning.ParameterCount);
         UpdateBits = world.Options.UpdateBits(task.Learning.ParameterCount);
     }
 
-    /// <summary>The task.</summary>
+    /// <summary>The learning task that the episode belongs to.</summary>
     public FederatedTask Task { get; }
 
     internal SimulatedWorld World { get; }
@@ -44,50 +48,54 @@ public sealed class Episode
     /// <summary>Episode number, from 1.</summary>
     public int Number { get; }
 
-    /// <summary>When it began.</summary>
+    /// <summary>Simulated time at which the episode began.</summary>
     public SimTime StartedAt { get; }
 
     /// <summary>MEC nodes of the task that are up in this episode, in order.</summary>
     public ImmutableArray<int> MecNodesUp => Handovers.MecNodesUp;
 
-    /// <summary>Stages of the episode.</summary>
+    /// <summary>The clock that divides the episode's duration into stages.</summary>
     public EpisodeClock Clock { get; }
 
-    /// <summary>Who takes part, and how fast.</summary>
+    /// <summary>The devices that take part, their speeds and their deadlines.</summary>
     public Participation Participation { get; }
 
     /// <summary>The former name of <see cref="Participation"/>.</summary>
     [Obsolete("Use Participation.")]
     public Engagements Engagements => new(Participation);
 
-    /// <summary>Who is attached to which base station.</summary>
+    /// <summary>The attachment of devices to base stations.</summary>
     internal Handovers Handovers { get; }
 
-    /// <summary>What malicious devices do.</summary>
+    /// <summary>The behaviour of the malicious devices.</summary>
     internal DeviceAttacks Attacks { get; }
 
-    /// <summary>How each MEC node forwards in this episode, by cell.</summary>
+    /// <summary>Each MEC node's forwarding behaviour in this episode, honest or malfunctioning, by cell.</summary>
     public IForwarding[] Forwarding { get; }
 
-    /// <summary>What devices hold since the last episode that is not the global model. Default nothing.</summary>
+    /// <summary>The devices that start this episode with a corrupt or outdated model, and that model.</summary>
     internal IReadOnlyDictionary<int, GlobalModel> Held { get; init; } = new Dictionary<int, GlobalModel>();
 
-    /// <summary>The same after this episode: what malfunctioning MEC nodes gave to devices, or left them with.</summary>
+    /// <summary>
+    /// The devices that end this episode with a corrupt or outdated model; the next episode's <see cref="Held"/>.
+    /// </summary>
     internal Dictionary<int, GlobalModel> Given { get; } = [];
 
-    /// <summary>Devices whose updates reached their MEC node, in order.</summary>
+    /// <summary>The devices whose updates have reached their MEC node, in order of arrival.</summary>
     internal List<int> Arrivals { get; } = [];
 
-    /// <summary>Size of the global model in bit.</summary>
+    /// <summary>Size of the global model in bits.</summary>
     public long ModelBits { get; }
 
-    /// <summary>Size of one update in bit.</summary>
+    /// <summary>Size of one device's update in bits.</summary>
     public long UpdateBits { get; }
 
-    /// <summary>Size of a mean of updates in bit: it has all parameters, however few each of them has.</summary>
+    /// <summary>
+    /// Size of a mean of updates in bits. It has every parameter, even if the updates are compressed.
+    /// </summary>
     public long MeanBits => ModelBits + World.Options.Chain.SignatureSizeBits;
 
-    /// <summary>Size of what is sent of one device, or of the mean of several, in bit.</summary>
+    /// <summary>Returns the size in bits of an update, which may be a device's or a cell's mean.</summary>
     public long SizeOf(LocalUpdate update) => update.MeanOf.IsDefault ? UpdateBits : MeanBits;
 
     /// <summary>Traffic so far.</summary>
@@ -96,25 +104,28 @@ public sealed class Episode
     /// <summary>Energy of processors so far.</summary>
     internal EnergyMeter Energy { get; }
 
-    /// <summary>What happened so far.</summary>
+    /// <summary>The counts of devices, updates and consensus events so far.</summary>
     public EpisodeCounts Counts { get; set; } = new();
 
-    /// <summary>See <see cref="EpisodeReport.Own"/>.</summary>
+    /// <summary>A scheme-specific report, which becomes <see cref="EpisodeReport.Own"/>.</summary>
     public object? Own { get; set; }
 
-    /// <summary>What the devices did, as far as an incentive may pay for it.</summary>
+    /// <summary>The devices' contributions, for which an incentive may pay.</summary>
     public EpisodeWork Work { get; set; }
 
-    /// <summary>The updates that MEC nodes computed in this episode, where these train.</summary>
+    /// <summary>The updates that MEC nodes computed in this episode, in schemes in which they train.</summary>
     public List<LocalUpdate> MecUpdates { get; } = [];
 
-    /// <summary>Computes the updates of all taking part; their time passes in <see cref="Train"/>.</summary>
-    /// <param name="model">The global model; a device may hold another one, see <see cref="Held"/>.</param>
-    /// <param name="devices">The candidates; one that is attached to no cell, or that the incentive does not win, sits out.</param>
-    /// <param name="consensusCycles">Processor cycles that a device's part in the consensus is expected to take; null for none.</param>
-    /// <param name="reputation">Recorded reputation of a device; null where none is recorded.</param>
-    /// <param name="check">How the updates will be judged. Default as <c>aggregation.check</c> says.</param>
-    /// <returns>An update of each, also of those who will be late; see <see cref="Participation"/>.</returns>
+    /// <summary>
+    /// Computes the updates of all participating devices. The simulated training time passes later, in
+    /// <see cref="Train"/>.
+    /// </summary>
+    /// <param name="model">The global model. A device in <see cref="Held"/> trains from its own model instead.</param>
+    /// <param name="devices">The candidates. One that has no cell or declines the incentive does not take part.</param>
+    /// <param name="consensusCycles">Returns a device's expected processor cycles for consensus; null for none.</param>
+    /// <param name="reputation">Returns a device's recorded reputation; null if the scheme records none.</param>
+    /// <param name="check">The quality check that the updates will face; null for <c>aggregation.check</c>.</param>
+    /// <returns>The updates, including those of devices that will be late; see <see cref="Participation"/>.</returns>
     public IReadOnlyList<LocalUpdate> ComputeUpdates(
         GlobalModel model,
         IReadOnlyList<int> devices,
@@ -122,31 +133,35 @@ public sealed class Episode
         Func<int, double>? reputation = null,
         QualityCheck? check = null)
     {
+        // Determine the participants, and the attackers among them. In timing-only runs attacks may be switched off.
         devices = [.. devices.Where(device => World.CellOf(device) != CellularNetwork.Nowhere)];
-        var working = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
+        var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
         if (model.Parameters is not null || World.Options.Attacks.StrikesUntrained)
         {
-            Attacks.Decide(working.Select(terms => terms.Device), reputation);
+            Attacks.Decide(participants.Select(terms => terms.Device), reputation);
         }
 
-        var malicious = working.Count(terms => World.IsMalicious[terms.Device]);
-        Counts = Counts with { Selected = working.Count, SelectedMalicious = malicious };
-        var trained = Task.Learning.Train(model, [.. working.Select(terms => new Trainee(terms.Device, terms.TrainingShare)
+        var malicious = participants.Count(terms => World.IsMalicious[terms.Device]);
+        Counts = Counts with { Selected = participants.Count, SelectedMalicious = malicious };
+
+        // Train, add noise and watermarks, let attackers tamper, and compress.
+        var trainees = participants.Select(terms => new Trainee(terms.Device, terms.TrainingShare)
         {
             Behaves = World.IsMalicious[terms.Device] && !Attacks.Strikes(terms.Device),
             Holds = Held.GetValueOrDefault(terms.Device),
-        })], Number);
+        });
+        var trained = Task.Learning.Train(model, [.. trainees], Number);
         var prepared = SentUpdates.Prepare(World, Task, Number, check ?? World.Options.Aggregation.Check, trained);
         var sent = Attacks.Tamper(prepared, Participation.TrainingTime);
         Work = Work with { Updates = SentUpdates.Compress(World, Task, Number, sent) };
         return Work.Updates;
     }
 
-    /// <summary>Devices that are attached to a cell and do not abstain, in order.</summary>
+    /// <summary>Returns the task's devices that are attached to a cell and do not abstain, in order.</summary>
     public ImmutableArray<int> DevicesIn(int cell) =>
         [.. World.DevicesIn(cell, Task).Where(device => !Participation.Abstains(device))];
 
-    /// <summary>Says that devices go on with another model than the global one.</summary>
+    /// <summary>Records that devices continue with a model other than the global one.</summary>
     public void SetHeldModel(IEnumerable<int> devices, GlobalModel model)
     {
         foreach (var device in devices)
@@ -155,24 +170,35 @@ public sealed class Episode
         }
     }
 
-    /// <summary>Says whose updates went into the new global model, once it is decided.</summary>
+    /// <summary>Records the devices whose updates went into the decided global model.</summary>
     public void Aggregated(IReadOnlyList<int> devices)
     {
         Work = Work with { Used = devices };
-        double? Used(bool isMalicious) => _devices.Count(device => World.IsMalicious[device] == isMalicious) is > 0 and var all
-            ? (double)devices.Count(device => World.IsMalicious[device] == isMalicious) / all
-            : null;
-        Counts = Counts with { Aggregated = devices.Count, HonestUsed = Used(false), MaliciousKeptOut = 1 - Used(true) };
+        Counts = Counts with
+        {
+            Aggregated = devices.Count,
+            HonestUsed = GetUsedShare(isMalicious: false),
+            MaliciousKeptOut = 1 - GetUsedShare(isMalicious: true),
+        };
+
+        double? GetUsedShare(bool isMalicious)
+        {
+            bool IsInGroup(int device) => World.IsMalicious[device] == isMalicious;
+            var groupSize = _devices.Count(IsInGroup);
+            return groupSize > 0 ? (double)devices.Count(IsInGroup) / groupSize : null;
+        }
     }
 
-    /// <summary>Books what a scheme that pays by itself has paid.</summary>
-    /// <param name="amount">How much, at least 0.</param>
+    /// <summary>Adds a payment that the scheme made itself, not through an incentive, to the episode's total.</summary>
+    /// <param name="amount">The amount, at least 0.</param>
     public void Paid(Tokens amount) => _paid += amount;
 
-    /// <summary>What the scheme itself has paid to devices that train.</summary>
+    /// <summary>The payments that the scheme itself has made to devices that train.</summary>
     public List<Payment> Rewards { get; } = [];
 
-    /// <summary>How devices fared in a scheme that buys their data; null in others.</summary>
+    /// <summary>
+    /// The earnings of honest and malicious devices in a scheme that buys their data; otherwise null.
+    /// </summary>
     public (GroupEarnings? Honest, GroupEarnings? Malicious)? Earnings { get; set; }
 
     /// <summary>The former name of <see cref="Earnings"/>.</summary>
@@ -189,7 +215,7 @@ public sealed class Episode
     public UpdateCollection Collect(bool isQuiet = true, int? server = null) =>
         UpdateCollections.Collect(this, isQuiet, server);
 
-    /// <summary>Settles with the devices, once the episode has ended.</summary>
+    /// <summary>Pays the devices after the episode has ended, and returns the report on all payments.</summary>
     internal IncentiveReport Settle()
     {
         var report = Participation.Settle(Work, Rewards);
@@ -201,7 +227,7 @@ public sealed class Episode
         };
     }
 
-    /// <summary>Awaits the local training of a device; one that will be late gives up at its deadline.</summary>
+    /// <summary>Waits while a device trains. A device that will be late stops at its deadline.</summary>
     public async Task Train(int device)
     {
         var (time, cause) = BeginTraining(device);
@@ -209,45 +235,55 @@ public sealed class Episode
         EndTraining(device, World.Simulator.Now);
     }
 
-    /// <summary>A device begins to train.</summary>
-    /// <returns>How long it takes, and its name.</returns>
-    internal (SimDuration Time, Cause Cause) BeginTraining(int device) => Attacks.Waits(device) is { } wait
-        ? (wait, EpisodeCauses.Waited(device))
-        : (Compute(Participation.CyclesTrained(device), Participation.TrainingHz(device)), EpisodeCauses.Trained(device));
+    /// <summary>Counts the energy of a device's training, unless it is lazy and only waits to copy an update.</summary>
+    /// <returns>The duration and the label of the delay.</returns>
+    internal (SimDuration Time, Cause Cause) BeginTraining(int device)
+    {
+        if (Attacks.Waits(device) is { } wait)
+        {
+            return (wait, EpisodeCauses.Waited(device));
+        }
 
-    /// <summary>A device has trained, or will have.</summary>
+        var duration = Compute(Participation.CyclesTrained(device), Participation.TrainingHz(device));
+        return (duration, EpisodeCauses.Trained(device));
+    }
+
+    /// <summary>Records that a device's training ends at a given time, which may lie in the future.</summary>
     internal void EndTraining(int device, SimTime at)
     {
         Handovers.Trained(device, Participation.IsLate(device));
         Clock.Finish(Stage.Train, at);
     }
 
-    /// <summary>The updates by the cells to which their devices are attached now.</summary>
+    /// <summary>Groups the updates by the cell to which their device is attached now.</summary>
     public ILookup<int, LocalUpdate> UpdatesByCell() => Work.Updates.ToLookup(update => World.CellOf(update.Device));
 
-    /// <summary>Awaits the judging of updates by a device.</summary>
+    /// <summary>
+    /// Waits while a device spends arithmetic operations on validating updates, and counts their energy.
+    /// </summary>
     public DelayAwaitable Judge(int device, double operations) =>
         World.Simulator.Delay(
             Compute(Participation.Cycles(operations), Participation.ConsensusHz(device)), EpisodeCauses.Judged(device));
 
-    /// <summary>Books the energy of a computation.</summary>
-    /// <returns>How long it takes.</returns>
+    /// <summary>Counts the energy of a computation on a device and returns its duration.</summary>
     private SimDuration Compute(double cycles, double frequencyHz)
     {
         Energy.Compute(cycles, frequencyHz);
         return SimDuration.FromSeconds(cycles / frequencyHz);
     }
 
-    /// <summary>Awaits the storing of a block or a model.</summary>
-    /// <param name="mecNodes">MEC nodes that store it; one that tasks share stores one thing after another.</param>
+    /// <summary>Waits while a block or model is stored.</summary>
+    /// <param name="mecNodes">The MEC nodes that store it. A node that tasks share stores one item at a time.</param>
     public DelayAwaitable Store(params ImmutableArray<int> mecNodes) => World.Store(mecNodes);
 
-    /// <summary>What the episode sent and computed, once it has ended.</summary>
+    /// <summary>Returns the traffic and energy of the episode after it has ended.</summary>
     public Effort Effort()
     {
-        var transmitWatts = Decibel.ToRatio(World.Options.Radio.DevicePowerDbm) * 1e-3;
-        var airtime = (World.UplinkAirtime(_devices) - _airtimeBefore).TotalSeconds + Traffic.D2dAirtime.TotalSeconds;
-        return new(
+        const double wattsPerMilliwatt = 1e-3;
+        var transmitWatts = Decibel.ToRatio(World.Options.Radio.DevicePowerDbm) * wattsPerMilliwatt;
+        var uplinkAirtime = World.UplinkAirtime(_devices) - _airtimeBefore;
+        var airtime = uplinkAirtime.TotalSeconds + Traffic.D2dAirtime.TotalSeconds;
+        return new Effort(
             Traffic.UplinkBits,
             Traffic.DownlinkBits,
             Traffic.D2dBits,

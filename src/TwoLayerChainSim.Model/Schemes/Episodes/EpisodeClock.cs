@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>A stage of an episode.</summary>
 public enum Stage
 {
-    /// <summary>Negotiating about sensing data and submitting them.</summary>
+    /// <summary>Negotiating the sale of sensing data and submitting them (crowdsensing only).</summary>
     Collect,
 
     /// <summary>Local training.</summary>
@@ -18,7 +18,7 @@ public enum Stage
     /// <summary>Exchange between MEC nodes.</summary>
     CrossChain,
 
-    /// <summary>Fetching another way what a malfunctioning MEC node spoiled.</summary>
+    /// <summary>Refetching a block or update that a malfunctioning MEC node corrupted.</summary>
     Recovery,
 
     /// <summary>Consensus and storage of the global chain.</summary>
@@ -27,56 +27,69 @@ public enum Stage
     /// <summary>Distribution of the new model.</summary>
     Download,
 
-    /// <summary>Fetching it another way where a malfunctioning MEC node spoiled it; a part of the recovery.</summary>
+    /// <summary>Downloading the model again after a MEC node corrupted it; reported as part of the recovery.</summary>
     SecondDownload,
 }
 
 /// <summary>
-/// Divides an episode into stages. Stages of different cells overlap; a stage lasts from the latest end of the stages before
-/// it to its own latest end, so the parts add up to the length of the episode.
+/// Divides an episode into stages. Stages of different cells overlap; a stage lasts from the latest end of the stages
+/// previousEnd it to its own latest end, so the parts add up to the length of the episode.
 /// </summary>
 public sealed class EpisodeClock(Simulator simulator)
 {
     private readonly SimTime _start = simulator.Now;
     private readonly SimTime[] _ends = new SimTime[Enum.GetValues<Stage>().Length];
     private SimTime _attemptStart = simulator.Now;
-    private int _closed = -1;
 
-    /// <summary>Says that some actor has finished <paramref name="stage"/> now.</summary>
+    /// <summary>The index of the last stage whose end is fixed; -1 if none is.</summary>
+    private int _lastClosedStage = -1;
+
+    /// <summary>Records that a device or node has finished <paramref name="stage"/> now.</summary>
     public void Finish(Stage stage) => Finish(stage, simulator.Now);
 
-    /// <summary>Says the same of another instant.</summary>
+    /// <summary>Records that a device or node finishes <paramref name="stage"/> at a given time.</summary>
     public void Finish(Stage stage, SimTime at)
     {
-        if ((int)stage > _closed)
+        if ((int)stage > _lastClosedStage)
         {
             _ends[(int)stage] = SimTime.Max(_ends[(int)stage], at);
         }
     }
 
-    /// <summary>Says that the episode waits for nobody any more who is in a stage up to <paramref name="last"/>.</summary>
-    public void Close(Stage last) => _closed = (int)last;
+    /// <summary>
+    /// Fixes the ends of all stages up to <paramref name="last"/>, so that stragglers no longer extend them.
+    /// </summary>
+    public void Close(Stage last) => _lastClosedStage = (int)last;
 
-    /// <summary>Says that everything since the start was in vain and the episode begins again now.</summary>
+    /// <summary>Starts the stages again, as after a fork. All time until now is reported as lost to restarts.</summary>
     public void Restart()
     {
         Array.Clear(_ends);
         _attemptStart = simulator.Now;
     }
 
-    /// <summary>The stages so far.</summary>
+    /// <summary>Returns the duration of each stage so far.</summary>
     public DelayParts Parts()
     {
         var parts = new SimDuration[_ends.Length];
-        var before = _attemptStart;
+        var previousEnd = _attemptStart;
         for (var stage = 0; stage < parts.Length; stage++)
         {
-            var end = SimTime.Max(before, _ends[stage]);
-            parts[stage] = end - before;
-            before = end;
+            var end = SimTime.Max(previousEnd, _ends[stage]);
+            parts[stage] = end - previousEnd;
+            previousEnd = end;
         }
 
-        var recovery = parts[(int)Stage.Recovery] + parts[(int)Stage.SecondDownload];
-        return new(parts[0], parts[1], parts[2], parts[3], parts[4], recovery, parts[6], parts[7], _attemptStart - _start);
+        SimDuration GetPart(Stage stage) => parts[(int)stage];
+        return new DelayParts(
+            Collect: GetPart(Stage.Collect),
+            Train: GetPart(Stage.Train),
+            Upload: GetPart(Stage.Upload),
+            LocalChain: GetPart(Stage.LocalChain),
+            CrossChain: GetPart(Stage.CrossChain),
+            Recovery: GetPart(Stage.Recovery) + GetPart(Stage.SecondDownload),
+            GlobalChain: GetPart(Stage.GlobalChain),
+            Download: GetPart(Stage.Download),
+            Restarts: _attemptStart - _start);
     }
 }

@@ -2,35 +2,39 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What schemes send in an episode, with the accounting of the traffic.</summary>
+/// <summary>
+/// The transfers that schemes make during an episode. Each one adds its size to the episode's traffic, and its task
+/// completes when the data have arrived.
+/// </summary>
 public static class EpisodeTransfers
 {
-    /// <summary>Awaits an upload to the device's base station.</summary>
-    /// <param name="sizeBits">Size in bit.</param>
+    /// <summary>Uploads from a device to its base station.</summary>
     public static Task Upload(this Episode episode, int device, long sizeBits)
     {
         episode.Traffic.UplinkBits += sizeBits;
         return episode.World.Cellular.Upload(device, sizeBits);
     }
 
-    /// <summary>Uploads to the device's base station.</summary>
-    /// <param name="done">Called when it has all.</param>
+    /// <summary>Starts an upload to the device's base station, without allocating a task.</summary>
+    /// <param name="done">Called with <paramref name="token"/> when the upload is complete.</param>
     internal static void Upload(this Episode episode, int device, long sizeBits, IEventHandler done, long token)
     {
         episode.Traffic.UplinkBits += sizeBits;
         episode.World.Cellular.Upload(device, sizeBits, done, token);
     }
 
-    /// <summary>Awaits an upload of each device of a cell to its base station, while nothing else is on the uplink.</summary>
-    /// <param name="sizeBits">Size of each in bit.</param>
+    /// <summary>Uploads from several devices of a cell at once. Nothing else may use the uplink meanwhile.</summary>
+    /// <param name="sizeBits">The size of each upload.</param>
     public static async Task UploadAll(this Episode episode, int cell, ImmutableArray<int> devices, long sizeBits)
     {
         var world = episode.World;
         if (world.HasCellsApart)
         {
+            // Fast path: simulate the cell on a separate calendar, then wait until its last upload ends.
             episode.Traffic.UplinkBits += devices.Length * sizeBits;
-            var uploads = new CellUploads(
-                world, cell, [.. devices.Select((device, i) => new Uploader(i, device, SimDuration.Zero, Sends: true))], sizeBits);
+            var uploaders =
+                devices.Select((device, i) => new Uploader(i, device, Training: SimDuration.Zero, Sends: true));
+            var uploads = new CellUploads(world, cell, [.. uploaders], sizeBits);
             world.Simulator.RunApart(1, (_, simulator) => uploads.Begin(simulator), threads: 1);
             await world.Simulator.Until(uploads.LastAt ?? world.Simulator.Now);
             return;
@@ -45,17 +49,15 @@ public static class EpisodeTransfers
         await ends.End();
     }
 
-    /// <summary>Awaits a transfer to a device from its base station.</summary>
-    /// <param name="sizeBits">Size in bit.</param>
+    /// <summary>Downloads from a device's base station to the device.</summary>
     public static Task Download(this Episode episode, int device, long sizeBits)
     {
         episode.Traffic.DownlinkBits += sizeBits;
         return episode.World.Cellular.Download(device, sizeBits);
     }
 
-    /// <summary>Awaits one content to several devices of a cell.</summary>
-    /// <param name="devices">Devices of the cell; nothing happens when there is none.</param>
-    /// <param name="sizeBits">Size in bit.</param>
+    /// <summary>Sends the same content from a base station to several devices, by multicast or one copy each.</summary>
+    /// <param name="devices">The receivers; may be empty.</param>
     public static async Task Distribute(this Episode episode, int cell, IReadOnlyList<int> devices, long sizeBits)
     {
         if (devices.Count == 0)
@@ -70,8 +72,7 @@ public static class EpisodeTransfers
         await done;
     }
 
-    /// <summary>Awaits a message between two MEC nodes; between a node and itself it takes no time.</summary>
-    /// <param name="sizeBits">Size in bit.</param>
+    /// <summary>Sends a message between two MEC nodes. A message from a node to itself takes no time.</summary>
     public static async Task SendBetweenMecNodes(this Episode episode, int from, int to, long sizeBits)
     {
         if (from == to)
@@ -84,9 +85,9 @@ public static class EpisodeTransfers
         await arrived;
     }
 
-    /// <summary>Awaits a message of a MEC node to each of several others.</summary>
-    /// <param name="sizeBits">Size in bit.</param>
-    public static Task SendBetweenMecNodes(this Episode episode, int from, IReadOnlyCollection<int> others, long sizeBits)
+    /// <summary>Sends a copy of a message from one MEC node to each of several others.</summary>
+    public static Task SendBetweenMecNodes(
+        this Episode episode, int from, IReadOnlyCollection<int> others, long sizeBits)
     {
         var messages = new Countdown(episode.World.Simulator, others.Count);
         foreach (var other in others)
@@ -97,11 +98,13 @@ public static class EpisodeTransfers
         return messages.End();
     }
 
-    /// <summary>Sends a message between two different MEC nodes.</summary>
-    /// <param name="done">Called when it has arrived.</param>
-    internal static void SendBetweenMecNodes(this Episode episode, int from, int to, long sizeBits, IEventHandler done, long token)
+    /// <summary>Starts a message between two different MEC nodes, without allocating a task.</summary>
+    /// <param name="done">Called with <paramref name="token"/> when the message has arrived.</param>
+    internal static void SendBetweenMecNodes(
+        this Episode episode, int from, int to, long sizeBits, IEventHandler done, long token)
     {
         episode.Traffic.BackboneBits += sizeBits;
-        episode.World.Backbone.Send(episode.World.BackboneNode(from), episode.World.BackboneNode(to), sizeBits, done, token);
+        episode.World.Backbone.Send(
+            episode.World.BackboneNode(from), episode.World.BackboneNode(to), sizeBits, done, token);
     }
 }

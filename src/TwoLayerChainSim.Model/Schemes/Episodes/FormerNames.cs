@@ -3,26 +3,29 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The former name of <see cref="Participation"/>.</summary>
+/// <summary>
+/// The former name of <see cref="Participation"/>, kept for compatibility. Every member forwards to the member of the
+/// participation name there.
+/// </summary>
 [Obsolete("Use Participation.")]
 public sealed class Engagements
 {
-    private readonly Participation _same;
+    private readonly Participation _participation;
 
-    internal Engagements(Participation same) => _same = same;
+    internal Engagements(Participation participation) => _participation = participation;
 
     public IReadOnlyList<DeviceTerms> Agree(
         IReadOnlyList<int> devices, Func<int, double> consensusCycles, Func<int, double>? reputation = null) =>
-        _same.Agree(devices, consensusCycles, reputation);
+        _participation.Agree(devices, consensusCycles, reputation);
 
-    public bool Abstains(int device) => _same.Abstains(device);
-    public bool IsLate(int device) => _same.IsLate(device);
-    public bool IsOut(int device) => _same.IsOut(device);
-    public double CyclesTrained(int device) => _same.CyclesTrained(device);
-    public SimDuration TrainingTime(int device) => _same.TrainingTime(device);
-    public double TrainingHz(int device) => _same.TrainingHz(device);
-    public double ConsensusHz(int device) => _same.ConsensusHz(device);
-    public double ProcessingFactor(int device) => _same.ProcessingFactor(device);
-    public double Cycles(double operations) => _same.Cycles(operations);
-    public ImmutableArray<Transaction> Payments(EpisodeWork work) => _same.Payments(work);
+    public bool Abstains(int device) => _participation.Abstains(device);
+    public bool IsLate(int device) => _participation.IsLate(device);
+    public bool IsOut(int device) => _participation.IsOut(device);
+    public double CyclesTrained(int device) => _participation.CyclesTrained(device);
+    public SimDuration TrainingTime(int device) => _participation.TrainingTime(device);
+    public double TrainingHz(int device) => _participation.TrainingHz(device);
+    public double ConsensusHz(int device) => _participation.ConsensusHz(device);
+    public double ProcessingFactor(int device) => _participation.ProcessingFactor(device);
+    public double Cycles(double operations) => _participation.Cycles(operations);
+    public ImmutableArray<Transaction> Payments(EpisodeWork work) => _participation.Payments(work);
 }

@@ -2,43 +2,51 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What devices that move did in an episode.</summary>
-/// <param name="Count">Changes from one base station to another since the episode before.</param>
-/// <param name="UpdatesLost">Updates that were lost by them.</param>
+/// <summary>The handovers of moving devices in one episode.</summary>
+/// <param name="Count">The number of changes of base station.</param>
+/// <param name="UpdatesLost">The number of updates lost in a handover.</param>
 public sealed record HandoverReport(int Count, int UpdatesLost);
 
-/// <summary>
-/// How the devices of a task find their base stations in one episode. Those that move take the best one when the episode begins, when
-/// they have trained, when their local chain begins to decide, and when the new model is distributed.
-/// </summary>
+/// <summary>The attachment of a task's devices to base stations during one episode.</summary>
+/// <remarks>
+/// A moving device switches to the best base station at four points: when the episode begins, when it has trained, when
+/// its local chain starts the consensus, and when the new model is distributed.
+/// </remarks>
 internal sealed class Handovers
 {
     private readonly SimulatedWorld _world;
     private readonly FederatedTask _task;
     private readonly int _episode;
-    private readonly int _before;
+    private readonly int _handoversAtStart;
+
+    /// <summary>The devices that have trained but have no update to send.</summary>
     private readonly HashSet<int> _silent = [];
     private int _updatesLost;
 
     /// <summary>Attaches the devices for an episode that begins now.</summary>
     public Handovers(SimulatedWorld world, FederatedTask task, int episode)
     {
-        (_world, _task, _episode) = (world, task, episode);
-        _before = IsReported ? Count() : 0;
+        _world = world;
+        _task = task;
+        _episode = episode;
+        _handoversAtStart = HasMobility ? CountHandovers() : 0;
         MecNodesUp = world.Attach(task, episode);
     }
 
     /// <summary>MEC nodes of the task that are up in this episode, in order.</summary>
     public ImmutableArray<int> MecNodesUp { get; }
 
-    /// <summary>What happened so far; null where devices neither move nor leave.</summary>
-    public HandoverReport? Report => IsReported ? new(Count() - _before, _updatesLost) : null;
+    /// <summary>The handovers so far; null if devices neither move nor go offline.</summary>
+    public HandoverReport? Report =>
+        HasMobility ? new HandoverReport(CountHandovers() - _handoversAtStart, _updatesLost) : null;
 
-    /// <summary>For a device that has trained: whether it has an update to send, as it is not late and no handover lost it.</summary>
+    /// <summary>
+    /// Returns whether a device that has trained sends its update: it is neither late nor lost in a handover.
+    /// </summary>
     public bool Sends(int device) => !_silent.Contains(device);
 
-    /// <summary>A device takes the best base station; it may have gone away from the last one.</summary>
-    /// <returns>True when it is another one than before.</returns>
+    /// <summary>Attaches a moving device to the best base station for its current position.</summary>
+    /// <returns>True if the base station changed.</returns>
     public bool Reattach(int device)
     {
         if (_world.DevicePositions.AreFixed)
@@ -51,7 +59,9 @@ internal sealed class Handovers
         return _world.CellOf(device) != former;
     }
 
-    /// <summary>The same after the training, when a handover may lose the update.</summary>
+    /// <summary>
+    /// Reattaches a device that has finished training, and notes whether it still has an update to send.
+    /// </summary>
     public void Trained(int device, bool isLate)
     {
         var isLost = Reattach(device) && _world.Options.Movement.Handover == HandoverPolicy.Drop;
@@ -61,7 +71,7 @@ internal sealed class Handovers
         }
         else
         {
-            // It may have trained in vain before.
+            // An earlier attempt in this episode, before a fork, may have lost its update.
             _silent.Remove(device);
         }
 
@@ -69,18 +79,19 @@ internal sealed class Handovers
     }
 
     /// <summary>
-    /// Before the new model is distributed all look again, and those that are back for the next episode join: they get the model with
-    /// the others.
+    /// Attaches the devices for the next episode before the new model is distributed, so that devices that come back
+    /// online receive it too.
     /// </summary>
     public void Rejoin()
     {
-        if (IsReported)
+        if (HasMobility)
         {
             _world.Attach(_task, _episode + 1);
         }
     }
 
-    private bool IsReported => _world.Options.Movement is not { Moves: false, Churn: 0 };
+    /// <summary>True if devices move or go offline (churn).</summary>
+    private bool HasMobility => _world.Options.Movement.Moves || _world.Options.Movement.Churn != 0;
 
-    private int Count() => _world.DevicesOf(_task).Sum(_world.Cellular.Handovers);
+    private int CountHandovers() => _world.DevicesOf(_task).Sum(_world.Cellular.Handovers);
 }

@@ -1,32 +1,36 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A measured quantity. Its row in a catalogue is all that result files, their dictionary, tables and figures need.</summary>
-/// <param name="Unit">Unit of the values; <c>1</c> for a number without dimension.</param>
-/// <param name="Meaning">What the number says, in a sentence.</param>
+/// <summary>The definition of a measured quantity, from which result files, tables and figures are derived.</summary>
+/// <param name="Unit">The unit of the values; <c>1</c> for a dimensionless number.</param>
+/// <param name="Meaning">A description in one sentence.</param>
 public record Metric(string Name, string Unit, string Meaning) : ICatalogueEntry
 {
-    /// <summary>Whether it is a share, in [0, 1], so that a shade can show it. Default false.</summary>
+    /// <summary>True if the values are shares in [0, 1], which a colour scale can show. Default false.</summary>
     public bool IsShare { get; init; }
 }
 
-/// <summary>A quantity that follows from a report.</summary>
-/// <typeparam name="TReport">The report.</typeparam>
-/// <param name="Unit">Unit of the values; <c>1</c> for a number without dimension.</param>
-/// <param name="Meaning">What the number says, in a sentence.</param>
-/// <param name="Of">The value; null where there is no such quantity, not finite where it has no value (an empty cell).</param>
+/// <summary>A metric together with the function that computes it from a report.</summary>
+/// <typeparam name="TReport">The type of the report.</typeparam>
+/// <param name="Unit">The unit of the values; <c>1</c> for a dimensionless number.</param>
+/// <param name="Meaning">A description in one sentence.</param>
+/// <param name="Of">
+/// Computes the value. Null means that the metric does not apply; a non-finite value is written as an empty cell.
+/// </param>
 public sealed record Metric<TReport>(string Name, string Unit, string Meaning, Func<TReport, double?> Of)
     : Metric(Name, Unit, Meaning)
 {
-    /// <summary>Whether files have its mean over the episodes of a run too. Default: for stages of the delay.</summary>
+    /// <summary>
+    /// True if result files also contain the mean over a run's episodes; always true for a delay stage.
+    /// </summary>
     public bool HasMean { get => field || Stage.Length > 0; init; }
 
-    /// <summary>Name of the stage whose part of the delay it is; empty (default) for everything else.</summary>
+    /// <summary>The display name of the stage, if the metric is one stage of the delay; otherwise empty.</summary>
     public string Stage { get; init; } = string.Empty;
 }
 
-/// <summary>The metrics of one scheme alone.</summary>
-/// <param name="Title">Heading of their table on the screen.</param>
-/// <param name="Shown">The columns of this table; metrics of all schemes may stand among them.</param>
-/// <param name="Others">Those that stand in files only.</param>
+/// <summary>The metrics that only one scheme reports.</summary>
+/// <param name="Title">The heading of their table on the screen.</param>
+/// <param name="Shown">The columns of that table, which may include metrics common to all schemes.</param>
+/// <param name="Others">The metrics that appear only in result files.</param>
 public sealed record SchemeMetrics(
     string Title, ImmutableArray<Metric<EpisodeReport>> Shown, ImmutableArray<Metric<EpisodeReport>> Others);

@@ -4,40 +4,50 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>How the devices of a task work in one episode: who takes part, how fast, who is late.</summary>
+/// <summary>
+/// The devices' participation in one episode: which of them take part, at what speed, and which are late.
+/// </summary>
+/// <remarks>
+/// The task's incentive mechanism gives each candidate its terms: whether it takes part and, optionally, its processor
+/// frequencies, share of data and deadline. The scenario may set a training deadline too.
+/// </remarks>
 public sealed class Participation
 {
-    /// <summary>Relative slack of a deadline: who uses all of the time is not late by a rounding.</summary>
+    /// <summary>Relative tolerance of a deadline, so that rounding does not make a punctual device late.</summary>
     private const double RelativeSlack = 1e-9;
 
     private readonly SimulatedWorld _world;
     private readonly FederatedTask _task;
     private readonly int _episode;
     private readonly SimTime _startedAt;
-    private readonly double _trainingSeconds;
+    private readonly double _trainingDeadlineSeconds;
     private readonly Dictionary<int, DeviceTerms> _terms = [];
     private IReadOnlyList<DeviceTerms> _agreed = [];
     private readonly HashSet<int> _late = [];
 
     internal Participation(SimulatedWorld world, FederatedTask task, int episode)
     {
-        (_world, _task, _episode) = (world, task, episode);
+        _world = world;
+        _task = task;
+        _episode = episode;
         _startedAt = world.Simulator.Now;
         var deadline = world.Options.Learning.Deadline;
-        _trainingSeconds = deadline == SimDuration.Zero ? double.PositiveInfinity : deadline.TotalSeconds;
+        _trainingDeadlineSeconds = deadline == SimDuration.Zero ? double.PositiveInfinity : deadline.TotalSeconds;
     }
 
-    /// <summary>Asks the incentive of the task.</summary>
-    /// <param name="consensusCycles">Expected cycles of a device's part in the consensus.</param>
-    /// <param name="reputation">Recorded reputation of a device; null where none is recorded.</param>
-    /// <returns>Those who take part, also who will be late.</returns>
+    /// <summary>Gets each candidate's terms from the task's incentive and determines which will be late.</summary>
+    /// <param name="consensusCycles">
+    /// Returns the processor cycles that a device is expected to spend on consensus.
+    /// </param>
+    /// <param name="reputation">Returns a device's recorded reputation; null if the scheme records none.</param>
+    /// <returns>The terms of the devices that take part, including those that will be late.</returns>
     public IReadOnlyList<DeviceTerms> Agree(
         IReadOnlyList<int> devices, Func<int, double> consensusCycles, Func<int, double>? reputation = null)
     {
         var jobs = devices.Select(device =>
         {
             var job = new DeviceJob(
-                device, CyclesOfAll(device), consensusCycles(device), _world.FrequencyHz(device));
+                device, GetFullTrainingCycles(device), consensusCycles(device), _world.FrequencyHz(device));
             return reputation is null ? job : job with { Reputation = reputation(device) };
         }).ToArray();
         _agreed = _task.Incentive.Offer(_episode, jobs);
@@ -47,12 +57,10 @@ public sealed class Participation
             var terms = _agreed[i];
             Require.That(terms.Device == jobs[i].Device, $"terms of device {terms.Device} for device {jobs[i].Device}");
             Require.That(
-                terms.TrainingHz is null or > 0 && terms.ConsensusHz is null or > 0, $"device {terms.Device} has no CPU frequency");
+                terms.TrainingHz is null or > 0 && terms.ConsensusHz is null or > 0,
+                $"device {terms.Device} has no CPU frequency");
             _terms[terms.Device] = terms;
-            var training = TrainingCycles(terms.Device) / TrainingHz(terms.Device);
-            var seconds = training + (jobs[i].ConsensusCycles / ConsensusHz(terms.Device));
-            if (terms.TakesPart
-                && (seconds > terms.DeadlineSeconds * (1 + RelativeSlack) || training > _trainingSeconds * (1 + RelativeSlack)))
+            if (terms.TakesPart && MissesDeadline(terms, jobs[i].ConsensusCycles))
             {
                 _late.Add(terms.Device);
             }
@@ -61,93 +69,115 @@ public sealed class Participation
         return [.. _agreed.Where(terms => terms.TakesPart)];
     }
 
-    /// <summary>True for a candidate that takes no part.</summary>
+/// <summary>Checks the agreed deadline, for training and consensus, and the scenario's, for training alone.</summary>
+    private bool MissesDeadline(DeviceTerms terms, double consensusCycles)
+    {
+        var trainingSeconds = GetTrainingCycles(terms.Device) / TrainingHz(terms.Device);
+        var totalSeconds = trainingSeconds + (consensusCycles / ConsensusHz(terms.Device));
+        return totalSeconds > terms.DeadlineSeconds * (1 + RelativeSlack)
+            || trainingSeconds > _trainingDeadlineSeconds * (1 + RelativeSlack);
+    }
+
+    /// <summary>Returns true for a candidate that declines to take part.</summary>
     public bool Abstains(int device) => _terms.TryGetValue(device, out var terms) && !terms.TakesPart;
 
-    /// <summary>True for a device that takes part and misses its deadline.</summary>
+    /// <summary>Returns true for a device that takes part and misses its deadline.</summary>
     public bool IsLate(int device) => _late.Contains(device);
 
-    /// <summary>True for a device whose update cannot be used and that is in no committee: it abstains or is late.</summary>
+    /// <summary>
+    /// Returns true for a device that abstains or is late. It has no usable update and joins no committee.
+    /// </summary>
     public bool IsOut(int device) => Abstains(device) || IsLate(device);
 
-    /// <summary>Cycles that a device trains: all, or those until the deadline at which it gives up.</summary>
+    /// <summary>Returns the cycles that a device spends on training. A late device stops at its deadline.</summary>
     public double CyclesTrained(int device)
     {
-        var cycles = TrainingCycles(device);
-        var seconds = Math.Min(_terms[device].DeadlineSeconds ?? double.PositiveInfinity, _trainingSeconds);
+        var cycles = GetTrainingCycles(device);
+        var seconds = Math.Min(_terms[device].DeadlineSeconds ?? double.PositiveInfinity, _trainingDeadlineSeconds);
         return IsLate(device) ? Math.Min(cycles, seconds * TrainingHz(device)) : cycles;
     }
 
-    /// <summary>How long a device trains, without what slows it down meanwhile.</summary>
+    /// <summary>Returns the duration of a device's training.</summary>
     public SimDuration TrainingTime(int device) => SimDuration.FromSeconds(CyclesTrained(device) / TrainingHz(device));
 
-    /// <summary>CPU frequency at which a device trains, in Hz.</summary>
-    public double TrainingHz(int device) => (_terms[device].TrainingHz ?? _world.FrequencyHz(device)) / Slowness(device);
+    /// <summary>Returns the frequency in Hz at which a device trains, including any slow-down by a fault.</summary>
+    public double TrainingHz(int device) =>
+        (_terms[device].TrainingHz ?? _world.FrequencyHz(device)) / Slowness(device);
 
-    /// <summary>CPU frequency at which a device judges, in Hz.</summary>
-    public double ConsensusHz(int device) => (_terms[device].ConsensusHz ?? _world.FrequencyHz(device)) / Slowness(device);
+    /// <summary>Returns the frequency in Hz at which a device validates, including any slow-down by a fault.</summary>
+    public double ConsensusHz(int device) =>
+        (_terms[device].ConsensusHz ?? _world.FrequencyHz(device)) / Slowness(device);
 
     /// <summary>
-    /// How many times longer a device takes for a consensus message than a MEC node: what the scenario says, times that of its agreed
-    /// frequency. Faults that slow it down come on top.
+    /// Returns a device's processing time per consensus message relative to a MEC node's. It combines the scenario's
+    /// factor with the agreed frequency, and excludes slow-downs by faults.
     /// </summary>
     public double ProcessingFactor(int device) => MiningFactor(device) * _world.Options.Chain.DeviceProcessing;
 
-    /// <summary>How many times longer it takes by its agreed frequency than at the reference frequency; 1 without one.</summary>
+    /// <summary>
+    /// Returns the reference frequency divided by a device's agreed consensus frequency; 1 if none was agreed.
+    /// </summary>
     public double MiningFactor(int device) =>
         _terms.GetValueOrDefault(device)?.ConsensusHz is { } hz ? _world.Options.Devices.ReferenceFrequencyHz / hz : 1;
 
-    /// <summary>Cycles of arithmetic operations.</summary>
+    /// <summary>Converts arithmetic operations to processor cycles.</summary>
     public double Cycles(double operations) => operations * _world.Options.Devices.CyclesPerOperation;
 
-    /// <summary>The payments that a block records with some work: the contract on the chain pays at once.</summary>
-    /// <param name="work">What is used if the block is decided.</param>
-    public ImmutableArray<Transaction> Payments(EpisodeWork work) =>
-    [
-        .. _task.Incentive.Due(work).Where(due => due.Amount != Tokens.Zero).Select(due => _world.EntryOf(
-            new(new(AccountOwner.Requestor, _task.Index), due.Payee, due.Amount), _episode)),
-    ];
+    /// <summary>
+    /// Returns the payment entries for a block. The contract on the chain pays within the same block.
+    /// </summary>
+    /// <param name="work">The devices' contributions that the block would record.</param>
+    public ImmutableArray<Transaction> Payments(EpisodeWork work)
+    {
+        var payer = new Account(AccountOwner.Requestor, _task.Index);
+        var transfers = _task.Incentive.Due(work)
+            .Where(due => due.Amount != Tokens.Zero)
+            .Select(due => new LedgerEntry(payer, due.Payee, due.Amount));
+        return [.. transfers.Select(transfer => _world.EntryOf(transfer, _episode))];
+    }
 
-    /// <summary>Pays.</summary>
-    /// <param name="work">What the devices did, but for what is known here.</param>
-    /// <param name="rewards">What the scheme itself has paid to devices.</param>
-    /// <returns>What was agreed on and paid.</returns>
+    /// <summary>Lets the incentive pay for the episode, and returns the report on terms and payments.</summary>
+    /// <param name="work">The devices' contributions; this method adds the late devices and the training times.</param>
+    /// <param name="rewards">The payments that the scheme itself has made to devices.</param>
     internal IncentiveReport Settle(EpisodeWork work, IEnumerable<Payment> rewards)
     {
-        IReadOnlyList<Payment> payments =
-        [
-            .. _task.Incentive.Settle(work with
-            {
-                Late = [.. _late.Order()],
-                TrainingSeconds = [.. work.Updates.Select(update => CyclesTrained(update.Device) / TrainingHz(update.Device))],
-            }),
-            .. rewards,
-        ];
-        var working = _agreed.Where(terms => terms.TakesPart)
-            .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
-        return IncentiveReport.Of(_agreed, payments, _late.Count, working) with
+        var completeWork = work with
         {
-            Honest = EarningsOf(isMalicious: false, payments),
-            Malicious = EarningsOf(isMalicious: true, payments),
+            Late = [.. _late.Order()],
+            TrainingSeconds =
+                [.. work.Updates.Select(update => CyclesTrained(update.Device) / TrainingHz(update.Device))],
+        };
+        IReadOnlyList<Payment> payments = [.. _task.Incentive.Settle(completeWork), .. rewards];
+        var frequenciesHz = _agreed.Where(terms => terms.TakesPart)
+            .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
+        return IncentiveReport.Of(_agreed, payments, _late.Count, frequenciesHz) with
+        {
+            Honest = ComputeEarnings(isMalicious: false, payments),
+            Malicious = ComputeEarnings(isMalicious: true, payments),
         };
     }
 
-    private GroupEarnings? EarningsOf(bool isMalicious, IReadOnlyList<Payment> payments)
+    /// <summary>Returns the participation and mean income of the honest or malicious devices; null if none.</summary>
+    private GroupEarnings? ComputeEarnings(bool isMalicious, IReadOnlyList<Payment> payments)
     {
-        bool IsOfGroup(int device) => _world.IsMalicious[device] == isMalicious;
-        var devices = _world.DevicesOf(_task).Count(IsOfGroup);
-        return devices == 0
-            ? null
-            : new(
-                _agreed.Count(terms => terms.TakesPart && IsOfGroup(terms.Device)) / (double)devices,
-                payments.Where(payment => payment.Payee.Owner == AccountOwner.Device && IsOfGroup(payment.Payee.Number))
-                    .Sum(payment => (double)payment.Amount.Micro) / Tokens.MicroPerToken / devices);
+        bool IsInGroup(int device) => _world.IsMalicious[device] == isMalicious;
+        var groupSize = _world.DevicesOf(_task).Count(IsInGroup);
+        if (groupSize == 0)
+        {
+            return null;
+        }
+
+        var participants = _agreed.Count(terms => terms.TakesPart && IsInGroup(terms.Device));
+        var microTokens = payments
+            .Where(payment => payment.Payee.Owner == AccountOwner.Device && IsInGroup(payment.Payee.Number))
+            .Sum(payment => (double)payment.Amount.Micro);
+        return new GroupEarnings(participants / (double)groupSize, microTokens / Tokens.MicroPerToken / groupSize);
     }
 
-    private double TrainingCycles(int device) => CyclesOfAll(device) * _terms[device].TrainingShare;
+    private double GetTrainingCycles(int device) => GetFullTrainingCycles(device) * _terms[device].TrainingShare;
 
-    /// <summary>Cycles of training on all samples of a device.</summary>
-    private double CyclesOfAll(int device) =>
+    /// <summary>Returns the cycles needed to train on all samples of a device.</summary>
+    private double GetFullTrainingCycles(int device) =>
         Cycles(_task.Learning.OperationsPerSample * _task.Learning.SamplesOf(device));
 
     private double Slowness(int device) => _world.Faults.Slowness(device, _episode, _startedAt);

@@ -2,15 +2,19 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Passes on to those for whom a transmission is; a broadcast is heard by others too.</summary>
-internal sealed class ReceiverFilter(HashSet<int> wanted, Action<int> receiver) : IReceiver
+/// <summary>
+/// A radio receiver that reports a broadcast only at its addressees, though other devices hear it too.
+/// </summary>
+/// <param name="addressees">The devices that the message is for.</param>
+/// <param name="onDelivered">Called with each addressee when it has the message.</param>
+internal sealed class ReceiverFilter(HashSet<int> addressees, Action<int> onDelivered) : IReceiver
 {
-    public bool Listens(int receiver) => wanted.Contains(receiver);
+    public bool Listens(int receiver) => addressees.Contains(receiver);
 
-    public void Received(int member, long token) => receiver(member);
+    public void Received(int member, long token) => onDelivered(member);
 }
 
-/// <summary>Says that something has happened.</summary>
+/// <summary>An event handler that calls a delegate and ignores the event's token.</summary>
 internal sealed class CallbackHandler(Action action) : IEventHandler
 {
     public void Handle(long token) => action();

@@ -3,52 +3,71 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>What becomes of updates before they are sent: noise hides the data, a watermark is added, and they are made smaller.</summary>
+/// <summary>The processing of updates between training and sending: privacy noise, watermark and compression.</summary>
 internal static class SentUpdates
 {
-    /// <summary>The updates as honest devices send them.</summary>
-    /// <param name="check">How they will be judged; only one that looks for watermarks has them.</param>
+    /// <summary>Adds privacy noise and a watermark to each update, as far as the scenario uses them.</summary>
+    /// <param name="check">The quality check. Only the watermark check, which exposes copies, needs watermarks.</param>
     public static IReadOnlyList<LocalUpdate> Prepare(
         SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
     {
-        var (privacy, isMarked) = (task.Privacy, check == QualityCheck.Watermark);
-        return !privacy.IsActive && !isMarked
-            ? updates
-            : [.. updates.Select(update => update.Delta is null ? update : LocalUpdate.Of(update.Device, update.Samples, Sent(update)) with
-            {
-                LearnedRms = privacy.IsActive ? privacy.Factor(update.Delta) * Rms(update.Delta) : null,
-            })];
+        var privacy = task.Privacy;
+        var needsWatermark = check == QualityCheck.Watermark;
+        return privacy.IsActive || needsWatermark ? [.. updates.Select(PrepareUpdate)] : updates;
 
-        static double Rms(float[] values) => Math.Sqrt(PortableMath.Dot(values, values) / values.Length);
-
-        float[] Sent(LocalUpdate update)
+        LocalUpdate PrepareUpdate(LocalUpdate update)
         {
-            var stableId = world.Topology.Devices[update.Device].StableId;
-            var sent = privacy.IsActive
-                ? privacy.Protect(update.Delta, update.Samples, world.Streams.Stream("privacy-noise", stableId, episode))
-                : update.Delta!;
-            return isMarked
-                ? Watermark.Mark(sent, update.Device, episode, world.Options.Aggregation.Quality.WatermarkSnrDb)
-                : sent;
+            if (update.Delta is not { } original)
+            {
+                return update; // Updates of timing-only runs have no content.
+            }
+
+            var delta = original;
+            if (privacy.IsActive)
+            {
+                var stableId = world.Topology.Devices[update.Device].StableId;
+                delta =
+                    privacy.Protect(delta, update.Samples, world.Streams.Stream("privacy-noise", stableId, episode));
+            }
+
+            if (needsWatermark)
+            {
+                delta = Watermark.Mark(delta, update.Device, episode, world.Options.Aggregation.Quality.WatermarkSnrDb);
+            }
+
+            // Keep the magnitude of the clipped update without noise, because attacks are scaled to it.
+            return LocalUpdate.Of(update.Device, update.Samples, delta) with
+            {
+                LearnedRms = privacy.IsActive ? privacy.Factor(original) * RootMeanSquare(original) : null,
+            };
         }
+
+        static double RootMeanSquare(float[] values) => Math.Sqrt(PortableMath.Dot(values, values) / values.Length);
     }
 
-    /// <summary>The updates of devices as the section compression makes them.</summary>
+    /// <summary>Compresses the devices' updates, if the scenario uses compression.</summary>
     public static IReadOnlyList<LocalUpdate> Compress(
         SimulatedWorld world, FederatedTask task, int episode, IReadOnlyList<LocalUpdate> updates) =>
         !task.Compression.IsActive
             ? updates
-            : [.. updates.Select(update => Compress(world, task, episode, update, world.Topology.Devices[update.Device].StableId))];
+            :
+            [
+                .. updates.Select(
+                    update => Compress(world, task, episode, update, world.Topology.Devices[update.Device].StableId)),
+            ];
 
-    /// <summary>The update of any sender; the same one where nobody compresses, or nothing is trained.</summary>
-    /// <param name="stableId">The number that names the random streams of the sender.</param>
+    /// <summary>Compresses one sender's update. Returns it unchanged without compression or content.</summary>
+    /// <param name="stableId">The number that names the sender's random streams.</param>
     public static LocalUpdate Compress(
-        SimulatedWorld world, FederatedTask task, int episode, LocalUpdate update, long stableId) =>
-        update.Delta is null || !task.Compression.IsActive
-            ? update
-            : LocalUpdate.Of(update.Device, update.Samples, task.Compression.Compress(
-                update.Device, update.Delta, world.Streams.Stream("compression", stableId, episode))) with
-            {
-                LearnedRms = update.LearnedRms,
-            };
+        SimulatedWorld world, FederatedTask task, int episode, LocalUpdate update, long stableId)
+    {
+        if (update.Delta is null || !task.Compression.IsActive)
+        {
+            return update;
+        }
+
+        var stream = world.Streams.Stream("compression", stableId, episode);
+        var delta = task.Compression.Compress(update.Device, update.Delta, stream);
+        return LocalUpdate.Of(update.Device, update.Samples, delta) with { LearnedRms = update.LearnedRms };
+    }
 }

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Traffic of an episode.</summary>
+/// <summary>The traffic counters of one episode. D2D stands for device-to-device radio.</summary>
 public sealed class TrafficMeter
 {
     private readonly SortedDictionary<int, long> _d2dBits = [];
@@ -16,16 +16,16 @@ public sealed class TrafficMeter
     /// <summary>Bits that devices broadcast to devices; a broadcast counts once.</summary>
     public long D2dBits => _d2dBits.Values.Sum();
 
-    /// <summary>The same by device, in order.</summary>
+    /// <summary>The bits that each device broadcast over D2D, ordered by device number.</summary>
     public IReadOnlyDictionary<int, long> D2dBitsBy => _d2dBits;
 
-    /// <summary>Time on the air of D2D transmissions.</summary>
+    /// <summary>Total airtime of the D2D transmissions.</summary>
     public SimDuration D2dAirtime { get; set; }
 
     /// <summary>Bits between MEC nodes.</summary>
     public long BackboneBits { get; set; }
 
-    /// <summary>Bits of them that models took from one shard to another.</summary>
+    /// <summary>The part of <see cref="BackboneBits"/> that carried models from one shard to another.</summary>
     public long CrossingBits { get; set; }
 
     /// <summary>Consensus messages of local chains.</summary>
@@ -41,7 +41,6 @@ public sealed class TrafficMeter
         GlobalChainMessages += layer == ChainLayers.Global ? messages : 0;
     }
 
-    /// <summary>Counts a broadcast of a device to devices.</summary>
-    /// <param name="sizeBits">Size in bit.</param>
+    /// <summary>Counts a D2D broadcast by a device.</summary>
     public void AddD2d(int device, long sizeBits) => _d2dBits[device] = _d2dBits.GetValueOrDefault(device) + sizeBits;
 }

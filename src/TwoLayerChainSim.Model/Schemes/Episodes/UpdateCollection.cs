@@ -3,39 +3,55 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// Devices train and bring their updates to the MEC nodes at which they begin; from there each update may go on to a server. A
-/// device is no process here but a number in the tokens of events: there may be a million.
+/// The training and upload of an episode's updates. Each update goes to the MEC node at which its device started the
+/// episode and, if there is a central server, on to that server.
 /// </summary>
+/// <remarks>
+/// There may be a million devices, so a device is no simulated process here. Its state is packed into the token of its
+/// next event. If cells are independent, each one is simulated on a separate calendar (<see cref="CellUploads"/>) and
+/// only the arrivals are replayed on the main one.
+/// </remarks>
 public sealed class UpdateCollection : IEventHandler
 {
-    /// <summary>Fewer are not worth a second thread.</summary>
-    private const int FewDevices = 1000;
+    /// <summary>Minimum number of devices for which cells are simulated on several threads.</summary>
+    private const int MinDevicesForThreads = 1000;
+
+    // Layout of an event token, from the high bits down: step (8 bits), cell (24 bits), update index (32 bits).
+    private const int StepShift = 56;
+    private const int CellShift = 32;
+    private const int CellMask = 0xFFFFFF;
 
     private readonly SimulatedWorld _world;
     private readonly Episode _episode;
     private readonly int? _server;
+
+    /// <summary>The episode's updates; an item becomes null if a malfunctioning MEC node drops it.</summary>
     private readonly LocalUpdate?[] _updates;
     private readonly Dictionary<int, Arrivals> _arrivals = [];
     private readonly ImmutableArray<CellUploads> _cells = [];
 
-    /// <summary>Begins now.</summary>
+    /// <summary>Starts the training of all devices now.</summary>
     internal UpdateCollection(SimulatedWorld world, Episode episode, bool uplinksAreIdle, int? server)
     {
-        (_world, _episode, _server, _updates) = (world, episode, server, [.. episode.Work.Updates]);
+        _world = world;
+        _episode = episode;
+        _server = server;
+        _updates = [.. episode.Work.Updates];
         foreach (var update in _updates)
         {
             var destination = server ?? world.CellOf(update!.Device);
             if (!_arrivals.TryGetValue(destination, out var arrivals))
             {
-                _arrivals.Add(destination, arrivals = new(new(world.Simulator), []));
+                arrivals = new Arrivals(new Countdown(world.Simulator), Indices: []);
+                _arrivals.Add(destination, arrivals);
             }
 
-            arrivals.Ends.Expect();
+            arrivals.Pending.Expect();
         }
 
         if (uplinksAreIdle && world.HasCellsApart)
         {
-            _cells = BeginApart();
+            _cells = SimulateCellsSeparately();
         }
         else
         {
@@ -43,16 +59,19 @@ public sealed class UpdateCollection : IEventHandler
         }
     }
 
+    /// <summary>The step that an event completes.</summary>
     private enum Step
     {
         Trained,
         Uploaded,
+
+        /// <summary>An upload on a separate calendar. The token's cell field is an index into those cells.</summary>
         UploadedApart,
         AtServer,
     }
 
-    /// <summary>Awaits the updates that go to a MEC node until no more can come.</summary>
-    /// <returns>Those that came, at a server as they were forwarded and in order of arrival, else in order of devices.</returns>
+    /// <summary>Waits until every update for a MEC node has arrived or is lost.</summary>
+    /// <returns>The updates that arrived: at a server in order of arrival, otherwise in order of devices.</returns>
     public async Task<IReadOnlyList<LocalUpdate>> At(int mecNode)
     {
         if (!_arrivals.TryGetValue(mecNode, out var arrivals))
@@ -60,7 +79,7 @@ public sealed class UpdateCollection : IEventHandler
             return [];
         }
 
-        await arrivals.Ends.End();
+        await arrivals.Pending.End();
         if (_server is null)
         {
             arrivals.Indices.Sort();
@@ -72,28 +91,31 @@ public sealed class UpdateCollection : IEventHandler
     /// <inheritdoc/>
     void IEventHandler.Handle(long token)
     {
-        var (step, index, cell) = ((Step)(token >> 56), (int)(token & int.MaxValue), (int)(token >> 32) & 0xFFFFFF);
+        var step = (Step)(token >> StepShift);
+        var cell = (int)(token >> CellShift) & CellMask;
+        var index = (int)(token & int.MaxValue);
         switch (step)
         {
             case Step.Trained:
-                Trained(index, cell);
+                OnTrained(index, cell);
                 break;
             case Step.Uploaded when _world.CellOf(_updates[index]!.Device) != cell:
-                _world.Simulator.Spawn(() => Carry(index, cell));
+                _world.Simulator.Spawn(() => ForwardToOriginalCell(index, cell));
                 break;
             case Step.Uploaded:
-                Arrived(index, _updates[index]!.Device, cell);
+                OnArrivedAtMecNode(index, _updates[index]!.Device, cell);
                 break;
             case Step.UploadedApart:
-                UploadedApart(cell);
+                ReplayUploads(cellIndex: cell);
                 break;
             default:
-                ArrivedAtServer(index, cell);
+                OnArrivedAtServer(index, cell);
                 break;
         }
     }
 
-    private static long Token(Step step, int index, int cell) => ((long)step << 56) | ((long)cell << 32) | (long)index;
+    private static long CreateToken(Step step, int index, int cell) =>
+        ((long)step << StepShift) | ((long)cell << CellShift) | (long)index;
 
     private void Begin()
     {
@@ -101,17 +123,17 @@ public sealed class UpdateCollection : IEventHandler
         {
             var device = _updates[i]!.Device;
             var (time, cause) = _episode.BeginTraining(device);
-            _world.Simulator.After(time, cause, this, Token(Step.Trained, i, _world.CellOf(device)));
+            _world.Simulator.After(time, cause, this, CreateToken(Step.Trained, i, _world.CellOf(device)));
         }
     }
 
-    private void Trained(int index, int cell)
+    private void OnTrained(int index, int cell)
     {
         var device = _updates[index]!.Device;
         _episode.EndTraining(device, _world.Simulator.Now);
         if (_episode.Handovers.Sends(device))
         {
-            _episode.Upload(device, _episode.UpdateBits, this, Token(Step.Uploaded, index, cell));
+            _episode.Upload(device, _episode.UpdateBits, this, CreateToken(Step.Uploaded, index, cell));
         }
         else
         {
@@ -119,17 +141,20 @@ public sealed class UpdateCollection : IEventHandler
         }
     }
 
-    /// <summary>The device is in another cell now, from where its update goes to the MEC node at which it began.</summary>
-    private async Task Carry(int index, int cell)
+    /// <summary>Forwards the update of a device that has moved from its new cell to its original one.</summary>
+    private async Task ForwardToOriginalCell(int index, int cell)
     {
         var device = _updates[index]!.Device;
         await _world.Simulator.Because(
-            EpisodeCauses.Moved(device), _episode.SendBetweenMecNodes(_world.CellOf(device), cell, _episode.UpdateBits));
-        Arrived(index, device, cell);
+            EpisodeCauses.Moved(device),
+            _episode.SendBetweenMecNodes(_world.CellOf(device), cell, _episode.UpdateBits));
+        OnArrivedAtMecNode(index, device, cell);
     }
 
-    /// <summary>Nothing connects the cells until an update has reached its MEC node, so each is a run of its own.</summary>
-    private ImmutableArray<CellUploads> BeginApart()
+    /// <summary>
+    /// Simulates each cell's training and uploads on a separate calendar, and schedules the first arrivals.
+    /// </summary>
+    private ImmutableArray<CellUploads> SimulateCellsSeparately()
     {
         var devices = new Uploader[_updates.Length];
         for (var i = 0; i < devices.Length; i++)
@@ -137,39 +162,41 @@ public sealed class UpdateCollection : IEventHandler
             var device = _updates[i]!.Device;
             var (time, _) = _episode.BeginTraining(device);
             _episode.EndTraining(device, _world.Simulator.Now + time);
-            devices[i] = new(i, device, time, _episode.Handovers.Sends(device));
+            devices[i] = new Uploader(i, device, time, _episode.Handovers.Sends(device));
             _episode.Traffic.UplinkBits += devices[i].Sends ? _episode.UpdateBits : 0;
         }
 
         ImmutableArray<CellUploads> cells = [.. devices.GroupBy(device => _world.CellOf(device.Device))
             .Select(cell => new CellUploads(_world, cell.Key, [.. cell], _episode.UpdateBits))];
-        _world.Simulator.RunApart(
-            cells.Length, (cell, simulator) => cells[cell].Begin(simulator), devices.Length < FewDevices ? 1 : _world.Threads);
+        var threads = devices.Length < MinDevicesForThreads ? 1 : _world.Threads;
+        _world.Simulator.RunApart(cells.Length, (cell, simulator) => cells[cell].Begin(simulator), threads);
         for (var i = 0; i < cells.Length; i++)
         {
-            AwaitNext(cells[i], i);
+            ScheduleNextArrival(cells[i], i);
         }
 
         return cells;
     }
 
-    private void AwaitNext(CellUploads uploads, int place)
+    private void ScheduleNextArrival(CellUploads uploads, int cellIndex)
     {
         if (uploads.NextAt is { } next)
         {
-            _world.Simulator.After(next - _world.Simulator.Now, this, Token(Step.UploadedApart, 0, place));
+            var token = CreateToken(Step.UploadedApart, index: 0, cell: cellIndex);
+            _world.Simulator.After(next - _world.Simulator.Now, this, token);
         }
     }
 
-    private void UploadedApart(int place)
+    /// <summary>Handles those uploads of a separately simulated cell that end now, and schedules the next.</summary>
+    private void ReplayUploads(int cellIndex)
     {
-        var uploads = _cells[place];
+        var uploads = _cells[cellIndex];
         while (uploads.NextAt == _world.Simulator.Now)
         {
             var device = uploads.Take();
             if (device.Sends)
             {
-                Arrived(device.Index, device.Device, uploads.Cell);
+                OnArrivedAtMecNode(device.Index, device.Device, uploads.Cell);
             }
             else
             {
@@ -177,10 +204,10 @@ public sealed class UpdateCollection : IEventHandler
             }
         }
 
-        AwaitNext(uploads, place);
+        ScheduleNextArrival(uploads, cellIndex);
     }
 
-    private void Arrived(int index, int device, int cell)
+    private void OnArrivedAtMecNode(int index, int device, int cell)
     {
         _episode.Arrivals.Add(device);
         _episode.Clock.Finish(Stage.Upload);
@@ -190,16 +217,17 @@ public sealed class UpdateCollection : IEventHandler
         }
         else if (server == cell)
         {
-            ArrivedAtServer(index, cell);
+            OnArrivedAtServer(index, cell);
         }
         else
         {
             _updates[index] = _episode.Forwarding[cell].Forward(_updates[index]!);
-            _episode.SendBetweenMecNodes(cell, server, _episode.UpdateBits, this, Token(Step.AtServer, index, cell));
+            _episode.SendBetweenMecNodes(
+                cell, server, _episode.UpdateBits, this, CreateToken(Step.AtServer, index, cell));
         }
     }
 
-    private void ArrivedAtServer(int index, int cell)
+    private void OnArrivedAtServer(int index, int cell)
     {
         _episode.Clock.Finish(Stage.CrossChain);
         End(index, cell, isLost: _updates[index] is null);
@@ -213,23 +241,23 @@ public sealed class UpdateCollection : IEventHandler
             arrivals.Indices.Add(index);
         }
 
-        arrivals.Ends.Handle();
+        arrivals.Pending.Handle(); // One device fewer to wait for.
     }
 
-    /// <summary>What comes to a MEC node.</summary>
-    /// <param name="Ends">Counts the devices for which all is done.</param>
-    /// <param name="Indices">Which updates have come.</param>
-    private sealed record Arrivals(Countdown Ends, List<int> Indices);
+    /// <summary>The arrivals at one MEC node.</summary>
+    /// <param name="Pending">Counts down the devices whose updates have neither arrived nor been lost.</param>
+    /// <param name="Indices">The indices of the updates that have arrived.</param>
+    private sealed record Arrivals(Countdown Pending, List<int> Indices);
 }
 
-/// <summary>How an episode begins to collect.</summary>
+/// <summary>The method that starts an <see cref="UpdateCollection"/>.</summary>
 public static class UpdateCollections
 {
     /// <summary>
-    /// Lets the devices train and bring the <see cref="Episode.ComputeUpdates">computed</see> updates to the MEC nodes at which they begin.
+    /// Lets the devices train and upload the updates that <see cref="Episode.ComputeUpdates"/> has computed.
     /// </summary>
-    /// <param name="isQuiet">False where something else may be on the uplinks meanwhile.</param>
-    /// <param name="server">A MEC node to which each update is forwarded; null for none.</param>
+    /// <param name="isQuiet">False if other traffic may share the uplinks meanwhile.</param>
+    /// <param name="server">The MEC node to which every update is forwarded; null for none.</param>
     public static UpdateCollection Collect(this Episode episode, bool isQuiet = true, int? server = null) =>
         new(episode.World, episode, isQuiet, server);
 }

@@ -5,17 +5,18 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// Updates that several runs of a study compute alike: schemes in which every device trains from the global model do so until
-/// something goes wrong in one of them alone. The run that needs an update first computes it, another one takes it.
+/// A cache that lets the runs of a study share training results. Schemes in which every device trains from the global
+/// model compute identical updates until their models diverge. The first run that needs an update computes it, and a
+/// second run takes it out of the cache.
 /// </summary>
-/// <remarks>An update follows from its key alone, so no result depends on who computes it.</remarks>
-/// <param name="mostParameters">Parameters of all updates that are held for others; by default they take 64 MB.</param>
+/// <remarks>An update is determined by its key, so results do not depend on which run computes it.</remarks>
+/// <param name="mostParameters">The maximum number of cached parameters over all updates; the default is 64 MB.</param>
 public sealed class CommonTraining(long mostParameters = 1 << 24)
 {
     private readonly ConcurrentDictionary<TrainingKey, Lazy<LocalUpdate>> _updates = new();
     private readonly ConcurrentDictionary<(Digest Model, LabelledImages Test), Lazy<EvaluationResult>> _scores = new();
 
-    /// <summary>The score of a model, computed by the first run that reaches it.</summary>
+    /// <summary>Returns a model's test result, which only the first run that needs it computes.</summary>
     internal EvaluationResult Evaluate(Digest model, LabelledImages test, Func<EvaluationResult> score)
     {
         const int maxScores = 4096;
@@ -27,37 +28,40 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
         return _scores.GetOrAdd((model, test), new Lazy<EvaluationResult>(score)).Value;
     }
 
-    /// <summary>The updates of some devices. Those that another run is at work on come last.</summary>
-    /// <param name="train">Computes an update by its place; may run on any thread.</param>
-    /// <param name="threads">Updates that are computed at the same time, at least 1.</param>
-    internal LocalUpdate[] Train(IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads)
+    /// <summary>Returns the update for each key, from the cache or by training.</summary>
+    /// <param name="train">Computes the update for an index into the keys; may run on any thread.</param>
+    /// <param name="parameters">The number of parameters of one update.</param>
+    /// <param name="threads">The number of updates to compute in parallel, at least 1.</param>
+    internal LocalUpdate[] Train(
+        IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads)
     {
-        var updates = ParallelLoop.Array(
-            keys.Count,
-            i =>
-            {
-                var own = new Lazy<LocalUpdate>(() => train(i));
-                var update = _updates.ContainsKey(keys[i]) || HasRoom(keys[i].Replication, parameters)
-                    ? _updates.GetOrAdd(keys[i], own)
-                    : own;
-                if (update == own)
-                {
-                    _ = own.Value;
-                }
-                else
-                {
-                    _updates.TryRemove(keys[i], out _);
-                }
-
-                return update;
-            },
-            small: 0,
-            threads);
+        // First compute this run's own updates. Only then wait for those that another run is still computing.
+        var updates = ParallelLoop.Array(keys.Count, ComputeOrTake, small: 0, threads);
         return [.. updates.Select(update => update.Value)];
+
+        Lazy<LocalUpdate> ComputeOrTake(int i)
+        {
+            var own = new Lazy<LocalUpdate>(() => train(i));
+            var usesCache = _updates.ContainsKey(keys[i]) || TryMakeRoom(keys[i].Replication, parameters);
+            var update = usesCache ? _updates.GetOrAdd(keys[i], own) : own;
+            if (update == own)
+            {
+                _ = own.Value; // Reading the value runs the training.
+            }
+            else
+            {
+                _updates.TryRemove(keys[i], out _);
+            }
+
+            return update;
+        }
     }
 
-    /// <summary>Where there is none, it forgets what nobody took of replications that ended: their schemes went different ways.</summary>
-    private bool HasRoom(int replication, int parameters)
+    /// <summary>
+    /// Checks for room for one more update. If the cache is full, it first evicts the updates from before the previous
+    /// replication, which no run is likely to take any more.
+    /// </summary>
+    private bool TryMakeRoom(int replication, int parameters)
     {
         if (IsFull())
         {
@@ -76,13 +80,15 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     }
 }
 
-/// <summary>All that the update of a device follows from.</summary>
-/// <param name="Replication">Index of the replication, which <paramref name="Stream"/> follows from too.</param>
-/// <param name="Stream">Key of the stream that orders its samples: seed, replication, device and episode.</param>
-/// <param name="Start">Digest of the parameters from which it starts.</param>
-/// <param name="Data">The images of which it has some.</param>
-/// <param name="Samples">Hash of its samples and labels.</param>
-/// <param name="Program">What tells the program that trains from others; null for the built-in training.</param>
+/// <summary>The cache key of an update: all inputs that determine it.</summary>
+/// <param name="Replication">The index of the replication, used for eviction.</param>
+/// <param name="Stream">
+/// The key of the random stream that orders the samples: seed, replication, device, episode.
+/// </param>
+/// <param name="Start">The digest of the model from which training starts.</param>
+/// <param name="Data">The data set that the samples come from.</param>
+/// <param name="Samples">The hash of the device's samples and labels.</param>
+/// <param name="Program">The identity of the external program that trains; null for the built-in training.</param>
 internal readonly record struct TrainingKey(
     int Replication, ulong Stream, Digest Start, LabelledImages Data, ulong Samples, TrainingOptions Options,
     IModelSize? Program = null);

@@ -5,85 +5,91 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// What a scheme needs of learning. <see cref="RealLearning"/> trains; <see cref="TimedLearning"/> has the same sizes and
-/// times without parameters, for runs that measure delay only.
+/// The machine-learning side of a task, as the schemes see it: training, validation, aggregation and their costs.
+/// <see cref="RealLearning"/> trains real models. <see cref="TimedLearning"/> has the same sizes and times but no
+/// parameters, for runs that measure only delay.
 /// </summary>
+/// <remarks>
+/// The "reference" is an update trained on a MEC node's clean validation sample. The default quality check compares the
+/// devices' updates with it.
+/// </remarks>
 public interface ILearningTask
 {
-    /// <summary>Parameters of the model that is sent.</summary>
+    /// <summary>Number of parameters of the transmitted model.</summary>
     int ParameterCount { get; }
 
     /// <summary>The model before the first episode.</summary>
     GlobalModel InitialModel { get; }
 
-    /// <summary>Number of training samples of a device.</summary>
+    /// <summary>Returns the number of training samples of a device.</summary>
     int SamplesOf(int device);
 
-    /// <summary>Arithmetic operations of training on one sample: 6 × those of classifying it × local epochs.</summary>
+    /// <summary>Arithmetic operations to train on one sample: 6 × the model's operation count × local epochs.</summary>
     double OperationsPerSample { get; }
 
-    /// <summary>Arithmetic operations of judging the updates of a cell in an episode.</summary>
+    /// <summary>Returns the arithmetic operations to validate a number of updates with a quality check.</summary>
     double JudgingOperations(QualityCheck check, int updates);
 
-    /// <summary>Those of them that train what updates are compared with.</summary>
+    /// <summary>Returns the part of <see cref="JudgingOperations"/> that is spent on training the reference.</summary>
     double ReferenceOperations(QualityCheck check) => 0;
 
-    /// <summary>Arithmetic operations of trying a reference that somebody else trained.</summary>
+    /// <summary>Arithmetic operations to test a reference that another node has trained.</summary>
     double ReferenceTrialOperations => 0;
 
-    /// <summary>The updates that the devices compute from <paramref name="model"/> in an episode.</summary>
-    /// <param name="model">The global model that they hold, unless one holds another.</param>
-    /// <param name="trainees">The devices and what they train on.</param>
+    /// <summary>Computes the devices' updates for an episode. No simulated time passes.</summary>
+    /// <param name="model">The global model from which training starts, unless a trainee holds another.</param>
+    /// <param name="trainees">The devices and the share of their data that they train on.</param>
     /// <param name="episode">Episode number, from 1.</param>
-    /// <returns>One update a device, in the order of <paramref name="trainees"/>.</returns>
+    /// <returns>One update per device, in the order of <paramref name="trainees"/>.</returns>
     IReadOnlyList<LocalUpdate> Train(GlobalModel model, IReadOnlyList<Trainee> trainees, int episode);
 
-    /// <summary>The update that a MEC node computes from <paramref name="model"/> on what it has collected from devices.</summary>
-    /// <param name="model">The global model that it holds.</param>
-    /// <param name="collected">What it has collected, at least one sample.</param>
+    /// <summary>Computes a MEC node's update on the data that it has collected from devices.</summary>
+    /// <param name="model">The global model from which training starts.</param>
+    /// <param name="collected">The collected data, at least one sample.</param>
     /// <param name="episode">Episode number, from 1.</param>
     LocalUpdate TrainCollected(GlobalModel model, CollectedData collected, int episode);
 
-    /// <summary>The verdict of a MEC node on updates.</summary>
-    /// <param name="cell">The MEC node, whose validation sample is used.</param>
+    /// <summary>Validates updates with a quality check.</summary>
+    /// <param name="cell">The MEC node whose validation sample is used.</param>
     /// <param name="model">The global model from which the updates start.</param>
     /// <param name="updates">The updates in the order of their arrival.</param>
     /// <param name="episode">Episode number, from 1.</param>
     /// <returns>True for each update that passed.</returns>
     bool[] Judge(QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode);
 
-    /// <summary>The mean of updates, weighted by their samples, as one update.</summary>
-    /// <param name="sender">Who sends it.</param>
-    /// <param name="updates">At least one.</param>
+    /// <summary>Returns the mean of updates, weighted by their sample counts, as one update.</summary>
+    /// <param name="sender">The number for <see cref="LocalUpdate.Device"/> of the result.</param>
+    /// <param name="updates">At least one update.</param>
     LocalUpdate Join(int sender, IReadOnlyList<LocalUpdate> updates);
 
     /// <summary>
-    /// The same mean as the MEC node of a cell sends it: it can be forwarded, recorded, judged and aggregated as updates of devices
-    /// are, and counts as the work of all devices that it is the mean of.
+    /// Returns the weighted mean of a cell's updates as an update of its MEC node. It can be forwarded, recorded,
+    /// validated and aggregated like a device's update, and counts as the work of all devices behind it.
     /// </summary>
-    /// <param name="updates">At least one.</param>
+    /// <param name="updates">At least one update.</param>
     LocalUpdate Mean(int cell, IReadOnlyList<LocalUpdate> updates) =>
         Join(LocalUpdate.NumberOfMean(cell), updates) with { MeanOf = LocalUpdate.DevicesIn(updates) };
 
-    /// <summary>The next global model: the old one plus what the aggregation rule makes of the updates.</summary>
+    /// <summary>Returns the next global model: the current one plus the aggregate of the updates.</summary>
     /// <param name="model">The global model from which the updates start.</param>
-    /// <param name="updates">The updates; with none the model stays as it is.</param>
+    /// <param name="updates">The updates; if there are none, the parameters stay unchanged.</param>
     AggregatedModel Aggregate(GlobalModel model, IReadOnlyList<LocalUpdate> updates);
 
-    /// <summary>The weighted mean of several global models of one task.</summary>
+    /// <summary>Returns the mean of several global models of one task. Repeat a model to give it more weight.</summary>
     /// <param name="models">At least one model.</param>
     GlobalModel Average(IReadOnlyList<GlobalModel> models);
 
-    /// <summary>Accuracy and loss on the common test set, or null where nothing is learned.</summary>
+    /// <summary>Returns the accuracy and loss on the test set, or null in timing-only runs.</summary>
     EvaluationResult? Evaluate(GlobalModel model);
 }
 
-/// <summary>What an aggregation gave.</summary>
-/// <param name="Used">Devices whose update went into it (MEC nodes where these train), ascending.</param>
+/// <summary>The result of an aggregation.</summary>
+/// <param name="Model">The next global model.</param>
+/// <param name="Used">The senders whose updates were used, ascending: devices, or MEC nodes if those train.</param>
 public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<int> Used)
 {
-    /// <summary>The same; where means of cells went into it, it names their devices.</summary>
-    /// <param name="updates">What was aggregated.</param>
+    /// <summary>Returns a copy in which each cell's mean in <see cref="Used"/> is replaced by its devices.</summary>
+    /// <param name="updates">The input of the aggregation.</param>
     internal AggregatedModel WithDevicesOf(IReadOnlyList<LocalUpdate> updates)
     {
         if (updates.All(update => update.MeanOf.IsDefault))
@@ -97,15 +103,17 @@ public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<i
 }
 
 /// <summary>A device that trains in an episode.</summary>
-/// <param name="Share">Share of its samples that it trains on, (0, 1]: the first ones, rounded up.</param>
+/// <param name="Share">The share of its samples that it trains on, in (0, 1]. It takes the first ones.</param>
 public readonly record struct Trainee(int Device, double Share = 1)
 {
-    /// <summary>True for a malicious device that leaves its labels as they are this time.</summary>
+    /// <summary>True for a malicious device that does not tamper with its labels in this episode.</summary>
     public bool Behaves { get; init; }
 
-    /// <summary>The model that it holds and trains; null for the global one.</summary>
+    /// <summary>
+    /// The model that the device trains from, if that is not the current global model; otherwise null.
+    /// </summary>
     public GlobalModel? Holds { get; init; }
 
-    /// <summary>How many samples that is.</summary>
+    /// <summary>Returns how many of the device's <paramref name="samples"/> it trains on, rounded up.</summary>
     public int Samples(int samples) => Rounding.Up(Share * samples);
 }

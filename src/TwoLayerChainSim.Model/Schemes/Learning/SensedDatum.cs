@@ -1,23 +1,23 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A sensing datum: consecutive samples of a device.</summary>
-/// <param name="First">Position of the first sample among those of the device, from 0.</param>
+/// <summary>The unit of data that a device sells in the crowdsensing scheme: a run of consecutive samples.</summary>
+/// <param name="First">The index of the first sample among the device's samples, from 0.</param>
 /// <param name="Samples">Number of samples, at least 1.</param>
 public readonly record struct SensedDatum(int Device, int First, int Samples)
 {
-    /// <summary>All data of a device.</summary>
-    /// <param name="size">Samples of a datum, at least 1; the last one has the rest.</param>
+    /// <summary>Splits all samples of a device into data items.</summary>
+    /// <param name="size">The samples per item, at least 1; the last item may be smaller.</param>
     public static IEnumerable<SensedDatum> Divide(int device, int samples, int size)
     {
         for (var first = 0; first < samples; first += size)
         {
-            yield return new(device, first, Math.Min(size, samples - first));
+            yield return new SensedDatum(device, first, Math.Min(size, samples - first));
         }
     }
 }
 
-/// <summary>What a MEC node that trains itself has collected from devices.</summary>
-/// <param name="Data">The data in the order in which they came.</param>
+/// <summary>The data that a MEC node has collected from devices in order to train on them itself.</summary>
+/// <param name="Data">The data items in order of arrival.</param>
 public sealed record CollectedData(int MecNode, ImmutableArray<SensedDatum> Data)
 {
     /// <summary>Number of samples.</summary>

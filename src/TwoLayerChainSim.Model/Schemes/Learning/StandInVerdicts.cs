@@ -5,16 +5,18 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// What a check says of updates without content: drawn, as often right as in runs that train, so that the same devices lose their
-/// reputation at the same time.
+/// A statistical stand-in for the quality check in timing-only runs, whose updates have no content. It draws verdicts
+/// with the error rates of real training, so that devices lose their reputation at a realistic pace.
 /// </summary>
-/// <param name="stableId">The number that names a device's random streams.</param>
+/// <param name="attacks">The attack settings, which include the rates of detection and of false rejection.</param>
+/// <param name="stableId">Returns the number that names a device's random streams.</param>
 public sealed class StandInVerdicts(
     AttackOptions attacks, ImmutableArray<bool> isMalicious, Func<int, long> stableId, RandomStreams streams)
 {
+    /// <summary>The malicious devices that did not tamper with their latest update.</summary>
     private readonly HashSet<int> _behaving = [];
 
-    /// <summary>Remembers who tampers with what it sends.</summary>
+    /// <summary>Records which malicious devices refrain from tampering in this episode.</summary>
     public void Trained(IEnumerable<Trainee> trainees)
     {
         foreach (var trainee in trainees)
@@ -30,19 +32,22 @@ public sealed class StandInVerdicts(
         }
     }
 
-    /// <summary>Whether an update passes.</summary>
-    /// <param name="model">The global model from which it starts.</param>
+    /// <summary>Draws whether an update passes the quality check.</summary>
+    /// <param name="model">The global model from which the update starts.</param>
     public bool Passes(LocalUpdate update, QualityCheck check, GlobalModel model, int episode)
     {
+        // A cell's mean, which has a negative device number, always passes.
         if (check == QualityCheck.None || !attacks.StrikesUntrained || update.Device < 0)
         {
             return true;
         }
 
         var isTampered = isMalicious[update.Device] && !_behaving.Contains(update.Device) && attacks.SpoilsUpdates;
-        var refused = !isTampered ? attacks.Suspected : model.HasLearned ? attacks.Detected : attacks.DetectedFirst;
+        var detectionRate = model.HasLearned ? attacks.Detected : attacks.DetectedFirst;
+        var rejectionRate = isTampered ? detectionRate : attacks.Suspected;
 
-        // From a model that has learned nothing a device computes nearly the same update again.
-        return streams.Stream("stand-in-verdict", stableId(update.Device), model.HasLearned ? episode : 0).NextDouble() >= refused;
+        // While the model is untrained, a device repeats nearly the same update, so it gets the same draw each time.
+        var stream = streams.Stream("stand-in-verdict", stableId(update.Device), model.HasLearned ? episode : 0);
+        return stream.NextDouble() >= rejectionRate;
     }
 }

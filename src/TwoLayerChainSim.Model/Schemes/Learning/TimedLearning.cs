@@ -6,7 +6,10 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>Learning without parameters: the sizes and times of the real thing, for runs that measure delay only.</summary>
+/// <summary>
+/// The learning task of timing-only runs. It has the sizes and operation counts of real training, but its updates and
+/// models are placeholders that consist of a digest without parameters.
+/// </summary>
 /// <param name="validationSamples">Validation samples of each MEC node.</param>
 public sealed class TimedLearning(
     IModelSize model, int samplesPerDevice, int validationSamples, int localEpochs) : ILearningTask, ICountsActivity
@@ -15,21 +18,21 @@ public sealed class TimedLearning(
 
     ActivityCounter ICountsActivity.Activity => _activity;
 
-    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    /// <summary>Creates the task; kept for programs that were compiled against the first release.</summary>
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public TimedLearning(IModel model, int samplesPerDevice, int validationSamples, int localEpochs)
         : this((IModelSize)model, samplesPerDevice, validationSamples, localEpochs)
     {
     }
 
-    /// <summary>What checks say; null where every update passes. Default null.</summary>
+    /// <summary>The source of the quality check's verdicts; null (the default) lets every update pass.</summary>
     public StandInVerdicts? Verdicts { get; init; }
 
     /// <inheritdoc/>
     public int ParameterCount => model.ParameterCount;
 
     /// <inheritdoc/>
-    public GlobalModel InitialModel { get; } = new(0, default, null);
+    public GlobalModel InitialModel { get; } = new(Version: 0, Digest: default, Parameters: null);
 
     /// <inheritdoc/>
     public double JudgingOperations(QualityCheck check, int updates) =>
@@ -52,7 +55,8 @@ public sealed class TimedLearning(
     public IReadOnlyList<LocalUpdate> Train(GlobalModel model, IReadOnlyList<Trainee> trainees, int episode)
     {
         Verdicts?.Trained(trainees);
-        return LocalUpdate.StandIns([.. trainees.Select(trainee => (trainee.Device, trainee.Samples(samplesPerDevice)))], episode);
+        return LocalUpdate.StandIns(
+            [.. trainees.Select(trainee => (trainee.Device, trainee.Samples(samplesPerDevice)))], episode);
     }
 
     /// <inheritdoc/>
@@ -60,7 +64,8 @@ public sealed class TimedLearning(
         LocalUpdate.StandIn(collected.MecNode, collected.Samples, episode);
 
     /// <inheritdoc/>
-    public bool[] Judge(QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode)
+    public bool[] Judge(
+        QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode)
     {
         _activity.AddCheck(check, updates.Count);
         return [.. updates.Select(update => Verdicts?.Passes(update, check, model, episode) ?? true)];
@@ -68,21 +73,32 @@ public sealed class TimedLearning(
 
     /// <inheritdoc/>
     public LocalUpdate Join(int sender, IReadOnlyList<LocalUpdate> updates) =>
-        new(sender, updates.Sum(update => update.Samples), Combine(updates, update => update.Digest), null);
+        new(sender, updates.Sum(update => update.Samples), CombineDigests(updates, update => update.Digest),
+            Delta: null);
 
     /// <inheritdoc/>
-    public AggregatedModel Aggregate(GlobalModel model, IReadOnlyList<LocalUpdate> updates) => new(
-        new(model.Version + 1, Combine(updates, update => update.Digest), null) { HasLearned = model.HasLearned || updates.Count > 0 },
-        [.. updates.Select(update => update.Device).Order()]);
+    public AggregatedModel Aggregate(GlobalModel model, IReadOnlyList<LocalUpdate> updates)
+    {
+        var next =
+            new GlobalModel(model.Version + 1, CombineDigests(updates, update => update.Digest), Parameters: null)
+            {
+                HasLearned = model.HasLearned || updates.Count > 0,
+            };
+        return new AggregatedModel(next, [.. updates.Select(update => update.Device).Order()]);
+    }
 
     /// <inheritdoc/>
     public GlobalModel Average(IReadOnlyList<GlobalModel> models) =>
-        new(models[0].Version, Combine(models, model => model.Digest), null) { HasLearned = models.Any(model => model.HasLearned) };
+        new(models[0].Version, CombineDigests(models, model => model.Digest), Parameters: null)
+        {
+            HasLearned = models.Any(model => model.HasLearned),
+        };
 
     /// <inheritdoc/>
     public EvaluationResult? Evaluate(GlobalModel model) => null;
 
-    private static Digest Combine<T>(IReadOnlyList<T> parts, Func<T, Digest> digestOf)
+    /// <summary>Hashes the parts' digests, so that different inputs give different placeholders.</summary>
+    private static Digest CombineDigests<T>(IReadOnlyList<T> parts, Func<T, Digest> digestOf)
     {
         var bytes = new byte[parts.Count * Digest.Bytes];
         for (var i = 0; i < parts.Count; i++)

@@ -16,8 +16,10 @@ public class AsynchronousFlChainTests
 
         Assert.Equal(together.Model().Digest, queued.Model().Digest);
         Assert.Equal(
-            together.Reports.Select(report => report.Effort.UplinkBits), queued.Reports.Select(report => report.Effort.UplinkBits));
-        Assert.All(queued.Reports, report => Assert.Equal((12, 0), (report.Counts.Aggregated, report.Counts.Staleness!.Value)));
+            together.Reports.Select(report => report.Effort.UplinkBits),
+            queued.Reports.Select(report => report.Effort.UplinkBits));
+        Assert.All(queued.Reports, report =>
+            Assert.Equal((12, 0), (report.Counts.Aggregated, report.Counts.Staleness!.Value)));
     }
 
     [Fact]

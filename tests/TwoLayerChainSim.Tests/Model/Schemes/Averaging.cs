@@ -23,9 +23,12 @@ internal sealed class Averaging : ILearningTask
     public LocalUpdate TrainCollected(GlobalModel model, CollectedData collected, int episode) =>
         LocalUpdate.Of(collected.MecNode, collected.Samples, [collected.MecNode, episode]);
 
-    /// <summary>The devices that trained in an episode, each with the model that it held; null for the global one.</summary>
+    /// <summary>
+    /// The devices that trained in an episode, each with the model that it held; null for the global one.
+    /// </summary>
     public IEnumerable<(int Device, GlobalModel? Model)> Held(int episode) =>
-        _trained.Where(trained => trained.Episode == episode).Select(trained => (trained.Trainee.Device, trained.Trainee.Holds));
+        _trained.Where(trained => trained.Episode == episode)
+            .Select(trained => (trained.Trainee.Device, trained.Trainee.Holds));
 
     public IReadOnlyList<LocalUpdate> Train(GlobalModel model, IReadOnlyList<Trainee> trainees, int episode)
     {
@@ -33,14 +36,16 @@ internal sealed class Averaging : ILearningTask
         return [.. trainees.Select(trainee => LocalUpdate.Of(trainee.Device, 1, [trainee.Device, episode]))];
     }
 
-    public bool[] Judge(QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode) =>
-        [.. updates.Select(_ => true)];
+    public bool[] Judge(
+        QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode) =>
+            [.. updates.Select(_ => true)];
 
     public LocalUpdate Join(int sender, IReadOnlyList<LocalUpdate> updates) => LocalUpdate.Of(
         sender, updates.Count, [updates.Sum(update => update.Delta![0]), updates.Sum(update => update.Delta![1])]);
 
     public AggregatedModel Aggregate(GlobalModel model, IReadOnlyList<LocalUpdate> updates) => new(
-        GlobalModel.Of(model.Version + 1, [updates.Sum(update => update.Delta![0]), updates.Sum(update => update.Delta![1])]),
+        GlobalModel.Of(
+            model.Version + 1, [updates.Sum(update => update.Delta![0]), updates.Sum(update => update.Delta![1])]),
         [.. updates.Select(update => update.Device)]);
 
     public GlobalModel Average(IReadOnlyList<GlobalModel> models) => GlobalModel.Of(

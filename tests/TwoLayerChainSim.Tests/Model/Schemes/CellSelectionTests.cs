@@ -57,14 +57,17 @@ public class CellSelectionTests
 
     [Fact]
     public void Equal_reputations_are_ranked_by_device_number() =>
-        Assert.Equal([0, 1], Select(new ReputationBook(1, [1, 1, 1, 1], new()), new() { SelectedDevices = 2 }).Selected.AsEnumerable());
+        Assert.Equal(
+            [0, 1],
+            Select(new ReputationBook(1, [1, 1, 1, 1], new()), new() { SelectedDevices = 2 }).Selected.AsEnumerable());
 
     [Fact]
     public void A_device_with_one_bad_update_stays_out_of_the_next_episodes()
     {
         // Label tampering devices are refused in episode 1 and not selected from then on.
         var run = SchemeRuns.Run(
-            "two-layer", SchemeRuns.Training, "attacks.malicious-fraction=0.3", "episodes=4", "aggregation.roni-tolerance=0.1");
+            "two-layer", SchemeRuns.Training, "attacks.malicious-fraction=0.3", "episodes=4",
+            "aggregation.roni-tolerance=0.1");
         var first = run.First.Counts;
         Assert.True(first.RejectedMalicious > 0);
         Assert.Equal(first.Selected - first.Rejected, run.Reports[1].Counts.Selected);
@@ -80,7 +83,9 @@ public class CellSelectionTests
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));
     }
 
-    /// <summary>Reputations 0.5 + q/2 after one good update: device 3 is best, then 1, then 0; device 2 is unknown.</summary>
+    /// <summary>
+    /// Reputations 0.5 + q/2 after one good update: device 3 is best, then 1, then 0; device 2 is unknown.
+    /// </summary>
     private static ReputationBook Ranked()
     {
         var book = new ReputationBook(1, [0.8, 0.9, 1, 1], new());

@@ -11,7 +11,8 @@ public class CertifiedUplinkTests
     [Fact]
     public void One_device_sends_the_certified_block_and_its_mean()
     {
-        // A header, an entry for each update and for the mean, the signatures of a quorum, and the mean; the votes go over D2D.
+        // A header, an entry for each update and for the mean, the signatures of a quorum, and the mean; the votes go
+        // over D2D.
         var run = SchemeRuns.Run("two-layer", Certified);
         Assert.Equal(200_000 + (5 * 256) + (3 * 512) + Update, run.First.Effort.UplinkBits);
         Assert.Equal(2 * 4 * 3, run.First.Effort.LocalChainMessages);
@@ -21,7 +22,8 @@ public class CertifiedUplinkTests
     [Fact]
     public void Without_a_block_every_device_sends_its_update()
     {
-        var run = SchemeRuns.Run("two-layer", [.. Certified, "attacks.malicious-fraction=0.5", "attacks.malicious-votes=true"]);
+        var run = SchemeRuns.Run(
+            "two-layer", [.. Certified, "attacks.malicious-fraction=0.5", "attacks.malicious-votes=true"]);
         Assert.Equal((1, 4 * Update), (run.First.Counts.Lost, run.First.Effort.UplinkBits));
     }
 

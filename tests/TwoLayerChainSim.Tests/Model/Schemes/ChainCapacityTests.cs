@@ -25,37 +25,47 @@ public class ChainCapacityTests
     [InlineData(12, "first", 1.17, 2.34, 4.61, 8.70)]
     [InlineData(40, "turns", 1.12, 2.13, 2.53, 2.53)]
     [InlineData(40, "first", 1.12, 2.13, 2.53, 2.53)]
-    public void A_busy_chain_decides_as_many_blocks_as_its_window_allows(int members, string leader, params double[] blocksPerSecond) =>
-        Assert.All(blocksPerSecond.Zip([1, 2, 4, 16]), expected => AssertNear(expected.First, 0.08, Feed(
-            members < 40 ? 160 : expected.Second == 1 ? 10 : 40, 0, 0, "load.tasks=16",
-            $"network.mec-nodes={members}", $"consensus.leader={leader}", $"gmuc.window={expected.Second}", "gmuc.block-limit=1 kB").Rate));
+    public void A_busy_chain_decides_as_many_blocks_as_its_window_allows(
+        int members, string leader, params double[] blocksPerSecond) =>
+            Assert.All(blocksPerSecond.Zip([1, 2, 4, 16]), expected => AssertNear(expected.First, 0.08, Feed(
+                members < 40 ? 160 : expected.Second == 1 ? 10 : 40, 0, 0, "load.tasks=16",
+                $"network.mec-nodes={members}", $"consensus.leader={leader}", $"gmuc.window={expected.Second}",
+                "gmuc.block-limit=1 kB").Rate));
 
     [Fact]
     public void A_fixed_leader_is_limited_by_its_port() => AssertNear(0.909, 0.08, Feed(
-        40, 0, 0, "network.mec-nodes=12", "consensus.leader=first", "consensus.block-header=1.25 MB", "gmuc.block-limit=1 kB",
+        40, 0, 0, "network.mec-nodes=12", "consensus.leader=first", "consensus.block-header=1.25 MB",
+        "gmuc.block-limit=1 kB",
         "backbone.rate=100 Mbit/s").Rate);
 
-    /// <summary>Yin et al. 2019: batches of 400 over links of 10 ms. Their latency includes the reply to the client.</summary>
+    /// <summary>
+    /// Yin et al. 2019: batches of 400 over links of 10 ms. Their latency includes the reply to the client.
+    /// </summary>
     [Theory]
     [InlineData(4, 19_170, 0.0842)]
     [InlineData(16, 18_620, 0.0866)]
     [InlineData(128, 15_110, 0.106)]
-    public void Chained_HotStuff_matches_the_published_throughput(int members, double transactionsPerSecond, double latencySeconds)
+    public void Chained_HotStuff_matches_the_published_throughput(
+        int members, double transactionsPerSecond, double latencySeconds)
     {
         string[] settings =
         [
-            .. DataCentre, $"network.mec-nodes={members}", "backbone.delay-mean=10 ms", "gmuc.consensus=hotstuff-chained",
+            .. DataCentre, $"network.mec-nodes={members}", "backbone.delay-mean=10 ms",
+            "gmuc.consensus=hotstuff-chained",
             "gmuc.block-limit=1 kB",
         ];
         var fed = Feed(members == 4 ? 300 : 20, 0, 400 * 256, settings);
 
         AssertNear(transactionsPerSecond, 0.08, 400 * fed.Rate);
         AssertNear(latencySeconds, 0.08, fed.DecisionSeconds + 0.01);
-        AssertNear(fed.Rate, 0.08, SchemeRuns.World([.. Shared, .. settings]).Shared!.Bounds()[0].Bound.BlocksPerSecond);
+        AssertNear(
+            fed.Rate, 0.08, SchemeRuns.World([.. Shared, .. settings]).Shared!.Bounds()[0].Bound.BlocksPerSecond);
         Assert.InRange(fed.Rate / Feed(6, 0, 400 * 256, [.. settings, "gmuc.window=1"]).Rate, 3, 4);
     }
 
-    /// <summary>Thakkar et al. 2018: Fabric 1.0 checks 140 transactions a second, and cuts a block when it is full or 1 s old.</summary>
+    /// <summary>
+    /// Thakkar et al. 2018: Fabric 1.0 checks 140 transactions a second, and cuts a block when it is full or 1 s old.
+    /// </summary>
     [Theory]
     [InlineData(50, 10, 0.242)]
     [InlineData(75, 100, 1.25)]
@@ -63,7 +73,8 @@ public class ChainCapacityTests
     {
         string[] fabric =
         [
-            .. DataCentre, "network.mec-nodes=8", "backbone.delay-mean=5 ms", "consensus.entry-processing=7.14 ms", "gmuc.batch-time=1 s",
+            .. DataCentre, "network.mec-nodes=8", "backbone.delay-mean=5 ms", "consensus.entry-processing=7.14 ms",
+            "gmuc.batch-time=1 s",
             $"gmuc.block-limit={(1000 * perBlock) + 512} B",
         ];
 
@@ -72,20 +83,23 @@ public class ChainCapacityTests
     }
 
     /// <summary>
-    /// asonnino/narwhal with 59,600 transactions/s a worker (fitted on 4 workers), and asonnino/hotstuff (fitted on 10 replicas):
-    /// latency is flat below the published capacity, and grows above it, where a study refuses the load.
+    /// asonnino/narwhal with 59,600 transactions/s a worker (fitted on 4 workers), and asonnino/hotstuff (fitted on 10
+    /// replicas): latency is flat below the published capacity, and grows above it, where a study refuses the load.
     /// </summary>
     [Theory]
     [InlineData(4, 1, 16.78, 54_000, 0.12)]
     [InlineData(4, 7, 16.78, 396_000, 0.12)]
     [InlineData(4, 10, 16.78, 590_000, 0.12)]
     [InlineData(20, 1, 9.8, 125_000, 0.25)]
-    public void Capacity_grows_with_the_workers(int members, int workers, double microseconds, double published, double tolerance)
+    public void Capacity_grows_with_the_workers(
+        int members, int workers, double microseconds, double published, double tolerance)
     {
         string[] At(double share) =>
         [
-            .. Shared, .. DataCentre, $"network.mec-nodes={members}", "backbone.delay-mean=40 ms", "gmuc.consensus=hotstuff-two-chain",
-            Invariant($"consensus.entry-processing={microseconds} us"), $"consensus.workers={workers}", "consensus.patience=0",
+            .. Shared, .. DataCentre, $"network.mec-nodes={members}", "backbone.delay-mean=40 ms",
+            "gmuc.consensus=hotstuff-two-chain",
+            Invariant($"consensus.entry-processing={microseconds} us"), $"consensus.workers={workers}",
+            "consensus.patience=0",
             Invariant($"transactions.rate={share * published:0}"),
         ];
         double Latency(double share) => Feed(members == 4 ? 25 : 3, 1, 0, At(share)).WaitSeconds;
@@ -104,7 +118,8 @@ public class ChainCapacityTests
     [InlineData(10, "pair", "2,441,406")]
     public void Link_capacity_limits_the_transaction_rate(int members, string port, string most) => Assert.Contains(
         $"at most {most} transactions/s",
-        Overload.Of(SchemeRuns.Create("two-layer", $"network.mec-nodes={members}", $"backbone.port={port}", "transactions.rate=5000000")),
+        Overload.Of(SchemeRuns.Create(
+            "two-layer", $"network.mec-nodes={members}", $"backbone.port={port}", "transactions.rate=5000000")),
         StringComparison.Ordinal);
 
     /// <summary>Every part gets its block, in the order in which they came: <see cref="Feed"/> checks that.</summary>
@@ -115,7 +130,8 @@ public class ChainCapacityTests
     public void A_chained_run_goes_on_after_a_view_change(string protocol, string fault)
     {
         var fed = Feed(
-            60, 0, 0, "network.mec-nodes=7", $"gmuc.consensus={protocol}", "gmuc.block-limit=1 kB", "consensus.patience=0",
+            60, 0, 0, "network.mec-nodes=7", $"gmuc.consensus={protocol}", "gmuc.block-limit=1 kB",
+            "consensus.patience=0",
             $"faults=[{{kind: {fault}, on: mec-nodes}}]");
 
         Assert.InRange(fed.ViewChanges, 1, 4);
@@ -131,7 +147,8 @@ public class ChainCapacityTests
     {
         var run = SchemeRuns.Create("two-layer", [.. Shared, .. settings]);
         var (world, task) = (run.World, run.Tasks[0].Task);
-        var (chain, model, draws) = ((ModelChain)world.Shared!.Chains[0], task.Learning.InitialModel, world.Streams.Stream("arrivals"));
+        var (chain, model, draws) =
+            ((ModelChain)world.Shared!.Chains[0], task.Learning.InitialModel, world.Streams.Stream("arrivals"));
         var (done, at) = (new (double Came, double Left, EpisodeCounts Counts)[parts], 0.0);
         foreach (var part in Enumerable.Range(0, parts))
         {
@@ -140,7 +157,8 @@ public class ChainCapacityTests
             {
                 await world.Simulator.Delay(SimDuration.FromSeconds(came));
                 var episode = new Episode(world, task, 1, new Dictionary<int, LocalUpdate>());
-                Assert.NotNull(await chain.Decide(episode, model, model, new([], world.Options.Chain.BlockHeaderBits + partBits, [])));
+                Assert.NotNull(await chain.Decide(
+                    episode, model, model, new([], world.Options.Chain.BlockHeaderBits + partBits, [])));
                 done[part] = (came, (world.Simulator.Now - SimTime.Zero).TotalSeconds, episode.Counts);
                 world.IsOver |= part == parts - 1;
             });

@@ -10,7 +10,8 @@ public class ChainVerdictTests
 {
     private static readonly FinishedRun Honest = SchemeRuns.Run("flchain");
     private static readonly ConsensusOutcome Stalled = Outcome(ConsensusStatus.Stalled, "no decision within 8 views");
-    private static readonly ConsensusOutcome Split = Outcome(ConsensusStatus.Diverged, "two correct members decided different values");
+    private static readonly ConsensusOutcome Split =
+        Outcome(ConsensusStatus.Diverged, "two correct members decided different values");
 
     [Fact]
     public void A_ledger_without_failures_is_safe_and_live()
@@ -25,7 +26,8 @@ public class ChainVerdictTests
     {
         var audit = Audit((5, null), (9, Stalled), (14, Stalled));
         var verdict = Of(audit);
-        Assert.Equal((VerdictKind.NoProgress, "no progress since 5 s", 1), (verdict.Kind, verdict.Words, verdict.Stalls));
+        Assert.Equal(
+            (VerdictKind.NoProgress, "no progress since 5 s", 1), (verdict.Kind, verdict.Words, verdict.Stalls));
         Assert.Equal(4, verdict.EntriesLost);
     }
 
@@ -61,7 +63,8 @@ public class ChainVerdictTests
     {
         var chain = Honest.Run.Tasks[0].Scheme.Chains[0];
         Assert.StartsWith(
-            "diverged at height 0: the signature of", ChainVerdict.Of(chain, new KeyRing(5)).Problem!, StringComparison.Ordinal);
+            "diverged at height 0: the signature of", ChainVerdict.Of(chain, new KeyRing(5)).Problem!,
+            StringComparison.Ordinal);
         Assert.StartsWith(
             "diverged at height 1: a certificate where none is due",
             ChainVerdict.Of(chain with { Committees = [chain.Committees[0], null] }, Honest.Run.World.Keys).Problem!,
@@ -77,7 +80,8 @@ public class ChainVerdictTests
             "attacks.malfunctioning-mec-nodes=2",
         ];
         var run = SchemeRuns.Run("two-layer", settings);
-        var shards = run.Verdicts.Where(verdict => verdict.Chain.StartsWith("gmuc", StringComparison.Ordinal)).ToArray();
+        var shards =
+            run.Verdicts.Where(verdict => verdict.Chain.StartsWith("gmuc", StringComparison.Ordinal)).ToArray();
         foreach (var (shard, task) in shards.Select((shard, task) => (shard, task)))
         {
             var stalled = run.Of(task).Select(report => report.Counts.Aggregated == 0).ToArray();

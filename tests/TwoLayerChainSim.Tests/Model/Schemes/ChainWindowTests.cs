@@ -17,11 +17,15 @@ public class ChainWindowTests
     {
         var (alone, four) = (Load("gmuc.window=1"), Load("gmuc.window=4"));
 
-        Assert.True(four.EpisodesPerSecond > 1.8 * alone.EpisodesPerSecond, $"{four.EpisodesPerSecond} of {alone.EpisodesPerSecond}");
+        Assert.True(
+            four.EpisodesPerSecond > 1.8 * alone.EpisodesPerSecond,
+            $"{four.EpisodesPerSecond} of {alone.EpisodesPerSecond}");
         Assert.All(four.Busy, share => Assert.InRange(share, 0, 1));
     }
 
-    /// <summary>Every protocol appends its blocks in order, each on the one before, also where leaders fail and blocks are lost.</summary>
+    /// <summary>
+    /// Every protocol appends its blocks in order, each on the one before, also where leaders fail and blocks are lost.
+    /// </summary>
     [Theory]
     [InlineData("pbft")]
     [InlineData("raft")]
@@ -40,12 +44,13 @@ public class ChainWindowTests
             ]);
 
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.DivergedAt));
-        Assert.All(run.Run.Tasks, task => Assert.Equal(10, run.Reports.Count(report => report.Task == task.Task.Index)));
+        Assert.All(
+            run.Run.Tasks, task => Assert.Equal(10, run.Reports.Count(report => report.Task == task.Task.Index)));
     }
 
     /// <summary>
-    /// Blocks a second of a chain that is never idle, by an independent simulation of committees of 4, 12 and 40 members with
-    /// processors, ports and stores of their own: the bound lies above, and not far.
+    /// Blocks a second of a chain that is never idle, by an independent simulation of committees of 4, 12 and 40
+    /// members with processors, ports and stores of their own: the bound lies above, and not far.
     /// </summary>
     [Theory]
     [InlineData(4, 1, 1.28)]
@@ -54,11 +59,14 @@ public class ChainWindowTests
     [InlineData(4, 16, 4.66)]
     [InlineData(12, 16, 4.63)]
     [InlineData(40, 16, 2.53)]
-    public void The_capacity_bound_is_close_to_the_throughput_of_a_saturated_chain(int members, int window, double blocksPerSecond)
+    public void The_capacity_bound_is_close_to_the_throughput_of_a_saturated_chain(
+        int members, int window, double blocksPerSecond)
     {
         var world = SchemeRuns.World(
-            $"network.mec-nodes={members}", "network.devices-per-mec=1", "load.tasks=2", "load.task-cells=2", "gmuc.chains=area",
-            "backbone.port=shared", "backbone.delay-mean=2 t", "backbone.delay-deviation=1.1 t", "consensus.processing=0.05 t",
+            $"network.mec-nodes={members}", "network.devices-per-mec=1", "load.tasks=2", "load.task-cells=2",
+            "gmuc.chains=area",
+            "backbone.port=shared", "backbone.delay-mean=2 t", "backbone.delay-deviation=1.1 t",
+            "consensus.processing=0.05 t",
             "consensus.store=1 t", $"gmuc.window={window}");
 
         var (_, size, bound) = Assert.Single(world.Shared!.Bounds());

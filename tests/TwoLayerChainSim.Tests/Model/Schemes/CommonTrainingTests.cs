@@ -67,7 +67,8 @@ public class CommonTrainingTests
 
     private static (double? Accuracy, double? Loss) Learn(string name, CommonTraining? common)
     {
-        string[] settings = [SchemeRuns.Training, "attacks.malicious-fraction=0.3", "attacks.malfunctioning-mec-nodes=1"];
+        string[] settings =
+            [SchemeRuns.Training, "attacks.malicious-fraction=0.3", "attacks.malfunctioning-mec-nodes=1"];
         var run = SchemeRuns.Execute(SchemeRuns.Create(name, 0, settings, common: common));
         return (run.Last.Accuracy, run.Last.Loss);
     }
@@ -75,7 +76,8 @@ public class CommonTrainingTests
     private LocalUpdate[] Train(CommonTraining common, int episodes, int replication = 0) => common.Train(
         [.. Enumerable.Range(0, episodes).Select(episode =>
             new TrainingKey(
-                replication, new RandomStreams(1, replication).Key("training", 0, episode), default, Images, Shard.Hash(), new()))],
+                replication, new RandomStreams(1, replication).Key("training", 0, episode), default, Images,
+                Shard.Hash(), new()))],
         episode =>
         {
             _computed++;

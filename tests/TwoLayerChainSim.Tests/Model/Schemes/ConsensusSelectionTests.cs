@@ -3,7 +3,9 @@ using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>Each layer takes every protocol of the catalogue that makes sense there, over whatever carries its messages.</summary>
+/// <summary>
+/// Each layer takes every protocol of the catalogue that makes sense there, over whatever carries its messages.
+/// </summary>
 public class ConsensusSelectionTests
 {
     private static readonly string[] Keys =
@@ -72,7 +74,8 @@ public class ConsensusSelectionTests
     public void The_layers_may_differ(string protocol)
     {
         var entry = ConsensusCatalog.Find(protocol);
-        var (local, global) = (entry.IsFor(ChainLayers.Local) ? protocol : "pbft", entry.IsFor(ChainLayers.Global) ? protocol : "ibft");
+        var (local, global) =
+            (entry.IsFor(ChainLayers.Local) ? protocol : "pbft", entry.IsFor(ChainLayers.Global) ? protocol : "ibft");
         AllIsWell(SchemeRuns.Run("two-layer", $"two-layer.lmuc-consensus={local}", $"gmuc.consensus={global}"));
         AllIsWell(SchemeRuns.Run("two-layer", "two-layer.lmuc-consensus=pow", $"gmuc.consensus={global}"));
     }
@@ -98,7 +101,8 @@ public class ConsensusSelectionTests
 
     [Fact]
     public void Every_protocol_of_the_global_chain_decides_by_a_committee() => Assert.All(
-        ConsensusCatalog.Entries.Where(entry => entry.IsFor(ChainLayers.Global)), entry => Assert.NotNull(entry.Committee));
+        ConsensusCatalog.Entries.Where(entry => entry.IsFor(ChainLayers.Global)),
+        entry => Assert.NotNull(entry.Committee));
 
     private static TheoryData<string, string> Pairs(Func<ScenarioKey, IEnumerable<string>> words)
     {
@@ -115,8 +119,8 @@ public class ConsensusSelectionTests
     }
 
     /// <summary>
-    /// The closed form. Where instances run side by side, the run ends before the others are through; in a pipeline a block may
-    /// overtake the one before, which then gets one vote less.
+    /// The closed form. Where instances run side by side, the run ends before the others are through; in a pipeline a
+    /// block may overtake the one before, which then gets one vote less.
     /// </summary>
     private static void HasTheCost(string protocol, int replicas, int committees, long messages)
     {
@@ -129,6 +133,7 @@ public class ConsensusSelectionTests
     {
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));
         Assert.All(run.Reports, report => Assert.Equal(
-            (0, run.Run.World.Topology.Devices.Length, 0), (report.Counts.Lost, report.Counts.Aggregated, report.Counts.ViewChanges)));
+            (0, run.Run.World.Topology.Devices.Length, 0),
+            (report.Counts.Lost, report.Counts.Aggregated, report.Counts.ViewChanges)));
     }
 }

@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 /// <summary>Tests of how devices handle a model that a malfunctioning MEC node corrupts.</summary>
 public class DistributionTests
 {
-    private static readonly string[] Reversing = ["attacks.malfunction=sign-reversal", "attacks.malfunction-strength=1"];
+    private static readonly string[] Reversing =
+        ["attacks.malfunction=sign-reversal", "attacks.malfunction-strength=1"];
 
     [Fact]
     public void Without_a_chain_devices_train_from_the_corrupted_model()
@@ -54,7 +55,8 @@ public class DistributionTests
     {
         var task = SchemeRuns.Create("vanilla-plain", SchemeRuns.Training).Tasks[0].Task.Learning;
         var other = GlobalModel.Of(1, [.. task.InitialModel.Parameters!.Select(value => -value)]);
-        LocalUpdate Train(GlobalModel model, GlobalModel? held) => task.Train(model, [new(0) { Holds = held }], episode: 1)[0];
+        LocalUpdate Train(GlobalModel model, GlobalModel? held) =>
+            task.Train(model, [new(0) { Holds = held }], episode: 1)[0];
         Assert.Equal(Train(other, null).Digest, Train(task.InitialModel, other).Digest);
         Assert.NotEqual(Train(other, null).Digest, Train(task.InitialModel, null).Digest);
     }

@@ -11,7 +11,8 @@ public class EpisodeClockTests
     public void A_stage_lasts_from_the_latest_end_of_the_stages_before_it()
     {
         // Two cells: one trains 10 s and uploads 25 s, the other trains 30 s and uploads 5 s.
-        var parts = Parts((10, Stage.Train), (30, Stage.Train), (35, Stage.Upload), (35, Stage.Upload), (41, Stage.Download));
+        var parts =
+            Parts((10, Stage.Train), (30, Stage.Train), (35, Stage.Upload), (35, Stage.Upload), (41, Stage.Download));
         Assert.Equal(Seconds(30), parts.Train);
         Assert.Equal(Seconds(5), parts.Upload);
         Assert.Equal(Seconds(6), parts.Download);
@@ -28,7 +29,8 @@ public class EpisodeClockTests
     [Fact]
     public void A_second_download_is_a_part_of_the_recovery()
     {
-        var parts = Parts((10, Stage.CrossChain), (12, Stage.Recovery), (20, Stage.Download), (25, Stage.SecondDownload));
+        var parts =
+            Parts((10, Stage.CrossChain), (12, Stage.Recovery), (20, Stage.Download), (25, Stage.SecondDownload));
         Assert.Equal((Seconds(2 + 5), Seconds(8)), (parts.Recovery, parts.Download));
     }
 
@@ -56,7 +58,8 @@ public class EpisodeClockTests
                 var parts = Parts([.. ends.Select(end => (end.Item1, end.Item2))]);
                 SimDuration[] all =
                 [
-                    parts.Collect, parts.Train, parts.Upload, parts.LocalChain, parts.CrossChain, parts.GlobalChain, parts.Download,
+                    parts.Collect, parts.Train, parts.Upload, parts.LocalChain, parts.CrossChain, parts.GlobalChain,
+                    parts.Download,
                     parts.Restarts,
                 ];
                 Assert.All(all, part => Assert.True(part >= SimDuration.Zero));

@@ -10,8 +10,8 @@ public class ExpectedWorkTests
         "time-unit=100 ms", "consensus.processing=0.05 t", "devices.cpu-min=1 GHz", "devices.cpu-max=3 GHz");
 
     /// <summary>
-    /// Of 4 members the leader proposes to 3, the 3 others answer to 3 each, and all 4 vote to 3 each (Castro and Liskov 1999):
-    /// 24 messages, 6 for each member, of 5 ms at 2 GHz.
+    /// Of 4 members the leader proposes to 3, the 3 others answer to 3 each, and all 4 vote to 3 each (Castro and
+    /// Liskov 1999): 24 messages, 6 for each member, of 5 ms at 2 GHz.
     /// </summary>
     [Fact]
     public void The_work_of_a_committee_member_follows_from_its_received_messages() =>
@@ -29,7 +29,9 @@ public class ExpectedWorkTests
         Assert.InRange(((seconds * 2e9 / ExpectedWork.OfRace(World, 0.25, 5)) - 1) * Math.Sqrt(races), -3, 3);
     }
 
-    /// <summary>A chip that draws 0.8 W at 2 GHz, for 3 s and for 5 s; at half the frequency it draws an eighth.</summary>
+    /// <summary>
+    /// A chip that draws 0.8 W at 2 GHz, for 3 s and for 5 s; at half the frequency it draws an eighth.
+    /// </summary>
     [Fact]
     public void Energy_is_power_times_time()
     {

@@ -34,7 +34,8 @@ public class ForwardingTests
     [Fact]
     public void Corruption_is_reproducible_and_differs_between_episodes()
     {
-        var digests = new[] { 1, 1, 2 }.Select(episode => Forwarding("gaussian", episode: episode).Forward(Update)!.Digest);
+        var digests =
+            new[] { 1, 1, 2 }.Select(episode => Forwarding("gaussian", episode: episode).Forward(Update)!.Digest);
         Assert.Equal(2, digests.Distinct().Count());
     }
 

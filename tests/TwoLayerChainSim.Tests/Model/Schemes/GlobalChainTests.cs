@@ -6,13 +6,15 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 /// <summary>The global chain under malfunctioning MEC nodes (Feng et al. 2022).</summary>
 public class GlobalChainTests
 {
-    private static readonly string[] FourNodes = ["network.mec-nodes=4", "network.devices-per-mec=2", "attacks.malfunction-strength=10"];
+    private static readonly string[] FourNodes =
+        ["network.mec-nodes=4", "network.devices-per-mec=2", "attacks.malfunction-strength=10"];
 
     [Fact]
     public void A_leader_with_a_wrong_aggregate_causes_exactly_one_view_change()
     {
         var run = SchemeRuns.Run("two-layer", [.. FourNodes, "attacks.malfunctioning-mec-nodes=1", "episodes=16"]);
-        var led = run.Reports.Select(report => run.Run.World.Malfunctioning(report.Episode)[report.Episode % 4] ? 1 : 0).ToArray();
+        var led = run.Reports.Select(report => run.Run.World.Malfunctioning(report.Episode)[report.Episode % 4] ? 1 : 0)
+            .ToArray();
         Assert.Contains(0, led);
         Assert.Contains(1, led);
         Assert.Equal(led, run.Reports.Select(report => report.Counts.ViewChanges));
@@ -54,7 +56,8 @@ public class GlobalChainTests
         // Control case: with the check, the same attack costs no accuracy.
         string[] settings = [.. FourNodes, SchemeRuns.Training, "episodes=3", "attacks.malfunction=sign-reversal"];
         var honest = SchemeRuns.Run("two-layer", settings);
-        var open = SchemeRuns.Run("two-layer", [.. settings, "attacks.malfunctioning-mec-nodes=1", "two-layer.certificate-check=false"]);
+        var open = SchemeRuns.Run(
+            "two-layer", [.. settings, "attacks.malfunctioning-mec-nodes=1", "two-layer.certificate-check=false"]);
         Assert.All(open.Reports, report => Assert.Equal(0, report.Counts.Refetches));
         Assert.NotEqual(honest.Model().Digest, open.Model().Digest);
         Assert.True(open.Last.Loss > honest.Last.Loss + 0.1, $"{open.Last.Loss} against {honest.Last.Loss}");
@@ -64,7 +67,8 @@ public class GlobalChainTests
     public void A_block_is_lost_if_every_neighbour_corrupts_it_too()
     {
         // Both MEC nodes of the shard malfunction, and there is no other base station.
-        var run = SchemeRuns.Run("two-layer", "network.mec-nodes=2", "attacks.malfunctioning-mec-nodes=2", "episodes=1");
+        var run =
+            SchemeRuns.Run("two-layer", "network.mec-nodes=2", "attacks.malfunctioning-mec-nodes=2", "episodes=1");
         Assert.Equal(2, run.First.Counts.Refetches);
         Assert.Equal(3, run.First.Counts.Lost);
         Assert.Equal(0, run.First.Counts.Aggregated);
@@ -79,7 +83,8 @@ public class GlobalChainTests
     public void A_shard_without_a_quorum_keeps_the_model_and_reports_the_loss(int nodes, int malfunctioning)
     {
         var run = SchemeRuns.Run(
-            "two-layer", SchemeRuns.Training, $"network.mec-nodes={nodes}", $"attacks.malfunctioning-mec-nodes={malfunctioning}");
+            "two-layer", SchemeRuns.Training, $"network.mec-nodes={nodes}",
+            $"attacks.malfunctioning-mec-nodes={malfunctioning}");
         Assert.Equal(2, run.Reports.Count);
         Assert.All(run.Reports, report => Assert.True(report.Counts.Lost > 0));
         Assert.All(run.Reports, report => Assert.Equal(0, report.Counts.Aggregated));
@@ -91,9 +96,11 @@ public class GlobalChainTests
     [Theory]
     [InlineData(0, 3.5, (511 * 3.5) + 10)]
     [InlineData(2, 7, 7.5)]
-    public void A_stalled_committee_gives_up_at_its_time_limit_or_after_all_views(double patience, double least, double most)
+    public void A_stalled_committee_gives_up_at_its_time_limit_or_after_all_views(
+        double patience, double least, double most)
     {
-        var run = SchemeRuns.Run("two-layer", "attacks.malfunctioning-mec-nodes=2", "episodes=4", $"consensus.patience={patience}");
+        var run = SchemeRuns.Run(
+            "two-layer", "attacks.malfunctioning-mec-nodes=2", "episodes=4", $"consensus.patience={patience}");
         Assert.All(run.Reports, report => Assert.InRange(report.Delay.GlobalChain.TotalSeconds, least, most));
     }
 

@@ -4,7 +4,9 @@ using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>A variant of FLchain overrides one step of its round; the mean of updates travels as any update does.</summary>
+/// <summary>
+/// A variant of FLchain overrides one step of its round; the mean of updates travels as any update does.
+/// </summary>
 public class HierarchicalFlChainTests
 {
     [Fact]
@@ -25,7 +27,8 @@ public class HierarchicalFlChainTests
         Assert.True(means.Last.Effort.BackboneBits < 0.7 * all.Last.Effort.BackboneBits);
 
         // Cells have equally many samples, so a mean of means is the mean, but for rounding.
-        Assert.All(means.Model().Parameters!.Zip(all.Model().Parameters!), pair => Assert.Equal(pair.First, pair.Second, 1e-4f));
+        Assert.All(means.Model().Parameters!.Zip(all.Model().Parameters!), pair =>
+            Assert.Equal(pair.First, pair.Second, 1e-4f));
     }
 
     [Theory]
@@ -38,7 +41,8 @@ public class HierarchicalFlChainTests
         var run = Run([SchemeRuns.Training, .. settings]);
 
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));
-        Assert.All(run.Reports, report => Assert.Equal(report.Counts.Selected, report.Counts.Aggregated + report.Counts.Rejected));
+        Assert.All(run.Reports, report =>
+            Assert.Equal(report.Counts.Selected, report.Counts.Aggregated + report.Counts.Rejected));
     }
 
     [Fact]

@@ -21,7 +21,8 @@ public class LocalBlockTests
     public void A_block_of_proof_of_work_verifies_without_a_certificate()
     {
         var decided = Decided();
-        Assert.True((decided with { Committee = null, Block = decided.Block with { Certificate = null } }).Verifies(Keys));
+        Assert.True(
+            (decided with { Committee = null, Block = decided.Block with { Certificate = null } }).Verifies(Keys));
     }
 
     [Fact]
@@ -57,7 +58,10 @@ public class LocalBlockTests
         var forged = Updates.SetItem(0, LocalUpdate.Of(0, 40, [100, 100]));
         var (decided, other) = (Decided(), Propose(forged));
         Block[] blocks =
-            [decided.Block with { Transactions = other.Transactions }, other with { Certificate = decided.Block.Certificate }, other];
+            [
+                decided.Block with { Transactions = other.Transactions },
+                other with { Certificate = decided.Block.Certificate }, other,
+            ];
         Assert.All(blocks, block => Assert.False((decided with { Carried = forged, Block = block }).Verifies(Keys)));
     }
 
@@ -83,7 +87,10 @@ public class LocalBlockTests
 
     private static LocalBlock WithSigners(LocalBlock block, params int[] signers) => block with
     {
-        Block = block.Block with { Certificate = QuorumCertificate.Sign(Keys, block.Block.Header.ComputeDigest(), signers) },
+        Block = block.Block with
+        {
+            Certificate = QuorumCertificate.Sign(Keys, block.Block.Header.ComputeDigest(), signers),
+        },
     };
 
     private static LocalBlock Decided() =>
@@ -95,7 +102,8 @@ public class LocalBlockTests
         3,
         SimTime.Zero,
         [
-            .. updates.Select(update => new Transaction(TransactionKind.LocalUpdate, 3 + update.Device, 100, update.Digest)),
+            .. updates.Select(
+                update => new Transaction(TransactionKind.LocalUpdate, 3 + update.Device, 100, update.Digest)),
             new(TransactionKind.Reputation, 6, 256, default),
         ]);
 }

@@ -57,7 +57,10 @@ public class LocalRadioTests
         bool Near(int one, int other) => one != other && scene.Hand.Between(one, other) <= 40;
         int[] direct = [.. Enumerable.Range(1, 3).Where(member => Near(0, member))];
         int[] relayed =
-            [.. Enumerable.Range(1, 3).Except(direct).Where(member => relaying.Any(relay => Near(0, relay) && Near(relay, member)))];
+            [
+                .. Enumerable.Range(1, 3).Except(direct)
+                    .Where(member => relaying.Any(relay => Near(0, relay) && Near(relay, member))),
+            ];
         var arrivals = scene.Send(0, [1, 2, 3]);
         Assert.Equal(
             (direct.Length + relayed.Length, relayed.Length, 3 - direct.Length - relayed.Length),
@@ -114,7 +117,8 @@ public class LocalRadioTests
     public void The_share_of_messages_over_D2D_is_reported()
     {
         Assert.All(SchemeRuns.Run("two-layer").Reports, report => Assert.True(report.Counts.MessagesOverD2d > 0));
-        Assert.All(SchemeRuns.Run("two-layer", "d2d.enabled=false").Reports, report => Assert.Equal(0, report.Counts.MessagesOverD2d));
+        Assert.All(SchemeRuns.Run("two-layer", "d2d.enabled=false").Reports, report =>
+            Assert.Equal(0, report.Counts.MessagesOverD2d));
         Assert.All(SchemeRuns.Run("flchain").Reports, report => Assert.Equal(0, report.Counts.MessagesOverCellular));
     }
 

@@ -31,7 +31,8 @@ public class ProbationTests
                 }
 
                 Assert.Equal(expected.GetProperty("trains")[episode].GetBoolean(), trains);
-                Assert.Equal(expected.GetProperty("in_aggregate")[episode].GetBoolean(), trains && isTrusted && verdict);
+                Assert.Equal(
+                    expected.GetProperty("in_aggregate")[episode].GetBoolean(), trains && isTrusted && verdict);
                 Assert.Equal(expected.GetProperty("reputation")[episode].GetDouble(), book.Reputation(0, 0), 1e-9);
             }
         }

@@ -15,7 +15,8 @@ public class ProofOfWorkTests
         var run = SchemeRuns.Run("blockfl-pow", Forking);
         Assert.Contains(run.Reports, report => report.Counts.Forks > 0);
         Assert.Contains(run.Reports, report => report.Counts.Forks == 0);
-        Assert.All(run.Reports, report => Assert.Equal(report.Counts.Forks > 0, report.Delay.Restarts > SimDuration.Zero));
+        Assert.All(
+            run.Reports, report => Assert.Equal(report.Counts.Forks > 0, report.Delay.Restarts > SimDuration.Zero));
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));
     }
 
@@ -25,14 +26,19 @@ public class ProofOfWorkTests
         var run = SchemeRuns.Run("blockfl-pow", [.. Forking, .. SchemeRuns.Constant]);
         var bits = 12 * run.Run.World.Options.UpdateBits(run.Run.Tasks[0].Task.Learning.ParameterCount);
         Assert.All(run.Reports, report => Assert.Equal((1 + report.Counts.Forks) * bits, report.Effort.UplinkBits));
-        var joules = run.Reports.Select(report => report.Effort.DeviceEnergyJoules / (1 + report.Counts.Forks)).ToArray();
+        var joules =
+            run.Reports.Select(report => report.Effort.DeviceEnergyJoules / (1 + report.Counts.Forks)).ToArray();
         Assert.All(joules, attempt => Assert.Equal(joules[0], attempt, 1e-6 * attempt));
     }
 
     [Fact]
     public void With_a_single_miner_the_delay_is_that_of_its_race()
     {
-        string[] settings = ["network.mec-nodes=1", "episodes=1", "blockfl.wait=5 s", "blockfl.mining-rate=0.1 Hz", .. SchemeRuns.Constant];
+        string[] settings =
+        [
+            "network.mec-nodes=1", "episodes=1", "blockfl.wait=5 s", "blockfl.mining-rate=0.1 Hz",
+            .. SchemeRuns.Constant,
+        ];
         var run = SchemeRuns.Run("blockfl-pow", settings);
         var race = run.Run.World.Streams.Stream("mining", 0, 1).NextExponential() / 0.1;
 
@@ -78,7 +84,8 @@ public class ProofOfWorkTests
     public void A_local_chain_that_forks_for_ever_is_lost_for_the_episode()
     {
         // 5 members at 100 Hz each and 0.25 s of propagation.
-        var run = SchemeRuns.Run("two-layer", "two-layer.lmuc-consensus=pow", "two-layer.lmuc-mining-rate=100 Hz", "episodes=1");
+        var run = SchemeRuns.Run(
+            "two-layer", "two-layer.lmuc-consensus=pow", "two-layer.lmuc-mining-rate=100 Hz", "episodes=1");
         Assert.Equal(3, run.First.Counts.Lost);
         Assert.Equal(0, run.First.Counts.Aggregated);
         Assert.True(run.First.Delay.LocalChain > run.First.Delay.GlobalChain);
@@ -118,11 +125,13 @@ public class ProofOfWorkTests
     {
         string[] settings =
         [
-            "consensus.fork-policy=longest-chain", "consensus.confirmations=6", "attacks.malicious-fraction=0.25", "episodes=5",
+            "consensus.fork-policy=longest-chain", "consensus.confirmations=6", "attacks.malicious-fraction=0.25",
+            "episodes=5",
             FormattableString.Invariant($"blockfl.attacker-share={share}"),
         ];
         var run = SchemeRuns.Run("blockfl-pow", settings);
-        Assert.All(run.Reports, report => Assert.Equal((captured, aggregated), (report.Counts.Captured, report.Counts.Aggregated)));
+        Assert.All(run.Reports, report =>
+            Assert.Equal((captured, aggregated), (report.Counts.Captured, report.Counts.Aggregated)));
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));
     }
 

@@ -14,14 +14,16 @@ public class RelayTransportTests
     private const double Hop = 0.2;
     private const double Service = 0.005;
 
-    private static readonly string[] TwoCells = ["network.mec-nodes=2", "network.devices-per-mec=1", .. SchemeRuns.Constant];
+    private static readonly string[] TwoCells =
+        ["network.mec-nodes=2", "network.devices-per-mec=1", .. SchemeRuns.Constant];
 
     [Fact]
     public void Between_cells_a_message_takes_uplink_service_hop_service_and_downlink()
     {
         var (world, arrivals) = Propose(TwoCells, [0, 1]);
         var hand = new HandRadio(world);
-        var expected = hand.Up(0, Vote + Block) + Service + ((Vote + Block) / 1e9) + Hop + Service + hand.Down([1], Vote + Block);
+        var expected =
+            hand.Up(0, Vote + Block) + Service + ((Vote + Block) / 1e9) + Hop + Service + hand.Down([1], Vote + Block);
         Assert.Equal(expected, arrivals[1], 1e-8);
     }
 
@@ -37,7 +39,8 @@ public class RelayTransportTests
     public void A_relay_serves_one_message_after_another()
     {
         // With 0.5 s of service the copies for devices 1, 2 and 3 leave the MEC node half a second apart.
-        string[] settings = ["network.mec-nodes=1", "network.devices-per-mec=4", "consensus.processing=0.5 s", .. SchemeRuns.Constant];
+        string[] settings =
+            ["network.mec-nodes=1", "network.devices-per-mec=4", "consensus.processing=0.5 s", .. SchemeRuns.Constant];
         var (world, arrivals) = Propose(settings, [0, 1, 2, 3]);
         var hand = new HandRadio(world);
         for (var device = 1; device <= 3; device++)
@@ -50,7 +53,8 @@ public class RelayTransportTests
     [Fact]
     public void One_copy_serves_all_devices_of_a_cell_at_once()
     {
-        string[] settings = ["network.mec-nodes=2", "network.devices-per-mec=3", "consensus.processing=0.5 s", .. SchemeRuns.Constant];
+        string[] settings =
+            ["network.mec-nodes=2", "network.devices-per-mec=3", "consensus.processing=0.5 s", .. SchemeRuns.Constant];
         var (world, arrivals) = Propose(settings, [0, 1, 2, 3, 4, 5], hasCopies: false);
         var hand = new HandRadio(world);
         var (size, served) = (Vote + Block, 0.5);
@@ -68,7 +72,8 @@ public class RelayTransportTests
         Propose([.. TwoCells, "network.devices-per-mec=2"], [0, 2, 3], three, hasCopies: false);
 
         // The third device votes too: a prepare and a commit vote more, each up, across and down in both cells.
-        Assert.Equal((one.UplinkBits + (2 * Vote), one.BackboneBits + (2 * Vote)), (three.UplinkBits, three.BackboneBits));
+        Assert.Equal(
+            (one.UplinkBits + (2 * Vote), one.BackboneBits + (2 * Vote)), (three.UplinkBits, three.BackboneBits));
     }
 
     [Fact]

@@ -6,7 +6,10 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 public class SchemeLedgerTests
 {
     private static readonly string[] Attacked =
-        [SchemeRuns.Training, "network.mec-nodes=4", "attacks.malicious-fraction=0.3", "aggregation.roni-tolerance=0.1"];
+        [
+            SchemeRuns.Training, "network.mec-nodes=4", "attacks.malicious-fraction=0.3",
+            "aggregation.roni-tolerance=0.1",
+        ];
 
     [Theory]
     [InlineData("vanilla-plain", 0)]
@@ -30,7 +33,8 @@ public class SchemeLedgerTests
     {
         var run = SchemeRuns.Run("two-layer", [.. Attacked, "episodes=1"]);
         var world = run.Run.World;
-        var blocks = run.Run.Tasks[0].Scheme.Chains.SkipLast(1).Select(chain => Assert.Single(chain.Chain.Blocks)).ToArray();
+        var blocks =
+            run.Run.Tasks[0].Scheme.Chains.SkipLast(1).Select(chain => Assert.Single(chain.Chain.Blocks)).ToArray();
         var entries = blocks.SelectMany(block => block.Transactions).ToArray();
         Assert.Equal(run.First.Counts.Aggregated, entries.Count(entry => entry.Kind == TransactionKind.LocalUpdate));
         Assert.Equal(run.First.Counts.Rejected, entries.Count(entry => entry.Kind == TransactionKind.Reputation));
@@ -51,7 +55,8 @@ public class SchemeLedgerTests
             var height = (int)block.Header.Height;
             Assert.Equal(
                 chains[..^1].Select(local => local.Blocks[height].Header.ComputeDigest()),
-                block.Transactions.Where(entry => entry.Kind == TransactionKind.RelayedBlock).Select(entry => entry.PayloadDigest));
+                block.Transactions.Where(entry => entry.Kind == TransactionKind.RelayedBlock)
+                    .Select(entry => entry.PayloadDigest));
 
             // The block also records each MEC node's opinion of every device that trained.
             var opinions = block.Transactions.Where(entry => entry.Kind == TransactionKind.Reputation).ToArray();
@@ -97,10 +102,15 @@ public class SchemeLedgerTests
     [Fact]
     public void A_dropping_node_shortens_the_blocks_of_the_chains_that_trust_it()
     {
-        string[] dropping = [.. Attacked, "attacks.malfunctioning-mec-nodes=1", "attacks.malfunction=drop", "two-layer.quality-check=none"];
+        string[] dropping =
+        [
+            .. Attacked, "attacks.malfunctioning-mec-nodes=1", "attacks.malfunction=drop",
+            "two-layer.quality-check=none",
+        ];
         Assert.Equal(12, SchemeRuns.Run("flchain", dropping).Last.Counts.Aggregated);
         Assert.Equal(12, SchemeRuns.Run("blockfl-pow", dropping).Last.Counts.Aggregated);
         Assert.Equal(16, SchemeRuns.Run("two-layer", dropping).Last.Counts.Aggregated);
-        Assert.Equal(12, SchemeRuns.Run("two-layer", [.. dropping, "two-layer.certificate-check=false"]).Last.Counts.Aggregated);
+        Assert.Equal(
+            12, SchemeRuns.Run("two-layer", [.. dropping, "two-layer.certificate-check=false"]).Last.Counts.Aggregated);
     }
 }

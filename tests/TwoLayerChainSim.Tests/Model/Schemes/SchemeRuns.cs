@@ -12,8 +12,8 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
 /// <summary>
-/// Runs scenarios as users do. Settings are written <c>key=value</c>, the last one of a key counts; they replace those of a
-/// small world in which nobody misbehaves and nothing is trained; <see cref="Training"/> switches training on.
+/// Runs scenarios as users do. Settings are written <c>key=value</c>, the last one of a key counts; they replace those
+/// of a small world in which nobody misbehaves and nothing is trained; <see cref="Training"/> switches training on.
 /// </summary>
 internal static class SchemeRuns
 {
@@ -49,10 +49,13 @@ internal static class SchemeRuns
     /// <summary>Every scheme that can be selected.</summary>
     public static ImmutableArray<string> AllSchemes { get; } = [.. SchemeCatalog.Entries.Select(entry => entry.Name)];
 
-    /// <summary>Settings after which nothing is random but where devices are: constant delays, equal processors, no fading.</summary>
+    /// <summary>
+    /// Settings after which nothing is random but where devices are: constant delays, equal processors, no fading.
+    /// </summary>
     public static ImmutableArray<string> Constant { get; } =
     [
-        "backbone.delay-deviation=0 t", "d2d.delay-deviation=0 t", "radio.fading=none", "devices.cpu-min=1 GHz", "devices.cpu-max=1 GHz",
+        "backbone.delay-deviation=0 t", "d2d.delay-deviation=0 t", "radio.fading=none", "devices.cpu-min=1 GHz",
+        "devices.cpu-max=1 GHz",
         "devices.consensus-cpu=1 GHz",
     ];
 
@@ -83,11 +86,13 @@ internal static class SchemeRuns
         string scheme, int replication, IEnumerable<string> settings, int threads = 1, CommonTraining? common = null)
     {
         var scenario = Scenario([.. settings, $"scheme={scheme}"]);
-        return new RunFactory(scenario, scenario.Trains ? Images(scenario) : null, common: common).Create(replication, threads);
+        return new RunFactory(scenario, scenario.Trains ? Images(scenario) : null, common: common)
+            .Create(replication, threads);
     }
 
     /// <summary>Runs the small world with settings.</summary>
-    public static FinishedRun Run(string scheme, params IEnumerable<string> settings) => Execute(Create(scheme, settings));
+    public static FinishedRun Run(string scheme, params IEnumerable<string> settings) =>
+        Execute(Create(scheme, settings));
 
     /// <summary>Executes a run and keeps its reports.</summary>
     public static FinishedRun Execute(SchemeRun run)
@@ -102,7 +107,8 @@ internal static class SchemeRuns
     public static SimulatedWorld World(params IEnumerable<string> settings) => Create("two-layer", settings).World;
 
     /// <summary>
-    /// A run without training on a given calendar, of some tasks and with changed options: what the run factory does not offer.
+    /// A run without training on a given calendar, of some tasks and with changed options: what the run factory does
+    /// not offer.
     /// </summary>
     public static SchemeRun Compose(
         string scheme,
@@ -126,18 +132,22 @@ internal static class SchemeRuns
             }).Where(wanted ?? (_ => true)),
         ];
         return new(
-            world, [.. tasks.Zip(entry.Create(new(world, tasks, scenario.Settings.Schemes)))], scenario.Settings.Episodes);
+            world, [.. tasks.Zip(entry.Create(new(world, tasks, scenario.Settings.Schemes)))],
+            scenario.Settings.Episodes);
     }
 
-    private static DigitData Images(ResolvedScenario scenario) => scenario.Settings.World.Learning.Data == ImageOrigin.Generated
-        ? Generated.GetOrAdd(
-            (scenario.Settings.World.Learning.TrainSamples, scenario.Settings.World.Learning.TestSamples, scenario.Seed),
-            _ => new(() => DataSource.Load(scenario).Images)).Value
-        : DataSource.Load(scenario).Images;
+    private static DigitData Images(ResolvedScenario scenario) =>
+        scenario.Settings.World.Learning.Data == ImageOrigin.Generated
+            ? Generated.GetOrAdd(
+                (scenario.Settings.World.Learning.TrainSamples, scenario.Settings.World.Learning.TestSamples,
+                    scenario.Seed),
+                _ => new(() => DataSource.Load(scenario).Images)).Value
+            : DataSource.Load(scenario).Images;
 }
 
 /// <summary>A finished run and its reports.</summary>
-internal sealed record FinishedRun(SchemeRun Run, IReadOnlyList<EpisodeReport> Reports, IReadOnlyList<ChainVerdict> Verdicts)
+internal sealed record FinishedRun(
+    SchemeRun Run, IReadOnlyList<EpisodeReport> Reports, IReadOnlyList<ChainVerdict> Verdicts)
 {
     /// <summary>The first episode.</summary>
     public EpisodeReport First => Reports[0];

@@ -41,7 +41,8 @@ public class ShardExchangeTests
     {
         var world = SchemeRuns.World([.. TwoShards, .. SchemeRuns.Constant]);
         var (exchange, shards) = Exchange(world);
-        var ends = Synchronise(world, exchange, shards, [GlobalModel.Of(2, [1]), GlobalModel.Of(2, [3])], episode: 2, secondLate: 10);
+        var ends = Synchronise(
+            world, exchange, shards, [GlobalModel.Of(2, [1]), GlobalModel.Of(2, [3])], episode: 2, secondLate: 10);
         world.Simulator.Run();
 
         // The late shard starts at 10 s; its model needs 2 t and its transfer over 1 Gbit/s, storing 1 t.
@@ -71,12 +72,16 @@ public class ShardExchangeTests
     private static (ShardExchange Exchange, FederatedTask[] Shards) Exchange(SimulatedWorld world)
     {
         FederatedTask[] shards =
-            [.. FederatedTask.CellsOfTasks(world.Options).Select((cells, index) => new FederatedTask(index, cells, new Averaging()))];
+            [
+                .. FederatedTask.CellsOfTasks(world.Options)
+                    .Select((cells, index) => new FederatedTask(index, cells, new Averaging())),
+            ];
         return (new(world, [.. shards], 2), shards);
     }
 
     private static End[] Synchronise(
-        SimulatedWorld world, ShardExchange exchange, FederatedTask[] shards, GlobalModel[] models, int episode, int secondLate = 0)
+        SimulatedWorld world, ShardExchange exchange, FederatedTask[] shards, GlobalModel[] models, int episode,
+        int secondLate = 0)
     {
         var ends = shards.Select(_ => new End()).ToArray();
         foreach (var shard in shards)
@@ -97,8 +102,10 @@ public class ShardExchangeTests
     private static TwoLayerChainSim.Model.Ledger.Digest[][] ModelsByEpisode(string[] settings)
     {
         var run = SchemeRuns.Create("two-layer", settings);
-        var digests = Enumerable.Range(0, run.Episodes).Select(_ => new TwoLayerChainSim.Model.Ledger.Digest[2]).ToArray();
-        run.EpisodeCompleted += report => digests[report.Episode - 1][report.Task] = run.Tasks[report.Task].Scheme.Model.Digest;
+        var digests =
+            Enumerable.Range(0, run.Episodes).Select(_ => new TwoLayerChainSim.Model.Ledger.Digest[2]).ToArray();
+        run.EpisodeCompleted += report => digests[report.Episode - 1][report.Task] =
+            run.Tasks[report.Task].Scheme.Model.Digest;
         run.Execute(CancellationToken.None);
         return digests;
     }

@@ -26,7 +26,8 @@ public class StandInVerdictTests
     {
         // Nothing is recorded: two of three MEC nodes malfunction, and so nothing is learned.
         var run = SchemeRuns.Run(
-            "two-layer", [.. Attacked, "attacks.detected-first=0.5", "attacks.malfunctioning-mec-nodes=2", "episodes=4"]);
+            "two-layer",
+            [.. Attacked, "attacks.detected-first=0.5", "attacks.malfunctioning-mec-nodes=2", "episodes=4"]);
         Assert.Single(run.Reports.Select(report => report.Counts.RejectedMalicious).Distinct());
     }
 

@@ -6,12 +6,14 @@ public class StatedDelayTests
     [Theory]
     [InlineData("vanilla-plain", 4)] // To the server and back.
     [InlineData("flchain", 10)] // To the leader; PBFT in 2 hops, as 3 nodes tolerate no fault; stored; to all; stored.
-    [InlineData("blockfl-bft", 7)] // To all; PBFT in 2 hops, as votes of the leader's cell come with its proposal; stored.
+    // To all; PBFT in 2 hops, as votes of the leader's cell come with its proposal; stored.
+    [InlineData("blockfl-bft", 7)]
     public void Only_hops_and_storage_take_time(string scheme, double units)
     {
         string[] settings =
         [
-            "delays=stated", "episodes=1", "consensus.processing=3 t", "backbone.rate=1 Mbit/s", "radio.access-mean=5 t",
+            "delays=stated", "episodes=1", "consensus.processing=3 t", "backbone.rate=1 Mbit/s",
+            "radio.access-mean=5 t",
             "flchain.transfer=separate", .. SchemeRuns.Constant,
         ];
 

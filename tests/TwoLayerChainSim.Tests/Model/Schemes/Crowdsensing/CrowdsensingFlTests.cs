@@ -7,9 +7,13 @@ namespace TwoLayerChainSim.Tests.Model.Schemes.Crowdsensing;
 /// <summary>Learning at the edge with a consortium chain.</summary>
 public class CrowdsensingFlTests
 {
-    private static readonly string[] Market = ["crowdsensing.max-value=2", "crowdsensing.max-profit=20", "network.mec-nodes=4"];
+    private static readonly string[] Market =
+        ["crowdsensing.max-value=2", "crowdsensing.max-profit=20", "network.mec-nodes=4"];
     private static readonly string[] Learning =
-        [.. Market, SchemeRuns.Training, "learning.samples-per-device=50", "learning.train-samples=1000", "learning.learning-rate=0.3"];
+        [
+            .. Market, SchemeRuns.Training, "learning.samples-per-device=50", "learning.train-samples=1000",
+            "learning.learning-rate=0.3",
+        ];
 
     [Fact]
     public void Edge_servers_learn_from_the_data_they_bought()
@@ -27,7 +31,8 @@ public class CrowdsensingFlTests
         var entries = chain.Head!.Transactions;
         Assert.Equal(run.Model().Digest, entries[^1].PayloadDigest);
         Assert.Equal(
-            [0, 1, 2, 3], entries.Where(entry => entry.Kind == TransactionKind.LocalUpdate).Select(entry => entry.Sender));
+            [0, 1, 2, 3],
+            entries.Where(entry => entry.Kind == TransactionKind.LocalUpdate).Select(entry => entry.Sender));
     }
 
     [Fact]
@@ -50,7 +55,9 @@ public class CrowdsensingFlTests
         var honest = SchemeRuns.Run("crowdsensing", settings);
         var attacked = SchemeRuns.Run("crowdsensing", [.. settings, "attacks.malicious-fraction=0.5"]);
         Assert.Equal(8, attacked.Last.Counts.SelectedMalicious);
-        Assert.True(attacked.Last.Accuracy < honest.Last.Accuracy - 0.1, $"{attacked.Last.Accuracy} against {honest.Last.Accuracy}");
+        Assert.True(
+            attacked.Last.Accuracy < honest.Last.Accuracy - 0.1,
+            $"{attacked.Last.Accuracy} against {honest.Last.Accuracy}");
     }
 
     [Fact]
@@ -70,7 +77,8 @@ public class CrowdsensingFlTests
     public void A_server_that_drops_its_update_is_waited_for_until_the_deadline()
     {
         var run = SchemeRuns.Run(
-            "crowdsensing", [.. Market, "attacks.malfunctioning-mec-nodes=1", "attacks.malfunction=drop", "episodes=1"]);
+            "crowdsensing",
+            [.. Market, "attacks.malfunctioning-mec-nodes=1", "attacks.malfunction=drop", "episodes=1"]);
         Assert.Equal((3, 1), (run.First.Counts.Aggregated, run.First.Crowdsensing!.MissingUpdates));
         Assert.InRange(run.First.Delay.CrossChain.TotalSeconds, 59.9, 60);
     }
@@ -87,7 +95,9 @@ public class CrowdsensingFlTests
         foreach (var (before, after) in plain.Reports.Zip(disturbed.Reports))
         {
             var cost = 0.5 * after.Crowdsensing!.InvalidUpdates;
-            Assert.Equal(cost, (after.Crowdsensing!.VerificationTime - before.Crowdsensing!.VerificationTime).TotalSeconds, 1e-9);
+            Assert.Equal(
+                cost, (after.Crowdsensing!.VerificationTime - before.Crowdsensing!.VerificationTime).TotalSeconds,
+                1e-9);
             Assert.InRange((after.Delay.CrossChain - before.Delay.CrossChain).TotalSeconds, cost - 0.5, cost);
         }
     }
@@ -97,7 +107,8 @@ public class CrowdsensingFlTests
     [InlineData(2, 1)]
     public void Consensus_tolerates_f_silent_replicas_but_not_one_more(int silent, int lost)
     {
-        var run = SchemeRuns.Run("crowdsensing", [.. Market, $"faults=[{{kind: silent, on: mec-nodes, count: {silent}}}]"]);
+        var run =
+            SchemeRuns.Run("crowdsensing", [.. Market, $"faults=[{{kind: silent, on: mec-nodes, count: {silent}}}]"]);
         Assert.All(run.Reports, report => Assert.Equal(lost, report.Counts.Lost));
         Assert.Equal(
             lost == 0 ? VerdictKind.SafeAndLive : VerdictKind.NoProgress, Assert.Single(run.Verdicts).Kind);
@@ -110,14 +121,17 @@ public class CrowdsensingFlTests
         var right = SchemeRuns.Run("crowdsensing", settings);
         var captured = SchemeRuns.Run("crowdsensing", [.. settings, "faults=[{kind: collude, count: 3, strength: 2}]"]);
         Assert.Equal(6, captured.Reports.Sum(report => report.Counts.Captured));
-        Assert.True(captured.Last.Accuracy < right.Last.Accuracy - 0.1, $"{captured.Last.Accuracy} against {right.Last.Accuracy}");
+        Assert.True(
+            captured.Last.Accuracy < right.Last.Accuracy - 0.1,
+            $"{captured.Last.Accuracy} against {right.Last.Accuracy}");
     }
 
     [Fact]
     public void Devices_of_a_server_that_is_down_sell_elsewhere_and_come_back()
     {
         var run = SchemeRuns.Run(
-            "crowdsensing", [.. Market, "episodes=4", "faults=[{kind: mec-down, nodes: [2], from-episode: 2, to-episode: 3}]"]);
+            "crowdsensing",
+            [.. Market, "episodes=4", "faults=[{kind: mec-down, nodes: [2], from-episode: 2, to-episode: 3}]"]);
         Assert.Equal([16, 16, 16, 16], run.Reports.Select(report => report.Counts.Selected));
         Assert.Equal([4, 3, 3, 4], run.Reports.Select(report => report.Counts.Aggregated));
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));

@@ -21,7 +21,8 @@ public class DataMarketTests
             var run = SchemeRuns.Execute(SchemeRuns.Create("crowdsensing", index, settings));
             var options = SchemeRuns.Scenario(settings).Settings.Schemes.Crowdsensing;
             var mean = run.Run.World.Topology.Devices.Average(device => SubmissionTerms.Of(
-                options.Submission with { PrivacyLeakage = Leakage(index, device.StableId) }, options.Solution).Probability);
+                options.Submission with { PrivacyLeakage = Leakage(index, device.StableId) },
+                options.Solution).Probability);
             var own = run.First.Crowdsensing!;
             Assert.Equal(12 * 20, own.Negotiations);
             return ((double)own.DataSubmitted / own.Negotiations) - mean;
@@ -45,7 +46,8 @@ public class DataMarketTests
     [Fact]
     public void Traffic_consists_of_rules_offers_and_sold_data()
     {
-        var run = SchemeRuns.Run("crowdsensing", [.. Market, "crowdsensing.message-size=100 B", "crowdsensing.sample-size=50 B"]);
+        var run = SchemeRuns.Run(
+            "crowdsensing", [.. Market, "crowdsensing.message-size=100 B", "crowdsensing.sample-size=50 B"]);
         foreach (var report in run.Reports)
         {
             var own = report.Crowdsensing!;
@@ -73,7 +75,8 @@ public class DataMarketTests
     {
         // Every offer comes, in time and for at most 7.5 tokens; the money that was set aside for it is free again.
         var run = SchemeRuns.Run(
-            "crowdsensing", "crowdsensing.sensing-cost=9", "crowdsensing.loss-per-value=80", "crowdsensing.server-capital=30");
+            "crowdsensing", "crowdsensing.sensing-cost=9", "crowdsensing.loss-per-value=80",
+            "crowdsensing.server-capital=30");
         foreach (var report in run.Reports)
         {
             Assert.Equal((12, 12), (report.Crowdsensing!.Negotiations, report.Crowdsensing!.Refusals));
@@ -86,7 +89,8 @@ public class DataMarketTests
     {
         var run = SchemeRuns.Run("crowdsensing", [.. Market, "crowdsensing.reply-timeout=0 t"]);
         Assert.All(run.Reports, report => Assert.Equal(
-            (12, 12, 0), (report.Crowdsensing!.Negotiations, report.Crowdsensing!.Refusals, report.Crowdsensing!.DataSubmitted)));
+            (12, 12, 0),
+            (report.Crowdsensing!.Negotiations, report.Crowdsensing!.Refusals, report.Crowdsensing!.DataSubmitted)));
         Assert.All(run.Verdicts, verdict => Assert.Null(verdict.Problem));
     }
 

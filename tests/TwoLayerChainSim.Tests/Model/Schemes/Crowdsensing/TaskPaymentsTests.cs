@@ -26,7 +26,8 @@ public class TaskPaymentsTests
         foreach (var report in run.Reports)
         {
             sensing += report.Crowdsensing!.SensingPayment.Micro;
-            expected += report.Crowdsensing!.SensingPayment.Micro + (100_000 * report.Counts.Aggregated) + 700_000 + 10_000;
+            expected +=
+                report.Crowdsensing!.SensingPayment.Micro + (100_000 * report.Counts.Aggregated) + 700_000 + 10_000;
         }
 
         Assert.True(sensing > 0);
@@ -45,7 +46,9 @@ public class TaskPaymentsTests
         Assert.Equal(Tokens.FromTokens(100_000) - paid, books.Balances[new(AccountOwner.Requestor, 0)]);
         Assert.Equal(Tokens.Zero, books.Balances[new(AccountOwner.Contract, 0)]);
         Assert.Equal(
-            sensing.Micro, books.Balances.Where(account => account.Key.Owner == AccountOwner.Device).Sum(account => account.Value.Micro));
+            sensing.Micro,
+            books.Balances.Where(account => account.Key.Owner == AccountOwner.Device)
+                .Sum(account => account.Value.Micro));
     }
 
     [Fact]
@@ -56,9 +59,11 @@ public class TaskPaymentsTests
             report.Crowdsensing!.SensingPayment.Micro * 1e-6,
             (9 * report.Incentive.Honest!.Value.Income) + (3 * report.Incentive.Malicious!.Value.Income), 1e-9));
         Assert.All(run.Reports, report => Assert.Equal(
-            (1.0, 1.0), (report.Incentive.Honest!.Value.SelectionRate, report.Incentive.Malicious!.Value.SelectionRate)));
+            (1.0, 1.0),
+            (report.Incentive.Honest!.Value.SelectionRate, report.Incentive.Malicious!.Value.SelectionRate)));
         Assert.Equal(
-            run.Reports.Select(report => report.Crowdsensing!.Settlement!.Paid), run.Reports.Select(report => report.Incentive.Payment));
+            run.Reports.Select(report => report.Crowdsensing!.Settlement!.Paid),
+            run.Reports.Select(report => report.Incentive.Payment));
     }
 
     [Fact]
@@ -92,7 +97,8 @@ public class TaskPaymentsTests
                         continue;
                     }
 
-                    var block = Block.Propose("chain", blocks.LastOrDefault(), 1, SimTime.Zero, payments.Entries(settlement));
+                    var block =
+                        Block.Propose("chain", blocks.LastOrDefault(), 1, SimTime.Zero, payments.Entries(settlement));
                     payments.Book(settlement);
                     blocks.Add(block);
                     if (payments.Problem(block) is not null)
@@ -132,7 +138,8 @@ public class TaskPaymentsTests
         Assert.All(settlements.Where(settlement => !Pays(settlement)), settlement => Assert.InRange(
             settlement.Paid.Micro / (double)settlement.Billed.Micro, 0.2999, 0.3));
 
-        static bool Pays(SettlementReport settlement) => settlement.Game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Dc;
+        static bool Pays(SettlementReport settlement) =>
+            settlement.Game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Dc;
     }
 
     [Fact]
@@ -142,8 +149,11 @@ public class TaskPaymentsTests
         var run = SchemeRuns.Run("crowdsensing", Market);
         var game = new PaymentGameOptions();
         var leader = new ZeroDeterminantOptions().Strategy(game);
-        var contract = new PaymentContract(game, leader, RequestorPolicy.LongRunGradient, new(0.5, 0.5), new RandomStreams(1, 0));
-        Assert.Equal(3, run.Run.Tasks[0].Scheme.Chains[0].Chain.Blocks.Select(block => block.Header.Proposer).Distinct().Count());
+        var contract =
+            new PaymentContract(game, leader, RequestorPolicy.LongRunGradient, new(0.5, 0.5), new RandomStreams(1, 0));
+        Assert.Equal(
+            3,
+            run.Run.Tasks[0].Scheme.Chains[0].Chain.Blocks.Select(block => block.Header.Proposer).Distinct().Count());
         foreach (var settlement in run.Reports.Select(report => report.Crowdsensing!.Settlement!))
         {
             Assert.Equal(contract.Play(0), settlement.Game);
@@ -159,7 +169,8 @@ public class TaskPaymentsTests
         // Two silent servers of four: no quorum in the second episode.
         string[] four = [.. Market, "network.mec-nodes=4", "episodes=3"];
         var run = SchemeRuns.Run(
-            "crowdsensing", [.. four, "faults=[{kind: silent, on: mec-nodes, count: 2, from-episode: 2, to-episode: 2}]"]);
+            "crowdsensing",
+            [.. four, "faults=[{kind: silent, on: mec-nodes, count: 2, from-episode: 2, to-episode: 2}]"]);
         var own = run.Reports.Select(report => report.Crowdsensing!).ToArray();
         Assert.Null(own[1].Settlement);
         Assert.True(own[1].SensingPayment > Tokens.Zero);
@@ -170,7 +181,8 @@ public class TaskPaymentsTests
         Assert.Null(new TokenAudit().Problem(Books(run)));
 
         // The round of the game that was taken back is played again.
-        var undisturbed = SchemeRuns.Run("crowdsensing", four).Reports.Select(report => report.Crowdsensing!.Settlement!).ToArray();
+        var undisturbed =
+            SchemeRuns.Run("crowdsensing", four).Reports.Select(report => report.Crowdsensing!.Settlement!).ToArray();
         Assert.Equal([undisturbed[0].Game, undisturbed[1].Game], [own[0].Settlement!.Game, own[2].Settlement!.Game]);
     }
 

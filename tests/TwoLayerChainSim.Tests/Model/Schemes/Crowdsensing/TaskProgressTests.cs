@@ -13,7 +13,10 @@ public class TaskProgressTests
     public void A_task_passes_through_decided_and_undecided_rounds_to_its_final_state()
     {
         var progress = new TaskProgress();
-        foreach (var state in (TaskState[])[.. Round, TaskState.Committed, .. Round, TaskState.Undecided, TaskState.Final])
+        foreach (var state in (TaskState[])
+        [
+            .. Round, TaskState.Committed, .. Round, TaskState.Undecided, TaskState.Final,
+        ])
         {
             progress.Advance(state);
         }

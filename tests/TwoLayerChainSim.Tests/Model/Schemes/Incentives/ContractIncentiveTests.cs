@@ -16,7 +16,8 @@ public class ContractIncentiveTests
     {
         var terms = Incentive().Offer(1, [Job(0, 0.6), Job(1, 0.9), Job(2, 0.6), Job(3, 0.75)]);
         var items = Items(0.5, 0.25, 0.25);
-        Assert.Equal([items[0], items[2], items[0], items[1]], terms.Select(device => device.TrainingHz!.Value / 2e9), Near);
+        Assert.Equal(
+            [items[0], items[2], items[0], items[1]], terms.Select(device => device.TrainingHz!.Value / 2e9), Near);
     }
 
     [Fact]
@@ -41,8 +42,10 @@ public class ContractIncentiveTests
     {
         var incentive = Incentive();
         incentive.Offer(1, [Job(0, 0.9), Job(1, 0.9)]);
-        var payments = incentive.Settle(Work([0], [], new(AccountOwner.Device, 1), Mec) with { D2dBits = [(0, 4_000_000)] });
-        var reward = Tokens.FromTokens(0.01 * Contract.Make(new ContractIncentiveOptions().ProblemFor([1], 2)).Items[0].Reward);
+        var payments =
+            incentive.Settle(Work([0], [], new(AccountOwner.Device, 1), Mec) with { D2dBits = [(0, 4_000_000)] });
+        var reward =
+            Tokens.FromTokens(0.01 * Contract.Make(new ContractIncentiveOptions().ProblemFor([1], 2)).Items[0].Reward);
         Payment[] expected =
         [
             new(new(AccountOwner.Device, 0), reward), new(new(AccountOwner.Device, 0), new(500_000)),
@@ -57,7 +60,8 @@ public class ContractIncentiveTests
     {
         var incentive = Incentive();
         incentive.Offer(1, [Job(0, 0.9), Job(1, 0.9)]);
-        var payments = incentive.Settle(Work([0], [1], new Account(AccountOwner.Device, 1)) with { D2dBits = [(1, 8_000_000)] });
+        var payments =
+            incentive.Settle(Work([0], [1], new Account(AccountOwner.Device, 1)) with { D2dBits = [(1, 8_000_000)] });
         Assert.Equal(new(AccountOwner.Device, 0), Assert.Single(payments).Payee);
     }
 

@@ -8,14 +8,15 @@ using TwoLayerChainSim.Tests.Model.Incentives.Coupling;
 namespace TwoLayerChainSim.Tests.Model.Schemes.Incentives;
 
 /// <summary>
-/// The contract on the network: what honest and malicious devices earn in two-layer runs that really train, where the quality
-/// check finds tampered labels.
+/// The contract on the network: what honest and malicious devices earn in two-layer runs that really train, where the
+/// quality check finds tampered labels.
 /// </summary>
 public class ContractRunTests
 {
     private static readonly string[] Attacked =
     [
-        SchemeRuns.Training, "incentive=contract", "episodes=5", "attacks.malicious-fraction=0.3", "aggregation.roni-tolerance=0.1",
+        SchemeRuns.Training, "incentive=contract", "episodes=5", "attacks.malicious-fraction=0.3",
+        "aggregation.roni-tolerance=0.1",
     ];
 
     [Fact]
@@ -50,7 +51,8 @@ public class ContractRunTests
         Assert.Null(new TokenAudit().Problem(books));
         var paid = run.Reports.Aggregate(Tokens.Zero, (sum, report) => sum + report.Incentive.Payment);
         Assert.Equal(paid, books.Supply);
-        var devices = books.Balances.Where(account => account.Key.Owner == AccountOwner.Device).Sum(account => account.Value.Micro);
+        var devices = books.Balances.Where(account => account.Key.Owner == AccountOwner.Device)
+            .Sum(account => account.Value.Micro);
         var malicious = run.Run.World.IsMalicious.Count(isMalicious => isMalicious);
         var honest = run.Run.World.IsMalicious.Length - malicious;
         Assert.Equal(devices / 1e6, (honest * Earned(run, Honest)) + (malicious * Earned(run, Malicious)), 1e-6);
@@ -87,7 +89,8 @@ public class ContractRunTests
     [Fact]
     public void A_device_that_is_slower_than_agreed_is_late_and_earns_nothing()
     {
-        var run = SchemeRuns.Run("two-layer", "incentive=contract", "episodes=1", "faults=[{kind: slow-device, fraction: 1, factor: 2.5}]");
+        var run = SchemeRuns.Run(
+            "two-layer", "incentive=contract", "episodes=1", "faults=[{kind: slow-device, fraction: 1, factor: 2.5}]");
         Assert.Equal(run.First.Counts.Selected, run.First.Incentive.Late);
         Assert.Equal(Tokens.Zero, run.First.Incentive.Payment);
     }
@@ -105,7 +108,8 @@ public class ContractRunTests
     private static EpisodeReport Paid(string scheme, Func<int, long> micro) => SchemeRuns.Execute(SchemeRuns.Compose(
         scheme, [.. SchemeRuns.Constant, "episodes=1"], incentive: new GivenTerms(job => new(job.Device))
         {
-            Dues = work => [.. work.Used.Select(device => new Payment(new(AccountOwner.Device, device), new(micro(device))))],
+            Dues = work =>
+                [.. work.Used.Select(device => new Payment(new(AccountOwner.Device, device), new(micro(device))))],
         })).First;
 
     private static GroupEarnings Honest(EpisodeReport report) => report.Incentive.Honest!.Value;

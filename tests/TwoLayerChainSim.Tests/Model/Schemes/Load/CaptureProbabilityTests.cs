@@ -16,7 +16,9 @@ public class CaptureProbabilityTests
     {
         var captured = new[] { 1, 2, 3, 4, 6, 8, 12 }.Select(
             shards => Math.Round(Captured(byzantine, shards), 3));
-        Assert.Equal(expected, string.Join(' ', captured.Select(probability => probability.ToString(CultureInfo.InvariantCulture))));
+        Assert.Equal(
+            expected,
+            string.Join(' ', captured.Select(probability => probability.ToString(CultureInfo.InvariantCulture))));
     }
 
     private static double Captured(int byzantine, int shards) => HypergeometricLaw.SomeHasMore(

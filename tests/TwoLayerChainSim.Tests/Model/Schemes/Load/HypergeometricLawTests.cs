@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 
 public class HypergeometricLawTests
 {
-    /// <summary>A shard of 4 among 10 nodes of which 3 are Byzantine: (C(3,2) C(7,2) + C(3,3) C(7,1)) / C(10,4) = 70 / 210.</summary>
+    /// <summary>
+    /// A shard of 4 among 10 nodes of which 3 are Byzantine: (C(3,2) C(7,2) + C(3,3) C(7,1)) / C(10,4) = 70 / 210.
+    /// </summary>
     [Fact]
     public void A_shard_of_4_of_10_has_2_of_3_Byzantine_nodes_with_probability_one_third() =>
         Assert.Equal(1.0 / 3, new HypergeometricLaw(10, 3, 4).AtLeast(2), 1e-12);
@@ -22,8 +24,9 @@ public class HypergeometricLawTests
     [InlineData(10, 3, 10, 4, 0)]
     [InlineData(10, 3, 4, 0, 1)]
     [InlineData(1, 1, 1, 1, 1)]
-    public void Certain_and_impossible_events_have_exact_probabilities(int population, int marked, int sample, int count, double expected) =>
-        Assert.Equal(expected, new HypergeometricLaw(population, marked, sample).AtLeast(count));
+    public void Certain_and_impossible_events_have_exact_probabilities(
+        int population, int marked, int sample, int count, double expected) =>
+            Assert.Equal(expected, new HypergeometricLaw(population, marked, sample).AtLeast(count));
 
     [Fact]
     public void Probabilities_up_to_9_nodes_match_an_enumeration_of_all_samples()
@@ -44,7 +47,9 @@ public class HypergeometricLawTests
     public void More_marked_items_than_the_population_are_rejected() =>
         Assert.Throws<InvariantException>(() => new HypergeometricLaw(3, 4, 1).AtLeast(1));
 
-    /// <summary>Integer-arithmetic reference sizes for a failure probability of at most 2^-bits, up to 2000 nodes.</summary>
+    /// <summary>
+    /// Integer-arithmetic reference sizes for a failure probability of at most 2^-bits, up to 2000 nodes.
+    /// </summary>
     [Fact]
     public void Minimum_safe_committee_sizes_match_the_exact_values() => Assert.All(
         ReferenceData.Load("planning.json").At("safe_committee").EnumerateArray(),
@@ -72,10 +77,13 @@ public class HypergeometricLawTests
     /// <summary>Samples are the subsets of the population; the first ones of it are marked.</summary>
     private static void Compare(int population, int marked, int sample)
     {
-        var samples = Enumerable.Range(0, 1 << population).Where(set => BitOperations.PopCount((uint)set) == sample).ToArray();
+        var samples =
+            Enumerable.Range(0, 1 << population).Where(set => BitOperations.PopCount((uint)set) == sample).ToArray();
         for (var count = 0; count <= sample + 1; count++)
         {
-            var share = samples.Count(set => BitOperations.PopCount((uint)set & ((1u << marked) - 1)) >= count) / (double)samples.Length;
+            var share =
+                samples.Count(set => BitOperations.PopCount((uint)set & ((1u << marked) - 1)) >= count)
+                    / (double)samples.Length;
             Assert.Equal(share, new HypergeometricLaw(population, marked, sample).AtLeast(count), 1e-12);
         }
     }

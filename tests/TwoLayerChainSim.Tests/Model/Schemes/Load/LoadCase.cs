@@ -11,8 +11,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 
 /// <summary>
-/// A system of the load model (load.json has the same names): the real schemes on shared MEC nodes, but for what happens in the
-/// cells, of which only two times are left.
+/// A system of the load model (load.json has the same names): the real schemes on shared MEC nodes, but for what
+/// happens in the cells, of which only two times are left.
 /// </summary>
 internal sealed record LoadCase
 {
@@ -92,12 +92,16 @@ internal sealed record LoadCase
         var world = new SimulatedWorld(options, new Simulator(), new RandomStreams(1, replication));
         var learning = new TimedLearning(new DenseNetwork(Parameters - 1, 1), 1, 1, 1);
         ImmutableArray<FederatedTask> tasks =
-            [.. FederatedTask.CellsOfTasks(options).Select((cells, index) => new FederatedTask(index, cells, learning)).Take(Begun)];
+            [
+                .. FederatedTask.CellsOfTasks(options)
+                    .Select((cells, index) => new FederatedTask(index, cells, learning)).Take(Begun),
+            ];
         var context = new SchemeContext(world, tasks, new() { FlChain = new() { Transfer = GlobalTransfer.Separate } });
         IEnumerable<IScheme> schemes = Design == "flchain"
             ? FlChainScheme.Entry.Create(context)
             : TwoLayerScheme.Create(
-                context, new() { Gmuc = options.Gmuc }, (task, cell) => new StandInCell(world, task, cell, SimDuration.FromSeconds(Local)));
+                context, new() { Gmuc = options.Gmuc },
+                (task, cell) => new StandInCell(world, task, cell, SimDuration.FromSeconds(Local)));
         var run = new SchemeRun(world, [.. tasks.Zip(schemes)], episodes);
         Assert.All(run.Execute(CancellationToken.None), verdict => Assert.Null(verdict.Problem));
         return run;
@@ -136,7 +140,8 @@ internal sealed record LoadCase
                 BsPowerDbm = 200,
                 DevicePowerDbm = 200,
             },
-            Devices = new() { CpuMinHz = 1e9, CpuMaxHz = 1e9, CyclesPerOperation = training * 1e9 / (6.0 * Parameters) },
+            Devices =
+                new() { CpuMinHz = 1e9, CpuMaxHz = 1e9, CyclesPerOperation = training * 1e9 / (6.0 * Parameters) },
             Attacks = AttackOptions.None,
         };
     }

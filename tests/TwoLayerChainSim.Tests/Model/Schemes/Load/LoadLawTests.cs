@@ -27,15 +27,18 @@ public class LoadLawTests
         var one = new LoadCase { Shards = 6 };
         var run = one.Run(10);
 
-        // A block of n members takes 2 n (n - 1) messages of 0.05 t and n times 1 t of storing; a merged model 1 t in each cell.
+        // A block of n members takes 2 n (n - 1) messages of 0.05 t and n times 1 t of storing; a merged model 1 t in
+        // each cell.
         var (nodes, world) = (run.World.Shared!, run.World);
         var blocks = nodes.Chains.Sum(chain => chain.Use.Blocks);
         var episodes = run.Tasks.Select(task => task.Scheme.Chains[0].Chain.Blocks.Count).ToArray();
-        var merged = run.Tasks.Zip(episodes).Sum(task => task.First.Scheme.Chains.Count > one.Cells + 1 ? task.Second : 0);
+        var merged =
+            run.Tasks.Zip(episodes).Sum(task => task.First.Scheme.Chains.Count > one.Cells + 1 ? task.Second : 0);
         Relative.Equal(blocks * 24 * 0.05 * UnitSeconds, Sum(nodes.Processors.Select(processor => processor.BusyTime)));
         Relative.Equal(((4 * blocks) + (3 * merged)) * UnitSeconds, Sum(nodes.Stores.Select(store => store.BusyTime)));
         Assert.Equal(
-            episodes.Sum() * one.Cells * one.Devices * ((32.0 * one.Parameters) + 512) / one.Radio, Sum(world.Cellular.UplinkTimes()), 5);
+            episodes.Sum() * one.Cells * one.Devices * ((32.0 * one.Parameters) + 512) / one.Radio,
+            Sum(world.Cellular.UplinkTimes()), 5);
     }
 
     [Theory]
@@ -53,7 +56,13 @@ public class LoadLawTests
     public void With_all_times_doubled_episodes_take_twice_as_long()
     {
         var one = new LoadCase { Tasks = 6 };
-        var slow = one with { Local = 2 * one.Local, UnitSeconds = 2 * one.UnitSeconds, Rate = one.Rate / 2, Radio = one.Radio / 2 };
+        var slow = one with
+        {
+            Local = 2 * one.Local,
+            UnitSeconds = 2 * one.UnitSeconds,
+            Rate = one.Rate / 2,
+            Radio = one.Radio / 2,
+        };
         Assert.All(
             Delays(one.Run(10)).Zip(Delays(slow.Run(10))), pair => Assert.Equal(2 * pair.First, pair.Second, 6));
     }
@@ -74,7 +83,8 @@ public class LoadLawTests
         Assert.Equal(SimDuration.Zero, together.Load!.Chains.Waited);
         Assert.Equal(Blocks(alone), Blocks(together)[..10]);
 
-        static SimTime[] Blocks(SchemeRun run) => [.. run.Tasks[0].Scheme.Chains[^1].Chain.Blocks.Select(block => block.Header.Time)];
+        static SimTime[] Blocks(SchemeRun run) =>
+            [.. run.Tasks[0].Scheme.Chains[^1].Chain.Blocks.Select(block => block.Header.Time)];
     }
 
     [Theory]
@@ -93,8 +103,12 @@ public class LoadLawTests
     public void A_task_learns_the_same_model_in_two_shards_as_in_one()
     {
         string[] settings =
-            [SchemeRuns.Training, "network.mec-nodes=4", "load.tasks=1", "gmuc.chains=area", "episodes=1", "learning.train-samples=1000"];
-        var (one, two) = (SchemeRuns.Run("two-layer", settings), SchemeRuns.Run("two-layer", [.. settings, "gmuc.shards=2"]));
+            [
+                SchemeRuns.Training, "network.mec-nodes=4", "load.tasks=1", "gmuc.chains=area", "episodes=1",
+                "learning.train-samples=1000",
+            ];
+        var (one, two) =
+            (SchemeRuns.Run("two-layer", settings), SchemeRuns.Run("two-layer", [.. settings, "gmuc.shards=2"]));
         Assert.Equal(one.Last.Loss!.Value, two.Last.Loss!.Value, 4);
         Assert.Equal(one.Last.Counts.Aggregated, two.Last.Counts.Aggregated);
         Assert.All(two.Verdicts, verdict => Assert.Null(verdict.Problem));

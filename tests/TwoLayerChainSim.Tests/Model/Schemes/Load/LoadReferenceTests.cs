@@ -5,8 +5,8 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 
 /// <summary>
-/// The schemes on shared MEC nodes against an independent simulation of the load model (load.json): the same stations, and a stand-in
-/// for what happens in the cells.
+/// The schemes on shared MEC nodes against an independent simulation of the load model (load.json): the same stations,
+/// and a stand-in for what happens in the cells.
 /// </summary>
 public class LoadReferenceTests
 {
@@ -36,15 +36,21 @@ public class LoadReferenceTests
     ];
 
     public static TheoryData<string> Systems =>
-        [.. Reference.At("configurations").EnumerateArray().Select(system => system.At("name").GetString()!).Except(LeftOut)];
+        [
+            .. Reference.At("configurations").EnumerateArray().Select(system => system.At("name").GetString()!)
+                .Except(LeftOut),
+        ];
 
     [Theory]
     [MemberData(nameof(Systems))]
     public void Shared_nodes_behave_as_in_an_independent_simulation(string name)
     {
-        var system = Reference.At("configurations").EnumerateArray().Single(system => system.At("name").GetString() == name);
+        var system =
+            Reference.At("configurations").EnumerateArray().Single(system => system.At("name").GetString() == name);
         var (changes, expected) = (system.At("changes"), system.At("expected"));
-        var seconds = (changes.TryGetProperty("horizon", out var horizon) ? horizon : Reference.At("defaults", "horizon")).GetDouble();
+        var seconds = (changes.TryGetProperty("horizon", out var horizon)
+            ? horizon
+            : Reference.At("defaults", "horizon")).GetDouble();
 
         var report = LoadCase.Of(changes).Run((int)(seconds / expected.Number("delay_mean_s", "mean"))).Load!;
 
