@@ -2,11 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The heading of a column, split into name and unit: <c>time (ms)</c>, <c>x [km]</c>, <c>rtt_us</c>, <c>RTT in s</c>.</summary>
+/// <summary>
+/// The heading of a column, split into name and unit: <c>time (ms)</c>, <c>x [km]</c>, <c>rtt_us</c>, <c>RTT in s</c>.
+/// </summary>
 /// <param name="Unit">In lower case; empty for none.</param>
 internal sealed partial record ColumnHeading(string Name, string Unit)
 {
-    /// <summary>The unit in seconds; null when it is no unit of time.</summary>
+    /// <summary>The unit in seconds; null if it is not a unit of time.</summary>
     public double? Seconds => Unit switch
     {
         "ns" or "nanoseconds" => 1e-9,
@@ -19,7 +21,7 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
         _ => null,
     };
 
-    /// <summary>The unit in metres; null when it is no unit of length.</summary>
+    /// <summary>The unit in metres; null if it is not a unit of length.</summary>
     public double? Metres => Unit switch
     {
         "mm" => 1e-3,
@@ -32,21 +34,30 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
 
     public bool IsDegrees => Unit is "°" or "deg" or "degrees";
 
-    /// <summary>Anything in brackets is a unit; a last word only if it is a known one.</summary>
+    /// <summary>
+    /// Parses a heading. Bracketed text at its end is always a unit; a last word only if it is a known unit.
+    /// </summary>
     public static ColumnHeading Of(string cell)
     {
         cell = WithPlainSpaces(cell);
         var match = Parts().Match(cell);
-        var heading = new ColumnHeading(match.Groups["name"].Value, match.Groups["unit"].Value.Trim().ToLowerInvariant());
-        return match.Success && (cell[^1] is ')' or ']' || (heading.Seconds ?? heading.Metres) is not null || heading.IsDegrees)
-            ? heading
-            : new(cell, "");
+        var heading =
+            new ColumnHeading(match.Groups["name"].Value, match.Groups["unit"].Value.Trim().ToLowerInvariant());
+        var hasBrackets = match.Success && cell[^1] is ')' or ']';
+        var isKnownUnit = (heading.Seconds ?? heading.Metres) is not null || heading.IsDegrees;
+        return hasBrackets || isKnownUnit ? heading : new ColumnHeading(cell, "");
     }
 
-    /// <summary>Text that was pasted from a web page has non-breaking spaces and invisible characters.</summary>
+    /// <summary>
+    /// Normalises non-breaking spaces and trims invisible characters, as in text pasted from a web page.
+    /// </summary>
     public static string WithPlainSpaces(string cell) => Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim();
 
-    [GeneratedRegex(@"\A(?<name>.{0,200}?)( ?[(\[](in )?(?<unit>[^()\[\]]+)[)\]]|(\A| in |[ _/]{1,3})(?<unit>[\p{L}°]+))\z")]
+    /// <summary>
+    /// Matches "name (unit)", "name [in unit]", "name in unit", "name_unit", "name/unit" or a bare unit.
+    /// </summary>
+    [GeneratedRegex(
+        @"\A(?<name>.{0,200}?)( ?[(\[](in )?(?<unit>[^()\[\]]+)[)\]]|(\A| in |[ _/]{1,3})(?<unit>[\p{L}°]+))\z")]
     private static partial Regex Parts();
 
     [GeneratedRegex(@"\s+")]

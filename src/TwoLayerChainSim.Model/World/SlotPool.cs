@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Items with numbered places that are reused: what an event's token refers to. No allocation once it has grown.</summary>
+/// <summary>
+/// A pool of structs in numbered, reusable slots. A slot number can serve as an event's token, which avoids an
+/// allocation per event.
+/// </summary>
 /// <typeparam name="T">Type of the items.</typeparam>
 internal sealed class SlotPool<T>
     where T : struct
@@ -9,9 +12,10 @@ internal sealed class SlotPool<T>
     private T[] _items = new T[16];
     private int _used;
 
-    /// <summary>The item in a place.</summary>
+    /// <summary>The item in a slot.</summary>
     public ref T this[int slot] => ref _items[slot];
 
+    /// <summary>Stores an item and returns its slot.</summary>
     public int Add(in T item)
     {
         if (!_free.TryPop(out var slot))

@@ -3,39 +3,40 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The text of a table in which <c>#</c> begins a comment. A row that begins with a spreadsheet's error, such as <c>#DIV/0!</c>, would
-/// vanish as one; here that cell is quoted, so that it is reported like any other wrong value.
+/// A reader that quotes a spreadsheet error, such as <c>#DIV/0!</c>, at the start of a line. The CSV parser then
+/// reports it as an invalid value instead of skipping the row as a <c>#</c> comment.
 /// </summary>
 internal sealed partial class SpreadsheetText(TextReader text) : TextReader
 {
-    private ReadOnlyMemory<char> _rest;
+    private ReadOnlyMemory<char> _restOfLine;
 
     public override int Read(char[] buffer, int index, int count) => Read(buffer.AsSpan(index, count));
 
     public override int Read(Span<char> buffer)
     {
         var filled = 0;
-        while (filled < buffer.Length && HasMore())
+        while (filled < buffer.Length && TryFillLine())
         {
-            var count = Math.Min(buffer.Length - filled, _rest.Length);
-            _rest.Span[..count].CopyTo(buffer[filled..]);
-            _rest = _rest[count..];
+            var count = Math.Min(buffer.Length - filled, _restOfLine.Length);
+            _restOfLine.Span[..count].CopyTo(buffer[filled..]);
+            _restOfLine = _restOfLine[count..];
             filled += count;
         }
 
         return filled;
     }
 
-    private bool HasMore()
+    private bool TryFillLine()
     {
-        if (_rest.IsEmpty && text.ReadLine() is { } line)
+        if (_restOfLine.IsEmpty && text.ReadLine() is { } line)
         {
-            _rest = $"{LeadingError().Replace(line, "\"$0\"")}\n".AsMemory();
+            _restOfLine = $"{LeadingError().Replace(line, "\"$0\"")}\n".AsMemory();
         }
 
-        return !_rest.IsEmpty;
+        return !_restOfLine.IsEmpty;
     }
 
+    /// <summary>Matches error values in several languages, such as #N/A, #NV, #REF! and #¡VALOR!.</summary>
     [GeneratedRegex(@"\A#(N/[AD]|NV|[¡¿]?[\p{Lu}/0]+[!?])(?=[,;|\s])")]
     private static partial Regex LeadingError();
 }

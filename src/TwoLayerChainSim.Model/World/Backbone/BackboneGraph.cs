@@ -5,15 +5,15 @@ using QuikGraph.Algorithms;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A node of the backbone.</summary>
-/// <param name="Name">Its unique name; random streams of its links are named by it.</param>
-/// <param name="Location">Where it is on the Earth, when known.</param>
+/// <summary>A node of the backbone, the wired network between the MEC nodes (edge servers).</summary>
+/// <param name="Name">Unique name. It also names the random streams of the node's links.</param>
+/// <param name="Location">Position on the Earth; null if unknown.</param>
 public sealed record BackboneNode(string Name, GeoLocation? Location = null)
 {
-    /// <summary>What people call it; not unique. Default: nothing.</summary>
+    /// <summary>Display name, not necessarily unique; null if there is none.</summary>
     public string? Label { get; init; }
 
-    /// <summary>True for one that stands for a line between several places and only forwards. Default false.</summary>
+    /// <summary>True if the node represents a line shared by several places and only forwards. Default false.</summary>
     public bool IsSharedLine { get; init; }
 }
 
@@ -50,17 +50,18 @@ public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, De
     /// <summary>Number of this link among the parallel links of its two nodes, from 0.</summary>
     public int Parallel { get; init; }
 
-    /// <summary>The end that is not <paramref name="node"/>.</summary>
+    /// <summary>Returns the end of the link opposite to <paramref name="node"/>.</summary>
     public int OtherEnd(int node) => node == From ? To : From;
 }
 
 /// <summary>The graph of the backbone: nodes and undirected links, parallel links allowed. Immutable.</summary>
 public sealed class BackboneGraph
 {
-    /// <summary>A graph of given parts.</summary>
+    /// <summary>Creates a graph and validates its node names, link ends and rates.</summary>
     public BackboneGraph(ImmutableArray<BackboneNode> nodes, ImmutableArray<BackboneLink> links)
     {
-        (Nodes, Links) = (nodes, links);
+        Nodes = nodes;
+        Links = links;
         Require.That(nodes.Select(node => node.Name).Distinct().Count() == nodes.Length, "two nodes have one name");
         var edges = new UndirectedGraph<int, TaggedEdge<int, int>>();
         edges.AddVertexRange(Enumerable.Range(0, nodes.Length));
@@ -71,7 +72,7 @@ public sealed class BackboneGraph
                 (uint)link.From < (uint)nodes.Length && (uint)link.To < (uint)nodes.Length && link.From != link.To,
                 $"link {index} joins {link.From} and {link.To} of {nodes.Length} nodes");
             Require.That(link.RateBitsPerSecond > 0, $"link {index} has rate {link.RateBitsPerSecond} bit/s");
-            edges.AddEdge(new(link.From, link.To, index));
+            edges.AddEdge(new TaggedEdge<int, int>(link.From, link.To, index));
         }
 
         Edges = edges;
@@ -80,22 +81,22 @@ public sealed class BackboneGraph
     /// <summary>The nodes.</summary>
     public ImmutableArray<BackboneNode> Nodes { get; }
 
-    /// <summary>The numbers of the nodes that are places, where a MEC node can be.</summary>
+    /// <summary>The indices of the nodes that can host a MEC node: all except shared lines.</summary>
     public IEnumerable<int> Places => Enumerable.Range(0, Nodes.Length).Where(node => !Nodes[node].IsSharedLine);
 
     /// <summary>The links.</summary>
     public ImmutableArray<BackboneLink> Links { get; }
 
-    /// <summary>True for one made by <see cref="FullMesh"/>.</summary>
+    /// <summary>True if the graph was created by <see cref="FullMesh"/>.</summary>
     public bool IsFullMesh { get; private init; }
 
-    /// <summary>What the routes of messages minimise. Default: their delay.</summary>
+    /// <summary>The cost that message routes minimise. Default: delay.</summary>
     public RouteMetric Routing { get; init; }
 
-    /// <summary>The same for algorithms on graphs: vertices are the numbers of nodes, tags those of links.</summary>
+    /// <summary>The graph for QuikGraph algorithms: vertices are node indices, edge tags are link indices.</summary>
     public IUndirectedGraph<int, TaggedEdge<int, int>> Edges { get; }
 
-    /// <summary>A link between every two nodes, named mec0, mec1, ...</summary>
+    /// <summary>Creates a graph with a link between every two nodes, which are named mec0, mec1, ...</summary>
     /// <param name="nodes">Number of nodes, at least 1.</param>
     public static BackboneGraph FullMesh(int nodes, BackboneOptions options) => new(
         [.. Enumerable.Range(0, nodes).Select(i => new BackboneNode("mec" + i.ToString(CultureInfo.InvariantCulture)))],
@@ -106,7 +107,9 @@ public sealed class BackboneGraph
         IsFullMesh = true,
     };
 
-    /// <summary>The node with a name, or else the only one with that label; null when there is none.</summary>
+    /// <summary>
+    /// Returns the node with this name, or else the only node with this label; null if there is none.
+    /// </summary>
     public int? Find(string nameOrLabel)
     {
         var byLabel = new List<int>();
@@ -126,7 +129,10 @@ public sealed class BackboneGraph
         return byLabel is [var only] ? only : null;
     }
 
-    /// <summary>The connected components, largest first (then the one with the lowest node); nodes in order.</summary>
+    /// <summary>
+    /// Returns the connected components, largest first and ties by lowest node. Each lists its nodes in ascending
+    /// order.
+    /// </summary>
     public ImmutableArray<ImmutableArray<int>> Components()
     {
         var componentOf = new Dictionary<int, int>();

@@ -3,7 +3,7 @@ using QuikGraph.Algorithms.ShortestPath;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>What a shortest route minimises.</summary>
+/// <summary>The cost that a shortest route minimises.</summary>
 public enum RouteMetric
 {
     /// <summary>Sum of the mean propagation delays; costs are nanoseconds (default).</summary>
@@ -16,26 +16,30 @@ public enum RouteMetric
     Hops,
 }
 
-/// <summary>
-/// Shortest routes over a backbone. Of routes of equal cost the one with fewer links is taken, then the one that does without
-/// the highest-numbered link that only one of them has. So a route is the same in both directions, and each part of it is the
-/// route between the ends of the part.
-/// </summary>
+/// <summary>Shortest routes over a backbone graph, computed on demand for each destination.</summary>
+/// <remarks>
+/// Ties in cost go to the route with fewer links, then to the route whose link indices, sorted in descending order,
+/// compare lower. A route is therefore the same in both directions, and every part of a route is itself a route.
+/// </remarks>
 public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = RouteMetric.Delay)
 {
     private const int None = -1;
-    private static readonly Comparer<int[]> ByHighestLink = Comparer<int[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
-    private readonly long[] _costs = [.. graph.Links.Select(link => CostOf(link, metric))];
+    private static readonly Comparer<int[]> ByHighestLink =
+        Comparer<int[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
+    private readonly long[] _costs = [.. graph.Links.Select(link => ComputeCost(link, metric))];
+    /// <summary>For each destination, the next link of every node; null until needed.</summary>
     private readonly int[]?[] _trees = new int[]?[graph.Nodes.Length];
-    private long? _least;
+    private long? _minimumCost;
 
-    /// <summary>The link to take at a node towards a destination; -1 at the destination or when there is no route.</summary>
-    public int NextLink(int node, int destination) => (_trees[destination] ??= SpanningTree(destination))[node];
+    /// <summary>
+    /// Returns the next link from a node towards a destination; -1 at the destination or if there is no route.
+    /// </summary>
+    public int NextLink(int node, int destination) => (_trees[destination] ??= BuildTree(destination))[node];
 
     /// <summary>True when there is a route.</summary>
     public bool AreConnected(int from, int to) => from == to || NextLink(from, to) != None;
 
-    /// <summary>The numbers of the links of a route, in the order in which a message takes them.</summary>
+    /// <summary>Returns the link indices of a route, in travel order.</summary>
     public IEnumerable<int> Route(int from, int to)
     {
         Require.That(AreConnected(from, to), $"there is no route between nodes {from} and {to}");
@@ -45,25 +49,27 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         }
     }
 
-    /// <summary>Cost of the route in nanoseconds, millimetres or hops.</summary>
+    /// <summary>Returns the cost of a route in nanoseconds, millimetres or hops, depending on the metric.</summary>
     public long Cost(int from, int to) => Route(from, to).Sum(link => _costs[link]);
 
-    /// <summary>The largest cost between any two connected nodes.</summary>
+    /// <summary>Returns the largest cost between any two connected nodes.</summary>
     public long Diameter() => (
         from a in Enumerable.Range(0, graph.Nodes.Length)
         from b in Enumerable.Range(0, a)
         where AreConnected(a, b)
         select Cost(a, b)).DefaultIfEmpty(0).Max();
 
-    /// <summary>The routes from all nodes to a destination: the link that each node takes.</summary>
-    private int[] SpanningTree(int destination)
+    /// <summary>Returns the next link of every node towards a destination.</summary>
+    private int[] BuildTree(int destination)
     {
         var tree = new int[graph.Nodes.Length];
         Array.Fill(tree, None);
 
-        // No detour costs as little as one of the cheapest links: in a mesh of equal links there is nothing to search.
-        _least ??= _costs.DefaultIfEmpty().Min();
-        foreach (var edge in graph.Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _least).Reverse())
+        // Shortcut for a uniform mesh: a direct link of minimum cost is always the best route. If every other node has
+        // one, no search is needed.
+        _minimumCost ??= _costs.DefaultIfEmpty().Min();
+        foreach (var edge in graph.Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _minimumCost)
+            .Reverse())
         {
             tree[edge.GetOtherVertex(destination)] = edge.Tag;
         }
@@ -71,6 +77,7 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         return tree.Count(link => link == None) == 1 ? tree : Search(destination);
     }
 
+    /// <summary>Builds the tree with Dijkstra's algorithm and applies the tie-breaking rule.</summary>
     private int[] Search(int destination)
     {
         var tree = new int[graph.Nodes.Length];
@@ -78,24 +85,25 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         var search = new UndirectedDijkstraShortestPathAlgorithm<int, TaggedEdge<int, int>>(graph.Edges, Weight);
         search.FinishVertex += node =>
         {
-            // Whatever is nearer to the destination was finished before.
+            // All nodes nearer to the destination already have their link.
             if (node != destination)
             {
                 tree[node] = graph.Edges.AdjacentEdges(node)
                     .Where(edge => IsShortest(edge, node, edge.GetOtherVertex(node)))
                     .Select(edge => edge.Tag)
-                    .MinBy(link => LinksDownwards(tree, node, link), ByHighestLink);
+                    .MinBy(link => GetLinksDescending(tree, node, link), ByHighestLink);
             }
         };
         search.Compute(destination);
         return tree;
 
         bool IsShortest(TaggedEdge<int, int> edge, int node, int next) =>
-            (next == destination || tree[next] != None) && search.GetDistance(next) + Weight(edge) == search.GetDistance(node);
+            (next == destination || tree[next] != None) && search.GetDistance(next)
+                + Weight(edge) == search.GetDistance(node);
     }
 
-    /// <summary>The numbers of the links of the route that leaves a node by a given link, highest first.</summary>
-    private int[] LinksDownwards(int[] tree, int node, int first)
+    /// <summary>Returns the link indices of the route that leaves a node by a given link, highest first.</summary>
+    private int[] GetLinksDescending(int[] tree, int node, int first)
     {
         var links = new List<int>();
         for (var link = first; link != None; link = tree[node])
@@ -107,10 +115,13 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         return [.. links.OrderDescending()];
     }
 
-    /// <summary>The cost, and 1 for the link itself: a route has fewer links than there are nodes, so cost decides first.</summary>
+    /// <summary>
+    /// Returns a weight that orders routes by cost, then by hops. Each hop adds 1, and a route has fewer hops than the
+    /// graph has nodes.
+    /// </summary>
     private double Weight(TaggedEdge<int, int> edge) => ((double)_costs[edge.Tag] * graph.Nodes.Length) + 1;
 
-    private static long CostOf(BackboneLink link, RouteMetric metric) => metric switch
+    private static long ComputeCost(BackboneLink link, RouteMetric metric) => metric switch
     {
         RouteMetric.Delay => SimDuration.FromSeconds(link.Delay.MeanSeconds).Nanoseconds,
         RouteMetric.Length => (long)Math.Round(link.LengthMetres * 1000),

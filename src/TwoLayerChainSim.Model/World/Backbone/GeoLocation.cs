@@ -8,16 +8,17 @@ public readonly record struct GeoLocation(double LatitudeDegrees, double Longitu
     /// <summary>Mean radius of the Earth (IUGG) in metres.</summary>
     public const double EarthRadiusMetres = 6_371_008.8;
 
-    /// <summary>Length of the great circle in metres, by the haversine formula (stable for short distances).</summary>
+    /// <summary>Returns the great-circle distance in metres (haversine formula, stable for short distances).</summary>
     public double DistanceMetres(GeoLocation other)
     {
-        var (latitude, otherLatitude) = (Radians(LatitudeDegrees), Radians(other.LatitudeDegrees));
+        var latitude = ToRadians(LatitudeDegrees);
+        var otherLatitude = ToRadians(other.LatitudeDegrees);
         var alongLatitude = Math.Sin(0.5 * (otherLatitude - latitude));
-        var alongLongitude = Math.Sin(0.5 * Radians(other.LongitudeDegrees - LongitudeDegrees));
-        var h = (alongLatitude * alongLatitude)
+        var alongLongitude = Math.Sin(0.5 * ToRadians(other.LongitudeDegrees - LongitudeDegrees));
+        var haversine = (alongLatitude * alongLatitude)
             + (Math.Cos(latitude) * Math.Cos(otherLatitude) * alongLongitude * alongLongitude);
-        return 2 * EarthRadiusMetres * Math.Asin(Math.Min(1, Math.Sqrt(h)));
+        return 2 * EarthRadiusMetres * Math.Asin(Math.Min(1, Math.Sqrt(haversine)));
     }
 
-    private static double Radians(double degrees) => degrees * (Math.PI / 180);
+    private static double ToRadians(double degrees) => degrees * (Math.PI / 180);
 }

@@ -9,7 +9,8 @@ public sealed class LatencyMatrix
     private LatencyMatrix(LatencyTable table) => _table = table;
 
     /// <summary>
-    /// 21 regions of AWS: a sample of cloudping in libp2p/jvm-libp2p (tools/simulator, AwsLatencies.kt, 267a4d46).
+    /// Round trips between 21 AWS regions: a cloudping sample from libp2p/jvm-libp2p (tools/simulator, AwsLatencies.kt,
+    /// 267a4d46).
     /// </summary>
     public static LatencyMatrix Aws { get; } = ReadAws();
 
@@ -38,7 +39,9 @@ public sealed class LatencyMatrix
     }
 
     /// <summary>Builds a network with a direct link between every two nodes. Nodes take the places in turns.</summary>
-    /// <param name="places">Places of the matrix, at least one. Each gets a node, even if fewer are asked for.</param>
+    /// <param name="places">
+    /// Places of the matrix, at least one. Each gets a node, even if <paramref name="nodes"/> is smaller.
+    /// </param>
     /// <param name="nodes">Number of nodes. The second one at a place is named <c>place#2</c>.</param>
     /// <param name="rateBitsPerSecond">Rate of each link.</param>
     public BackboneGraph Between(ImmutableArray<string> places, int nodes, double rateBitsPerSecond)

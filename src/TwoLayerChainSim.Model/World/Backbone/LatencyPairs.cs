@@ -45,7 +45,7 @@ internal static class LatencyPairs
     }
 
     /// <summary>
-    /// Numbers the places as they appear, sources first, so the order of the columns moves no MEC node.
+    /// Numbers the places in order of appearance, source before target, so that the column order does not matter.
     /// </summary>
     private static OrderedDictionary<string, int> NumberPlaces(LatencyRow[] rows, LatencyColumns columns)
     {

@@ -12,7 +12,7 @@ internal sealed class LatencyScale(CellNumbers numbers)
     private bool? _isOneWay;
     private bool _namesDelay;
 
-    /// <summary>The error for a title that names another quantity; it counts if nothing else names a delay.</summary>
+    /// <summary>The error for a title that names another quantity; thrown only if no heading names a delay.</summary>
     private FormatException? _titleError;
 
     /// <summary>Takes the unit and direction from the heading of the values.</summary>

@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Reads a latency file that has one row and one column for each place.</summary>
+/// <summary>
+/// The reader for latency files that are a square matrix, with one row and one column for each place.
+/// </summary>
 internal static class LatencySquare
 {
     /// <summary>Reads a square with the names of the places in its first row and first column, in any order.</summary>
@@ -29,6 +31,7 @@ internal static class LatencySquare
             Array.ForEach(note.Cells, cell => scale.AddTitle(cell, note.Line));
         }
 
+        // Read the places from the header, skipping columns of remarks.
         var rowNames = body.Select(row => row[0]).ToHashSet(StringComparer.OrdinalIgnoreCase);
         int[] columns =
             [.. Enumerable.Range(1, Math.Max(header.Length, cells.Width) - 1).Where(column => !IsRemarks(column))];
@@ -37,6 +40,7 @@ internal static class LatencySquare
             placeColumns.Select(column => ReadPlace(header[column], header.Line, rowNames, scale)).ToImmutableArray();
         ValidatePlaces(places, header.Line);
 
+        // Read one row of round trips per place. Repeated headers and identical rows are allowed.
         var table = new LatencyTable(places, rows[^1].Line);
         var rowOfPlace = new Dictionary<int, LatencyRow>();
         foreach (var row in body.Where(row => !row.HasSameCells(rows[0])))
@@ -78,11 +82,13 @@ internal static class LatencySquare
     {
         var rows = cells.Rows;
         var first = rows[0];
+        // No names at all.
         if (rows.Length == cells.Width && IsSquareOfDelays(rows, cells) && !HasNumbersAsNames(rows))
         {
             return AddNames([.. Enumerable.Range(1, rows.Length).Select(LatencyCells.ToLabel)], rows, first.Line);
         }
 
+        // Names only above the columns.
         var headings = first.Cells[..first.Length];
         if (rows.Length == cells.Width + 1 && headings.Length == cells.Width
             && (headings.All(cells.IsText) || LatencyCells.AreConsecutiveLabels(headings))
@@ -91,6 +97,7 @@ internal static class LatencySquare
             return AddNames(headings, rows[1..], first.Line);
         }
 
+        // Names only beside the rows.
         if (rows.Length + 1 == cells.Width && rows.All(row => cells.IsText(row[0])))
         {
             var values = rows.Select(row => new LatencyRow(row.Line, row.Cells[1..])).ToImmutableArray();

@@ -1,8 +1,8 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A rule that says which nodes of a backbone carry MEC nodes.</summary>
+/// <summary>A rule that selects the backbone nodes that host MEC nodes.</summary>
 public enum SiteRule
 {
     [Choice("The first nodes by id", "[P]")]
@@ -24,7 +24,10 @@ public enum SiteRule
     Spread,
 }
 
-/// <summary>Which nodes of a backbone carry the MEC nodes; all others only forward.</summary>
+/// <summary>
+/// Settings that place the MEC nodes (edge servers) on nodes of the backbone, called sites. Other nodes only forward.
+/// </summary>
+/// <remarks>The source "[P]" marks a choice of this project.</remarks>
 public sealed record MecSites(
     [property: Setting("Which nodes of backbone.file host MEC nodes; the others only forward", "[P]", Name = "sites")]
     SiteRule Rule = SiteRule.First)
@@ -33,7 +36,9 @@ public sealed record MecSites(
         "[P]", Name = "site-names")]
     public ImmutableArray<string> Names { get; init; } = [];
 
-    [Setting("Whether cells lie where backbone.file puts their sites; else, and with a movement trace, they lie on a hexagonal grid",
+    [Setting(
+        "Whether cells lie where backbone.file puts their sites; else, and with a movement trace, they lie on a "
+            + "hexagonal grid",
         "[P] one map for radio and links", When = "backbone.file!=none", Before = "false")]
     public bool CellsAtSites { get; init; } = true;
 
@@ -41,7 +46,9 @@ public sealed record MecSites(
         "[P] covers all of an adjacent cell", 1, 100, When = "backbone.file!=none", Before = "3")]
     public double ReachRadii { get; init; } = 3;
 
-    /// <summary>The node of each MEC node; where there are more MEC nodes than places, consecutive ones share a node.</summary>
+    /// <summary>
+    /// Returns the backbone node of each MEC node. With more MEC nodes than sites, consecutive MEC nodes share a site.
+    /// </summary>
     /// <param name="graph">The backbone.</param>
     /// <param name="streams">The streams of the replication; "mec-sites" is used.</param>
     public ImmutableArray<int> In(BackboneGraph graph, int mecNodes, RandomStreams streams)
@@ -53,7 +60,11 @@ public sealed record MecSites(
                 nodes = [.. nodes.OrderByDescending(node => graph.Edges.AdjacentDegree(node))];
                 break;
             case SiteRule.ByName:
-                nodes = [.. Names.Select(name => graph.Find(name) ?? throw new InvariantException($"there is no node {name}"))];
+                nodes =
+                [
+                    .. Names.Select(
+                        name => graph.Find(name) ?? throw new InvariantException($"there is no node {name}")),
+                ];
                 break;
             case SiteRule.Spread when SiteLayout.HasPositions(graph):
                 nodes = SiteLayout.ByRegion(graph);
@@ -63,6 +74,7 @@ public sealed record MecSites(
                 break;
         }
 
+        // Space the MEC nodes evenly over the candidates, or take the first candidates.
         return Rule == SiteRule.Spread || mecNodes > nodes.Length
             ? [.. Enumerable.Range(0, mecNodes).Select(site => nodes[(long)site * nodes.Length / mecNodes])]
             : [.. nodes.Take(mecNodes)];

@@ -1,19 +1,25 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// What happens on one D2D channel when several members of a group transmit on it: members whose conflicts connect them take
-/// turns, and the members of other turns interfere.
+/// The transmission times and interference on one device-to-device (D2D) channel that several group members share.
 /// </summary>
+/// <remarks>
+/// Transmitters that conflict (see <see cref="D2dGroup"/>), directly or through others, form a <em>turn set</em> and
+/// send one at a time. Different turn sets send simultaneously and interfere. A member's <em>hearers</em> are the
+/// members in its range.
+/// </remarks>
 /// <param name="bandwidthHz">Bandwidth of a channel in Hz.</param>
 internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
 {
+    /// <summary>For each member, the time per bit without interference.</summary>
     private readonly double[] _aloneSecondsPerBit =
     [
-        .. Enumerable.Range(0, group.Members.Length).Select(member => SecondsPerBit(group, member, bandwidthHz, [], [], 0)),
+        .. Enumerable.Range(0, group.Members.Length)
+            .Select(member => SecondsPerBit(group, member, bandwidthHz, [], [], 0)),
     ];
 
-    /// <summary>The turn of each transmitter on one channel: the number of the first transmitter that its conflicts lead to.</summary>
-    /// <param name="turns">Where the turn of each goes.</param>
+    /// <summary>Labels each transmitter of a channel with the index of the first transmitter in its turn set.</summary>
+    /// <param name="turns">Receives one label per element of <paramref name="members"/>.</param>
     public static void Turns(D2dGroup group, ReadOnlySpan<int> members, Span<int> turns)
     {
         for (var i = 0; i < members.Length; i++)
@@ -23,8 +29,9 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
             {
                 if (turns[j] != turns[i] && group.Conflict(members[i], members[j]))
                 {
-                    // The two turns become one, named by its first transmitter.
-                    var (kept, merged) = (Math.Min(turns[i], turns[j]), Math.Max(turns[i], turns[j]));
+                    // Merge the two turn sets under the lower label.
+                    var kept = Math.Min(turns[i], turns[j]);
+                    var merged = Math.Max(turns[i], turns[j]);
                     turns[..(i + 1)].Replace(merged, kept);
                 }
             }
@@ -32,10 +39,10 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
     }
 
     /// <summary>
-    /// Interference over noise density in Hz at a receiver: all transmitters of other turns on the channel, always on, at their
-    /// mean gains.
+    /// Returns interference power over noise density (I/N₀, in Hz) at a receiver. All transmitters of other turn sets
+    /// count as always on, at their mean gains.
     /// </summary>
-    /// <param name="ownTurn">The turn of the transmitter that the receiver listens to.</param>
+    /// <param name="ownTurn">The turn set of the wanted transmitter.</param>
     public static double InterferenceHz(
         D2dGroup group, int receiver, ReadOnlySpan<int> members, ReadOnlySpan<int> turns, int ownTurn)
     {
@@ -48,16 +55,18 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
         return sum;
     }
 
-    /// <summary>Seconds that the slowest turn on the channel needs for one bit from each of its transmitters at mean gains.</summary>
+    /// <summary>
+    /// Returns the seconds that the slowest turn set needs for one bit from each of its transmitters, at mean gains.
+    /// </summary>
     public double SlowestSecondsPerBit(ReadOnlySpan<int> members)
     {
         Span<int> turns = stackalloc int[members.Length];
         Span<double> seconds = stackalloc double[members.Length];
         Turns(group, members, turns);
-        var oneTurn = !turns.ContainsAnyExcept(0);
+        var isSingleTurnSet = !turns.ContainsAnyExcept(0);
         for (var i = 0; i < members.Length; i++)
         {
-            seconds[turns[i]] += oneTurn
+            seconds[turns[i]] += isSingleTurnSet
                 ? _aloneSecondsPerBit[members[i]]
                 : SecondsPerBit(group, members[i], bandwidthHz, members, turns, turns[i]);
         }
@@ -71,7 +80,7 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
         return slowest;
     }
 
-    /// <summary>Time of one bit from a member to the worst of its hearers; 0 when it has none.</summary>
+    /// <summary>Returns the seconds per bit from a member to its worst hearer; 0 if it has none.</summary>
     private static double SecondsPerBit(
         D2dGroup group,
         int member,
@@ -80,13 +89,13 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
         ReadOnlySpan<int> turns,
         int ownTurn)
     {
-        var worst = double.PositiveInfinity;
+        var worstSinr = double.PositiveInfinity;
         foreach (var hearer in group.Hearers[member])
         {
             var interference = InterferenceHz(group, hearer, members, turns, ownTurn);
-            worst = Math.Min(worst, group.Link(member, hearer).CarrierToNoiseHz / (bandwidthHz + interference));
+            worstSinr = Math.Min(worstSinr, group.Link(member, hearer).CarrierToNoiseHz / (bandwidthHz + interference));
         }
 
-        return 1 / ShannonRate.BitsPerSecond(bandwidthHz, worst);
+        return 1 / ShannonRate.BitsPerSecond(bandwidthHz, worstSinr);
     }
 }

@@ -1,20 +1,21 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The members of an LMUC and who of them hears whom directly. Members are numbered from 0 in the order given. Immutable.
+/// The devices of an LMUC (the local chain of one cell) and their device-to-device links. Members are numbered from 0
+/// in the order given. Immutable.
 /// </summary>
 /// <remarks>
-/// Two transmitters <em>conflict</em> when one of them, or a receiver of one of them, is in range of the other (protocol model
-/// of Gupta and Kumar 2000). On one channel conflicting transmitters take turns (a device listens before it talks); others
-/// send at the same time and interfere.
+/// Two transmitters <em>conflict</em> when one of them, or a receiver of one of them, is in range of the other
+/// (protocol model of Gupta and Kumar 2000). On one channel conflicting transmitters take turns (a device listens
+/// before it talks); others send at the same time and interfere.
 /// </remarks>
 public sealed class D2dGroup
 {
     private readonly RadioLink[,] _links;
     private readonly bool[,] _conflicts;
 
-    /// <summary>The group of some devices.</summary>
-    /// <param name="rangeMetres">Largest distance of a pair in metres.</param>
+    /// <summary>Computes the links, ranges and conflicts among the given devices.</summary>
+    /// <param name="rangeMetres">Maximum length of a direct link in metres.</param>
     public D2dGroup(ImmutableArray<int> members, double rangeMetres, LinkBudget budget)
     {
         Members = members;
@@ -33,15 +34,16 @@ public sealed class D2dGroup
         }
 
         Hearers = hearers.MoveToImmutable();
+        // Members conflict if they are one or two hops apart.
         _conflicts = new bool[count, count];
         for (var from = 0; from < count; from++)
         {
-            foreach (var near in Hearers[from])
+            foreach (var neighbour in Hearers[from])
             {
-                _conflicts[from, near] = true;
-                foreach (var nextButOne in Hearers[near])
+                _conflicts[from, neighbour] = true;
+                foreach (var twoHopsAway in Hearers[neighbour])
                 {
-                    _conflicts[from, nextButOne] |= nextButOne != from;
+                    _conflicts[from, twoHopsAway] |= twoHopsAway != from;
                 }
             }
         }
@@ -53,7 +55,7 @@ public sealed class D2dGroup
     /// <summary>For each member, the members in its range, in order.</summary>
     public ImmutableArray<ImmutableArray<int>> Hearers { get; }
 
-    /// <summary>The link between two different members, without interference.</summary>
+    /// <summary>Returns the link between two different members, without interference.</summary>
     public RadioLink Link(int from, int to) => _links[from, to];
 
     /// <summary>True when two members must not transmit on one channel at the same time.</summary>

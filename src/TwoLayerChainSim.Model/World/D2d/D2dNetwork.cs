@@ -1,37 +1,39 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Messages between the devices of an LMUC over their scheduled D2D channels. A broadcast is one transmission at the rate of
-/// the worst member in range; after it, each receiver has the message after its own propagation delay. Transmitters that take
-/// turns on a channel are served first in first out.
+/// The simulated device-to-device (D2D) transport within an LMUC (the local chain of one cell). A broadcast is one
+/// transmission at the rate of the worst member in range; each receiver then adds its own propagation delay.
+/// Transmitters that take turns on a channel are served first in, first out.
 /// </summary>
 /// <remarks>
-/// D2D uses the uplink spectrum of its cell: while a D2D channel is busy, its bandwidth is taken from the uplink. A device can
-/// receive on all channels while it sends. Propagation draws are named by the pair and the episode, so they do not depend on
-/// how much earlier episodes sent.
+/// A busy D2D channel takes its bandwidth from the cell's uplink, unless D2D has its own band. A device can receive on
+/// all channels while it sends. Propagation streams are keyed by device pair and episode (learning round), so they do
+/// not depend on earlier traffic. Public methods take device numbers; private ones take member indices.
 /// </remarks>
 public sealed class D2dNetwork : IEventHandler
 {
     private const int None = -1;
     private readonly Simulator _simulator;
     private readonly ImmutableArray<int> _members;
+    /// <summary>For each member, the indices of the members in its range.</summary>
     private readonly ImmutableArray<ImmutableArray<int>> _hearers;
     private readonly ImmutableArray<RadioPath?> _broadcastPaths;
     private readonly DelayDistribution _propagation;
     private readonly Dictionary<int, int> _memberOf = [];
+    /// <summary>For each member, the device numbers of the members in its range.</summary>
     private readonly ImmutableArray<ImmutableArray<int>> _inRange;
     private readonly RadioChannel[] _channels;
     private readonly SimDuration[] _airtimes;
     private readonly Dictionary<(int From, int To), RadioPath> _unicastPaths = [];
-    private readonly RandomStream?[][] _delays;
-    private readonly Func<int, int, RandomStream> _newDelays;
+    private readonly RandomStream?[][] _delayStreams;
+    private readonly Func<int, int, RandomStream> _createDelayStream;
     private readonly SlotPool<Delivery> _deliveries = new();
     private readonly Arrivals _arrivals;
 
-    /// <summary>An idle network.</summary>
+    /// <summary>Creates an idle network.</summary>
     /// <param name="radio">Fading, and the bandwidth of the uplink.</param>
     /// <param name="streams">The streams of the replication; "d2d-propagation" by (pair, episode) is used.</param>
-    /// <param name="uplink">The uplink whose spectrum is used; none when D2D has spectrum of its own.</param>
+    /// <param name="uplink">The uplink whose spectrum is used; null if D2D has its own band.</param>
     public D2dNetwork(
         Simulator simulator,
         Topology topology,
@@ -42,44 +44,56 @@ public sealed class D2dNetwork : IEventHandler
         int episode,
         RadioChannel? uplink = null)
     {
-        (_simulator, _propagation, _arrivals) = (simulator, options.Propagation, new(this));
         var members = schedule.Group.Members;
-        (_members, _hearers, _broadcastPaths) = (members, schedule.Group.Hearers, schedule.BroadcastPaths);
+        _simulator = simulator;
+        _propagation = options.Propagation;
+        _arrivals = new Arrivals(this);
+        _members = members;
+        _hearers = schedule.Group.Hearers;
+        _broadcastPaths = schedule.BroadcastPaths;
         var spectrum = uplink is null
             ? null
             : new D2dSpectrum(options.Channels, options.ChannelBandwidthHz / radio.UplinkBandwidthHz, uplink);
         var channel = radio.Channel(options.ChannelBandwidthHz, Contention.Fifo);
-        (_channels, _airtimes) = (new RadioChannel[members.Length], new SimDuration[members.Length]);
+        _channels = new RadioChannel[members.Length];
+        _airtimes = new SimDuration[members.Length];
         for (var member = 0; member < members.Length; member++)
         {
             _memberOf.Add(members[member], member);
-            var turn = schedule.Turns[member];
-            _channels[member] = turn < member
-                ? _channels[turn]
-                : new(simulator, channel, spectrum?.User(schedule.Channels[member]), (sender, airtime) => _airtimes[sender] += airtime);
+
+            // Members that take turns share the channel object of the first of them.
+            var firstInTurnSet = schedule.Turns[member];
+            _channels[member] = firstInTurnSet < member
+                ? _channels[firstInTurnSet]
+                : new RadioChannel(
+                    simulator,
+                    channel,
+                    spectrum?.User(schedule.Channels[member]),
+                    sent: (sender, airtime) => _airtimes[sender] += airtime);
         }
 
         _inRange = [.. _hearers.Select(hearers => hearers.Select(member => members[member]).ToImmutableArray())];
-        _delays = [.. members.Select(_ => new RandomStream?[members.Length])];
-        _newDelays = (from, to) => streams.Stream("d2d-propagation", Pair(topology, members[from], members[to]), episode);
+        _delayStreams = [.. members.Select(_ => new RandomStream?[members.Length])];
+        _createDelayStream =
+            (from, to) => streams.Stream("d2d-propagation", GetPairKey(topology, members[from], members[to]), episode);
     }
 
-    /// <summary>The members in range of a device, in order of the group: those that its broadcasts reach.</summary>
+    /// <summary>Returns the devices that a device's broadcasts reach, in group order.</summary>
     public ImmutableArray<int> InRange(int device) => _inRange[_memberOf[device]];
 
-    /// <summary>The other members, in order of the group: those to be served through the base station.</summary>
+    /// <summary>Returns the members that a device can reach only through the base station, in group order.</summary>
     public ImmutableArray<int> OutOfRange(int device)
     {
         var inRange = InRange(device);
         return [.. _members.Where(other => other != device && !inRange.Contains(other))];
     }
 
-    /// <summary>How long a device was on the air in transmissions that ended.</summary>
+    /// <summary>Returns the total duration of a device's completed transmissions.</summary>
     public SimDuration Airtime(int device) => _airtimes[_memberOf[device]];
 
-    /// <summary>Sends one transmission to all members in range; nothing when there is none.</summary>
+    /// <summary>Sends one transmission to all members in range; does nothing if there are none.</summary>
     /// <param name="sizeBits">Size in bit, at least 0.</param>
-    /// <param name="receiver">Told what becomes of it at each device in range.</param>
+    /// <param name="receiver">Notified of the arrival at each device in range.</param>
     /// <param name="token">Passed to <paramref name="receiver"/>.</param>
     public void Broadcast(int device, long sizeBits, IReceiver receiver, long token)
     {
@@ -96,12 +110,14 @@ public sealed class D2dNetwork : IEventHandler
     /// <param name="token">Passed to <paramref name="receiver"/>.</param>
     public void Send(int device, int target, long sizeBits, IReceiver receiver, long token)
     {
-        var (from, to) = (_memberOf[device], _memberOf[target]);
-        var place = _hearers[from].IndexOf(to);
-        Require.That(place >= 0, $"device {target} is not in D2D range of device {device}");
+        var from = _memberOf[device];
+        var to = _memberOf[target];
+        var linkIndex = _hearers[from].IndexOf(to);
+        Require.That(linkIndex >= 0, $"device {target} is not in D2D range of device {device}");
         if (!_unicastPaths.TryGetValue((from, to), out var path))
         {
-            _unicastPaths[(from, to)] = path = new(_broadcastPaths[from]!.Links[place]);
+            path = new RadioPath(_broadcastPaths[from]!.Links[linkIndex]);
+            _unicastPaths[(from, to)] = path;
         }
 
         Transmit(from, [to], path, sizeBits, receiver, token);
@@ -110,12 +126,13 @@ public sealed class D2dNetwork : IEventHandler
     /// <inheritdoc/>
     void IEventHandler.Handle(long token)
     {
-        // The transmission ended: its messages travel on, each with its own delay.
+        // A transmission ended. The token is the head of its list of deliveries; schedule each after its own
+        // propagation delay.
         for (int slot = (int)token, next; slot != None; slot = next)
         {
             var delivery = _deliveries[slot];
             next = delivery.Next;
-            var stream = _delays[delivery.From][delivery.To] ??= _newDelays(delivery.From, delivery.To);
+            var stream = _delayStreams[delivery.From][delivery.To] ??= _createDelayStream(delivery.From, delivery.To);
             var delay = _propagation.Sample(stream);
             if (!delivery.Receiver.Listens(_members[delivery.To]))
             {
@@ -123,16 +140,16 @@ public sealed class D2dNetwork : IEventHandler
                 continue;
             }
 
-            _simulator.After(_simulator.Causes?.Changed(Way(delivery), delay) ?? delay, _arrivals, slot);
+            _simulator.After(_simulator.Causes?.Changed(DescribeHop(delivery), delay) ?? delay, _arrivals, slot);
         }
     }
 
-    private Cause Way(in Delivery delivery) => new(
+    private Cause DescribeHop(in Delivery delivery) => new(
         "a message travelled from device {0} to device {1}",
         _members[delivery.From], _members[delivery.To],
         "the D2D link from device {0} to device {1}");
 
-    private static long Pair(Topology topology, int from, int to) => unchecked((long)StableHash.Combine(
+    private static long GetPairKey(Topology topology, int from, int to) => unchecked((long)StableHash.Combine(
         (ulong)topology.Devices[from].StableId, (ulong)topology.Devices[to].StableId));
 
     private void Transmit(
@@ -141,13 +158,15 @@ public sealed class D2dNetwork : IEventHandler
         var last = None;
         foreach (var to in receivers)
         {
-            last = _deliveries.Add(new(from, to, receiver, token, last));
+            last = _deliveries.Add(new Delivery(from, to, receiver, token, Next: last));
         }
 
         _channels[from].Start(from, path, sizeBits, this, last);
     }
 
-    /// <summary>A message to one receiver of a transmission; <c>Next</c> is the next message of the same transmission.</summary>
+    /// <summary>
+    /// A message to one receiver. <c>Next</c> is the slot of the next delivery of the same transmission.
+    /// </summary>
     private readonly record struct Delivery(int From, int To, IReceiver Receiver, long Token, int Next);
 
     private sealed class Arrivals(D2dNetwork network) : IEventHandler
@@ -156,7 +175,7 @@ public sealed class D2dNetwork : IEventHandler
         {
             var delivery = network._deliveries[(int)token];
             network._deliveries.Remove((int)token);
-            network._simulator.Causes?.Ended(network.Way(delivery));
+            network._simulator.Causes?.Ended(network.DescribeHop(delivery));
             delivery.Receiver.Received(network._members[delivery.To], delivery.Token);
         }
     }

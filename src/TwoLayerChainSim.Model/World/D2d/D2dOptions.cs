@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The mean loss between two devices.</summary>
+/// <summary>The path-loss model between two devices.</summary>
 public enum D2dPathLoss
 {
     [Choice("148 + 40 log10(d/km) dB", "[P] usual D2D model at 2 GHz")]
@@ -10,7 +10,7 @@ public enum D2dPathLoss
     WinnerB1,
 }
 
-/// <summary>How D2D transmitters get their channels.</summary>
+/// <summary>The rule that assigns channels to D2D transmitters.</summary>
 public enum D2dScheduling
 {
     [Choice("Makes the slowest pair as fast as possible", "Feng 2022; [P] greedy")]
@@ -33,7 +33,7 @@ public enum D2dSpectrumUse
     Own,
 }
 
-/// <summary>Who passes messages on to members out of D2D range: a second hop.</summary>
+/// <summary>The devices that relay messages over a second hop to members out of D2D range.</summary>
 public enum D2dRelays
 {
     [Choice("Nobody; the base station delivers them", "[P]")]
@@ -47,7 +47,10 @@ public enum D2dRelays
     All,
 }
 
-/// <summary>Device-to-device communication inside an LMUC.</summary>
+/// <summary>Settings of device-to-device (D2D) communication within an LMUC, the local chain of one cell.</summary>
+/// <remarks>
+/// Delays are multiples of the scenario's time unit t. The source "[P]" marks a choice of this project.
+/// </remarks>
 public sealed record D2dOptions
 {
     private const string Feng = "Feng 2022, Simulation setting: N(0.5t, 0.25t)";
@@ -63,7 +66,8 @@ public sealed record D2dOptions
         When = "d2d.enabled=true")]
     public D2dRelays Relays { get; init; } = D2dRelays.None;
 
-    [Setting("D2D channels per cell", "[P] the uplink spectrum in parts of 1 MHz", 1, 10_000, When = "d2d.enabled=true")]
+    [Setting(
+        "D2D channels per cell", "[P] the uplink spectrum in parts of 1 MHz", 1, 10_000, When = "d2d.enabled=true")]
     public int Channels { get; init; } = 20;
 
     [Setting("Bandwidth of a D2D channel", "[P] the uplink spectrum in parts of 1 MHz", "1 kHz", "10 GHz",
@@ -76,25 +80,32 @@ public sealed record D2dOptions
     [Setting("Path loss between two devices", "[P]", When = "d2d.enabled=true")]
     public D2dPathLoss PathLoss { get; init; } = D2dPathLoss.DistancePower;
 
-    [Setting("Mean D2D propagation delay in an LMUC (before truncation at 0)", Feng, "0 t", "10000 t", When = "d2d.enabled=true")]
+    [Setting(
+        "Mean D2D propagation delay in an LMUC (before truncation at 0)", Feng, "0 t", "10000 t",
+        When = "d2d.enabled=true")]
     public double DelayMeanUnits { get; init; } = 0.5;
 
-    [Setting("Standard deviation of that delay (before truncation at 0)", Feng, "0 t", "10000 t", When = "d2d.enabled=true")]
+    [Setting(
+        "Standard deviation of that delay (before truncation at 0)", Feng, "0 t", "10000 t", When = "d2d.enabled=true")]
     public double DelayDeviationUnits { get; init; } = 0.25;
 
-    [Setting("How D2D senders get channels under interference", "Feng 2022, D2D resource scheduling", When = "d2d.enabled=true")]
+    [Setting(
+        "How D2D senders get channels under interference", "Feng 2022, D2D resource scheduling",
+        When = "d2d.enabled=true")]
     public D2dScheduling Scheduling { get; init; } = D2dScheduling.MinMax;
 
-    /// <summary>The distribution of the delay to each receiver; that of the settings unless another one is given.</summary>
+    /// <summary>
+    /// The propagation delay to each receiver. Default: the delay settings with the default time unit.
+    /// </summary>
     public DelayDistribution Propagation
     {
         get => field ?? PropagationIn(DelayDistribution.UsualUnit, Truncation.Resample);
         init;
     }
 
-    /// <summary>The distribution that the settings mean.</summary>
+    /// <summary>Returns the delay distribution that the settings describe.</summary>
     /// <param name="timeUnit">The unit t.</param>
-    /// <param name="truncation">What becomes of a negative delay.</param>
+    /// <param name="truncation">The treatment of negative draws.</param>
     public DelayDistribution PropagationIn(SimDuration timeUnit, Truncation truncation) =>
         new(new NormalDistribution(DelayMeanUnits, DelayDeviationUnits, truncation), timeUnit);
 }

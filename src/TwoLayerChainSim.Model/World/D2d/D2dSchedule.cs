@@ -1,26 +1,32 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A channel for each member of a group, and what follows from it: who takes turns and who interferes. Immutable.</summary>
+/// <summary>
+/// An assignment of device-to-device channels to the members of a group, with the resulting interference. Immutable.
+/// </summary>
 /// <remarks>
-/// Interference is counted conservatively: a transmitter on the same channel that does not take turns with this one is taken
-/// as always on, at its mean gain. A member with nobody in range does not transmit.
+/// Conflicting members on one channel form a <em>turn set</em> and send one at a time. Other turn sets on that channel
+/// count as interferers that are always on, at their mean gains, which is conservative. A member with no other member
+/// in range does not transmit.
 /// </remarks>
 public sealed class D2dSchedule
 {
-    /// <summary>A given assignment.</summary>
+    /// <summary>Computes the turn sets and broadcast paths of a channel assignment.</summary>
     /// <param name="channels">The channel of each member, from 0.</param>
     /// <param name="bandwidthHz">Bandwidth of a channel in Hz.</param>
     public D2dSchedule(D2dGroup group, ImmutableArray<int> channels, double bandwidthHz)
     {
-        (Group, Channels) = (group, channels);
+        Group = group;
+        Channels = channels;
         var load = new D2dChannelLoad(group, bandwidthHz);
         var turns = new int[channels.Length];
         var paths = new RadioPath?[channels.Length];
-        foreach (var coChannel in Enumerable.Range(0, channels.Length)
+        var transmittersByChannel = Enumerable.Range(0, channels.Length)
             .Where(member => !group.Hearers[member].IsEmpty)
             .GroupBy(member => channels[member])
-            .Select(members => members.ToArray()))
+            .Select(members => members.ToArray());
+        foreach (var coChannel in transmittersByChannel)
         {
+            // labels[i] is the index in coChannel of the first member of i's turn set.
             var labels = new int[coChannel.Length];
             D2dChannelLoad.Turns(group, coChannel, labels);
             SlowestSecondsPerBit = Math.Max(SlowestSecondsPerBit, load.SlowestSecondsPerBit(coChannel));
@@ -28,10 +34,11 @@ public sealed class D2dSchedule
             {
                 var member = coChannel[i];
                 turns[member] = coChannel[labels[i]];
-                paths[member] = new([.. group.Hearers[member].Select(hearer => group.Link(member, hearer) with
+                var links = group.Hearers[member].Select(hearer => group.Link(member, hearer) with
                 {
                     InterferenceToNoiseHz = D2dChannelLoad.InterferenceHz(group, hearer, coChannel, labels, labels[i]),
-                })]);
+                });
+                paths[member] = new RadioPath([.. links]);
             }
         }
 
@@ -45,15 +52,15 @@ public sealed class D2dSchedule
     /// <summary>The channel of each member, from 0.</summary>
     public ImmutableArray<int> Channels { get; }
 
-    /// <summary>For each member, the lowest member with which it takes turns (itself when it has a channel for itself).</summary>
+    /// <summary>For each transmitting member, the lowest member of its turn set.</summary>
     public ImmutableArray<int> Turns { get; }
 
     /// <summary>The path from each member to all members in its range, in order; null when there is none.</summary>
     public ImmutableArray<RadioPath?> BroadcastPaths { get; }
 
     /// <summary>
-    /// Seconds that the slowest set of turns needs for one bit from each of its members at mean gains: what the scheduler
-    /// minimises. 0 when nobody transmits.
+    /// Seconds that the slowest turn set needs for one bit from each of its members, at mean gains; 0 if no member
+    /// transmits. The scheduler minimises this value.
     /// </summary>
     public double SlowestSecondsPerBit { get; }
 }

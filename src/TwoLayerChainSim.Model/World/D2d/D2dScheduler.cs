@@ -1,83 +1,103 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Assigns D2D channels to the members of a group (Feng et al. 2022, "D2D resource scheduling").</summary>
+/// <summary>
+/// The scheduler that assigns device-to-device (D2D) channels to the members of a group (Feng et al. 2022, "D2D
+/// resource scheduling").
+/// </summary>
 public sealed class D2dScheduler(D2dOptions options)
 {
-    /// <summary>A channel for each member. Deterministic but for <see cref="D2dScheduling.Random"/>.</summary>
+    /// <summary>
+    /// Assigns a channel to each member. Deterministic except for <see cref="D2dScheduling.Random"/>.
+    /// </summary>
     /// <param name="stream">Used by random scheduling only.</param>
     public D2dSchedule Assign(D2dGroup group, RandomStream stream)
     {
         int[] channels = options.Scheduling switch
         {
-            D2dScheduling.MinMax => MinMax(group),
-            D2dScheduling.RoundRobin => RoundRobin(group),
+            D2dScheduling.MinMax => AssignMinMax(group),
+            D2dScheduling.RoundRobin => AssignRoundRobin(group),
             _ => [.. group.Members.Select(_ => stream.NextInt(options.Channels))],
         };
-        return new(group, [.. channels], options.ChannelBandwidthHz);
+        return new D2dSchedule(group, [.. channels], options.ChannelBandwidthHz);
     }
 
-    private int[] RoundRobin(D2dGroup group) => [.. Enumerable.Range(0, group.Members.Length).Select(i => i % options.Channels)];
+    private int[] AssignRoundRobin(D2dGroup group) =>
+        [.. Enumerable.Range(0, group.Members.Length).Select(i => i % options.Channels)];
 
     /// <summary>
-    /// Greedy assignment, the slowest transmitter first and each where the channel stays fastest, and round robin; both are
-    /// improved by moves and exchanges at the slowest channel, and the better result counts.
+    /// Minimises the time of the slowest channel by local search from two starts, greedy and round robin, and returns
+    /// the better result. The greedy start places the slowest transmitter first, each on the channel that stays
+    /// fastest.
     /// </summary>
-    private int[] MinMax(D2dGroup group)
+    private int[] AssignMinMax(D2dGroup group)
     {
         var load = new D2dChannelLoad(group, options.ChannelBandwidthHz);
-        var transmitters = Enumerable.Range(0, group.Members.Length).Where(member => !group.Hearers[member].IsEmpty).ToArray();
+        var transmitters =
+            Enumerable.Range(0, group.Members.Length).Where(member => !group.Hearers[member].IsEmpty).ToArray();
         var greedy = new Assignment(load, options.Channels, group.Members.Length);
         foreach (var member in transmitters.OrderByDescending(member => load.SlowestSecondsPerBit([member])))
         {
-            greedy.Add(member, greedy.BestChannelFor(member));
+            greedy.Add(member, greedy.FindBestChannel(member));
         }
 
         greedy.Improve();
-        var fair = new Assignment(load, options.Channels, group.Members.Length);
+        var roundRobin = new Assignment(load, options.Channels, group.Members.Length);
         for (var i = 0; i < transmitters.Length; i++)
         {
-            fair.Add(transmitters[i], transmitters[i] % options.Channels);
+            roundRobin.Add(transmitters[i], transmitters[i] % options.Channels);
         }
 
-        fair.Improve();
-        return (greedy.Slowest <= fair.Slowest ? greedy : fair).Channels();
+        roundRobin.Improve();
+        return (greedy.Slowest <= roundRobin.Slowest ? greedy : roundRobin).Channels();
     }
 
-    /// <summary>The transmitters of each channel and the time of its slowest turn.</summary>
+    /// <summary>
+    /// A tentative assignment: the transmitters of each channel and the channel's time per bit (see
+    /// <see cref="D2dChannelLoad.SlowestSecondsPerBit"/>).
+    /// </summary>
     private sealed class Assignment(D2dChannelLoad load, int channels, int members)
     {
-        private const int Nobody = -1;
+        private const int NoMember = -1;
+        private const int MaximumSteps = 1000;
+        private const double MinimumRelativeGain = 1e-12;
         private readonly List<int>[] _members = [.. Enumerable.Range(0, channels).Select(_ => new List<int>())];
         private readonly double[] _seconds = new double[channels];
         private readonly int[] _candidate = new int[members];
 
         public double Slowest => _seconds.Max();
 
-        public void Add(int member, int channel) => Replace(channel, Nobody, member);
+        public void Add(int member, int channel) => Replace(channel, NoMember, member);
 
-        /// <summary>The channel that is fastest with one more transmitter; the lowest when equal.</summary>
-        public int BestChannelFor(int member) =>
-            Enumerable.Range(0, channels).MinBy(channel => SecondsAfter(channel, Nobody, member));
+        /// <summary>Returns the channel that is fastest after adding a member; ties go to the lowest channel.</summary>
+        public int FindBestChannel(int member) =>
+            Enumerable.Range(0, channels).MinBy(channel => SecondsAfter(channel, NoMember, member));
 
-        /// <summary>Best move or exchange at the slowest channel, until none makes it and its partner faster.</summary>
+        /// <summary>
+        /// Repeatedly moves or swaps a transmitter of the slowest channel, as long as both affected channels end up
+        /// faster than the slowest was.
+        /// </summary>
         public void Improve()
         {
             // Every step makes the sorted list of channel times smaller; the limit only guards against rounding.
-            for (var step = 0; step < 1000; step++)
+            for (var step = 0; step < MaximumSteps; step++)
             {
                 var slowest = Array.IndexOf(_seconds, _seconds.Max());
-                var best = (Seconds: _seconds[slowest] * (1 - 1e-12), Leaving: Nobody, Coming: Nobody, Channel: slowest);
+                var threshold = _seconds[slowest] * (1 - MinimumRelativeGain);
+                var best = (Seconds: threshold, Leaving: NoMember, Joining: NoMember, Channel: slowest);
                 foreach (var leaving in _members[slowest])
                 {
                     for (var channel = 0; channel < channels; channel++)
                     {
+                        // Index -1 is a plain move; the other indices swap with a member of the channel.
                         for (var i = -1; channel != slowest && i < _members[channel].Count; i++)
                         {
-                            var coming = i < 0 ? Nobody : _members[channel][i];
-                            var seconds = SecondsAfter(slowest, leaving, coming);
-                            seconds = seconds < best.Seconds
-                                ? Math.Max(seconds, SecondsAfter(channel, coming, leaving)) : seconds;
-                            best = seconds < best.Seconds ? (seconds, leaving, coming, channel) : best;
+                            var joining = i < 0 ? NoMember : _members[channel][i];
+                            var seconds = SecondsAfter(slowest, leaving, joining);
+                            if (seconds < best.Seconds)
+                            {
+                                seconds = Math.Max(seconds, SecondsAfter(channel, joining, leaving));
+                                best = seconds < best.Seconds ? (seconds, leaving, joining, channel) : best;
+                            }
                         }
                     }
                 }
@@ -87,8 +107,8 @@ public sealed class D2dScheduler(D2dOptions options)
                     return;
                 }
 
-                Replace(slowest, best.Leaving, best.Coming);
-                Replace(best.Channel, best.Coming, best.Leaving);
+                Replace(slowest, best.Leaving, best.Joining);
+                Replace(best.Channel, best.Joining, best.Leaving);
             }
         }
 
@@ -106,18 +126,21 @@ public sealed class D2dScheduler(D2dOptions options)
             return result;
         }
 
-        private void Replace(int channel, int leaving, int coming)
+        private void Replace(int channel, int leaving, int joining)
         {
-            _seconds[channel] = SecondsAfter(channel, leaving, coming);
+            _seconds[channel] = SecondsAfter(channel, leaving, joining);
             _members[channel].Remove(leaving);
-            if (coming != Nobody)
+            if (joining != NoMember)
             {
-                _members[channel].Add(coming);
+                _members[channel].Add(joining);
             }
         }
 
-        /// <summary>Time of the slowest turn on a channel without one of its transmitters and with another.</summary>
-        private double SecondsAfter(int channel, int leaving, int coming)
+        /// <summary>
+        /// Returns a channel's time per bit if one transmitter leaves and another joins; either may be
+        /// <see cref="NoMember"/>.
+        /// </summary>
+        private double SecondsAfter(int channel, int leaving, int joining)
         {
             var count = 0;
             foreach (var member in _members[channel])
@@ -128,9 +151,9 @@ public sealed class D2dScheduler(D2dOptions options)
                 }
             }
 
-            if (coming != Nobody)
+            if (joining != NoMember)
             {
-                _candidate[count++] = coming;
+                _candidate[count++] = joining;
             }
 
             return load.SlowestSecondsPerBit(_candidate.AsSpan(0, count));

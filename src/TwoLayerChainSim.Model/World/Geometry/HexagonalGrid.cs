@@ -1,15 +1,15 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Base stations at the centres of a hexagonal tiling, numbered in a spiral from the origin outwards, so that adding a cell
-/// moves none of the others. A cell of radius R (centre to corner) has its neighbours at √3·R.
+/// Base stations at the centres of a hexagonal tiling, numbered in a spiral from the origin outwards, so that adding a
+/// cell moves none of the others. A cell of radius R (centre to corner) has its neighbours at √3·R.
 /// </summary>
 public static class HexagonalGrid
 {
     // The six directions in axial coordinates, counter-clockwise from east.
     private static readonly (int Q, int R)[] Directions = [(1, 0), (0, 1), (-1, 1), (-1, 0), (0, -1), (1, -1)];
 
-    /// <summary>The centre of a cell.</summary>
+    /// <summary>Returns the centre of a cell.</summary>
     /// <param name="cell">Number of the cell, from 0.</param>
     /// <param name="cellRadiusMetres">Centre to corner, in metres; positive.</param>
     public static Position Centre(int cell, double cellRadiusMetres)

@@ -1,22 +1,25 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Draws the positions of the devices of a cell. Every device draws from its own stream, so adding a device or a cell moves
-/// no other. A device that is too close to the base station or to an earlier device of its cell draws again.
+/// The random placement of devices in a cell. Each device has its own random stream, so adding a device or cell moves
+/// no other. A position too close to the base station or to an earlier device is redrawn.
 /// </summary>
 public static class Placement
 {
-    private const int MostAttempts = 100_000;
+    private const int MaximumAttempts = 100_000;
 
-    /// <summary>The positions of the devices of one cell, in order of their index.</summary>
+    /// <summary>Draws the positions of the devices of one cell, in index order.</summary>
     /// <param name="devices">Number of devices, at least 0.</param>
-    /// <param name="streams">The streams of the replication; "hot-spot" by cell and "placement" by (cell, index) are used.</param>
-    /// <exception cref="ArgumentException">The devices do not fit at the least distance.</exception>
+    /// <param name="streams">
+    /// The streams of the replication; "hot-spot" by cell and "placement" by (cell, index) are used.
+    /// </param>
+    /// <exception cref="ArgumentException">The devices do not fit at the minimum spacing.</exception>
     public static ImmutableArray<Position> Draw(
         PlacementOptions options, int cell, Position baseStation, int devices, RandomStreams streams)
     {
-        var hotSpot = HotSpotCentre(options, baseStation, streams.Stream("hot-spot", cell));
-        var (positions, squares) = (ImmutableArray.CreateBuilder<Position>(devices), new Dictionary<long, Position>(devices));
+        var hotSpot = DrawHotSpotCentre(options, baseStation, streams.Stream("hot-spot", cell));
+        var positions = ImmutableArray.CreateBuilder<Position>(devices);
+        var squares = new Dictionary<long, Position>(devices);
         for (var index = 0; index < devices; index++)
         {
             var stream = streams.Stream("placement", cell, index);
@@ -24,29 +27,32 @@ public static class Placement
             Position position;
             do
             {
-                if (attempts++ == MostAttempts)
+                if (attempts++ == MaximumAttempts)
                 {
-                    var (gap, distance) = (options.DeviceSpacingMetres, options.MinDistanceMetres);
-                    throw new ArgumentException(FormattableString.Invariant(
-                        $"only {index} of {devices} devices fit into cell {cell}, {gap} m apart and {distance} m from its station"));
+                    var gap = options.DeviceSpacingMetres;
+                    var distance = options.MinDistanceMetres;
+                    throw new ArgumentException(string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"only {index} of {devices} devices fit into cell {cell}, "
+                        + $"{gap} m apart and {distance} m from its station"));
                 }
 
                 position = options.Kind == PlacementKind.HotSpot
-                    ? InRing(hotSpot, 0, options.HotSpotRadiusMetres, stream)
-                    : InRing(baseStation, options.MinDistanceMetres, options.CellRadiusMetres, stream);
+                    ? DrawInRing(hotSpot, 0, options.HotSpotRadiusMetres, stream)
+                    : DrawInRing(baseStation, options.MinDistanceMetres, options.CellRadiusMetres, stream);
             }
             while (position.DistanceMetres(baseStation) < options.MinDistanceMetres
-                || IsTaken(options, position, squares));
+                || IsTooClose(options, position, squares));
             positions.Add(position);
-            squares[SquareOf(options, position)] = position;
+            squares[GetSquareKey(options, position)] = position;
         }
 
         return positions.MoveToImmutable();
     }
 
     /// <summary>
-    /// True where devices certainly find places: the others and the surroundings of the base station leave half of the ground free,
-    /// so that each draws twice on average.
+    /// Returns true if the exclusion zones around the devices and the base station leave at least half of the area
+    /// free. A device then needs at most two draws on average.
     /// </summary>
     public static bool HasRoom(PlacementOptions options, int devices)
     {
@@ -55,35 +61,37 @@ public static class Placement
             > 2 * devices * options.DeviceSpacingMetres * options.DeviceSpacingMetres;
     }
 
-    private static Position HotSpotCentre(PlacementOptions options, Position baseStation, RandomStream stream)
+    private static Position DrawHotSpotCentre(PlacementOptions options, Position baseStation, RandomStream stream)
     {
-        var (near, far) = (options.HotSpotDistanceMinMetres, options.HotSpotDistanceMaxMetres);
+        var near = options.HotSpotDistanceMinMetres;
+        var far = options.HotSpotDistanceMaxMetres;
         var distance = near + ((far - near) * stream.NextDouble());
         return baseStation.Towards(distance, Math.Tau * stream.NextDouble());
     }
 
-    /// <summary>Uniform over the area between two radii.</summary>
-    private static Position InRing(Position centre, double innerMetres, double outerMetres, RandomStream stream)
+    /// <summary>Draws a point uniformly from the area between two radii.</summary>
+    private static Position DrawInRing(Position centre, double innerMetres, double outerMetres, RandomStream stream)
     {
-        var (inner, outer) = (innerMetres * innerMetres, outerMetres * outerMetres);
-        var distance = Math.Sqrt(inner + ((outer - inner) * stream.NextDouble()));
+        var innerSquared = innerMetres * innerMetres;
+        var outerSquared = outerMetres * outerMetres;
+        var distance = Math.Sqrt(innerSquared + ((outerSquared - innerSquared) * stream.NextDouble()));
         return centre.Towards(distance, Math.Tau * stream.NextDouble());
     }
 
     /// <summary>
-    /// The ground is in squares so small that no two devices have room in one, of a millimetre at least. The number of the next one
-    /// to the north is higher by 1, that of the next one to the east by 2³².
+    /// Returns the key of the grid square that contains a position: column × 2³² + row. A square's diagonal is shorter
+    /// than the device spacing (taken as at least 1 mm), so it holds at most one device.
     /// </summary>
-    private static long SquareOf(PlacementOptions options, Position position)
+    private static long GetSquareKey(PlacementOptions options, Position position)
     {
         var side = Math.Max(options.DeviceSpacingMetres, 1e-3) / 1.5;
         return ((long)Math.Floor(position.XMetres / side) << 32) + (long)Math.Floor(position.YMetres / side);
     }
 
-    /// <summary>Whether another device is too close.</summary>
-    private static bool IsTaken(PlacementOptions options, Position position, Dictionary<long, Position> squares)
+    /// <summary>Returns true if a device in the surrounding 5 × 5 squares is closer than the minimum spacing.</summary>
+    private static bool IsTooClose(PlacementOptions options, Position position, Dictionary<long, Position> squares)
     {
-        var square = SquareOf(options, position);
+        var square = GetSquareKey(options, position);
         for (var east = -2L; east <= 2; east++)
         {
             for (var north = -2L; north <= 2; north++)

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Where the devices of a cell are.</summary>
+/// <summary>The spatial distribution of the devices of a cell.</summary>
 public enum PlacementKind
 {
     [Choice("Uniform in a disc whose centre lies anywhere in a ring around the base station", "[P]")]
@@ -10,7 +10,8 @@ public enum PlacementKind
     Uniform,
 }
 
-/// <summary>Placement of devices around their base station.</summary>
+/// <summary>Settings for the placement of devices around their base station.</summary>
+/// <remarks>D2D means device-to-device. The source "[P]" marks a choice of this project.</remarks>
 public sealed record PlacementOptions
 {
     [Setting("Radius of a cell", "[P] usual macro cell", "10 m", "50 km")]

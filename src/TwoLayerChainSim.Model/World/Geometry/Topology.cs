@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A cell: a base station with its MEC node.</summary>
+/// <summary>A cell: a base station with its MEC node (edge server).</summary>
 /// <param name="Id">Number of the cell and of its MEC node, from 0.</param>
-/// <param name="BackboneNode">The node of the backbone at which the MEC node is.</param>
+/// <param name="BackboneNode">The backbone node that hosts the MEC node.</param>
 public sealed record Cell(int Id, Position BaseStation, int BackboneNode);
 
 /// <summary>A device ("local node" of Feng et al.) with its home cell.</summary>
@@ -11,27 +11,31 @@ public sealed record Cell(int Id, Position BaseStation, int BackboneNode);
 public sealed record Device(int Id, int Cell, int IndexInCell, Position Position)
 {
     /// <summary>
-    /// A number that names random streams of this device: unlike <see cref="Id"/> it does not change when devices are added
-    /// to other cells.
+    /// The key of this device's random streams. Unlike <see cref="Id"/>, it does not change when devices are added to
+    /// other cells.
     /// </summary>
     public long StableId => StableIdOf(Cell, IndexInCell);
 
-    /// <summary>The stable number of a device.</summary>
+    /// <summary>Returns the <see cref="StableId"/> of a device.</summary>
     public static long StableIdOf(int cell, int indexInCell) => ((long)cell << 32) | (uint)indexInCell;
 }
 
-/// <summary>Who is where: cells, devices and the backbone between the cells. Immutable.</summary>
+/// <summary>
+/// The static layout of a simulated world: cells, devices and the wired backbone between the cells. Immutable.
+/// </summary>
 public sealed class Topology
 {
     private readonly ImmutableArray<ImmutableArray<int>> _devicesByCell;
 
-    /// <summary>A topology of given parts.</summary>
+    /// <summary>Creates a topology and validates the numbering of its cells and devices.</summary>
     /// <param name="cells">The cells, numbered from 0.</param>
     /// <param name="devices">The devices, numbered from 0 in order of cells.</param>
     /// <param name="backbone">The network between the MEC nodes.</param>
     public Topology(ImmutableArray<Cell> cells, ImmutableArray<Device> devices, BackboneGraph backbone)
     {
-        (Cells, Devices, Backbone) = (cells, devices, backbone);
+        Cells = cells;
+        Devices = devices;
+        Backbone = backbone;
         for (var id = 0; id < cells.Length; id++)
         {
             Require.That(cells[id].Id == id, $"cell {cells[id].Id} is at place {id}");
@@ -58,22 +62,23 @@ public sealed class Topology
     /// <summary>The network between the MEC nodes.</summary>
     public BackboneGraph Backbone { get; }
 
-    /// <summary>Cells on a hexagonal grid with devices placed around them.</summary>
+    /// <summary>Creates cells on a hexagonal grid and places devices around their base stations.</summary>
     /// <param name="devicesPerCell">Number of devices of each cell.</param>
     /// <param name="backbone">The network between the MEC nodes; at least one node per cell.</param>
-    /// <param name="sites">Which nodes of the backbone carry the MEC nodes; null for node <c>i</c> in cell <c>i</c>.</param>
+    /// <param name="sites">
+    /// The rule that selects the backbone node of each cell; null for node <c>i</c> in cell <c>i</c>.
+    /// </param>
     public static Topology OnHexagonalGrid(
         PlacementOptions placement, IReadOnlyList<int> devicesPerCell, BackboneGraph backbone, RandomStreams streams,
-        MecSites? sites = null) =>
-        Create(
-            placement,
-            [.. (sites ?? new()).In(backbone, devicesPerCell.Count, streams).Select((node, cell) =>
-                new Cell(cell, HexagonalGrid.Centre(cell, placement.CellRadiusMetres), node))],
-            devicesPerCell,
-            backbone,
-            streams);
+        MecSites? sites = null)
+    {
+        var nodes = (sites ?? new MecSites()).In(backbone, devicesPerCell.Count, streams);
+        var cells = nodes.Select(
+            (node, cell) => new Cell(cell, HexagonalGrid.Centre(cell, placement.CellRadiusMetres), node));
+        return Create(placement, [.. cells], devicesPerCell, backbone, streams);
+    }
 
-    /// <summary>Given cells with devices placed around them.</summary>
+    /// <summary>Places devices around the base stations of the given cells.</summary>
     /// <param name="cells">The cells, numbered from 0.</param>
     /// <param name="devicesPerCell">Number of devices of each cell.</param>
     /// <param name="backbone">The network between the MEC nodes.</param>
@@ -94,13 +99,13 @@ public sealed class Topology
         {
             for (var index = 0; index < positions[cell].Length; index++)
             {
-                devices.Add(new(devices.Count, cell, index, positions[cell][index]));
+                devices.Add(new Device(devices.Count, cell, index, positions[cell][index]));
             }
         }
 
-        return new(cells, devices.MoveToImmutable(), backbone);
+        return new Topology(cells, devices.MoveToImmutable(), backbone);
     }
 
-    /// <summary>The devices of a cell, in order of their number.</summary>
+    /// <summary>Returns the devices whose home is this cell, in ascending order.</summary>
     public ImmutableArray<int> DevicesOf(int cell) => _devicesByCell[cell];
 }

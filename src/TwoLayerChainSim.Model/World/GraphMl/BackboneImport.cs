@@ -1,9 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>What was assumed because a network file does not say it.</summary>
+/// <summary>Counts of the assumptions made where a network file lacks data.</summary>
 /// <param name="DefaultedRates">Links that got the default rate.</param>
 /// <param name="EstimatedPositions">Nodes that got their position from their neighbours.</param>
-/// <param name="FlooredLatencies">Links that got the least latency.</param>
+/// <param name="FlooredLatencies">Links whose latency was raised to the minimum.</param>
 public sealed record BackboneImportNotes(
     int DefaultedRates, int EstimatedPositions, int FlooredLatencies, int DroppedNodes)
 {
@@ -12,14 +12,17 @@ public sealed record BackboneImportNotes(
 }
 
 /// <summary>
-/// A backbone from a GraphML file. Node ids become the names; nodes are numbered in order of their ids (numbers by value) and
-/// links by their ends, so the order of lines in the file and of the ends of an edge does not matter. Parallel links are kept.
+/// A backbone (the wired network between MEC nodes) imported from a GraphML file, with the assumptions made.
 /// </summary>
+/// <remarks>
+/// Node ids become names. Nodes are sorted by id (numbers by value) and links by their ends, so the order in the file
+/// does not matter. Parallel links are kept.
+/// </remarks>
 public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Notes)
 {
-    /// <summary>Makes the backbone.</summary>
-    /// <param name="options">What to do where the file does not say enough.</param>
-    /// <exception cref="GraphMlException">The file is not what we can use.</exception>
+    /// <summary>Builds the backbone from a parsed file.</summary>
+    /// <param name="options">Defaults and rules for missing data.</param>
+    /// <exception cref="GraphMlException">The file does not describe a usable network.</exception>
     public static BackboneImport From(GraphMlDocument document, BackboneImportOptions options)
     {
         var errors = new GraphMlErrors(document.FileName);
@@ -29,60 +32,78 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             errors.ThrowIfAny();
         }
 
-        var connected = Connected(document, options, errors);
+        // Number the nodes of the connected network and read its links.
+        var connected = KeepLargestComponent(document, options, errors);
         errors.ThrowIfAny();
         var nodes = connected.Nodes.Sort((a, b) => CompareIds(a.Id, b.Id));
-        var numberOf = nodes.Select((node, number) => (node.Id, number)).ToDictionary(pair => pair.Id, pair => pair.number);
+        var numberOf = NumberNodes(nodes);
         var attributes = new GraphMlAttributes(connected, errors);
         FileLink[] edges =
-            [.. DirectedEdges.Joined([.. connected.Edges.Select(edge => EdgeOf(edge, numberOf, attributes))], errors)];
-        var located = nodes.Select(attributes.LocationOf).ToArray();
+            [
+                .. DirectedEdges.Joined(
+                    [.. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes))], errors),
+            ];
+
+        // Read the node positions, then estimate or reject the missing ones.
+        var locations = nodes.Select(attributes.LocationOf).ToArray();
         var estimated = options.MissingPosition == MissingPosition.MedianOfNeighbours
-            ? NeighbourPositions.Fill(located, [.. edges.Select(edge => (edge.From, edge.To))])
+            ? NeighbourPositions.Fill(locations, [.. edges.Select(edge => (edge.From, edge.To))])
             : 0;
         if (options.MissingPosition != MissingPosition.DelayMean)
         {
-            RefuseMissingPositions(connected, nodes, located, edges, errors);
+            RejectMissingPositions(connected, nodes, locations, edges, errors);
         }
 
         errors.ThrowIfAny();
 
-        var latencies = edges.Select(edge => LatencySeconds(edge, located, options)).ToArray();
+        // Build the graph and count the assumptions.
+        var latencies = edges.Select(edge => LatencySeconds(edge, locations, options)).ToArray();
         var graph = new BackboneGraph(
-            [.. nodes.Select((node, number) => new BackboneNode(node.Id, located[number])
+            [.. nodes.Select((node, number) => new BackboneNode(node.Id, locations[number])
             {
                 Label = attributes.LabelOf(node),
                 IsSharedLine = attributes.IsSharedLine(node),
             })],
-            Links(edges, located, latencies, options));
+            Links(edges, locations, latencies, options));
+        var flooredLatencies = edges
+            .Where((edge, i) => edge.Latency is null && latencies[i] == options.MinimumLatency.TotalSeconds)
+            .Count();
         var notes = new BackboneImportNotes(
-            edges.Count(edge => edge.Rate is null),
-            estimated,
-            edges.Where((edge, i) => edge.Latency is null && latencies[i] == options.MinimumLatency.TotalSeconds).Count(),
-            document.Nodes.Length - nodes.Length)
+            DefaultedRates: edges.Count(edge => edge.Rate is null),
+            EstimatedPositions: estimated,
+            FlooredLatencies: flooredLatencies,
+            DroppedNodes: document.Nodes.Length - nodes.Length)
         {
             DefaultedDelays = latencies.Count(latency => latency is null),
         };
-        return new(graph, notes);
+        return new BackboneImport(graph, notes);
     }
 
-    /// <summary>The file, or its largest component, or an error with the sizes of the components.</summary>
-    private static GraphMlDocument Connected(GraphMlDocument document, BackboneImportOptions options, GraphMlErrors errors)
+    private static Dictionary<string, int> NumberNodes(ImmutableArray<GraphMlNode> nodes) =>
+        nodes.Index().ToDictionary(pair => pair.Item.Id, pair => pair.Index);
+
+    /// <summary>Returns the largest component. Adds an error if there are others and they may not be dropped.</summary>
+    private static GraphMlDocument KeepLargestComponent(
+        GraphMlDocument document, BackboneImportOptions options, GraphMlErrors errors)
     {
-        var numberOf = document.Nodes.Select((node, number) => (node.Id, number)).ToDictionary(p => p.Id, p => p.number);
-        var components = new BackboneGraph(
-            [.. document.Nodes.Select(node => new BackboneNode(node.Id))],
-            [.. document.Edges.Select(edge => new BackboneLink(numberOf[edge.Source], numberOf[edge.Target], 1, DelayDistribution.None))])
-            .Components();
+        var numberOf = NumberNodes(document.Nodes);
+
+        // Only connectivity matters here, so rates and delays are placeholders.
+        var links = document.Edges.Select(
+            edge => new BackboneLink(numberOf[edge.Source], numberOf[edge.Target], 1, DelayDistribution.None));
+        var graph = new BackboneGraph([.. document.Nodes.Select(node => new BackboneNode(node.Id))], [.. links]);
+        var components = graph.Components();
         if (components.Length > 1 && !options.LargestComponent)
         {
             var sizes = components.Take(10).Select(members => members.Length.ToString(CultureInfo.InvariantCulture));
-            var summary = $"{components.Length} components, largest {components[0].Length} (sizes {string.Join(", ", sizes)}"
-                + (components.Length > 10 ? ", ...)" : ")");
+            var summary =
+                $"{components.Length} components, largest {components[0].Length} (sizes {string.Join(", ", sizes)}"
+                    + (components.Length > 10 ? ", ...)" : ")");
             const string Help = "connect them, or set backbone.largest-component to true";
             var outside = document.Nodes[components[1][0]];
             errors.Add(
-                outside.Line, $"the network is disconnected: {summary}, node {outside.Id} is outside the largest; {Help}");
+                outside.Line,
+                $"the network is disconnected: {summary}, node {outside.Id} is outside the largest; {Help}");
         }
 
         var kept = components[0].Select(number => document.Nodes[number].Id).ToHashSet();
@@ -93,10 +114,12 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         };
     }
 
-    private static FileLink EdgeOf(GraphMlEdge edge, Dictionary<string, int> numberOf, GraphMlAttributes attributes)
+    private static FileLink ReadLink(GraphMlEdge edge, Dictionary<string, int> numberOf, GraphMlAttributes attributes)
     {
-        var (one, other) = (numberOf[edge.Source], numberOf[edge.Target]);
-        return new(Math.Min(one, other), Math.Max(one, other), edge.IsDirected ? Math.Sign(other - one) : 0, edge.Line)
+        var source = numberOf[edge.Source];
+        var target = numberOf[edge.Target];
+        var direction = edge.IsDirected ? Math.Sign(target - source) : 0;
+        return new FileLink(Math.Min(source, target), Math.Max(source, target), direction, edge.Line)
         {
             Rate = attributes.RateOf(edge),
             Latency = attributes.LatencyOf(edge),
@@ -104,22 +127,22 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         };
     }
 
-    /// <summary>Positions are needed at the ends of links whose latency the file does not give.</summary>
-    private static void RefuseMissingPositions(
-        GraphMlDocument document, ImmutableArray<GraphMlNode> nodes, GeoLocation?[] located, FileLink[] edges, GraphMlErrors errors)
+    /// <summary>Adds an error for each node without a position at the end of a link without a latency.</summary>
+    private static void RejectMissingPositions(
+        GraphMlDocument document, ImmutableArray<GraphMlNode> nodes, GeoLocation?[] locations, FileLink[] edges,
+        GraphMlErrors errors)
     {
         var missing = edges.Where(edge => edge.Latency is null)
             .SelectMany(edge => (int[])[edge.From, edge.To])
             .Distinct()
-            .Where(number => located[number] is null)
+            .Where(number => locations[number] is null)
             .Order()
             .ToArray();
         const string Attributes = "the attributes Latitude and Longitude, or lat and lon";
-        if (missing.Length > 0 && located.All(place => place is null))
+        if (missing.Length > 0 && locations.All(place => place is null))
         {
-            errors.Add(
-                document.Line,
-                $"no node has a position ({Attributes}); set backbone.missing-position to delay-mean for links with backbone.delay-mean");
+            const string WayOut = "set backbone.missing-position to delay-mean for links with backbone.delay-mean";
+            errors.Add(document.Line, $"no node has a position ({Attributes}); {WayOut}");
             return;
         }
 
@@ -130,17 +153,24 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         }
     }
 
-    /// <summary>Null for a link with an end of unknown position.</summary>
-    private static double? LatencySeconds(FileLink edge, GeoLocation?[] located, BackboneImportOptions options) =>
-        edge.Latency ?? (located[edge.From] is null || located[edge.To] is null ? null : Math.Max(
-            options.MinimumLatency.TotalSeconds,
-            options.RouteFactor * LengthMetres(edge, located) / options.PropagationMetresPerSecond));
+    /// <summary>Returns the file's latency, or else one from the link's length; null if neither is known.</summary>
+    private static double? LatencySeconds(FileLink edge, GeoLocation?[] locations, BackboneImportOptions options)
+    {
+        if (edge.Latency is not null || locations[edge.From] is null || locations[edge.To] is null)
+        {
+            return edge.Latency;
+        }
 
-    private static double LengthMetres(FileLink edge, GeoLocation?[] located) =>
-        located[edge.From] is { } from && located[edge.To] is { } to ? from.DistanceMetres(to) : 0;
+        var seconds = options.RouteFactor * LengthMetres(edge, locations) / options.PropagationMetresPerSecond;
+        return Math.Max(options.MinimumLatency.TotalSeconds, seconds);
+    }
 
+    private static double LengthMetres(FileLink edge, GeoLocation?[] locations) =>
+        locations[edge.From] is { } from && locations[edge.To] is { } to ? from.DistanceMetres(to) : 0;
+
+    /// <summary>Creates the links in a canonical order and numbers parallel ones.</summary>
     private static ImmutableArray<BackboneLink> Links(
-        FileLink[] edges, GeoLocation?[] located, double?[] latencies, BackboneImportOptions options)
+        FileLink[] edges, GeoLocation?[] locations, double?[] latencies, BackboneImportOptions options)
     {
         var second = SimDuration.FromSeconds(1);
         var links = edges
@@ -150,7 +180,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
                 edge.Rate ?? options.DefaultRateBitsPerSecond,
                 latencies[i] is { } latency ? new(new NormalDistribution(latency, 0), second) : options.DefaultDelay)
             {
-                LengthMetres = LengthMetres(edge, located),
+                LengthMetres = LengthMetres(edge, locations),
                 LossProbability = edge.Loss ?? 0,
             })
             .OrderBy(link => link.From)
@@ -168,7 +198,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         return [.. links];
     }
 
-    /// <summary>Shorter ids first, so that numbers are in order of their value.</summary>
+    /// <summary>Orders shorter ids first, so that numeric ids sort by value.</summary>
     private static int CompareIds(string a, string b) =>
         a.Length != b.Length ? a.Length.CompareTo(b.Length) : string.CompareOrdinal(a, b);
 }

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>What happens to nodes without position.</summary>
+/// <summary>The treatment of nodes without a geographic position.</summary>
 public enum MissingPosition
 {
     [Choice("The file is refused", "[P]")]
@@ -9,11 +9,14 @@ public enum MissingPosition
     [Choice("They get the median position of their neighbours", "[P]")]
     MedianOfNeighbours,
 
-    [Choice("Their links have the delays of backbone.delay-mean and backbone.delay-deviation", "[P] generated networks have no places")]
+    [Choice(
+        "Their links have the delays of backbone.delay-mean and backbone.delay-deviation",
+        "[P] generated networks have no places")]
     DelayMean,
 }
 
-/// <summary>How a GraphML file becomes a backbone.</summary>
+/// <summary>Settings for importing a GraphML file as the backbone, the wired network between MEC nodes.</summary>
+/// <remarks>The source "[P]" marks a choice of this project.</remarks>
 public sealed record BackboneImportOptions
 {
     [Setting("Whether to keep the largest component of a disconnected backbone.file instead of refusing the file",
@@ -29,12 +32,12 @@ public sealed record BackboneImportOptions
     /// <summary>Delay of a link with an end of unknown position, for <see cref="MissingPosition.DelayMean"/>.</summary>
     public DelayDistribution DefaultDelay { get; init; } = new BackboneOptions().Delay;
 
-    /// <summary>Length of the cable over that of the great circle, at least 1. Default 1.</summary>
+    /// <summary>Ratio of cable length to great-circle distance, at least 1. Default 1.</summary>
     public double RouteFactor { get; init; } = 1;
 
     /// <summary>Speed of propagation in m/s, positive. Default 2·10⁸, light in fibre: 5 µs a kilometre.</summary>
     public double PropagationMetresPerSecond { get; init; } = 2e8;
 
-    /// <summary>Least latency of a link, for links of length zero. Default 5 µs, one kilometre of fibre.</summary>
+    /// <summary>Minimum latency of a link, for links of length zero. Default 5 µs, one kilometre of fibre.</summary>
     public SimDuration MinimumLatency { get; init; } = SimDuration.FromSeconds(5e-6);
 }

@@ -1,8 +1,12 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A link as a network file gives it; null is what the file does not say.</summary>
+/// <summary>
+/// A link as read from a network file: rate in bit/s, latency in seconds and loss probability, each null if not given.
+/// </summary>
 /// <param name="From">The end with the lower number.</param>
-/// <param name="Way">1 or -1 for one that leads from the lower or to the lower number, 0 for both ways.</param>
+/// <param name="Way">
+/// 1 if directed from the lower to the higher node number, -1 for the reverse, 0 if undirected.
+/// </param>
 internal sealed record FileLink(int From, int To, int Way, int Line)
 {
     public double? Rate { get; init; }
@@ -13,28 +17,32 @@ internal sealed record FileLink(int From, int To, int Way, int Line)
 }
 
 /// <summary>
-/// Edges with a direction: networkx, Neo4j and Cytoscape write two for a link that is used both ways, yEd one with or without arrows.
-/// A link carries both directions, so an edge and one back are one link, and an edge alone is one too.
+/// The conversion of directed edges into two-way links. An edge and its reverse become one link; a single edge also
+/// becomes a link.
 /// </summary>
+/// <remarks>
+/// networkx, Neo4j and Cytoscape write two edges for a two-way link. yEd writes one, with or without arrows.
+/// </remarks>
 internal static class DirectedEdges
 {
-    /// <summary>The links, each pair of edges in place of the first of them.</summary>
+    /// <summary>Returns the links in file order, with each pair of opposite edges merged into one.</summary>
     public static IEnumerable<FileLink> Joined(IReadOnlyList<FileLink> edges, GraphMlErrors errors)
     {
         var partners = new Dictionary<FileLink, FileLink>(ReferenceEqualityComparer.Instance);
-        var second = new HashSet<FileLink>(ReferenceEqualityComparer.Instance);
-        foreach (var between in edges.Where(edge => edge.Way != 0).GroupBy(edge => (edge.From, edge.To)))
+        var reverseEdges = new HashSet<FileLink>(ReferenceEqualityComparer.Instance);
+        foreach (var sameEnds in edges.Where(edge => edge.Way != 0).GroupBy(edge => (edge.From, edge.To)))
         {
-            // Of parallel links, those with the same speed belong together.
-            var ways = between.OrderBy(edge => edge.Rate).ThenBy(edge => edge.Latency).ToLookup(edge => edge.Way);
-            foreach (var (there, back) in ways[1].Zip(ways[-1]))
+            // Among parallel edges, pair those with the same speed.
+            var byDirection =
+                sameEnds.OrderBy(edge => edge.Rate).ThenBy(edge => edge.Latency).ToLookup(edge => edge.Way);
+            foreach (var (there, back) in byDirection[1].Zip(byDirection[-1]))
             {
                 partners.Add(there, back);
-                second.Add(back);
+                reverseEdges.Add(back);
             }
         }
 
-        return edges.Where(edge => !second.Contains(edge)).Select(
+        return edges.Where(edge => !reverseEdges.Contains(edge)).Select(
             edge => partners.TryGetValue(edge, out var back) ? Join(edge, back, errors) : edge);
     }
 
@@ -43,7 +51,8 @@ internal static class DirectedEdges
         if (there.Rate is { } rate && back.Rate is { } other && rate != other)
         {
             errors.Add(
-                there.Line, $"{rate} bit/s one way and {other} bit/s back (line {back.Line}); a link has one speed for both ways");
+                there.Line,
+                $"{rate} bit/s one way and {other} bit/s back (line {back.Line}); a link has one speed for both ways");
         }
 
         return there with
@@ -54,5 +63,6 @@ internal static class DirectedEdges
         };
     }
 
+    /// <summary>Returns the mean of the non-null values; null if both are null.</summary>
     private static double? Mean(double? one, double? other) => (one + other) / 2 ?? one ?? other;
 }

@@ -1,9 +1,11 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>An attribute of a network file that is understood.</summary>
-/// <param name="Domain">What has it: "node" or "edge".</param>
-/// <param name="Names">Its names, in any case; those of the Topology Zoo first. Of several that are given the first counts.</param>
-/// <param name="Meaning">For readers, with its unit.</param>
+/// <summary>A GraphML attribute that the backbone import supports.</summary>
+/// <param name="Domain">The kind of element that has the attribute: "node" or "edge".</param>
+/// <param name="Names">
+/// Accepted names, case-insensitive, in order of precedence. The Internet Topology Zoo's name comes first.
+/// </param>
+/// <param name="Meaning">Description for the documentation, with the unit.</param>
 public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Names, string Meaning)
 {
     internal static readonly NetworkAttribute Label = new(
@@ -28,24 +30,32 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
     internal static readonly NetworkAttribute Latency = new(
         "edge", ["tlc_latency_s"], "Propagation delay in s; without it, it follows from the positions of both ends");
 
-    internal static readonly NetworkAttribute Loss = new("edge", ["tlc_loss"], "Probability that a message is lost, 0 to 1");
+    internal static readonly NetworkAttribute Loss =
+        new("edge", ["tlc_loss"], "Probability that a message is lost, 0 to 1");
 
-    /// <summary>All of them; others are passed over.</summary>
+    /// <summary>All supported attributes; the import ignores others.</summary>
     public static ImmutableArray<NetworkAttribute> All { get; } =
         [Label, Latitude, Longitude, Hyperedge, SpeedRaw, Speed, SpeedUnit, Latency, Loss];
 
-    /// <summary>The keys that declare it: networkx has one for each type of its values, Cytoscape declares all for nodes.</summary>
+    /// <summary>Returns the GraphML keys that declare this attribute, best match first.</summary>
+    /// <remarks>
+    /// networkx declares one key per value type. Cytoscape declares all keys for nodes, so keys of another domain are
+    /// accepted too, but without their default value.
+    /// </remarks>
     internal GraphMlKey[] KeysIn(GraphMlDocument document) =>
     [
         .. from name in Names
            from key in document.Keys
            where key.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
-           orderby Names.IndexOf(name), key.Domain == Domain ? 0 : key.Domain == "all" ? 1 : 2
-           select key.Domain == Domain || key.Domain == "all" ? key : key with { Default = null },
+           let appliesToDomain = key.Domain == Domain || key.Domain == "all"
+           orderby Names.IndexOf(name), key.Domain == Domain descending, appliesToDomain descending
+           select appliesToDomain ? key : key with { Default = null },
     ];
 }
 
-/// <summary>What the attributes of a network file say, read with their units and ranges.</summary>
+/// <summary>
+/// The reader of node and edge attributes. It converts units and adds an error for each invalid value.
+/// </summary>
 internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors errors)
 {
     private readonly Dictionary<NetworkAttribute, GraphMlKey[]> _keys = NetworkAttribute.All.ToDictionary(
@@ -58,46 +68,52 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         Value(NetworkAttribute.Hyperedge, node.Data)?.Trim() is { Length: > 0 } text
         && !(text is "0" || text.Equals("false", StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Where a node is; null when the file does not say.</summary>
+    /// <summary>Returns the position of a node; null if not given.</summary>
     public GeoLocation? LocationOf(GraphMlNode node)
     {
-        var latitude = Number(NetworkAttribute.Latitude, node.Data, node.Line, -90, 90);
-        var longitude = Number(NetworkAttribute.Longitude, node.Data, node.Line, -180, 180);
-        return latitude is { } north && longitude is { } east ? new(north, east) : null;
+        var latitude = ReadNumber(NetworkAttribute.Latitude, node.Data, node.Line, -90, 90);
+        var longitude = ReadNumber(NetworkAttribute.Longitude, node.Data, node.Line, -180, 180);
+        return latitude is { } north && longitude is { } east ? new GeoLocation(north, east) : null;
     }
 
-    /// <summary>Rate of an edge in bit/s: LinkSpeedRaw, else LinkSpeed with its unit; null when the file does not say.</summary>
+    /// <summary>
+    /// Returns an edge's rate in bit/s from LinkSpeedRaw, or else LinkSpeed with its unit; null if not given.
+    /// </summary>
     public double? RateOf(GraphMlEdge edge)
     {
-        if (Number(NetworkAttribute.SpeedRaw, edge.Data, edge.Line, 1e-3, 1e18) is { } raw)
+        if (ReadNumber(NetworkAttribute.SpeedRaw, edge.Data, edge.Line, 1e-3, 1e18) is { } raw)
         {
             return raw;
         }
 
-        if (Number(NetworkAttribute.Speed, edge.Data, edge.Line, 1e-3, 1e18) is not { } number)
+        if (ReadNumber(NetworkAttribute.Speed, edge.Data, edge.Line, 1e-3, 1e18) is not { } number)
         {
             return null;
         }
 
         var unit = Value(NetworkAttribute.SpeedUnit, edge.Data)?.Trim() ?? "";
-        if (UnitOf(unit) is not { } factor)
+        if (ParseUnit(unit) is not { } factor)
         {
             var found = unit.Length == 0 ? "has no LinkSpeedUnits" : $"is in '{unit}', which is not a known unit";
-            errors.Add(edge.Line, $"LinkSpeed {number} {found}; known are K, M, G and T (bit/s), or give LinkSpeedRaw in bit/s");
+            errors.Add(
+                edge.Line,
+                $"LinkSpeed {number} {found}; known are K, M, G and T (bit/s), or give LinkSpeedRaw in bit/s");
             return null;
         }
 
         return number * factor;
     }
 
-    /// <summary>Propagation delay of an edge in seconds; null when the file does not say.</summary>
-    public double? LatencyOf(GraphMlEdge edge) => Number(NetworkAttribute.Latency, edge.Data, edge.Line, 0, 1e6);
+    /// <summary>Returns an edge's propagation delay in seconds; null if not given.</summary>
+    public double? LatencyOf(GraphMlEdge edge) => ReadNumber(NetworkAttribute.Latency, edge.Data, edge.Line, 0, 1e6);
 
-    /// <summary>Probability of loss of an edge; null when the file does not say.</summary>
-    public double? LossOf(GraphMlEdge edge) => Number(NetworkAttribute.Loss, edge.Data, edge.Line, 0, 1);
+    /// <summary>Returns an edge's loss probability; null if not given.</summary>
+    public double? LossOf(GraphMlEdge edge) => ReadNumber(NetworkAttribute.Loss, edge.Data, edge.Line, 0, 1);
 
-    /// <summary>Value of a unit in bit/s; null for one that is not known. A large B would be a byte.</summary>
-    private static double? UnitOf(string text)
+    /// <summary>
+    /// Returns a unit's value in bit/s; null for an unknown unit, including byte units with a capital B.
+    /// </summary>
+    private static double? ParseUnit(string text)
     {
         string[] endings = ["bit/s", "bits/s", "b/s", "bps", ""];
         var ending = endings.First(ending => text.EndsWith(ending, StringComparison.Ordinal));
@@ -112,14 +128,16 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         };
     }
 
+    /// <summary>Returns the first non-blank value among the attribute's keys, or else a blank one or null.</summary>
     private string? Value(NetworkAttribute attribute, IReadOnlyDictionary<string, string> data)
     {
-        var values = _keys[attribute].Select(key => GraphMlDocument.Value(key, data)).Where(value => value is not null).ToArray();
+        var values = _keys[attribute].Select(key => GraphMlDocument.Value(key, data)).Where(value => value is not null)
+            .ToArray();
         return Array.Find(values, value => !string.IsNullOrWhiteSpace(value)) ?? values.FirstOrDefault();
     }
 
-    private double? Number(
-        NetworkAttribute attribute, IReadOnlyDictionary<string, string> data, int line, double low, double high)
+    private double? ReadNumber(
+        NetworkAttribute attribute, IReadOnlyDictionary<string, string> data, int line, double minimum, double maximum)
     {
         var text = Value(attribute, data);
         if (string.IsNullOrWhiteSpace(text))
@@ -128,9 +146,9 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         }
 
         if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            || !(number >= low && number <= high))
+            || !(number >= minimum && number <= maximum))
         {
-            errors.Add(line, $"{attribute.Names[0]} is '{text}', which is not a number from {low} to {high}");
+            errors.Add(line, $"{attribute.Names[0]} is '{text}', which is not a number from {minimum} to {maximum}");
             return null;
         }
 

@@ -6,27 +6,26 @@ namespace TwoLayerChainSim.Model.World;
 public sealed record GraphMlKey(string Id, string Domain, string Name, string Type, string? Default);
 
 /// <summary>A node of a GraphML graph.</summary>
-/// <param name="Data">Its values, as they are written, by the ids of their keys.</param>
+/// <param name="Data">The unparsed attribute values, by key id.</param>
 public sealed record GraphMlNode(string Id, IReadOnlyDictionary<string, string> Data, int Line);
 
 /// <summary>An edge of a GraphML graph; several may join the same nodes.</summary>
-/// <param name="Data">Its values, as they are written, by the ids of their keys.</param>
+/// <param name="Data">The unparsed attribute values, by key id.</param>
 public sealed record GraphMlEdge(string Source, string Target, IReadOnlyDictionary<string, string> Data, int Line)
 {
-    /// <summary>True when the file says that it leads one way. Default false.</summary>
+    /// <summary>True if the file marks the edge as directed. Default false.</summary>
     public bool IsDirected { get; init; }
 }
 
 /// <summary>
-/// A GraphML file with one graph, in the order of the file and with everything that it says about nodes and edges,
-/// known to us or not.
+/// A parsed GraphML file with one graph. It keeps the file order and all node and edge attributes, supported or not.
 /// </summary>
 public sealed record GraphMlDocument
 {
     /// <summary>Name for messages. Default "graph".</summary>
     public string FileName { get; init; } = "graph";
 
-    /// <summary>Line of the graph element; 0 when it was not read.</summary>
+    /// <summary>Line of the graph element; 0 if the document was not read from a file.</summary>
     public int Line { get; init; }
 
     /// <summary>The declared attributes.</summary>
@@ -38,13 +37,13 @@ public sealed record GraphMlDocument
     /// <summary>The edges.</summary>
     public ImmutableArray<GraphMlEdge> Edges { get; init; } = [];
 
-    /// <summary>The key of an attribute; null when it is not declared.</summary>
-    /// <param name="domain">"node", "edge" or "graph"; a key for all is found too.</param>
+    /// <summary>Returns the key of an attribute; null if it is not declared.</summary>
+    /// <param name="domain">"node", "edge" or "graph". Keys of the domain "all" also match.</param>
     public GraphMlKey? FindKey(string domain, string name) =>
         Keys.FirstOrDefault(key => key.Domain == domain && key.Name == name)
         ?? Keys.FirstOrDefault(key => key.Domain == "all" && key.Name == name);
 
-    /// <summary>The value of an attribute; null when there is none and no default.</summary>
+    /// <summary>Returns an element's value for a key, or else the key's default; null if there is neither.</summary>
     /// <param name="key">The key, null when it is not declared.</param>
     public static string? Value(GraphMlKey? key, IReadOnlyDictionary<string, string> data) =>
         key is null ? null : data.GetValueOrDefault(key.Id) ?? key.Default;

@@ -1,23 +1,23 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A network file that cannot be used. The message lists everything that is wrong, one line each.</summary>
-/// <param name="errors">What is wrong, each with file and line.</param>
+/// <summary>The error for an invalid network file. The message lists the problems, one per line.</summary>
+/// <param name="errors">The problems, each with file name and line.</param>
 public sealed class GraphMlException(ImmutableArray<string> errors) : Exception(string.Join('\n', errors))
 {
-    /// <summary>What is wrong, each with file and line.</summary>
+    /// <summary>The problems, each with file name and line.</summary>
     public ImmutableArray<string> Errors { get; } = errors;
 }
 
-/// <summary>Collects what is wrong with a network file.</summary>
+/// <summary>A collector of the errors in a network file, so that they are reported together.</summary>
 internal sealed class GraphMlErrors(string fileName)
 {
-    private const int MostErrors = 50;
+    private const int MaximumErrors = 50;
     private readonly List<string> _errors = [];
 
-    /// <summary>Notes an error in a line; line 0 is the file as a whole.</summary>
+    /// <summary>Records an error. Line 0 means the file as a whole.</summary>
     public void Add(int line, FormattableString message)
     {
-        if (_errors.Count < MostErrors)
+        if (_errors.Count < MaximumErrors)
         {
             var place = line > 0 ? FormattableString.Invariant($"{fileName}:{line}") : fileName;
             _errors.Add(place + ": " + FormattableString.Invariant(message));
@@ -33,6 +33,5 @@ internal sealed class GraphMlErrors(string fileName)
         }
     }
 
-    /// <summary>What is wrong, to be thrown.</summary>
     public GraphMlException ToException() => new([.. _errors]);
 }

@@ -3,10 +3,12 @@ using System.Xml.Linq;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Reads GraphML as the Internet Topology Zoo, yEd, networkx, Gephi, Cytoscape and Neo4j write it: one graph, in which groups may
-/// hold further ones. Descriptions, drawings and elements of other vocabularies are passed over, and so are links of a node to
-/// itself. Everything wrong is reported at once with its line.
+/// The GraphML parser for files from the Internet Topology Zoo, yEd, networkx, Gephi, Cytoscape and Neo4j.
 /// </summary>
+/// <remarks>
+/// A file has one graph; graphs nested in group nodes are flattened into it. Descriptions, drawings, foreign XML
+/// elements and self-loops are ignored. All errors are reported together, with their lines.
+/// </remarks>
 public sealed class GraphMlReader
 {
     private readonly GraphMlErrors _errors;
@@ -21,7 +23,7 @@ public sealed class GraphMlReader
     private GraphMlReader(GraphMlErrors errors) => _errors = errors;
 
     /// <summary>Reads a file.</summary>
-    /// <exception cref="GraphMlException">The file is not what we can use.</exception>
+    /// <exception cref="GraphMlException">The file is not valid GraphML.</exception>
     public static GraphMlDocument ReadFile(string path) => InputFile.Read(path, content =>
     {
         using var text = GraphMlXml.Rewindable(content);
@@ -29,15 +31,15 @@ public sealed class GraphMlReader
     });
 
     /// <summary>Reads a stream.</summary>
-    /// <param name="stream">The stream, which can be read twice.</param>
-    /// <exception cref="GraphMlException">The file is not what we can use.</exception>
+    /// <param name="stream">A seekable stream; it is read twice.</param>
+    /// <exception cref="GraphMlException">The content is not valid GraphML.</exception>
     public static GraphMlDocument Read(Stream stream, string fileName)
     {
         var errors = new GraphMlErrors(fileName);
         var reader = new GraphMlReader(errors);
         reader.ReadRoot(GraphMlXml.Load(stream, errors));
         errors.ThrowIfAny();
-        return new()
+        return new GraphMlDocument
         {
             FileName = fileName,
             Line = reader._graphLine,
@@ -49,9 +51,9 @@ public sealed class GraphMlReader
 
     private void ReadRoot(XElement root)
     {
-        // Cytoscape and others declare keys behind their use, or twice; only their names matter.
-        Visit(root, ("key", ReadKey), ("graph", _ => { }), ("data", _ => { }));
-        Visit(root, ("key", _ => { }), ("graph", ReadOnlyGraph), ("data", _ => { }));
+        // Read the keys in a first pass, because Cytoscape and others declare them after their use.
+        Visit(root, ("key", ReadKey), ("graph", Ignore), ("data", Ignore));
+        Visit(root, ("key", Ignore), ("graph", ReadTopLevelGraph), ("data", Ignore));
         if (_graphLine == 0)
         {
             _errors.Add(root.Line(), $"there is no <graph>");
@@ -61,28 +63,33 @@ public sealed class GraphMlReader
         {
             foreach (var end in new[] { edge.Source, edge.Target }.Where(end => !_nodeLines.ContainsKey(end)))
             {
-                _errors.Add(edge.Line, $"the edge {edge.Source}-{edge.Target} ends at node {end}, which does not exist");
+                _errors.Add(
+                    edge.Line, $"the edge {edge.Source}-{edge.Target} ends at node {end}, which does not exist");
             }
         }
 
-        // A frame around nodes is no node, unless links end at it.
+        // A group node is only a frame around other nodes. Drop it unless an edge ends at it.
         _groups.ExceptWith(_edges.SelectMany(edge => (string[])[edge.Source, edge.Target]));
         _nodes.RemoveAll(node => _groups.Contains(node.Id));
     }
 
     private void ReadKey(XElement element)
     {
-        var (id, domain) = (Required(element, "id"), (string?)element.Attribute("for") ?? "all");
-        var isDrawing = element.Attributes().Any(attribute => attribute is { Name.LocalName: "yfiles.type", Value: "nodegraphics" });
+        var id = RequireAttribute(element, "id");
+        var domain = (string?)element.Attribute("for") ?? "all";
+
+        // yEd stores a node's label inside its drawing.
+        var isDrawing = element.Attributes()
+            .Any(attribute => attribute is { Name.LocalName: "yfiles.type", Value: "nodegraphics" });
         _keyIds.Add(id);
         string? value = null;
-        Visit(element, ("default", inner => value = Text(inner)));
-        _keys.Add(new(
-            id, domain, (string?)element.Attribute("attr.name") ?? (isDrawing ? "label" : id),
-            (string?)element.Attribute("attr.type") ?? "string", value));
+        Visit(element, ("default", inner => value = ReadText(inner)));
+        var name = (string?)element.Attribute("attr.name") ?? (isDrawing ? "label" : id);
+        var type = (string?)element.Attribute("attr.type") ?? "string";
+        _keys.Add(new GraphMlKey(id, domain, name, type, value));
     }
 
-    private void ReadOnlyGraph(XElement graph)
+    private void ReadTopLevelGraph(XElement graph)
     {
         if (_graphLine > 0)
         {
@@ -96,18 +103,21 @@ public sealed class GraphMlReader
     private void ReadGraph(XElement graph)
     {
         var isDirected = (string?)graph.Attribute("edgedefault") == "directed";
-        Visit(graph, ("key", ReadKey), ("node", ReadNode), ("edge", edge => ReadEdge(edge, isDirected)), ("data", _ => { }));
+        Visit(
+            graph, ("key", ReadKey), ("node", ReadNode), ("edge", edge => ReadEdge(edge, isDirected)),
+            ("data", Ignore));
     }
 
     private void ReadNode(XElement node)
     {
-        var (line, id) = (node.Line(), Required(node, "id"));
+        var line = node.Line();
+        var id = RequireAttribute(node, "id");
         if (!_nodeLines.TryAdd(id, line))
         {
             _errors.Add(line, $"node {id} is already in line {_nodeLines[id]}");
         }
 
-        _nodes.Add(new(id, DataOf(node, ("port", _ => { }), ("graph", ReadGroup)), line));
+        _nodes.Add(new GraphMlNode(id, ReadData(node, ("port", Ignore), ("graph", ReadGroup)), line));
 
         void ReadGroup(XElement graph)
         {
@@ -118,17 +128,22 @@ public sealed class GraphMlReader
 
     private void ReadEdge(XElement edge, bool isDirected)
     {
-        var (line, source, target) = (edge.Line(), Required(edge, "source"), Required(edge, "target"));
-        var data = DataOf(edge);
+        var line = edge.Line();
+        var source = RequireAttribute(edge, "source");
+        var target = RequireAttribute(edge, "target");
+        var data = ReadData(edge);
         if (source != target)
         {
-            var own = (string?)edge.Attribute("directed");
-            _edges.Add(new(source, target, data, line) { IsDirected = own is null ? isDirected : own is "true" or "1" });
+            var directedAttribute = (string?)edge.Attribute("directed");
+            _edges.Add(new GraphMlEdge(source, target, data, line)
+            {
+                IsDirected = directedAttribute is null ? isDirected : directedAttribute is "true" or "1",
+            });
         }
     }
 
-    /// <summary>The values of a node or an edge by the ids of their keys.</summary>
-    private Dictionary<string, string> DataOf(XElement element, params (string Name, Action<XElement> Read)[] others)
+    /// <summary>Returns the values of a node or edge by key id, and passes other children to their handlers.</summary>
+    private Dictionary<string, string> ReadData(XElement element, params (string Name, Action<XElement> Read)[] others)
     {
         var values = new Dictionary<string, string>();
         Visit(element, [("data", Read), .. others]);
@@ -136,21 +151,21 @@ public sealed class GraphMlReader
 
         void Read(XElement data)
         {
-            var id = Required(data, "key");
+            var id = RequireAttribute(data, "key");
             if (_keyIds.Add(id))
             {
-                // Neo4j and people leave out keys; the id is the name.
-                _keys.Add(new(id, element.Name.LocalName, id, "string", null));
+                // Neo4j and hand-written files omit key declarations; use the id as the name.
+                _keys.Add(new GraphMlKey(id, element.Name.LocalName, id, "string", null));
             }
 
-            if (!values.TryAdd(id, Text(data)))
+            if (!values.TryAdd(id, ReadText(data)))
             {
                 _errors.Add(data.Line(), $"{_keys.Find(key => key.Id == id)?.Name ?? id} ({id}) is given twice");
             }
         }
     }
 
-    /// <summary>Reads the children that are known; others of GraphML are refused, and so is text between them.</summary>
+    /// <summary>Calls the handler of each child element. Unknown GraphML children and stray text are errors.</summary>
     private void Visit(XElement parent, params (string Name, Action<XElement> Read)[] known)
     {
         foreach (var text in parent.Nodes().OfType<XText>().Where(text => !string.IsNullOrWhiteSpace(text.Value)))
@@ -158,7 +173,8 @@ public sealed class GraphMlReader
             _errors.Add(parent.Line(), $"text '{text.Value.Trim()}' where elements are expected");
         }
 
-        foreach (var element in parent.Elements().Where(element => element.IsGraphMl() && element.Name.LocalName != "desc"))
+        foreach (var element in parent.Elements()
+            .Where(element => element.IsGraphMl() && element.Name.LocalName != "desc"))
         {
             var read = Array.Find(known, one => one.Name == element.Name.LocalName).Read
                 ?? (_ => _errors.Add(element.Line(), $"<{element.Name.LocalName}> is not supported here"));
@@ -166,7 +182,7 @@ public sealed class GraphMlReader
         }
     }
 
-    private string Required(XElement element, string name)
+    private string RequireAttribute(XElement element, string name)
     {
         var value = (string?)element.Attribute(name);
         if (string.IsNullOrEmpty(value))
@@ -177,9 +193,21 @@ public sealed class GraphMlReader
         return value ?? string.Empty;
     }
 
-    /// <summary>A value; of a drawing, the text that it shows.</summary>
-    private static string Text(XElement element) => !element.HasElements ? element.Value : element.Descendants()
-        .Where(inner => inner.Name.LocalName == "NodeLabel")
-        .Select(label => string.Concat(label.Nodes().OfType<XText>().Select(text => text.Value)).Trim())
-        .FirstOrDefault(text => text.Length > 0) ?? "";
+    /// <summary>Returns an element's text or, for a yEd drawing, its first non-empty label.</summary>
+    private static string ReadText(XElement element)
+    {
+        if (!element.HasElements)
+        {
+            return element.Value;
+        }
+
+        return element.Descendants()
+            .Where(inner => inner.Name.LocalName == "NodeLabel")
+            .Select(label => string.Concat(label.Nodes().OfType<XText>().Select(text => text.Value)).Trim())
+            .FirstOrDefault(text => text.Length > 0) ?? "";
+    }
+
+    private static void Ignore(XElement element)
+    {
+    }
 }

@@ -4,20 +4,20 @@ using System.Xml.Linq;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The elements of a GraphML file, within limits: documents nested too deeply or with too many elements are refused, and so are
-/// document type definitions, before any of their entities is used.
+/// The XML loader for untrusted GraphML files. It rejects documents that are too large or too deeply nested, and
+/// rejects document type definitions before any entity is expanded.
 /// </summary>
 internal static class GraphMlXml
 {
     /// <summary>The namespace of GraphML; files without a namespace are read too.</summary>
     private const string Namespace = "http://graphml.graphdrawing.org/xmlns";
 
-    private const int DeepestElement = 64;
-    private const int MostElements = 500_000;
-    private const int MostCharacters = 16_000_000;
-    private const string NoDefinition = "a document type definition (<!DOCTYPE ...>) is not read here; delete it";
+    private const int MaximumDepth = 64;
+    private const int MaximumElements = 500_000;
+    private const int MaximumCharacters = 16_000_000;
+    private const string DoctypeError = "a document type definition (<!DOCTYPE ...>) is not read here; delete it";
 
-    /// <summary>The same content, which can be read twice; no more of it than is read here.</summary>
+    /// <summary>Returns a seekable stream with the content. A copy stops once it exceeds the size limit.</summary>
     public static Stream Rewindable(Stream content)
     {
         if (content.CanSeek)
@@ -26,23 +26,23 @@ internal static class GraphMlXml
         }
 
         var copy = new MemoryStream();
-        var part = new byte[1 << 16];
-        for (int read; copy.Length <= MostCharacters * 4L && (read = content.Read(part)) > 0;)
+        var buffer = new byte[1 << 16];
+        for (int read; copy.Length <= MaximumCharacters * 4L && (read = content.Read(buffer)) > 0;)
         {
-            copy.Write(part, 0, read);
+            copy.Write(buffer, 0, read);
         }
 
         copy.Position = 0;
         return copy;
     }
 
-    /// <summary>The root of a file.</summary>
-    /// <exception cref="GraphMlException">It is no GraphML.</exception>
+    /// <summary>Validates the limits and returns the root element.</summary>
+    /// <exception cref="GraphMlException">The content is not GraphML or exceeds a limit.</exception>
     public static XElement Load(Stream stream, GraphMlErrors errors)
     {
         try
         {
-            Check(stream, errors);
+            ValidateLimits(stream, errors);
             stream.Position = 0;
             using var xml = Open(stream);
             var root = XElement.Load(xml, LoadOptions.SetLineInfo | LoadOptions.PreserveWhitespace);
@@ -61,23 +61,23 @@ internal static class GraphMlXml
         throw errors.ToException();
     }
 
-    /// <summary>The line in which an element begins.</summary>
+    /// <summary>Returns the line on which an element begins.</summary>
     public static int Line(this XElement element) => ((IXmlLineInfo)element).LineNumber;
 
     public static bool IsGraphMl(this XElement element) => element.Name.NamespaceName is Namespace or "";
 
     private static XmlReader Open(Stream stream) => XmlReader.Create(stream, new()
     {
-        // "Prohibit" would not tell the line. Nothing outside the file is read, and no entity can grow.
+        // "Prohibit" would not report the line. The settings below prevent external reads and entity expansion.
         DtdProcessing = DtdProcessing.Parse,
         XmlResolver = null,
         MaxCharactersFromEntities = 1,
-        MaxCharactersInDocument = MostCharacters,
+        MaxCharactersInDocument = MaximumCharacters,
         IgnoreComments = true,
         IgnoreProcessingInstructions = true,
     });
 
-    private static void Check(Stream stream, GraphMlErrors errors)
+    private static void ValidateLimits(Stream stream, GraphMlErrors errors)
     {
         using var xml = Open(stream);
         for (var elements = 0; xml.Read();)
@@ -85,23 +85,27 @@ internal static class GraphMlXml
             elements += xml.NodeType == XmlNodeType.Element ? 1 : 0;
             if (xml.NodeType == XmlNodeType.DocumentType)
             {
-                errors.Add(((IXmlLineInfo)xml).LineNumber, $"{NoDefinition}");
+                errors.Add(((IXmlLineInfo)xml).LineNumber, $"{DoctypeError}");
             }
-            else if (elements > MostElements || xml.Depth > DeepestElement)
+            else if (elements > MaximumElements || xml.Depth > MaximumDepth)
             {
-                errors.Add(((IXmlLineInfo)xml).LineNumber, $"more than {MostElements} elements or {DeepestElement} levels");
+                errors.Add(
+                    ((IXmlLineInfo)xml).LineNumber, $"more than {MaximumElements} elements or {MaximumDepth} levels");
             }
 
             errors.ThrowIfAny();
         }
     }
 
-    /// <summary>What is wrong with a file that is no XML, without the place and without advice for programmers.</summary>
+    /// <summary>
+    /// Returns a user-facing message for an XML error, without its position or advice for programmers.
+    /// </summary>
     private static string Explain(XmlException exception) => exception.Message switch
     {
-        var text when text.Contains(nameof(XmlReaderSettings.MaxCharactersFromEntities), StringComparison.Ordinal) => NoDefinition,
+        var text when text.Contains(nameof(XmlReaderSettings.MaxCharactersFromEntities), StringComparison.Ordinal) =>
+            DoctypeError,
         var text when text.Contains(nameof(XmlReaderSettings.MaxCharactersInDocument), StringComparison.Ordinal) =>
-            FormattableString.Invariant($"the file has more than {MostCharacters} characters"),
+            FormattableString.Invariant($"the file has more than {MaximumCharacters} characters"),
         var text => "not XML: " + text.Split(" Line ")[0],
     };
 }

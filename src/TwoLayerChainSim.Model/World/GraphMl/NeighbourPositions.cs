@@ -1,32 +1,31 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Positions for nodes that have none: the median of their neighbours.</summary>
+/// <summary>The estimation of missing node positions as the median position of neighbouring nodes.</summary>
 internal static class NeighbourPositions
 {
     /// <summary>
-    /// Gives every node with located neighbours their median latitude and longitude, in rounds (the nodes of a round do not see
-    /// each other), until nothing changes. Longitudes are not joined across the date line.
+    /// Gives each node without a position the median latitude and longitude of its located neighbours. Repeats in
+    /// rounds until nothing changes; a round uses only positions from earlier rounds. Longitudes do not wrap at the
+    /// date line.
     /// </summary>
     /// <param name="located">The positions; filled in place.</param>
-    /// <returns>How many positions were filled in.</returns>
+    /// <returns>The number of positions filled in.</returns>
     public static int Fill(GeoLocation?[] located, (int From, int To)[] edges)
     {
-        var neighbours = edges.Concat(edges.Select(edge => (From: edge.To, To: edge.From))).ToLookup(e => e.From, e => e.To);
+        var neighbours =
+            edges.Concat(edges.Select(edge => (From: edge.To, To: edge.From))).ToLookup(e => e.From, e => e.To);
         var filled = 0;
-        var open = Enumerable.Range(0, located.Length);
+        var candidates = Enumerable.Range(0, located.Length);
         while (true)
         {
-            var found = open
+            var found = candidates
                 .Where(node => located[node] is null)
-                .Select(node => (Node: node, Known: neighbours[node].Distinct()
-                    .Where(other => located[other] is not null)
-                    .Select(other => located[other]!.Value)
-                    .ToArray()))
+                .Select(node => (Node: node, Known: GetNeighbourLocations(node)))
                 .Where(entry => entry.Known.Length > 0)
                 .ToArray();
             foreach (var (node, known) in found)
             {
-                located[node] = new(
+                located[node] = new GeoLocation(
                     Median([.. known.Select(place => place.LatitudeDegrees)]),
                     Median([.. known.Select(place => place.LongitudeDegrees)]));
             }
@@ -37,9 +36,12 @@ internal static class NeighbourPositions
                 return filled;
             }
 
-            // Only neighbours of these nodes can have learned something.
-            open = found.SelectMany(entry => neighbours[entry.Node]).Distinct();
+            // Only neighbours of the newly located nodes can be located in the next round.
+            candidates = found.SelectMany(entry => neighbours[entry.Node]).Distinct();
         }
+
+        GeoLocation[] GetNeighbourLocations(int node) =>
+            [.. neighbours[node].Distinct().Select(other => located[other]).OfType<GeoLocation>()];
     }
 
     private static double Median(double[] values)

@@ -4,28 +4,29 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="Corner">Its south-western corner.</param>
 public readonly record struct Area(Position Corner, double WidthMetres, double HeightMetres)
 {
-    /// <summary>The middle.</summary>
+    /// <summary>The centre of the rectangle.</summary>
     public Position Centre => new(Corner.XMetres + (WidthMetres / 2), Corner.YMetres + (HeightMetres / 2));
 
     /// <summary>
-    /// Around base stations, with half a cell radius beyond the outermost: about as large as their cells together, and nowhere far
-    /// from all of them.
+    /// Returns the bounding box of the base stations, with a margin of half a cell radius. It is about as large as
+    /// their cells together.
     /// </summary>
-    /// <param name="stations">At least one.</param>
+    /// <param name="stations">The positions of the base stations, at least one.</param>
     public static Area Around(IReadOnlyCollection<Position> stations, double cellRadiusMetres)
     {
-        var (west, south) = (stations.Min(station => station.XMetres), stations.Min(station => station.YMetres));
-        return new(
-            new(west - (cellRadiusMetres / 2), south - (cellRadiusMetres / 2)),
+        var west = stations.Min(station => station.XMetres);
+        var south = stations.Min(station => station.YMetres);
+        return new Area(
+            new Position(west - (cellRadiusMetres / 2), south - (cellRadiusMetres / 2)),
             stations.Max(station => station.XMetres) - west + cellRadiusMetres,
             stations.Max(station => station.YMetres) - south + cellRadiusMetres);
     }
 
-    /// <summary>A uniform point.</summary>
+    /// <summary>Draws a point uniformly from the rectangle.</summary>
     public Position Draw(RandomStream stream) => new(
         Corner.XMetres + (WidthMetres * stream.NextDouble()), Corner.YMetres + (HeightMetres * stream.NextDouble()));
 
-    /// <summary>Where a path ends that the walls reflect and that would end at <paramref name="position"/> without them.</summary>
+    /// <summary>Maps a position into the rectangle, as if the path to it had been reflected at the walls.</summary>
     public Position Reflect(Position position) => new(
         Corner.XMetres + Reflect(position.XMetres - Corner.XMetres, WidthMetres),
         Corner.YMetres + Reflect(position.YMetres - Corner.YMetres, HeightMetres));

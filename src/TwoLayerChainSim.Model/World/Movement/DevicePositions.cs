@@ -1,7 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Where devices are at any time: a pure function of seed, replication, device and time, so all compared schemes see the same.
+/// The positions of all devices over time. They depend only on seed, replication, device and time, so all compared
+/// schemes see the same movement.
 /// </summary>
 public class DevicePositions
 {
@@ -10,13 +11,20 @@ public class DevicePositions
     private readonly Simulator? _simulator;
     private readonly ImmutableArray<Track> _tracks;
 
-    /// <summary>Devices that stay where the topology has them.</summary>
-    public DevicePositions(Topology topology) => (_topology, _placement, _tracks) = (topology, new(), []);
+    /// <summary>Creates stationary devices at their positions in the topology.</summary>
+    public DevicePositions(Topology topology)
+    {
+        _topology = topology;
+        _placement = new PlacementOptions();
+        _tracks = [];
+    }
 
-    /// <summary>Devices that move, unless the options say otherwise.</summary>
-    /// <param name="simulator">Says what is now.</param>
+    /// <summary>Creates devices that move according to the options.</summary>
+    /// <param name="simulator">The source of the current time.</param>
     /// <param name="areas">The area of each device.</param>
-    /// <param name="trace">What the model trace follows, one node for each device.</param>
+    /// <param name="trace">
+    /// The recorded movement for <see cref="MovementModel.Trace"/>, one node per device; otherwise null.
+    /// </param>
     /// <param name="streams">The streams of the replication; "movement" by device is used.</param>
     public DevicePositions(
         Simulator simulator,
@@ -27,7 +35,9 @@ public class DevicePositions
         MovementTrace? trace,
         RandomStreams streams)
     {
-        (_simulator, _topology, _placement) = (simulator, topology, placement);
+        _simulator = simulator;
+        _topology = topology;
+        _placement = placement;
         _tracks = options.Moves ? [.. topology.Devices.Select(device => new Track(Walk(device)))] : [];
 
         IEnumerable<Waypoint> Walk(Device device) => options.Model switch
@@ -39,26 +49,38 @@ public class DevicePositions
         };
     }
 
-    private protected DevicePositions(DevicePositions same) =>
-        (_simulator, _topology, _placement, _tracks) = (same._simulator, same._topology, same._placement, same._tracks);
+    private protected DevicePositions(DevicePositions original)
+    {
+        _simulator = original._simulator;
+        _topology = original._topology;
+        _placement = original._placement;
+        _tracks = original._tracks;
+    }
 
     /// <summary>True when no device ever moves.</summary>
     public bool AreFixed => _tracks.IsEmpty;
 
-    /// <summary>Where a device is at a time.</summary>
+    /// <summary>Returns the position of a device at a time.</summary>
     public Position At(int device, SimTime time) =>
         AreFixed ? _topology.Devices[device].Position : _tracks[device].At(time);
 
-    /// <summary>Distance in metres from a device to a base station now.</summary>
-    /// <remarks>A device that passes by counts as no nearer than one may stand: path-loss models do not hold below.</remarks>
+    /// <summary>Returns the current distance in metres from a device to a base station.</summary>
+    /// <remarks>
+    /// For moving devices it is clamped to the minimum placement distance, below which path-loss models are invalid.
+    /// </remarks>
     public double ToStation(int device, int cell) =>
-        Above(_placement.MinDistanceMetres, Now(device).DistanceMetres(_topology.Cells[cell].BaseStation));
+        ClampDistance(
+            _placement.MinDistanceMetres, GetCurrentPosition(device).DistanceMetres(_topology.Cells[cell].BaseStation));
 
-    /// <summary>Distance in metres between two devices now, at least that at which they may stand.</summary>
+    /// <summary>
+    /// Returns the current distance in metres between two devices; for moving devices at least the minimum spacing.
+    /// </summary>
     public double Between(int device, int other) =>
-        Above(_placement.DeviceSpacingMetres, Now(device).DistanceMetres(Now(other)));
+        ClampDistance(
+            _placement.DeviceSpacingMetres, GetCurrentPosition(device).DistanceMetres(GetCurrentPosition(other)));
 
-    private Position Now(int device) => At(device, AreFixed ? default : _simulator!.Now);
+    private Position GetCurrentPosition(int device) => At(device, AreFixed ? default : _simulator!.Now);
 
-    private double Above(double leastMetres, double metres) => AreFixed ? metres : Math.Max(leastMetres, metres);
+    private double ClampDistance(double minimumMetres, double metres) =>
+        AreFixed ? metres : Math.Max(minimumMetres, metres);
 }

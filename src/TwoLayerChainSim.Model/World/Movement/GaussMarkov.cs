@@ -1,25 +1,26 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Gauss-Markov movement (Liang and Haas 1999): each component of the velocity is normal and keeps a share of itself from one second
-/// to the next; the walls reflect. The start is stationary: a uniform place, any direction.
+/// Gauss-Markov movement (Liang and Haas 1999). Each velocity component is a normal AR(1) process with one step per
+/// second, and the walls reflect. The walk starts in the stationary distribution.
 /// </summary>
 internal static class GaussMarkov
 {
-    /// <summary>The endless way of a device, a waypoint each second.</summary>
+    /// <summary>Generates the endless path of a device, one waypoint per second.</summary>
     public static IEnumerable<Waypoint> Walk(Area area, MovementOptions options, RandomStream stream)
     {
         // The speed has a Rayleigh distribution, whose mean is √(π/2) times the deviation of a component.
         var deviation = options.SpeedMetresPerSecond / Math.Sqrt(Math.PI / 2);
-        var renewed = deviation * Math.Sqrt(1 - (options.Memory * options.Memory));
-        var (east, north) = (deviation * stream.NextNormal(), deviation * stream.NextNormal());
+        var noiseDeviation = deviation * Math.Sqrt(1 - (options.Memory * options.Memory));
+        var eastVelocity = deviation * stream.NextNormal();
+        var northVelocity = deviation * stream.NextNormal();
         var position = area.Draw(stream);
         for (var second = 0; ; second++)
         {
-            yield return new(second, area.Reflect(position));
-            position = new(position.XMetres + east, position.YMetres + north);
-            east = (options.Memory * east) + (renewed * stream.NextNormal());
-            north = (options.Memory * north) + (renewed * stream.NextNormal());
+            yield return new Waypoint(second, area.Reflect(position));
+            position = new Position(position.XMetres + eastVelocity, position.YMetres + northVelocity);
+            eastVelocity = (options.Memory * eastVelocity) + (noiseDeviation * stream.NextNormal());
+            northVelocity = (options.Memory * northVelocity) + (noiseDeviation * stream.NextNormal());
         }
     }
 }

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>How devices move.</summary>
+/// <summary>The mobility model of the devices.</summary>
 public enum MovementModel
 {
     [Choice("Devices stand still", "Feng 2022 mentions no movement")]
@@ -17,7 +17,7 @@ public enum MovementModel
     Trace,
 }
 
-/// <summary>What becomes of the update of a device that has changed its base station while it trained.</summary>
+/// <summary>The treatment of a model update whose device changed base station during training.</summary>
 public enum HandoverPolicy
 {
     [Choice("Forwarded over the new base station and the backbone to the original MEC node", "[P]")]
@@ -27,7 +27,10 @@ public enum HandoverPolicy
     Drop,
 }
 
-/// <summary>Devices that move, leave and come back.</summary>
+/// <summary>Settings of device movement, handover and churn (temporary absence).</summary>
+/// <remarks>
+/// The source "[P]" marks a choice of this project. FCD is the floating car data of the traffic simulator SUMO.
+/// </remarks>
 public sealed record MovementOptions
 {
     [Setting("How devices move; at speed 0 they stand still", "[P]")]
@@ -37,8 +40,10 @@ public sealed record MovementOptions
         When = "movement.model=random-waypoint|gauss-markov")]
     public double SpeedMetresPerSecond { get; init; } = 1.4;
 
-    // A least speed of 0 has no stationary distribution: devices get slower for ever (Yoon et al. 2003).
-    [Setting("Relative spread of random-waypoint speeds around the mean, drawn uniformly per leg", "Yoon 2003: none may be near 0", 0, 0.95,
+    // A minimum speed of 0 has no stationary distribution: the mean speed decays forever (Yoon et al. 2003).
+    [Setting(
+        "Relative spread of random-waypoint speeds around the mean, drawn uniformly per leg",
+        "Yoon 2003: none may be near 0", 0, 0.95,
         When = "movement.model=random-waypoint")]
     public double SpeedSpread { get; init; } = 0.5;
 
@@ -65,6 +70,6 @@ public sealed record MovementOptions
     [Setting("Probability that a device is away for an episode, redrawn each episode", "[P]", 0, 0.95)]
     public double Churn { get; init; }
 
-    /// <summary>True when devices change their places.</summary>
+    /// <summary>True if devices change position.</summary>
     public bool Moves => Model == MovementModel.Trace || (Model != MovementModel.None && SpeedMetresPerSecond > 0);
 }

@@ -1,83 +1,109 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A file with movements that cannot be used. The message names the file, the line and what is allowed.</summary>
+/// <summary>
+/// The error for an invalid movement trace. The message names the file, the line and the allowed input.
+/// </summary>
 public sealed class TraceException(string message) : Exception(message);
 
-/// <summary>Recorded ways of nodes: vehicles, persons, simulated hosts.</summary>
+/// <summary>Recorded paths of moving nodes, such as vehicles or persons, which simulated devices follow.</summary>
 public sealed class MovementTrace
 {
     private readonly ImmutableArray<ImmutableArray<Waypoint>> _nodes;
     private readonly Position _centre;
-    private readonly double _start;
+    private readonly double _startSeconds;
 
     /// <summary>
-    /// A trace, whose clock begins with its first record. Devices follow the nodes that it follows longest; of equal ones, the first.
+    /// Creates a trace whose clock starts at its first record. Nodes are sorted by recorded duration, longest first,
+    /// and devices follow them in that order.
     /// </summary>
     /// <param name="nodes">The waypoints of each node in order of time, at least one.</param>
     internal MovementTrace(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
     {
         IsInDegrees = TraceUnits.AreDegrees(nodes);
         nodes = IsInDegrees ? TraceUnits.ToMetres(nodes) : nodes;
-        _start = nodes.Min(node => node[0].Seconds);
-        _nodes = [.. nodes.OrderByDescending(node => node[^1].Seconds - node[0].Seconds).Select(node => node.ToImmutableArray())];
+        _startSeconds = nodes.Min(node => node[0].Seconds);
+        _nodes =
+        [
+            .. nodes.OrderByDescending(node => node[^1].Seconds - node[0].Seconds)
+                .Select(node => node.ToImmutableArray()),
+        ];
         Position[] places = [.. _nodes.SelectMany(node => node).Select(waypoint => waypoint.Position)];
-        var (west, south) = (places.Min(place => place.XMetres), places.Min(place => place.YMetres));
-        (WidthMetres, HeightMetres) = (places.Max(place => place.XMetres) - west, places.Max(place => place.YMetres) - south);
-        _centre = new(west + (WidthMetres / 2), south + (HeightMetres / 2));
+        var west = places.Min(place => place.XMetres);
+        var south = places.Min(place => place.YMetres);
+        WidthMetres = places.Max(place => place.XMetres) - west;
+        HeightMetres = places.Max(place => place.YMetres) - south;
+        _centre = new Position(west + (WidthMetres / 2), south + (HeightMetres / 2));
     }
 
     /// <summary>Number of nodes.</summary>
     public int Nodes => _nodes.Length;
 
-    /// <summary>True where the file gives latitudes and longitudes.</summary>
+    /// <summary>True if the file gives latitudes and longitudes instead of metres.</summary>
     public bool IsInDegrees { get; }
 
-    /// <summary>From the westernmost to the easternmost waypoint.</summary>
+    /// <summary>The west-east extent of the waypoints.</summary>
     public double WidthMetres { get; }
 
-    /// <summary>From the southernmost to the northernmost waypoint.</summary>
+    /// <summary>The south-north extent of the waypoints.</summary>
     public double HeightMetres { get; }
 
-    /// <summary>Reads a file, plain or packed by gzip: SUMO FCD output when it is XML, a table, or else BonnMotion.</summary>
-    /// <exception cref="TraceException">It is something else.</exception>
+    /// <summary>
+    /// Reads a plain or gzipped trace: SUMO floating car data (XML), a table, or BonnMotion's native format.
+    /// </summary>
+    /// <exception cref="TraceException">The file has another format or is invalid.</exception>
     public static MovementTrace ReadFile(string path)
     {
-        var first = InputFile.Read(path, content => FirstLine(new StreamReader(content)));
+        var first = InputFile.Read(path, content => ReadFirstContentLine(new StreamReader(content)));
         var nodes = InputFile.Read(path, content =>
         {
             using var text = new StreamReader(content);
-            return first.StartsWith('<') ? SumoFcd.Read(text, path)
-                : TraceTable.IsRow(first) ? TraceTable.Read(text, path, first)
-                : first.Length == 0 || first[0] is '-' or '.' || char.IsAsciiDigit(first[0]) ? BonnMotion.Read(text, path)
-                : throw new TraceException($"{path}: the file begins with '{first[..Math.Min(first.Length, 40)]}'; allowed are the FCD "
-                    + "output of SUMO, the native format of BonnMotion (.movements), and a table with the columns time, id, x and y");
+            if (first.StartsWith('<'))
+            {
+                return SumoFcd.Read(text, path);
+            }
+
+            if (TraceTable.IsRow(first))
+            {
+                return TraceTable.Read(text, path, first);
+            }
+
+            if (first.Length == 0 || first[0] is '-' or '.' || char.IsAsciiDigit(first[0]))
+            {
+                return BonnMotion.Read(text, path);
+            }
+
+            throw new TraceException(
+                $"{path}: the file begins with '{first[..Math.Min(first.Length, 40)]}'; allowed are the FCD "
+                + "output of SUMO, the native format of BonnMotion (.movements), and a table with the columns "
+                + "time, id, x and y");
         });
         return nodes.Count > 0 ? new(nodes) : throw new TraceException($"{path}: the trace contains no nodes");
     }
 
-    /// <summary>When the first of some devices leaves its place.</summary>
-    /// <param name="devices">Number of devices, at most that of the nodes.</param>
-    /// <param name="offsetSeconds">Time after the first record at which the clock begins.</param>
-    /// <returns>Seconds on that clock; null when none ever does from then on.</returns>
+    /// <summary>Returns the time at which the first device starts to move.</summary>
+    /// <param name="devices">Number of devices, at most <see cref="Nodes"/>.</param>
+    /// <param name="offsetSeconds">Time after the first record at which the run begins.</param>
+    /// <returns>Seconds since the run began; null if no device moves after that.</returns>
     public double? FirstMovementSeconds(int devices, double offsetSeconds) => _nodes.Take(devices)
         .SelectMany(node => node.Zip(node.Skip(1)))
-        .Where(leg => leg.First.Position != leg.Second.Position && leg.Second.Seconds - _start > offsetSeconds)
-        .Select(leg => (double?)Math.Max(0, leg.First.Seconds - _start - offsetSeconds))
+        .Where(leg => leg.First.Position != leg.Second.Position && leg.Second.Seconds - _startSeconds > offsetSeconds)
+        .Select(leg => (double?)Math.Max(0, leg.First.Seconds - _startSeconds - offsetSeconds))
         .Min();
 
-    /// <summary>The way of a device: that of the node with its number, the middle of the trace in the middle of the area.</summary>
-    /// <param name="node">From 0.</param>
+    /// <summary>Returns a node's waypoints in run time, shifted so that the trace is centred in the area.</summary>
+    /// <param name="node">Index of the node, from 0.</param>
     /// <param name="offsetSeconds">Time after the first record of the trace at which the run begins.</param>
-    internal IEnumerable<Waypoint> Walk(int node, Area area, double offsetSeconds = 0) => _nodes[node].Select(waypoint => waypoint with
-    {
-        Seconds = waypoint.Seconds - _start - offsetSeconds,
-        Position = new(
-            waypoint.Position.XMetres - _centre.XMetres + area.Centre.XMetres,
-            waypoint.Position.YMetres - _centre.YMetres + area.Centre.YMetres),
-    });
+    internal IEnumerable<Waypoint> Walk(int node, Area area, double offsetSeconds = 0) =>
+        _nodes[node].Select(waypoint => waypoint with
+        {
+            Seconds = waypoint.Seconds - _startSeconds - offsetSeconds,
+            Position = new(
+                waypoint.Position.XMetres - _centre.XMetres + area.Centre.XMetres,
+                waypoint.Position.YMetres - _centre.YMetres + area.Centre.YMetres),
+        });
 
-    /// <summary>The first line with something else than a comment; a file with comments only is one of BonnMotion.</summary>
-    private static string FirstLine(StreamReader text)
+    /// <summary>Returns the first line that is neither blank nor a comment; empty if there is none.</summary>
+    private static string ReadFirstContentLine(StreamReader text)
     {
         while (text.ReadLine() is { } line)
         {

@@ -3,15 +3,15 @@ using System.Xml;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Floating car data as SUMO writes them: <c>&lt;timestep time="0"&gt;&lt;vehicle id="a" x="1" y="2"/&gt;...</c>, persons and containers
-/// too. Other attributes and elements are passed over.
+/// The reader for floating car data (FCD) of the traffic simulator SUMO: <c>&lt;timestep time="0"&gt;&lt;vehicle id="a"
+/// x="1" y="2"/&gt;...</c>. Vehicles, persons and containers become nodes; everything else is ignored.
 /// </summary>
 internal static class SumoFcd
 {
-    private static readonly string[] Moving = ["vehicle", "person", "container"];
+    private static readonly string[] NodeElements = ["vehicle", "person", "container"];
 
-    /// <summary>The waypoints of each node, in the order in which they appear.</summary>
-    /// <exception cref="TraceException">The file is something else.</exception>
+    /// <summary>Returns the waypoints of each node, in order of first appearance.</summary>
+    /// <exception cref="TraceException">The file is not valid FCD.</exception>
     public static List<IReadOnlyList<Waypoint>> Read(TextReader text, string fileName)
     {
         var nodes = new OrderedDictionary<string, TraceNode>();
@@ -26,16 +26,17 @@ internal static class SumoFcd
                     continue;
                 }
 
-                var place = FormattableString.Invariant($"{fileName}:{((IXmlLineInfo)xml).LineNumber}");
+                var fileAndLine = FormattableString.Invariant($"{fileName}:{((IXmlLineInfo)xml).LineNumber}");
                 if (xml.Depth == 0 && xml.LocalName != "fcd-export")
                 {
-                    throw new TraceException($"{place}: the document is <{xml.LocalName}>; allowed is <fcd-export> as SUMO writes it");
+                    throw new TraceException(
+                        $"{fileAndLine}: the document is <{xml.LocalName}>; allowed is <fcd-export> as SUMO writes it");
                 }
 
                 time = xml.LocalName == "timestep" ? xml.GetAttribute("time") : time;
-                if (Moving.Contains(xml.LocalName))
+                if (NodeElements.Contains(xml.LocalName))
                 {
-                    Add(nodes, place, time, xml);
+                    Add(nodes, fileAndLine, time, xml);
                 }
             }
         }
@@ -48,15 +49,18 @@ internal static class SumoFcd
         return [.. nodes.Values.Select(node => node.Waypoints)];
     }
 
-    private static void Add(OrderedDictionary<string, TraceNode> nodes, string place, string? time, XmlReader element)
+    private static void Add(
+        OrderedDictionary<string, TraceNode> nodes, string fileAndLine, string? time, XmlReader element)
     {
-        var id = $"{element.LocalName} {element.GetAttribute("id") ?? throw new TraceException(
-            $"{place}: <{element.LocalName}> has no id; it needs id, x and y")}";
+        var elementId = element.GetAttribute("id")
+            ?? throw new TraceException($"{fileAndLine}: <{element.LocalName}> has no id; it needs id, x and y");
+        var id = $"{element.LocalName} {elementId}";
         if (!nodes.TryGetValue(id, out var node))
         {
-            nodes.Add(id, node = new());
+            node = new TraceNode();
+            nodes.Add(id, node);
         }
 
-        node.Add(place, time, element.GetAttribute("x"), element.GetAttribute("y"));
+        node.Add(fileAndLine, time, element.GetAttribute("x"), element.GetAttribute("y"));
     }
 }

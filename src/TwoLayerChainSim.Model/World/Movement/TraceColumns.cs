@@ -1,53 +1,75 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Where a table has the time, id and position of one kind of node: SUMO writes vehicles and persons side by side.</summary>
+/// <summary>
+/// The column indices of time, id and position for one kind of node in a movement table. A table may have several
+/// kinds: SUMO writes <c>vehicle_x</c> and <c>person_x</c> side by side.
+/// </summary>
 internal sealed record TraceColumns(int Time, int Id, int X, int Y)
 {
-    private static readonly string[] Movers = ["node", "vehicle", "veh", "device", "person", "user", "car", "taxi", "track"];
+    private static readonly string[] MovingObjects =
+        ["node", "vehicle", "veh", "device", "person", "user", "car", "taxi", "track"];
 
-    /// <summary>Things with ids that do not move.</summary>
-    private static readonly string[] Fixtures = ["lane", "edge", "road", "link", "cell", "frame", "row", "record"];
+    /// <summary>Names of objects that have ids but do not move.</summary>
+    private static readonly string[] FixedObjects = ["lane", "edge", "road", "link", "cell", "frame", "row", "record"];
 
-    /// <summary>The kinds of nodes in a row of headings; none if it is another row.</summary>
-    /// <param name="place">File and line.</param>
-    /// <exception cref="TraceException">Several columns could name the node.</exception>
-    public static TraceColumns[] Find(ColumnHeading[] headings, string place)
+    /// <summary>Returns the columns of each kind of node; empty if the row is not a header.</summary>
+    /// <param name="fileAndLine">File and line.</param>
+    /// <exception cref="TraceException">Several columns could be the node id.</exception>
+    public static TraceColumns[] Find(ColumnHeading[] headings, string fileAndLine)
     {
         string[] names = [.. headings.Select(heading => heading.Name.ToLowerInvariant().Replace(' ', '_'))];
-        var time = Column("", "time", "timestep_time", "timestamp", "t");
-        TraceColumns[] places =
+        var time = FindColumn("", "time", "timestep_time", "timestamp", "t");
+
+        // Each prefix, such as "vehicle_" or none, with an x and a y column is a candidate. Index -1 means missing.
+        TraceColumns[] candidates =
         [
             .. from prefix in names.Select(name => name[..(name.LastIndexOf('_') + 1)]).Distinct()
-               let x = Column(prefix, "x", "lon", "lng", "longitude")
-               let y = Column(prefix, "y", "lat", "latitude")
-               where time >= 0 && x >= 0 && y >= 0 && !Fixtures.Contains(prefix.TrimEnd('_'))
-               select new TraceColumns(time, prefix.Length == 0 ? -1 : Column(prefix, "id"), x, y),
+               let x = FindColumn(prefix, "x", "lon", "lng", "longitude")
+               let y = FindColumn(prefix, "y", "lat", "latitude")
+               where time >= 0 && x >= 0 && y >= 0 && !FixedObjects.Contains(prefix.TrimEnd('_'))
+               select new TraceColumns(time, prefix.Length == 0 ? -1 : FindColumn(prefix, "id"), x, y),
         ];
-        TraceColumns[] kinds = [.. places.Where(kind => kind.Id >= 0)];
-        return kinds.Length == 0 && places.Length > 0 && IdOf(names, place) is >= 0 and var id
-            ? [places.MinBy(kind => names[kind.X].Contains('_', StringComparison.Ordinal))! with { Id = id }]
-            : kinds;
+        TraceColumns[] kinds = [.. candidates.Where(kind => kind.Id >= 0)];
+        if (kinds.Length == 0 && candidates.Length > 0 && FindIdColumn(names, fileAndLine) is >= 0 and var id)
+        {
+            // No candidate has its own id column. Use the best id of the table, preferably with unprefixed coordinates.
+            var plainest = candidates.MinBy(kind => names[kind.X].Contains('_', StringComparison.Ordinal))!;
+            return [plainest with { Id = id }];
+        }
 
-        int Column(string prefix, params string[] known) =>
+        return kinds;
+
+        int FindColumn(string prefix, params string[] known) =>
             known.Select(name => Array.IndexOf(names, prefix + name)).FirstOrDefault(index => index >= 0, -1);
     }
 
-    /// <summary>Beside <c>vehicle_id</c>, a plain <c>id</c> numbers the rows.</summary>
-    private static int IdOf(string[] names, string place)
+    /// <summary>Returns the index of the column most likely to identify the node; -1 if there is none.</summary>
+    private static int FindIdColumn(string[] names, string fileAndLine)
     {
         string[] best =
         [
             .. names.GroupBy(Rank).Where(rank => rank.Key > 0).MaxBy(rank => rank.Key) ?? Enumerable.Empty<string>(),
         ];
         return best.Length > 1
-            ? throw new TraceException($"{place}: each of the columns {string.Join(", ", best)} could say who moves; keep one of them")
+            ? throw new TraceException(
+                $"{fileAndLine}: each of the columns {string.Join(", ", best)} could say who moves; keep one of them")
             : Array.IndexOf(names, best.FirstOrDefault());
 
-        static int Rank(string name) => (name.EndsWith("id", StringComparison.Ordinal) ? name[..^2].TrimEnd('_') : null) switch
+        // Higher is better, and 0 is no id. Beside vehicle_id, a plain id only numbers the rows.
+        static int Rank(string name)
         {
-            null => Movers.Contains(name) ? 2 : 0,
-            "" => 3,
-            var owner => Movers.Contains(owner) ? 4 : Fixtures.Contains(owner) ? 0 : 1,
-        };
+            if (!name.EndsWith("id", StringComparison.Ordinal))
+            {
+                return MovingObjects.Contains(name) ? 2 : 0;
+            }
+
+            return name[..^2].TrimEnd('_') switch
+            {
+                "" => 3,
+                var owner when MovingObjects.Contains(owner) => 4,
+                var owner when FixedObjects.Contains(owner) => 0,
+                _ => 1,
+            };
+        }
     }
 }

@@ -1,69 +1,88 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Waypoints of one node while a file is read.</summary>
+/// <summary>A builder that parses and validates the waypoints of one node of a movement trace.</summary>
 internal sealed class TraceNode
 {
-    private const double Most = 1e7;
+    private const double MaximumMetres = 1e7;
 
-    /// <summary>Some loggers write Unix time, in seconds; in milliseconds it is later than this.</summary>
-    private const double Latest = 1e10;
+    /// <summary>The maximum time. It admits Unix time in seconds, but not in milliseconds.</summary>
+    private const double MaximumSeconds = 1e10;
 
     /// <summary>The waypoints so far.</summary>
     public List<Waypoint> Waypoints { get; } = [];
 
-    /// <summary>What the file's 1 stands for in each column.</summary>
+    /// <summary>The factors that convert each column to seconds or metres.</summary>
     public (double Seconds, double XMetres, double YMetres) Units { get; init; } = (1, 1, 1);
 
     /// <summary>Adds a waypoint.</summary>
-    /// <param name="place">File and line.</param>
-    /// <exception cref="TraceException">A number is missing or wrong, or the time does not grow.</exception>
-    public void Add(string place, string? time, string? x, string? y)
+    /// <param name="fileAndLine">File and line.</param>
+    /// <exception cref="TraceException">A number is missing or invalid, or the time does not increase.</exception>
+    public void Add(string fileAndLine, string? time, string? x, string? y)
     {
-        var seconds = SecondsOfClock(time) ?? SecondsOfDate(time) ?? Number(place, "time", time, Units.Seconds, "s", Latest);
-        var waypoint = new Waypoint(seconds, new(Number(place, "x", x, Units.XMetres, "m"), Number(place, "y", y, Units.YMetres, "m")));
+        var seconds = ParseClockTime(time)
+            ?? ParseDate(time)
+            ?? ParseNumber(fileAndLine, "time", time, Units.Seconds, "s", MaximumSeconds);
+        var position = new Position(
+            ParseNumber(fileAndLine, "x", x, Units.XMetres, "m"), ParseNumber(fileAndLine, "y", y, Units.YMetres, "m"));
+        var waypoint = new Waypoint(seconds, position);
         if (Waypoints.Count > 0 && waypoint.Seconds <= Waypoints[^1].Seconds)
         {
             throw new TraceException(FormattableString.Invariant(
-                $"{place}: time {waypoint.Seconds} comes after {Waypoints[^1].Seconds}; a node's times must increase")
-                + ", so sort the records by time and remove duplicates");
+                $"{fileAndLine}: time {waypoint.Seconds} comes after {Waypoints[^1].Seconds}; ")
+                + "a node's times must increase, so sort the records by time and remove duplicates");
         }
 
         Waypoints.Add(waypoint);
     }
 
-    /// <summary>SUMO writes 07:30:00.00 with --human-readable-time, and days before it.</summary>
-    private static double? SecondsOfClock(string? text)
+    /// <summary>
+    /// Parses [days:]hours:minutes:seconds, as SUMO writes with --human-readable-time; null for other text.
+    /// </summary>
+    private static double? ParseClockTime(string? text)
     {
         if (text?.Split(':') is not { Length: 3 or 4 } parts)
         {
             return null;
         }
 
+        // Each radix converts the total so far to the unit of the next part.
+        int[] radices = parts.Length == 4 ? [1, 24, 60, 60] : [1, 60, 60];
         var seconds = 0.0;
-        foreach (var (part, length) in parts.Zip(parts.Length == 4 ? [1, 24, 60, 60] : (int[])[1, 60, 60]))
+        foreach (var (part, radix) in parts.Zip(radices))
         {
             if (!double.TryParse(part, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number))
             {
                 return null;
             }
 
-            seconds = (seconds * length) + number;
+            seconds = (seconds * radix) + number;
         }
 
         return seconds;
     }
 
-    /// <summary>Only dates that begin with the year: 01/02/2024 is another day in each country.</summary>
-    private static double? SecondsOfDate(string? text) => text is [_, _, _, _, '-' or '/', _, _, '-' or '/', ..]
+    /// <summary>
+    /// Parses a date that begins with the year to Unix seconds; null otherwise, since 01/02/2024 is ambiguous.
+    /// </summary>
+    private static double? ParseDate(string? text) => text is [_, _, _, _, '-' or '/', _, _, '-' or '/', ..]
         && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
             ? (date - DateTimeOffset.UnixEpoch).TotalSeconds
             : null;
 
-    private static double Number(string place, string name, string? text, double factor, string unit, double most = Most) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && Math.Abs(number * factor) <= most
-            ? number * factor
-            : throw new TraceException($"{place}: {name} is {(text is null ? "missing" : $"'{text}'")}; "
-                + FormattableString.Invariant($"allowed is a number from {-most} to {most} {unit}")
-                + (name == "time" ? ", 07:30:00 or 2024-01-31 07:30:00; a table may name another unit, as in 'time (ms)'"
-                    : ", without thousands separators"));
+    private static double ParseNumber(
+        string fileAndLine, string name, string? text, double factor, string unit, double maximum = MaximumMetres)
+    {
+        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            && Math.Abs(number * factor) <= maximum)
+        {
+            return number * factor;
+        }
+
+        var found = text is null ? "missing" : $"'{text}'";
+        var hint = name == "time"
+            ? ", 07:30:00 or 2024-01-31 07:30:00; a table may name another unit, as in 'time (ms)'"
+            : ", without thousands separators";
+        throw new TraceException(FormattableString.Invariant(
+            $"{fileAndLine}: {name} is {found}; allowed is a number from {-maximum} to {maximum} {unit}{hint}"));
+    }
 }

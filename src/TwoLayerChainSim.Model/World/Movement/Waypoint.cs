@@ -1,18 +1,25 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A device is there then.</summary>
+/// <summary>The position of a device at one time.</summary>
 /// <param name="Seconds">Simulated time in seconds.</param>
 public readonly record struct Waypoint(double Seconds, Position Position);
 
-/// <summary>The way of one device: straight and at constant speed between waypoints, still before the first and after the last.</summary>
-/// <param name="waypoints">At least one, in order of time; read only as far as somebody asks.</param>
+/// <summary>
+/// The path of one device. It moves straight and at constant speed between waypoints, and rests before the first and
+/// after the last.
+/// </summary>
+/// <param name="waypoints">
+/// At least one waypoint, in time order. The sequence is read lazily and may be endless.
+/// </param>
 internal sealed class Track(IEnumerable<Waypoint> waypoints)
 {
-    private readonly IEnumerator<Waypoint> _further = waypoints.GetEnumerator();
+    private readonly IEnumerator<Waypoint> _unread = waypoints.GetEnumerator();
     private readonly List<Waypoint> _known = [];
+
+    /// <summary>Index of the first known waypoint after the most recently queried time.</summary>
     private int _next;
 
-    /// <summary>Where the device is at a time, whatever was asked before.</summary>
+    /// <summary>Returns the position at a time. Times may be queried in any order.</summary>
     public Position At(SimTime time)
     {
         var seconds = time.TotalSeconds;
@@ -21,7 +28,7 @@ internal sealed class Track(IEnumerable<Waypoint> waypoints)
             _next--;
         }
 
-        while ((_next < _known.Count || Extend()) && _known[_next].Seconds <= seconds)
+        while ((_next < _known.Count || TryReadWaypoint()) && _known[_next].Seconds <= seconds)
         {
             _next++;
         }
@@ -31,21 +38,22 @@ internal sealed class Track(IEnumerable<Waypoint> waypoints)
             return _known[Math.Max(0, _next - 1)].Position;
         }
 
-        var (from, to) = (_known[_next - 1], _known[_next]);
-        var share = (seconds - from.Seconds) / (to.Seconds - from.Seconds);
-        return new(
-            from.Position.XMetres + (share * (to.Position.XMetres - from.Position.XMetres)),
-            from.Position.YMetres + (share * (to.Position.YMetres - from.Position.YMetres)));
+        var from = _known[_next - 1];
+        var to = _known[_next];
+        var fraction = (seconds - from.Seconds) / (to.Seconds - from.Seconds);
+        return new Position(
+            from.Position.XMetres + (fraction * (to.Position.XMetres - from.Position.XMetres)),
+            from.Position.YMetres + (fraction * (to.Position.YMetres - from.Position.YMetres)));
     }
 
-    private bool Extend()
+    private bool TryReadWaypoint()
     {
-        if (!_further.MoveNext())
+        if (!_unread.MoveNext())
         {
             return false;
         }
 
-        _known.Add(_further.Current);
+        _known.Add(_unread.Current);
         return true;
     }
 }

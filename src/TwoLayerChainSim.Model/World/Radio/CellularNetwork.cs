@@ -3,7 +3,11 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The uplinks and downlinks of all cells. Senders on an uplink are devices; a downlink has one sender.</summary>
+/// <summary>The uplink and downlink radio channels of all cells, and the attachment of devices to cells.</summary>
+/// <remarks>
+/// Devices share an uplink; the base station is the only sender on a downlink. After its transmission, each message
+/// also takes a random <em>access delay</em>, if <see cref="RadioOptions.Access"/> is set.
+/// </remarks>
 public sealed class CellularNetwork
 {
     private readonly Simulator _simulator;
@@ -14,33 +18,42 @@ public sealed class CellularNetwork
     private readonly ImmutableArray<RadioChannel> _uplinks;
     private readonly ImmutableArray<RadioChannel> _downlinks;
     private readonly ImmutableArray<Occupancy> _uplinkUse;
-    private readonly int[] _cells;
+    private readonly int[] _cellOfDevice;
     private readonly RadioPath?[] _uplinkPaths;
     private readonly RadioPath?[] _downlinkPaths;
     private readonly SimDuration[] _airtimes;
     private readonly ImmutableArray<int>[] _attached;
     private readonly int[] _handovers;
-    private readonly Func<int, RandomStream> _newAccess;
-    private readonly RandomStream?[] _access;
+    private readonly Func<int, RandomStream> _createAccessStream;
+    private readonly RandomStream?[] _accessStreams;
 
-    /// <summary>Idle cells.</summary>
-    /// <param name="whereabouts">Where devices are; null for where the topology has them.</param>
+    /// <summary>Creates idle cells, with each device attached to its home cell.</summary>
+    /// <param name="whereabouts">The device positions over time; null for the fixed positions of the topology.</param>
     public CellularNetwork(
-        Simulator simulator, Topology topology, RadioOptions options, RandomStreams streams, DevicePositions? whereabouts = null)
+        Simulator simulator, Topology topology, RadioOptions options, RandomStreams streams,
+        DevicePositions? whereabouts = null)
     {
-        (_simulator, _options, _topology) = (simulator, options, topology);
-        (_budget, _areFixed) = (new(topology, options, streams, whereabouts: whereabouts), whereabouts?.AreFixed ?? true);
+        _simulator = simulator;
+        _options = options;
+        _topology = topology;
+        _budget = new LinkBudget(topology, options, streams, whereabouts: whereabouts);
+        _areFixed = whereabouts?.AreFixed ?? true;
         var downlink = options.Channel(options.DownlinkBandwidthHz, Contention.Fifo);
         _uplinkUse = [.. topology.Cells.Select(_ => new Occupancy(simulator))];
-        _uplinks = [.. topology.Cells.Select(cell => new RadioChannel(simulator, UplinkOptions(cell.Id), _uplinkUse[cell.Id], Sent))];
+        _uplinks =
+        [
+            .. topology.Cells.Select(
+                cell => new RadioChannel(simulator, CreateUplinkOptions(cell.Id), _uplinkUse[cell.Id], AddAirtime)),
+        ];
         _downlinks = [.. topology.Cells.Select(_ => new RadioChannel(simulator, downlink))];
         _airtimes = new SimDuration[topology.Devices.Length];
-        _cells = [.. topology.Devices.Select(device => device.Cell)];
-        (_uplinkPaths, _downlinkPaths) = (new RadioPath?[_cells.Length], new RadioPath?[_cells.Length]);
+        _cellOfDevice = [.. topology.Devices.Select(device => device.Cell)];
+        _uplinkPaths = new RadioPath?[_cellOfDevice.Length];
+        _downlinkPaths = new RadioPath?[_cellOfDevice.Length];
         _attached = [.. topology.Cells.Select(cell => topology.DevicesOf(cell.Id))];
         _handovers = new int[topology.Devices.Length];
-        _newAccess = device => streams.Stream("cellular-access", topology.Devices[device].StableId);
-        _access = new RandomStream?[topology.Devices.Length];
+        _createAccessStream = device => streams.Stream("cellular-access", topology.Devices[device].StableId);
+        _accessStreams = new RandomStream?[topology.Devices.Length];
     }
 
     /// <summary>Keeps programs running that were compiled against the first release.</summary>
@@ -56,19 +69,19 @@ public sealed class CellularNetwork
     {
     }
 
-    /// <summary>No cell.</summary>
+    /// <summary>The cell number of a device that is not attached.</summary>
     public const int Nowhere = -1;
 
-    /// <summary>The cell to which a device is attached, its home cell unless said otherwise; or <see cref="Nowhere"/>.</summary>
-    public int CellOf(int device) => _cells[device];
+    /// <summary>Returns the cell to which a device is attached, or <see cref="Nowhere"/>.</summary>
+    public int CellOf(int device) => _cellOfDevice[device];
 
-    /// <summary>The devices that are attached to a cell, in order of their number.</summary>
+    /// <summary>Returns the devices attached to a cell, in ascending order.</summary>
     public ImmutableArray<int> DevicesOf(int cell) => _attached[cell];
 
-    /// <summary>How often a device went from one cell to another so far.</summary>
+    /// <summary>Returns the number of a device's handovers so far.</summary>
     public int Handovers(int device) => _handovers[device];
 
-    /// <summary>The cell with the best mean path from a device; the first of equal ones.</summary>
+    /// <summary>Returns the cell with the best mean uplink from a device; ties go to the first.</summary>
     /// <param name="cells">Cells to choose from, at least one.</param>
     public int BestCell(int device, IEnumerable<int> cells) =>
         cells.MaxBy(cell => _budget.Uplink(device, cell).CarrierToNoiseHz);
@@ -77,13 +90,13 @@ public sealed class CellularNetwork
     /// <param name="cell">The cell, or <see cref="Nowhere"/>.</param>
     public void Attach(int device, int cell)
     {
-        var former = _cells[device];
+        var former = _cellOfDevice[device];
         if (cell == former)
         {
             return;
         }
 
-        _cells[device] = cell;
+        _cellOfDevice[device] = cell;
         _handovers[device] += former != Nowhere && cell != Nowhere ? 1 : 0;
         if (former != Nowhere)
         {
@@ -93,39 +106,45 @@ public sealed class CellularNetwork
         if (cell != Nowhere)
         {
             _attached[cell] = [.. _attached[cell].Add(device).Order()];
-            (_uplinkPaths[device], _downlinkPaths[device]) = (null, null);
+            _uplinkPaths[device] = null;
+            _downlinkPaths[device] = null;
         }
     }
 
-    /// <summary>The uplink of a cell; a device sends on it by its number in the topology.</summary>
+    /// <summary>Returns the uplink of a cell. Its sender numbers are device numbers.</summary>
     public RadioChannel Uplink(int cell) => _uplinks[cell];
 
-    /// <summary>The uplink of a cell in a run of its own.</summary>
-    internal RadioChannel UplinkApart(int cell, Simulator simulator) => new(simulator, UplinkOptions(cell), sent: Sent);
+    /// <summary>Creates a copy of a cell's uplink on a separate simulator. Its airtime still counts here.</summary>
+    internal RadioChannel UplinkApart(int cell, Simulator simulator) =>
+        new(simulator, CreateUplinkOptions(cell), sent: AddAirtime);
 
-    /// <summary>How long a device was on the air in uplink transfers that ended, to whatever base station.</summary>
+    /// <summary>Returns the total duration of a device's completed uplink transfers, in any cell.</summary>
     public SimDuration Airtime(int device) => _airtimes[device];
 
-    /// <summary>How long the uplink of each cell was in use until now.</summary>
+    /// <summary>Returns the busy time of each cell's uplink so far.</summary>
     public IEnumerable<SimDuration> UplinkTimes() => _uplinkUse.Select(use => use.BusyTime);
 
-    /// <summary>The downlink of a cell; its one sender has the number 0.</summary>
+    /// <summary>Returns the downlink of a cell. Its only sender has the number 0.</summary>
     public RadioChannel Downlink(int cell) => _downlinks[cell];
 
-    /// <summary>The path from a device to the base station to which it is attached, from where the device is now.</summary>
+    /// <summary>
+    /// Returns the path from a device's current position to the base station to which it is attached.
+    /// </summary>
     public RadioPath UplinkPath(int device) => _areFixed
-        ? _uplinkPaths[device] ??= UplinkPath(device, _cells[device])
-        : UplinkPath(device, _cells[device]);
+        ? _uplinkPaths[device] ??= UplinkPath(device, _cellOfDevice[device])
+        : UplinkPath(device, _cellOfDevice[device]);
 
-    /// <summary>A new path from a device to any base station, e.g. a neighbouring one.</summary>
+    /// <summary>Creates a path from a device to any base station, such as a neighbouring one.</summary>
     public RadioPath UplinkPath(int device, int cell) => new(_budget.Uplink(device, cell));
 
-    /// <summary>The path to a device from the base station to which it is attached, to where the device is now.</summary>
+    /// <summary>
+    /// Returns the path to a device's current position from the base station to which it is attached.
+    /// </summary>
     public RadioPath DownlinkPath(int device) => _areFixed
-        ? _downlinkPaths[device] ??= new(_budget.Downlink(_cells[device], device))
-        : new(_budget.Downlink(_cells[device], device));
+        ? _downlinkPaths[device] ??= new RadioPath(_budget.Downlink(_cellOfDevice[device], device))
+        : new RadioPath(_budget.Downlink(_cellOfDevice[device], device));
 
-    /// <summary>A new path from a base station to several devices at once, at the rate of the worst.</summary>
+    /// <summary>Creates a path from a base station to several devices at once, at the rate of the worst link.</summary>
     /// <param name="devices">The devices, at least one.</param>
     public RadioPath MulticastPath(int cell, IReadOnlyList<int> devices) =>
         new([.. devices.Select(device => _budget.Downlink(cell, device))]);
@@ -135,67 +154,74 @@ public sealed class CellularNetwork
     /// <param name="done">Called when the base station has it.</param>
     /// <param name="token">Passed to <paramref name="done"/>.</param>
     public void Upload(int device, long sizeBits, IEventHandler done, long token) =>
-        _uplinks[_cells[device]].Start(device, UplinkPath(device), sizeBits, AfterAccess(device, done), token);
+        _uplinks[_cellOfDevice[device]].Start(
+            device, UplinkPath(device), sizeBits, WithAccessDelay(device, done), token);
 
     /// <summary>Sends from its base station to a device.</summary>
     /// <param name="sizeBits">Size in bit.</param>
     /// <param name="done">Called when the device has it.</param>
     /// <param name="token">Passed to <paramref name="done"/>.</param>
     public void Download(int device, long sizeBits, IEventHandler done, long token) =>
-        _downlinks[_cells[device]].Start(0, DownlinkPath(device), sizeBits, AfterAccess(device, done), token);
+        _downlinks[_cellOfDevice[device]].Start(
+            0, DownlinkPath(device), sizeBits, WithAccessDelay(device, done), token);
 
-    /// <summary>Awaits a transfer from a device to its base station in a process.</summary>
+    /// <summary>Transfers data from a device to its base station; the task completes on arrival.</summary>
     /// <param name="sizeBits">Size in bit.</param>
     public async Task Upload(int device, long sizeBits)
     {
-        await _uplinks[_cells[device]].Transfer(device, UplinkPath(device), sizeBits);
-        await Access(device);
+        await _uplinks[_cellOfDevice[device]].Transfer(device, UplinkPath(device), sizeBits);
+        await WaitForAccess(device);
     }
 
-    /// <summary>Awaits a transfer from a device to any base station, e.g. a neighbouring one.</summary>
+    /// <summary>Transfers data from a device to any base station; the task completes on arrival.</summary>
     /// <param name="sizeBits">Size in bit.</param>
     public async Task Upload(int device, int cell, long sizeBits)
     {
         await _uplinks[cell].Transfer(device, UplinkPath(device, cell), sizeBits);
-        await Access(device);
+        await WaitForAccess(device);
     }
 
-    /// <summary>Awaits a transfer from its base station to a device in a process.</summary>
+    /// <summary>Transfers data to a device from its base station; the task completes on arrival.</summary>
     /// <param name="sizeBits">Size in bit.</param>
     public async Task Download(int device, long sizeBits)
     {
-        await _downlinks[_cells[device]].Transfer(0, DownlinkPath(device), sizeBits);
-        await Access(device);
+        await _downlinks[_cellOfDevice[device]].Transfer(0, DownlinkPath(device), sizeBits);
+        await WaitForAccess(device);
     }
 
-    /// <summary>Sends one content to several devices of a cell: by multicast, or by one unicast each in the given order.</summary>
+    /// <summary>
+    /// Sends one content to several devices of a cell: by multicast, or by one unicast each in the given order.
+    /// </summary>
     /// <param name="devices">Devices of the cell, at least one.</param>
     /// <param name="sizeBits">Size in bit.</param>
-    /// <param name="receiver">Told when each device has it.</param>
+    /// <param name="receiver">Notified of the arrival at each device.</param>
     /// <param name="token">Passed to <paramref name="receiver"/>.</param>
     public void Distribute(int cell, IReadOnlyList<int> devices, long sizeBits, IReceiver receiver, long token)
     {
         if (_options.Downlink == DownlinkMode.Multicast)
         {
-            _downlinks[cell].Start(0, MulticastPath(cell, devices), sizeBits, new Arrival(this, devices, receiver), token);
+            _downlinks[cell].Start(
+                0, MulticastPath(cell, devices), sizeBits, new Arrival(this, devices, receiver), token);
             return;
         }
 
         foreach (var device in devices)
         {
             // A device may have left the cell while the content was on its way to the base station.
-            var path = _cells[device] == cell ? DownlinkPath(device) : new(_budget.Downlink(cell, device));
+            var path =
+                _cellOfDevice[device] == cell ? DownlinkPath(device) : new RadioPath(_budget.Downlink(cell, device));
             _downlinks[cell].Start(0, path, sizeBits, new Arrival(this, [device], receiver), token);
         }
     }
 
-    /// <summary>The same, told only when the last device has it.</summary>
-    /// <param name="done">Called then.</param>
+    /// <summary>Sends like <see cref="Distribute"/>, but reports only the last arrival.</summary>
+    /// <param name="done">Called when all devices have the content.</param>
     public void DistributeToAll(int cell, IReadOnlyList<int> devices, long sizeBits, IEventHandler done, long token)
     {
         if (_options.Downlink == DownlinkMode.Multicast)
         {
-            _downlinks[cell].Start(0, MulticastPath(cell, devices), sizeBits, new LastArrival(this, devices, done), token);
+            _downlinks[cell].Start(
+                0, MulticastPath(cell, devices), sizeBits, new LastArrival(this, devices, done), token);
         }
         else
         {
@@ -203,55 +229,65 @@ public sealed class CellularNetwork
         }
     }
 
-    private void Sent(int device, SimDuration airtime) => _airtimes[device] += airtime;
+    private void AddAirtime(int device, SimDuration airtime) => _airtimes[device] += airtime;
 
-    private DelayAwaitable Access(int device) => _simulator.Delay(AccessDelay(device), AccessOf(device));
+    private DelayAwaitable WaitForAccess(int device) => _simulator.Delay(AccessDelay(device), DescribeAccess(device));
 
-    private static Cause AccessOf(int device) =>
+    private static Cause DescribeAccess(int device) =>
         new("a message passed the access network of device {0}", device, With: "the access network of device {0}");
 
-    /// <summary>Draws the access delay of the next message of a device; no time where there is none.</summary>
+    /// <summary>Draws the access delay of a device's next message; zero if none is configured.</summary>
     internal SimDuration AccessDelay(int device) =>
-        _options.Access is { } delay ? delay.Sample(_access[device] ??= _newAccess(device)) : SimDuration.Zero;
+        _options.Access is { } delay
+            ? delay.Sample(_accessStreams[device] ??= _createAccessStream(device))
+            : SimDuration.Zero;
 
-    private IEventHandler AfterAccess(int device, IEventHandler done) =>
-        _options.Access is null ? done : new Accessing(this, device, done);
+    /// <summary>Wraps a handler so that it runs after the device's access delay.</summary>
+    private IEventHandler WithAccessDelay(int device, IEventHandler done) =>
+        _options.Access is null ? done : new AccessDelayHandler(this, device, done);
 
-    private ChannelOptions UplinkOptions(int cell)
+    private ChannelOptions CreateUplinkOptions(int cell)
     {
-        var parts = _options.Contention == Contention.Dedicated ? Math.Max(1, _topology.DevicesOf(cell).Length) : 1;
-        return _options.Channel(_options.UplinkBandwidthHz / parts, _options.Contention);
+        var dedicatedShares =
+            _options.Contention == Contention.Dedicated ? Math.Max(1, _topology.DevicesOf(cell).Length) : 1;
+        return _options.Channel(_options.UplinkBandwidthHz / dedicatedShares, _options.Contention);
     }
 
-    /// <summary>The end of a transmission, from which on a message needs its access delay.</summary>
-    private sealed class Accessing(CellularNetwork network, int device, IEventHandler done) : IEventHandler
+    /// <summary>A handler that waits for the access delay after a transmission, then calls the next handler.</summary>
+    private sealed class AccessDelayHandler(CellularNetwork network, int device, IEventHandler done) : IEventHandler
     {
         public void Handle(long token) =>
-            network._simulator.After(network.AccessDelay(device), AccessOf(device), done, token);
+            network._simulator.After(network.AccessDelay(device), DescribeAccess(device), done, token);
     }
 
-    private sealed class Arrival(CellularNetwork network, IReadOnlyList<int> devices, IReceiver receiver) : IEventHandler
+    /// <summary>A handler that notifies the receiver for each device, after that device's access delay.</summary>
+    private sealed class Arrival(CellularNetwork network, IReadOnlyList<int> devices, IReceiver receiver)
+        : IEventHandler
     {
         public void Handle(long token)
         {
             foreach (var device in devices)
             {
-                network.AfterAccess(device, new ReceiverAdapter(device, receiver)).Handle(token);
+                network.WithAccessDelay(device, new ReceiverAdapter(device, receiver)).Handle(token);
             }
         }
     }
 
-    /// <summary>The end of a transmission to several devices, of which the last one counts.</summary>
-    private sealed class LastArrival(CellularNetwork network, IReadOnlyList<int> devices, IEventHandler done) : IEventHandler
+    /// <summary>A handler that waits for the longest access delay among the devices of a multicast.</summary>
+    private sealed class LastArrival(CellularNetwork network, IReadOnlyList<int> devices, IEventHandler done)
+        : IEventHandler
     {
         public void Handle(long token)
         {
-            var (latest, causes) = (SimDuration.Zero, network._simulator.Causes);
+            var latest = SimDuration.Zero;
+            var causes = network._simulator.Causes;
             foreach (var device in devices)
             {
                 var delay = network.AccessDelay(device);
-                delay = causes?.Changed(AccessOf(device), delay) ?? delay;
-                causes?.Expect(causes.Current, causes.Now + delay, AccessOf(device));
+
+                // When causes are recorded, apply any what-if scaling and note the arrival as a possible cause.
+                delay = causes?.Changed(DescribeAccess(device), delay) ?? delay;
+                causes?.Expect(causes.Current, causes.Now + delay, DescribeAccess(device));
                 latest = SimDuration.Max(latest, delay);
             }
 
@@ -259,6 +295,7 @@ public sealed class CellularNetwork
         }
     }
 
+    /// <summary>A receiver that calls a handler once all devices have the message.</summary>
     private sealed class LastReceiver(int receivers, IEventHandler done) : IReceiver
     {
         private int _missing = receivers;

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>How simultaneous senders divide a radio channel.</summary>
+/// <summary>The way simultaneous senders divide a radio channel.</summary>
 public enum Contention
 {
     [Choice("Equal parts of the band, changing as senders come and go", "[P] OFDMA")]
@@ -13,10 +13,15 @@ public enum Contention
     Dedicated,
 }
 
-/// <summary>A radio channel: bandwidth, contention and fading.</summary>
+/// <summary>The bandwidth, contention and fading of a radio channel, and the rates that follow from them.</summary>
+/// <remarks>
+/// Time is divided into <em>coherence blocks</em>, during each of which the fading gain of a link is constant.
+/// </remarks>
 public sealed record ChannelOptions
 {
-    /// <summary>Bandwidth in Hz, positive; with <see cref="Contention.Dedicated"/> that of each sender. Default 20 MHz.</summary>
+    /// <summary>
+    /// Bandwidth in Hz, positive; with <see cref="Contention.Dedicated"/> that of each sender. Default 20 MHz.
+    /// </summary>
     public double BandwidthHz { get; init; } = 20e6;
 
     /// <summary>How senders divide the bandwidth. Default equal share.</summary>
@@ -29,18 +34,18 @@ public sealed record ChannelOptions
     public SimDuration CoherenceTime { get; init; } = SimDuration.FromMilliseconds(10);
 
     /// <summary>
-    /// Least power gain at which a per-transfer transmission starts, at least 0. Default 0.01 (−20 dB): without this outage
-    /// rule the mean transfer time is infinite.
+    /// Minimum power gain at which a transmission starts under per-transfer fading. Default 0.01 (−20 dB). Without this
+    /// outage rule, the mean transfer time is infinite.
     /// </summary>
     public double OutageGain { get; init; } = 0.01;
 
-    /// <summary>Number of the coherence block of an instant.</summary>
+    /// <summary>Returns the index of the coherence block that contains an instant.</summary>
     public long BlockAt(SimTime time) => time.Nanoseconds / CoherenceTime.Nanoseconds;
 
-    /// <summary>The first instant of a coherence block.</summary>
+    /// <summary>Returns the first instant of a coherence block.</summary>
     public SimTime BlockStart(long block) => new(block * CoherenceTime.Nanoseconds);
 
-    /// <summary>Rate of a sender in bit/s.</summary>
+    /// <summary>Returns the rate of a sender in bit/s.</summary>
     /// <param name="shareHz">Its share of the bandwidth in Hz.</param>
     /// <param name="block">The coherence block whose gain counts.</param>
     public double BitsPerSecond(RadioPath path, double shareHz, long block) => Fading switch
@@ -50,16 +55,17 @@ public sealed record ChannelOptions
         _ => ShannonRate.BitsPerSecond(shareHz, path.WorstSnr(shareHz, block)),
     };
 
-    /// <summary>What a sender sends with block fading during whole coherence blocks, in bit.</summary>
+    /// <summary>Returns the bits sent during a run of whole coherence blocks under block fading.</summary>
     /// <param name="shareHz">Its share of the bandwidth in Hz.</param>
     /// <param name="first">The first block.</param>
     public double Bits(RadioPath path, double shareHz, long first, long count)
     {
         if (count >= FadingSum.LeastBlocks)
         {
+            // Draw the sum of a long run at once, from a stream keyed by the link and the run.
             var key = StableHash.Combine(StableHash.Combine(path.Links[0].Key, (ulong)first), (ulong)count);
-            var sum = FadingSum.Draw(new(key), path.MeanWorstSnr(shareHz), count);
-            return shareHz * sum * CoherenceTime.TotalSeconds;
+            var spectralEfficiencySum = FadingSum.Draw(new RandomStream(key), path.MeanWorstSnr(shareHz), count);
+            return shareHz * spectralEfficiencySum * CoherenceTime.TotalSeconds;
         }
 
         var bitsPerSecond = 0.0;

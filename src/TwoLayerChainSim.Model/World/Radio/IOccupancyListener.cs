@@ -1,9 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Told when a radio channel becomes busy or idle.</summary>
+/// <summary>A callback for a radio channel becoming busy or idle.</summary>
 public interface IOccupancyListener
 {
-    /// <summary>The channel changed its state now.</summary>
+    /// <summary>Handles a change of the channel's state at the current time.</summary>
     /// <param name="busy">True when it became busy.</param>
     void OccupancyChanged(bool busy);
 }

@@ -4,14 +4,15 @@ using System.Runtime.CompilerServices;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Computes C/N₀ of the links of a replication from powers, present distances, shadowing and line-of-sight states. The random parts
-/// are pure functions of the names of the two ends, so links do not depend on each other.
+/// The link budget: computes each radio link's mean received power over noise density (C/N₀) from transmit power,
+/// current distance, shadowing and line of sight. Random terms are keyed by the two ends, so links are independent.
 /// </summary>
+/// <remarks>Where an end may be a device or a base station, the base station of cell c has the number -1 - c.</remarks>
 /// <param name="streams">
 /// The streams of the replication; "shadowing" and "line-of-sight" and the keys "fading-uplink", "fading-downlink" and
 /// "fading-d2d" are used by (device, other end).
 /// </param>
-/// <param name="whereabouts">Where devices are; null for where the topology has them.</param>
+/// <param name="whereabouts">The device positions over time; null for the fixed positions of the topology.</param>
 public sealed class LinkBudget(
     Topology topology,
     RadioOptions options,
@@ -21,8 +22,9 @@ public sealed class LinkBudget(
 {
     private readonly DevicePositions _positions = whereabouts ?? new(topology);
 
-    /// <summary>The loss between each device and its home base station, once it was asked for; none is kept where devices move.</summary>
-    private readonly double?[] _homeLossDb = new double?[whereabouts?.AreFixed ?? true ? topology.Devices.Length : 0];
+    /// <summary>Cached loss between each device and its home base station; empty if devices move.</summary>
+    private readonly double?[] _homeLossDb =
+        new double?[whereabouts is { AreFixed: false } ? 0 : topology.Devices.Length];
 
     private readonly PathLoss _cellular = PathLoss.Of(options.PathLoss);
     private readonly PathLoss _d2d = PathLoss.Of(d2dPathLoss);
@@ -40,8 +42,8 @@ public sealed class LinkBudget(
     {
     }
 
-    /// <summary>From a device to a base station.</summary>
-    /// <param name="cell">The cell, not necessarily its own.</param>
+    /// <summary>Returns the link from a device to a base station.</summary>
+    /// <param name="cell">Any cell, not necessarily the device's own.</param>
     public RadioLink Uplink(int device, int cell) => new(
         streams.Key("fading-uplink", topology.Devices[device].StableId, cell),
         CarrierToNoiseHz(options.DevicePowerDbm - CellularLossDb(device, cell), options.BsNoiseFigureDb))
@@ -50,7 +52,7 @@ public sealed class LinkBudget(
         To = -1 - cell,
     };
 
-    /// <summary>From a base station to a device.</summary>
+    /// <summary>Returns the link from a base station to a device.</summary>
     /// <param name="device">The device, not necessarily of the cell.</param>
     public RadioLink Downlink(int cell, int device) => new(
         streams.Key("fading-downlink", topology.Devices[device].StableId, cell),
@@ -60,37 +62,42 @@ public sealed class LinkBudget(
         To = device,
     };
 
-    /// <summary>From a device to a device; both directions have the same mean and independent fading.</summary>
+    /// <summary>
+    /// Returns the link between two devices. Both directions have the same mean and independent fading.
+    /// </summary>
     public RadioLink DeviceToDevice(int from, int to)
     {
-        var (first, second) = (topology.Devices[Math.Min(from, to)], topology.Devices[Math.Max(from, to)]);
+        var first = topology.Devices[Math.Min(from, to)];
+        var second = topology.Devices[Math.Max(from, to)];
         var loss = LossDb(_d2d, DistanceMetres(from, to), first.StableId, second.StableId);
-        return new(
+        return new RadioLink(
             streams.Key("fading-d2d", topology.Devices[from].StableId, topology.Devices[to].StableId),
             CarrierToNoiseHz(options.DevicePowerDbm - loss, options.DeviceNoiseFigureDb))
         { From = from, To = to };
     }
 
-    /// <summary>Distance between two devices.</summary>
+    /// <summary>Returns the current distance between two devices.</summary>
     public double DistanceMetres(int device, int other) => _positions.Between(device, other);
 
     private double CarrierToNoiseHz(double receivedDbm, double noiseFigureDb) =>
         Decibel.ToRatio(receivedDbm - ShannonRate.NoiseDbm(1, noiseFigureDb, options.NoiseDensityDbmPerHertz));
 
-    private double CellularLossDb(int device, int cell) => device < _homeLossDb.Length && topology.Devices[device].Cell == cell
-        ? _homeLossDb[device] ??= NewCellularLossDb(device, cell)
-        : NewCellularLossDb(device, cell);
+    private double CellularLossDb(int device, int cell) =>
+        device < _homeLossDb.Length && topology.Devices[device].Cell == cell
+            ? _homeLossDb[device] ??= ComputeCellularLossDb(device, cell)
+            : ComputeCellularLossDb(device, cell);
 
-    private double NewCellularLossDb(int device, int cell) =>
+    private double ComputeCellularLossDb(int device, int cell) =>
         LossDb(_cellular, _positions.ToStation(device, cell), topology.Devices[device].StableId, -1 - cell);
 
     private double LossDb(PathLoss model, double distanceMetres, long oneEnd, long otherEnd)
     {
-        var visibility = model.LineOfSightProbability(distanceMetres);
-        var visible = visibility >= 1 || streams.Stream("line-of-sight", oneEnd, otherEnd).NextDouble() < visibility;
+        var lineOfSightProbability = model.LineOfSightProbability(distanceMetres);
+        var hasLineOfSight = lineOfSightProbability >= 1
+            || streams.Stream("line-of-sight", oneEnd, otherEnd).NextDouble() < lineOfSightProbability;
         var shadowing = options.ShadowingDb > 0
             ? options.ShadowingDb * streams.Stream("shadowing", oneEnd, otherEnd).NextNormal()
             : 0;
-        return model.LossDb(distanceMetres, visible) + shadowing;
+        return model.LossDb(distanceMetres, hasLineOfSight) + shadowing;
     }
 }

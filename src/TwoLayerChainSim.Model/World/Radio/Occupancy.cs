@@ -1,14 +1,19 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Measures how long something was busy.</summary>
+/// <summary>A meter for the total busy time of a radio channel.</summary>
 public sealed class Occupancy(Simulator simulator) : IOccupancyListener
 {
-    private SimDuration _ended;
-    private SimTime? _since;
+    private SimDuration _completedBusyTime;
+    private SimTime? _busySince;
 
-    /// <summary>How long it was busy until now.</summary>
-    public SimDuration BusyTime => _since is { } since ? _ended + (simulator.Now - since) : _ended;
+    /// <summary>The total busy time up to now.</summary>
+    public SimDuration BusyTime =>
+        _busySince is { } since ? _completedBusyTime + (simulator.Now - since) : _completedBusyTime;
 
     /// <inheritdoc/>
-    public void OccupancyChanged(bool busy) => (_ended, _since) = (BusyTime, busy ? simulator.Now : null);
+    public void OccupancyChanged(bool busy)
+    {
+        _completedBusyTime = BusyTime;
+        _busySince = busy ? simulator.Now : null;
+    }
 }

@@ -3,62 +3,68 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// A band of radio spectrum that senders use at the same time. Each sender sends its own transfers first in first out; the
-/// senders that have something to send divide the bandwidth (see <see cref="Contention"/>). The rate of a sender is Shannon's
-/// over its current share of the bandwidth, with the noise of that share, at its current gain.
+/// A radio band shared by several senders. Each sender transmits its transfers first in, first out, and the active
+/// senders divide the bandwidth (see <see cref="Contention"/>). A sender's rate is the Shannon rate of its current
+/// share of the bandwidth at its current fading gain.
 /// </summary>
 /// <remarks>
-/// Rates are re-evaluated when the set of active senders changes and, with block fading, at the boundaries of coherence
-/// blocks, in both cases in one event for all senders concerned; an idle channel has no events. Between re-evaluations
-/// rates are constant, so completion times are exact but for the rounding of each to the nearest nanosecond. A transfer
-/// that is hundreds of blocks from its end goes many blocks at once, with a sum of rates of the same distribution. The transmit
-/// power of a sender does not depend on its share. Propagation (microseconds within a cell) is neglected.
+/// Rates are recomputed in one event whenever the set of active senders changes and, with block fading, when a
+/// coherence block (a period of constant gain) ends. They are constant in between, so completion times are exact to the
+/// nanosecond. A long transfer skips hundreds of blocks at once (see <see cref="FadingSum"/>). An idle channel has no
+/// events. Transmit power does not depend on the share, and propagation within a cell is neglected. The optional
+/// <see cref="Simulator.Causes"/> records which event caused which, to explain delays.
 /// </remarks>
-/// <param name="listener">Told when the channel becomes busy or idle.</param>
-/// <param name="sent">Told the sender of each transfer that ends and how long it was on the air.</param>
+/// <param name="listener">Notified when the channel becomes busy or idle.</param>
+/// <param name="sent">Called with the sender and the airtime of each completed transfer.</param>
 public sealed class RadioChannel(
     Simulator simulator,
     ChannelOptions options,
     IOccupancyListener? listener = null,
     Action<int, SimDuration>? sent = null) : IEventHandler
 {
+    private const double MinimumAvailableFraction = 0.05;
+
     private readonly TransferQueues _waiting = new();
 
-    /// <summary>What is in the air, in the order in which the senders became active.</summary>
+    /// <summary>The current transmissions, in the order in which their senders became active.</summary>
     private readonly List<Transmission> _active = [];
 
-    /// <summary>Queues that have something to send since this instant.</summary>
+    /// <summary>Queues that were idle and received a transfer at the current instant.</summary>
     private readonly List<int> _woken = [];
-    private double _lent;
+    private double _lentFraction;
     private bool _sharesChanged;
-    private bool _announcing;
+    private bool _isNotifying;
+
+    /// <summary>The token of the latest scheduled event; events with older tokens are stale.</summary>
     private long _generation;
     private SimTime _scheduledAt = SimTime.MaxValue;
 
-    /// <summary>Before this instant nothing in the air ends or changes by itself.</summary>
+    /// <summary>The earliest time at which a current transmission ends or changes its rate.</summary>
     private SimTime _nextChange = SimTime.MaxValue;
 
     /// <summary>Number of senders that are sending now.</summary>
     public int ActiveSenders => _active.Count;
 
-    /// <summary>Queues a transfer; <paramref name="done"/> is called at the instant at which all receivers have it.</summary>
+    /// <summary>
+    /// Queues a transfer; <paramref name="done"/> is called at the instant at which all receivers have it.
+    /// </summary>
     /// <param name="sender">Number of the sender on this channel, from 0.</param>
     /// <param name="sizeBits">Size in bit, at least 0.</param>
     /// <param name="token">Passed to <paramref name="done"/>.</param>
     public void Start(int sender, RadioPath path, long sizeBits, IEventHandler done, long token) =>
         Enqueue(new(sender, path, sizeBits, done, token));
 
-    /// <summary>Awaits a transfer in a process.</summary>
+    /// <summary>Returns an awaitable that queues a transfer and completes when it ends.</summary>
     /// <param name="sender">Number of the sender on this channel, from 0.</param>
     /// <param name="sizeBits">Size in bit, at least 0.</param>
     public TransferAwaitable Transfer(int sender, RadioPath path, long sizeBits) => new(this, sender, path, sizeBits);
 
-    /// <summary>Lends a part of the channel to another use of its spectrum; a twentieth always remains.</summary>
-    /// <param name="fraction">The part that is lent from now on; negative when it is given back.</param>
+    /// <summary>Lends a fraction of the bandwidth to another use, such as D2D. At least 5 % always remains.</summary>
+    /// <param name="fraction">The additional fraction lent from now on; negative to return it.</param>
     public void Lend(double fraction)
     {
-        // Rounded, so that nothing of the sums of fractions remains when all is given back.
-        _lent = Math.Round(_lent + fraction, 12);
+        // Rounding makes the total exactly 0 again once everything is returned.
+        _lentFraction = Math.Round(_lentFraction + fraction, 12);
         if (_active.Count + _woken.Count > 0)
         {
             _sharesChanged = true;
@@ -71,7 +77,7 @@ public sealed class RadioChannel(
     {
         if (token != _generation)
         {
-            // Another, earlier event took the place of this one.
+            // This event was superseded by an earlier one.
             return;
         }
 
@@ -79,10 +85,10 @@ public sealed class RadioChannel(
         var wasBusy = _active.Count > 0;
         if (_nextChange <= simulator.Now)
         {
-            _announcing = true;
-            AnnounceEnded();
-            _announcing = false;
-            FollowEnded();
+            _isNotifying = true;
+            NotifyEnded();
+            _isNotifying = false;
+            AdvanceQueues();
         }
 
         StartWoken();
@@ -91,13 +97,14 @@ public sealed class RadioChannel(
             listener?.OccupancyChanged(!wasBusy);
         }
 
-        Evaluate();
+        UpdateRates();
     }
 
     internal void Enqueue(in Transfer transfer)
     {
         Require.That(transfer.SizeBits >= 0, $"transfer of {transfer.SizeBits} bit");
         var queue = options.Contention == Contention.Fifo ? 0 : transfer.Sender;
+        // With FIFO contention all senders share queue 0; otherwise each has its own.
         if (_waiting.Enqueue(queue, transfer with { Wanted = simulator.Causes?.Current }))
         {
             _woken.Add(queue);
@@ -105,9 +112,10 @@ public sealed class RadioChannel(
         }
     }
 
+    /// <summary>Schedules an update now, unless the running update will handle the change.</summary>
     private void Wake()
     {
-        if (!_announcing)
+        if (!_isNotifying)
         {
             ScheduleAt(simulator.Now);
         }
@@ -122,10 +130,12 @@ public sealed class RadioChannel(
         }
     }
 
-    /// <summary>Calls whoever waits for the transfers that end now; they may start others.</summary>
-    private void AnnounceEnded()
+    /// <summary>Runs the callbacks of the transfers that end now. They may start new transfers.</summary>
+    private void NotifyEnded()
     {
-        var (now, causes, current) = (simulator.Now, simulator.Causes, simulator.Causes?.Current);
+        var now = simulator.Now;
+        var causes = simulator.Causes;
+        var current = causes?.Current;
         foreach (ref var transmission in CollectionsMarshal.AsSpan(_active))
         {
             if (!transmission.HasEnded(now))
@@ -135,7 +145,8 @@ public sealed class RadioChannel(
 
             var transfer = transmission.Transfer;
             sent?.Invoke(transfer.Sender, now - transmission.StartedAt);
-            transmission.Follows = causes?.Ended(transmission.Follows!, transfer.Path.Name, transmission.DueToOthers(now));
+            transmission.Follows =
+                causes?.Ended(transmission.Follows!, transfer.Path.Name, transmission.DueToOthers(now));
             if (transfer.Done is IEventHandler handler)
             {
                 handler.Handle(transfer.Token);
@@ -149,8 +160,11 @@ public sealed class RadioChannel(
         causes?.Return(current!);
     }
 
-    /// <summary>After each ended transfer comes the next one of its sender; a sender without one leaves.</summary>
-    private void FollowEnded()
+    /// <summary>
+    /// Replaces each ended transmission by the next of its queue, or removes it if the queue is empty. Retries
+    /// transmissions whose outage has ended.
+    /// </summary>
+    private void AdvanceQueues()
     {
         var now = simulator.Now;
         var active = CollectionsMarshal.AsSpan(_active);
@@ -196,22 +210,28 @@ public sealed class RadioChannel(
         _woken.Clear();
     }
 
-    /// <param name="before">The end of the transfer before it, which a transfer follows that had to wait.</param>
-    private Transmission Begin(int queue, CausalStep? before = null)
+    /// <summary>Starts the next transfer of a queue.</summary>
+    /// <param name="previousEnd">The end of the preceding transfer; it is the cause if this one had to wait.</param>
+    private Transmission Begin(int queue, CausalStep? previousEnd = null)
     {
         var transfer = _waiting.Dequeue(queue);
-        return new(queue, transfer, options, simulator.Now, simulator.Causes?.Slowness(transfer.Path.Name) ?? 1)
+        var slowness = simulator.Causes?.Slowness(transfer.Path.Name) ?? 1;
+        var hadToWait = previousEnd is not null && transfer.Wanted!.At < simulator.Now;
+        return new Transmission(queue, transfer, options, simulator.Now, slowness)
         {
-            Follows = before is not null && transfer.Wanted!.At < simulator.Now ? before : transfer.Wanted,
+            Follows = hadToWait ? previousEnd : transfer.Wanted,
         };
     }
 
     /// <summary>
-    /// Sets the rates from now on: of all senders when shares changed, else of those that are new or have a new gain.
+    /// Updates the rates and schedules the next event. Unless the shares changed, only new transmissions and those with
+    /// a new gain are updated.
     /// </summary>
-    private void Evaluate()
+    private void UpdateRates()
     {
-        var (now, shareHz, next) = (simulator.Now, ShareHz(), SimTime.MaxValue);
+        var now = simulator.Now;
+        var shareHz = ShareHz();
+        var next = SimTime.MaxValue;
         foreach (ref var transmission in CollectionsMarshal.AsSpan(_active))
         {
             if (!transmission.InOutage && (_sharesChanged || transmission.EventAt <= now))
@@ -222,7 +242,8 @@ public sealed class RadioChannel(
             next = SimTime.Min(next, transmission.EventAt);
         }
 
-        (_sharesChanged, _nextChange) = (false, next);
+        _sharesChanged = false;
+        _nextChange = next;
         if (_active.Count > 0)
         {
             Require.That(next < SimTime.MaxValue, "no link of a busy channel can carry its transfer in three years");
@@ -232,7 +253,7 @@ public sealed class RadioChannel(
 
     private double ShareHz()
     {
-        var available = Math.Max(1 - _lent, 0.05) * options.BandwidthHz;
+        var available = Math.Max(1 - _lentFraction, MinimumAvailableFraction) * options.BandwidthHz;
         return options.Contention == Contention.Dedicated ? available : available / Math.Max(1, _active.Count);
     }
 }

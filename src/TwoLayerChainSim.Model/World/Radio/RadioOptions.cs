@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>How a base station sends one content to several devices.</summary>
+/// <summary>The way a base station sends the same content to several devices.</summary>
 public enum DownlinkMode
 {
     [Choice("Sent once at the rate of the worst selected device", "[P]")]
@@ -10,7 +10,7 @@ public enum DownlinkMode
     Unicast,
 }
 
-/// <summary>The mean loss between a device and a base station.</summary>
+/// <summary>The path-loss model between a device and a base station.</summary>
 public enum CellularPathLoss
 {
     [Choice("128.1 + 37.6 log10(d/km) dB at 2 GHz", "3GPP TR 36.814")]
@@ -21,9 +21,13 @@ public enum CellularPathLoss
 }
 
 /// <summary>
-/// The cellular radio. Every cell owns the same uplink and downlink bands; interference between cells is neglected (the cells
-/// use different carriers).
+/// Settings of the cellular radio. All cells have the same bandwidths and use different carriers, so they do not
+/// interfere.
 /// </summary>
+/// <remarks>
+/// D2D means device-to-device. Delays are multiples of the scenario's time unit t. The source "[P]" marks a choice of
+/// this project.
+/// </remarks>
 public sealed record RadioOptions
 {
     private const string Feng = "Feng 2022, Simulation setting";
@@ -65,7 +69,8 @@ public sealed record RadioOptions
     public SimDuration CoherenceTime { get; init; } = SimDuration.FromMilliseconds(10);
 
     [Setting("Gain below which nothing is sent in a coherence time",
-        "[P] without an outage rule the mean transfer time is infinite", "-100 dB", "0 dB", When = "radio.fading!=none")]
+        "[P] without an outage rule the mean transfer time is infinite", "-100 dB", "0 dB",
+        When = "radio.fading!=none")]
     public double OutageGainDb { get; init; } = -20;
 
     // A downlink has one sender, so it is first in first out.
@@ -83,16 +88,22 @@ public sealed record RadioOptions
         Name = "access-deviation")]
     public double AccessDeviationUnits { get; init; } = 0.25;
 
-    /// <summary>The distribution of this delay as a scenario sets it; null for none. Default none.</summary>
+    /// <summary>
+    /// The access delay added to each cellular transfer (see <see cref="AccessIn"/>); null for none, the default.
+    /// </summary>
     public DelayDistribution? Access { get; init; }
 
-    /// <summary>The distribution that the settings mean.</summary>
+    /// <summary>
+    /// Returns the access-delay distribution that the settings describe; null if the delay is always 0.
+    /// </summary>
     /// <param name="timeUnit">The unit t.</param>
-    public DelayDistribution? AccessIn(SimDuration timeUnit, Truncation truncation) => AccessMeanUnits == 0 && AccessDeviationUnits == 0
-        ? null
-        : new(new NormalDistribution(AccessMeanUnits, AccessDeviationUnits, truncation), timeUnit);
+    public DelayDistribution? AccessIn(SimDuration timeUnit, Truncation truncation) =>
+        AccessMeanUnits == 0 && AccessDeviationUnits == 0
+            ? null
+            : new DelayDistribution(
+                new NormalDistribution(AccessMeanUnits, AccessDeviationUnits, truncation), timeUnit);
 
-    /// <summary>A channel with the fading of these options.</summary>
+    /// <summary>Returns the options of a channel with these fading settings.</summary>
     /// <param name="bandwidthHz">Its bandwidth in Hz.</param>
     /// <param name="contention">How its senders divide the bandwidth.</param>
     public ChannelOptions Channel(double bandwidthHz, Contention contention) => new()

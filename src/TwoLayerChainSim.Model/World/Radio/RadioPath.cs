@@ -8,44 +8,47 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="InterferenceToNoiseHz">Received interference power over noise density I/N₀ in Hz. Default 0.</param>
 public readonly record struct RadioLink(ulong Key, double CarrierToNoiseHz, double InterferenceToNoiseHz = 0)
 {
-    /// <summary>Number of the transmitting device; -1 and below are the base stations 0 and above.</summary>
+    /// <summary>The transmitter: a device number, or -1 - c for the base station of cell c.</summary>
     public int From { get; init; }
 
-    /// <summary>The receiver, in the same way.</summary>
+    /// <summary>The receiver: a device number, or -1 - c for the base station of cell c.</summary>
     public int To { get; init; }
 
-    /// <summary>What a transfer on it is called.</summary>
-    public Cause Name => From < 0
-        ? new("MEC node {1} sent to device {0}", To, -1 - From, CellularLink)
-        : To < 0 ? new("device {0} sent to MEC node {1}", From, -1 - To, CellularLink)
-        : new("device {0} sent over D2D", From, With: "the D2D radio of device {0}");
+    /// <summary>The description of a transfer on this link, for explanations of delays.</summary>
+    public Cause Name => (From, To) switch
+    {
+        ( < 0, _) => new Cause("MEC node {1} sent to device {0}", To, -1 - From, CellularLink),
+        (_, < 0) => new Cause("device {0} sent to MEC node {1}", From, -1 - To, CellularLink),
+        _ => new Cause("device {0} sent over D2D", From, With: "the D2D radio of device {0}"),
+    };
 
     private const string CellularLink = "the radio link between device {0} and MEC node {1}";
 
-    /// <summary>Mean signal to interference and noise ratio over a bandwidth.</summary>
+    /// <summary>Returns the mean signal-to-interference-plus-noise ratio over a bandwidth.</summary>
     /// <param name="bandwidthHz">Bandwidth in Hz, positive.</param>
     public double MeanSnr(double bandwidthHz) => CarrierToNoiseHz / (bandwidthHz + InterferenceToNoiseHz);
 }
 
 /// <summary>
-/// Where a transmission goes: one receiver, or several that all receive one transmission at the rate of the worst of them
-/// (multicast).
+/// The links of one transmission: to one receiver, or to several at the rate of the worst link (multicast).
 /// </summary>
 /// <param name="links">The links to the receivers, at least one.</param>
 public sealed class RadioPath(ImmutableArray<RadioLink> links)
 {
-    /// <summary>A path to one receiver.</summary>
+    /// <summary>Creates a path to one receiver.</summary>
     public RadioPath(RadioLink link)
         : this([link])
     {
     }
 
-    private (long Block, double Gain) _last = (long.MinValue, 0);
+    private (long Block, double Gain) _cachedGain = (long.MinValue, 0);
 
     /// <summary>The links to the receivers.</summary>
     public ImmutableArray<RadioLink> Links { get; } = links;
 
-    /// <summary>What a transfer is called: after its worst receiver, who sets the rate.</summary>
+    /// <summary>
+    /// The description of a transfer, for explanations of delays. It names the worst receiver, which sets the rate.
+    /// </summary>
     public Cause Name
     {
         get
@@ -62,7 +65,7 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
         }
     }
 
-    /// <summary>Mean signal-to-noise ratio of the worst receiver over a bandwidth.</summary>
+    /// <summary>Returns the minimum over the receivers of the mean signal-to-noise ratio.</summary>
     /// <param name="bandwidthHz">Bandwidth in Hz, positive.</param>
     public double WorstMeanSnr(double bandwidthHz)
     {
@@ -76,8 +79,8 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
     }
 
     /// <summary>
-    /// Mean over the fading of the signal-to-noise ratio of the worst receiver. The least of exponential ratios is
-    /// exponential too, at the sum of their rates.
+    /// Returns the mean, over the fading, of the minimum signal-to-noise ratio among the receivers. The minimum of
+    /// exponential variables is exponential with the sum of their rates.
     /// </summary>
     /// <param name="bandwidthHz">Bandwidth in Hz, positive.</param>
     public double MeanWorstSnr(double bandwidthHz)
@@ -91,15 +94,19 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
         return 1 / rate;
     }
 
-    /// <summary>Signal-to-noise ratio of the worst receiver over a bandwidth during a coherence block.</summary>
+    /// <summary>
+    /// Returns the minimum signal-to-noise ratio among the receivers during a coherence block (a period of constant
+    /// fading gain).
+    /// </summary>
     /// <param name="bandwidthHz">Bandwidth in Hz, positive.</param>
     public double WorstSnr(double bandwidthHz, long block)
     {
         if (Links.Length == 1)
         {
-            // Shares change often in a block, the gain does not.
-            _last = block == _last.Block ? _last : (block, BlockFading.PowerGain(Links[0].Key, block));
-            return Links[0].MeanSnr(bandwidthHz) * _last.Gain;
+            // Cache the gain: the bandwidth share often changes within a block.
+            _cachedGain =
+                block == _cachedGain.Block ? _cachedGain : (block, BlockFading.PowerGain(Links[0].Key, block));
+            return Links[0].MeanSnr(bandwidthHz) * _cachedGain.Gain;
         }
 
         var worst = double.PositiveInfinity;
@@ -111,7 +118,7 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
         return worst;
     }
 
-    /// <summary>The least power gain among the receivers during a coherence block.</summary>
+    /// <summary>Returns the minimum power gain among the receivers during a coherence block.</summary>
     public double WorstGain(long block)
     {
         var worst = double.PositiveInfinity;

@@ -2,7 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>What <see cref="RadioChannel.Transfer"/> returns: await it in a process.</summary>
+/// <summary>
+/// The awaitable returned by <see cref="RadioChannel.Transfer"/>. Awaiting it queues the transfer and resumes at its
+/// end.
+/// </summary>
 /// <param name="sender">Number of the sender on the channel.</param>
 /// <param name="sizeBits">Size in bit, at least 0.</param>
 public readonly struct TransferAwaitable(RadioChannel channel, int sender, RadioPath path, long sizeBits)

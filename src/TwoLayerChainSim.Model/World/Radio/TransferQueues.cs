@@ -5,16 +5,18 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>A transfer over a radio channel.</summary>
 /// <param name="Sender">Number of the sender on the channel.</param>
 /// <param name="SizeBits">Size in bit.</param>
-/// <param name="Done">An <see cref="Action"/> (a process waits) or an <see cref="Engine.IEventHandler"/>.</param>
+/// <param name="Done">
+/// The callback at the end: an <see cref="Action"/> that resumes an await, or an <see cref="Engine.IEventHandler"/>.
+/// </param>
 internal readonly record struct Transfer(int Sender, RadioPath Path, long SizeBits, object Done, long Token)
 {
-    /// <summary>The event that wanted it, when causes are remembered.</summary>
+    /// <summary>The event that requested the transfer; null unless causes are recorded.</summary>
     public CausalStep? Wanted { get; init; }
 }
 
 /// <summary>
-/// First-in-first-out queues of transfers, as linked lists in one pool: no allocation once it has grown. Only senders at work
-/// have one, so a channel costs nothing for the devices of other cells.
+/// First-in-first-out queues of transfers, stored as linked lists in one pool to avoid allocation. A queue exists (is
+/// <em>open</em>) only while its sender is active, so idle devices cost nothing.
 /// </summary>
 internal sealed class TransferQueues
 {
@@ -22,13 +24,13 @@ internal sealed class TransferQueues
     private (Transfer Transfer, int Next)[] _slots = new (Transfer, int)[16];
     private readonly Dictionary<int, (int Head, int Tail)> _queues = [];
     private int _used;
-    private int _free = None;
+    private int _firstFreeSlot = None;
 
-    /// <summary>Adds a transfer to a queue, which is open from then on.</summary>
-    /// <returns>True when it was closed before.</returns>
+    /// <summary>Appends a transfer to a queue, opening the queue if necessary.</summary>
+    /// <returns>True if the queue was newly opened.</returns>
     public bool Enqueue(int queue, in Transfer transfer)
     {
-        var slot = _free;
+        var slot = _firstFreeSlot;
         if (slot == None)
         {
             slot = _used++;
@@ -39,7 +41,7 @@ internal sealed class TransferQueues
         }
         else
         {
-            _free = _slots[slot].Next;
+            _firstFreeSlot = _slots[slot].Next;
         }
 
         _slots[slot] = (transfer, None);
@@ -57,7 +59,7 @@ internal sealed class TransferQueues
         return !wasOpen;
     }
 
-    /// <summary>Closes a queue unless something is in it.</summary>
+    /// <summary>Closes a queue if it is empty, and returns whether it did.</summary>
     public bool TryClose(int queue) => _queues[queue].Head == None && _queues.Remove(queue);
 
     public Transfer Dequeue(int queue)
@@ -66,8 +68,8 @@ internal sealed class TransferQueues
         var slot = ends.Head;
         var transfer = _slots[slot].Transfer;
         ends.Head = _slots[slot].Next;
-        _slots[slot] = (default, _free);
-        _free = slot;
+        _slots[slot] = (default, _firstFreeSlot);
+        _firstFreeSlot = slot;
         return transfer;
     }
 }

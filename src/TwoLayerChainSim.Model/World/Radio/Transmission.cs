@@ -1,6 +1,12 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A transfer that is in the air (or waits in outage) on a radio channel.</summary>
+/// <summary>
+/// The progress of a transfer that is being transmitted on a radio channel, or waits in outage (gain too low to start).
+/// </summary>
+/// <remarks>
+/// A <em>coherence block</em> is a period of constant fading gain. The <em>share</em> is the sender's current part of
+/// the channel bandwidth.
+/// </remarks>
 internal struct Transmission
 {
     private const double LongestTransferSeconds = 1e8;
@@ -12,40 +18,51 @@ internal struct Transmission
     private long _gainBlock;
     private SimTime _updatedAt;
     private bool _endsAtEvent;
+
+    /// <summary>
+    /// The time that the bits sent so far would have taken with the whole band, if causes are recorded.
+    /// </summary>
     private double _secondsAlone;
 
-    /// <summary>The transfer of <paramref name="queue"/> that begins now.</summary>
-    /// <param name="slowness">How many times as long it takes as its size says.</param>
+    /// <summary>Starts a transfer taken from <paramref name="queue"/>.</summary>
+    /// <param name="slowness">Factor on the transfer's size; 1 except in what-if experiments.</param>
     public Transmission(int queue, in Transfer transfer, ChannelOptions options, SimTime now, double slowness)
     {
-        (Queue, Transfer, _options, _remainingBits) = (queue, transfer, options, transfer.SizeBits * slowness);
+        Queue = queue;
+        Transfer = transfer;
+        _options = options;
+        _remainingBits = transfer.SizeBits * slowness;
         Draw(now);
     }
 
-    /// <summary>The event at which it could begin, and once it has ended its end; null when causes are not remembered.</summary>
+    /// <summary>
+    /// The event that allowed the transfer to start, later replaced by its end; null unless causes are recorded.
+    /// </summary>
     public CausalStep? Follows { get; set; }
 
     public int Queue { get; }
 
     public Transfer Transfer { get; }
 
-    /// <summary>When it ends, when its gain changes, or when its outage ends; whichever comes first.</summary>
+    /// <summary>The time of the next event: the end of the transfer, a gain change, or the end of the outage.</summary>
     public SimTime EventAt { get; private set; }
 
-    /// <summary>When it came into the air.</summary>
+    /// <summary>The time at which transmission started, after any outage.</summary>
     public SimTime StartedAt { get; private set; }
 
     /// <summary>True while it waits for a better gain.</summary>
     public bool InOutage { get; private set; }
 
-    /// <summary>The first instant after the present gain.</summary>
+    /// <summary>The time at which the current gain expires.</summary>
     private readonly SimTime GainEnds =>
         _options.Fading == FadingMode.Block ? _options.BlockStart(_gainBlock + 1) : SimTime.MaxValue;
 
-    /// <summary>True from its end on.</summary>
+    /// <summary>Returns true if the transfer is complete.</summary>
     public readonly bool HasEnded(SimTime now) => _endsAtEvent && EventAt <= now;
 
-    /// <summary>It takes the gain of this coherence block, or waits one coherence time in outage.</summary>
+    /// <summary>
+    /// Starts transmitting with the current block's gain or, if that is too low, waits one coherence time.
+    /// </summary>
     public void Draw(SimTime now)
     {
         _updatedAt = StartedAt = now;
@@ -55,12 +72,13 @@ internal struct Transmission
         EventAt = InOutage ? now + _options.CoherenceTime : now;
     }
 
-    /// <summary>It continues with this share of the bandwidth, and with the gain of this instant.</summary>
+    /// <summary>Accounts for the bits sent so far, then continues with a new share and the current gain.</summary>
     public void Reschedule(double shareHz, SimTime now)
     {
         _secondsAlone += Follows is null ? 0 : SecondsAlone(now);
         _remainingBits = Math.Max(0, _remainingBits - SentBits(now, _shareHz));
-        (_shareHz, _updatedAt) = (shareHz, now);
+        _shareHz = shareHz;
+        _updatedAt = now;
         if (_options.Fading == FadingMode.Block)
         {
             _gainBlock = _options.BlockAt(now);
@@ -72,12 +90,14 @@ internal struct Transmission
         _endsAtEvent = EventAt <= GainEnds;
         if (!_endsAtEvent)
         {
-            EventAt = NextRateChange(_remainingBits - (_bitsPerSecond * (GainEnds - now).TotalSeconds));
+            var bitsAfterBlock = _remainingBits - (_bitsPerSecond * (GainEnds - now).TotalSeconds);
+            EventAt = NextRateChange(bitsAfterBlock);
         }
     }
 
     /// <summary>
-    /// The end of the present gain, or of all coherence blocks in which it certainly does not send so much.
+    /// Returns the time of the next update: the end of the current block, plus any long run of blocks that almost
+    /// certainly cannot carry <paramref name="bits"/>.
     /// </summary>
     private readonly SimTime NextRateChange(double bits)
     {
@@ -89,15 +109,18 @@ internal struct Transmission
             : SimTime.MaxValue;
     }
 
-    /// <summary>The part of its time that is due to others on the band.</summary>
+    /// <summary>Returns the part of the elapsed time that was caused by sharing the band.</summary>
     public readonly SimDuration DueToOthers(SimTime now) =>
         SimDuration.Max(SimDuration.Zero, now - StartedAt - SimDuration.FromSeconds(_secondsAlone + SecondsAlone(now)));
 
-    /// <summary>How long what it sent at its present share takes in the same coherence blocks with the whole band.</summary>
+    /// <summary>
+    /// Returns the seconds that the bits sent since the last update would have taken with the whole band.
+    /// </summary>
     private readonly double SecondsAlone(SimTime now) => now == _updatedAt || _bitsPerSecond == 0
         ? 0
         : (now - _updatedAt).TotalSeconds * SentBits(now, _shareHz) / SentBits(now, _options.BandwidthHz);
 
+    /// <summary>Returns the bits that a given share carries between the last update and now.</summary>
     private readonly double SentBits(SimTime now, double shareHz)
     {
         var path = Transfer.Path;
@@ -107,6 +130,7 @@ internal struct Transmission
             return bitsPerSecond * (now - _updatedAt).TotalSeconds;
         }
 
+        // The rest of the first block, the whole blocks in between, and the start of the current block.
         var block = _options.BlockAt(now);
         return (bitsPerSecond * (GainEnds - _updatedAt).TotalSeconds)
             + _options.Bits(path, shareHz, _gainBlock + 1, block - _gainBlock - 1)

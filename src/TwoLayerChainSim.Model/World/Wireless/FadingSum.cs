@@ -1,36 +1,38 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The sum of log2(1 + γ̄·g) over many coherence blocks with independent gains g ~ Exp(1), without a look at each
-/// block: a long transfer then costs no more than a short one.
+/// An approximation of the sum of log2(1 + γ̄·g) over many coherence blocks, where γ̄ is the mean signal-to-noise ratio
+/// and each block has an independent gain g ~ Exp(1). It makes a long transfer as cheap to simulate as a short one.
 /// </summary>
 internal static class FadingSum
 {
     /// <summary>
-    /// Shorter sums are taken block by block. From here on the distribution of <see cref="Draw"/> is that of the sum.
+    /// Minimum number of blocks for which <see cref="Draw"/> is accurate. Shorter sums are computed block by block.
     /// </summary>
     public const int LeastBlocks = 256;
 
     /// <summary>
-    /// The mean of <see cref="LeastBlocks"/> gains is larger with probability e^−24 (Chernoff bound).
+    /// An upper bound on the mean of <see cref="LeastBlocks"/> gains, exceeded with probability below e^−24 (Chernoff
+    /// bound).
     /// </summary>
     private const double LargestMeanGain = 1.5;
 
-    private const double Step = 0.25;
+    private const double LogGainStep = 0.25;
 
     /// <summary>
-    /// Gains and weights of a mean over Exp(1): the trapezoidal rule in ln g, which converges exponentially. What lies
-    /// outside e^−36 to e^4 weighs less than the rounding of a double.
+    /// Quadrature nodes for an expectation over Exp(1): the trapezoidal rule in ln g from −36 to 4, which converges
+    /// exponentially. The omitted tails are below double precision.
     /// </summary>
     private static readonly ImmutableArray<(double Gain, double Weight)> Nodes =
     [
         .. Enumerable.Range(-144, 161)
-            .Select(i => Math.Exp(i * Step))
-            .Select(gain => (gain, Step * gain * Math.Exp(-gain))),
+            .Select(i => Math.Exp(i * LogGainStep))
+            .Select(gain => (gain, LogGainStep * gain * Math.Exp(-gain))),
     ];
 
     /// <summary>
-    /// A number of blocks in which a sum is not reached; 0 where it may be reached within few blocks.
+    /// Returns a number of blocks that almost certainly does not reach <paramref name="sum"/>; 0 if that number is
+    /// below <see cref="LeastBlocks"/>.
     /// </summary>
     public static double BlocksBelow(double meanSnr, double sum)
     {
@@ -45,16 +47,17 @@ internal static class FadingSum
     public static double Draw(RandomStream stream, double meanSnr, long blocks)
     {
         var mean = Nodes.Sum(node => node.Weight * Math.Log2(1 + (meanSnr * node.Gain)));
-        var (variance, third) = (0.0, 0.0);
+        var variance = 0.0;
+        var thirdMoment = 0.0;
         foreach (var (gain, weight) in Nodes)
         {
             var deviation = Math.Log2(1 + (meanSnr * gain)) - mean;
             variance += weight * deviation * deviation;
-            third += weight * deviation * deviation * deviation;
+            thirdMoment += weight * deviation * deviation * deviation;
         }
 
-        // On a hopeless link all rates are rounded to 0, and so is the variance.
-        var skew = variance > 0 ? third / variance : 0;
+        // On an extremely weak link, all rates and the variance round to 0.
+        var skew = variance > 0 ? thirdMoment / variance : 0;
         var normal = stream.NextNormal();
         return (blocks * mean) + (Math.Sqrt(blocks * variance) * normal) + (skew * ((normal * normal) - 1) / 6);
     }

@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The mean loss of a radio link by distance. Some models know a line-of-sight (LOS) and a blocked (NLOS) state.</summary>
+/// <summary>
+/// A model of a radio link's mean loss by distance. Some models distinguish links with and without line of sight.
+/// </summary>
 public abstract class PathLoss
 {
     /// <summary>Macro cell at 2 GHz: 128.1 + 37.6·log10(d/km) dB (3GPP TR 36.814).</summary>
@@ -9,23 +11,25 @@ public abstract class PathLoss
     /// <summary>Device to device at 2 GHz: 148 + 40·log10(d/km) dB.</summary>
     public static PathLoss DeviceToDevice { get; } = new LogDistancePathLoss(148, 40);
 
-    /// <summary>The distances for which its source gives it. Default: all.</summary>
+    /// <summary>The distances for which the model's source declares it valid. Default: all.</summary>
     public (double Least, double Most) RangeMetres { get; init; } = (0, double.PositiveInfinity);
 
-    /// <summary>The model of a choice.</summary>
+    /// <summary>Returns the selected model for links between a device and a base station.</summary>
     public static PathLoss Of(CellularPathLoss model) =>
         model == CellularPathLoss.Macro ? MacroCell : new UrbanMicroPathLoss { RangeMetres = (10, 5000) };
 
-    /// <summary>The model of a choice.</summary>
+    /// <summary>Returns the selected model for links between two devices.</summary>
     public static PathLoss Of(D2dPathLoss model) =>
         model == D2dPathLoss.DistancePower ? DeviceToDevice : new WinnerB1PathLoss { RangeMetres = (3, 5000) };
 
-    /// <summary>Loss in dB.</summary>
+    /// <summary>Returns the loss in dB.</summary>
     /// <param name="distanceMetres">Distance on the ground in metres, positive.</param>
     /// <param name="lineOfSight">State of the link; without effect where the model has one state.</param>
     public abstract double LossDb(double distanceMetres, bool lineOfSight);
 
-    /// <summary>Probability that a link of this length has line of sight; 1 where the model has one state.</summary>
+    /// <summary>
+    /// Returns the probability that a link of this length has line of sight; 1 for single-state models.
+    /// </summary>
     /// <param name="distanceMetres">Distance on the ground in metres, positive.</param>
     public virtual double LineOfSightProbability(double distanceMetres) => 1;
 
@@ -39,7 +43,7 @@ public abstract class PathLoss
     }
 }
 
-/// <summary>Intercept + slope·log10(distance in <b>kilometres</b>).</summary>
+/// <summary>The log-distance model: loss = intercept + slope·log10(distance in <b>kilometres</b>).</summary>
 /// <param name="interceptDb">Loss at 1 km in dB.</param>
 /// <param name="slopeDb">Loss per decade of distance in dB.</param>
 public sealed class LogDistancePathLoss(double interceptDb, double slopeDb) : PathLoss
@@ -59,9 +63,9 @@ public sealed class UrbanMicroPathLoss(
     // The speed of light with which the specification computes the breakpoint.
     private const double LightMetresPerNanosecond = 0.3;
 
-    private readonly double _heightMetres = baseStationHeightMetres - deviceHeightMetres;
+    private readonly double _heightDifferenceMetres = baseStationHeightMetres - deviceHeightMetres;
 
-    // d'_BP = 4 (h_BS − 1)(h_UT − 1) f_c / c
+    // Breakpoint distance: 4 × (base station height − 1) × (device height − 1) × carrier frequency / speed of light.
     private readonly double _breakpointMetres =
         4 * (baseStationHeightMetres - 1) * (deviceHeightMetres - 1) * carrierGigahertz / LightMetresPerNanosecond;
 
@@ -69,14 +73,15 @@ public sealed class UrbanMicroPathLoss(
     public override double LossDb(double distanceMetres, bool lineOfSight)
     {
         // The breakpoint is a distance on the ground; the loss grows with the distance between the antennas, d_3D.
-        var distanceDb = Math.Log10(double.Hypot(distanceMetres, _heightMetres));
-        var carrierDb = Math.Log10(carrierGigahertz);
-        var visible = distanceMetres <= _breakpointMetres
-            ? 32.4 + (21 * distanceDb) + (20 * carrierDb)
-            : 32.4 + (40 * distanceDb) + (20 * carrierDb)
-                - (9.5 * Math.Log10((_breakpointMetres * _breakpointMetres) + (_heightMetres * _heightMetres)));
-        var blocked = 22.4 + (35.3 * distanceDb) + (21.3 * carrierDb) - (0.3 * (deviceHeightMetres - 1.5));
-        return lineOfSight ? visible : Math.Max(visible, blocked);
+        var logDistance = Math.Log10(double.Hypot(distanceMetres, _heightDifferenceMetres));
+        var logCarrier = Math.Log10(carrierGigahertz);
+        var lineOfSightDb = distanceMetres <= _breakpointMetres
+            ? 32.4 + (21 * logDistance) + (20 * logCarrier)
+            : 32.4 + (40 * logDistance) + (20 * logCarrier)
+                - (9.5 * Math.Log10(
+                    (_breakpointMetres * _breakpointMetres) + (_heightDifferenceMetres * _heightDifferenceMetres)));
+        var blocked = 22.4 + (35.3 * logDistance) + (21.3 * logCarrier) - (0.3 * (deviceHeightMetres - 1.5));
+        return lineOfSight ? lineOfSightDb : Math.Max(lineOfSightDb, blocked);
     }
 
     /// <inheritdoc/>
@@ -84,7 +89,9 @@ public sealed class UrbanMicroPathLoss(
         UrbanMicroLineOfSightProbability(distanceMetres);
 }
 
-/// <summary>Outdoor D2D link: WINNER+ B1 with the changes of 3GPP TR 36.843, distances in <b>metres</b>, at least 3.</summary>
+/// <summary>
+/// Outdoor D2D link: WINNER+ B1 with the changes of 3GPP TR 36.843, distances in <b>metres</b>, at least 3.
+/// </summary>
 /// <param name="carrierGigahertz">Carrier in GHz. Default 2.</param>
 /// <param name="antennaHeightMetres">Height of both antennas in metres. Default 1.5.</param>
 public sealed class WinnerB1PathLoss(double carrierGigahertz = 2, double antennaHeightMetres = 1.5) : PathLoss
@@ -92,13 +99,13 @@ public sealed class WinnerB1PathLoss(double carrierGigahertz = 2, double antenna
     /// <inheritdoc/>
     public override double LossDb(double distanceMetres, bool lineOfSight)
     {
-        var distanceDb = Math.Log10(distanceMetres);
-        var carrierDb = Math.Log10(carrierGigahertz);
-        var heightDb = Math.Log10(antennaHeightMetres);
-        var freeSpace = (20 * distanceDb) + 46.6 + (20 * Math.Log10(carrierGigahertz / 5));
+        var logDistance = Math.Log10(distanceMetres);
+        var logCarrier = Math.Log10(carrierGigahertz);
+        var logHeight = Math.Log10(antennaHeightMetres);
+        var freeSpace = (20 * logDistance) + 46.6 + (20 * Math.Log10(carrierGigahertz / 5));
         var loss = lineOfSight
-            ? (22.7 * distanceDb) + 27 + (20 * carrierDb)
-            : ((44.9 - (6.55 * heightDb)) * distanceDb) + (5.83 * heightDb) + 14.78 + (34.97 * carrierDb) - 5;
+            ? (22.7 * logDistance) + 27 + (20 * logCarrier)
+            : ((44.9 - (6.55 * logHeight)) * logDistance) + (5.83 * logHeight) + 14.78 + (34.97 * logCarrier) - 5;
         return Math.Max(freeSpace, loss);
     }
 

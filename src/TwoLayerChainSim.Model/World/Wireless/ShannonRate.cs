@@ -1,26 +1,29 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Rate R = W·log2(1 + γ̄·g) of a channel of bandwidth W at mean signal-to-noise ratio γ̄ and power gain g, and closed forms
-/// for Rayleigh fading, g ~ Exp(1).
+/// Rate R = W·log2(1 + γ̄·g) of a channel of bandwidth W at mean signal-to-noise ratio γ̄ and power gain g, and closed
+/// forms for Rayleigh fading, g ~ Exp(1).
 /// </summary>
 public static class ShannonRate
 {
     private const double EulerGamma = 0.57721566490153286;
 
-    /// <summary>Noise power: density + 10·log10(W) + noise figure, in dBm.</summary>
+    /// <summary>Returns the noise power in dBm: density + 10·log10(W) + noise figure.</summary>
     /// <param name="bandwidthHz">Bandwidth W in Hz, positive.</param>
     /// <param name="noiseFigureDb">Noise figure of the receiver in dB.</param>
     /// <param name="densityDbmPerHertz">Noise density in dBm/Hz. Default −174, thermal noise at 290 K.</param>
     public static double NoiseDbm(double bandwidthHz, double noiseFigureDb, double densityDbmPerHertz = -174) =>
         densityDbmPerHertz + Decibel.FromRatio(bandwidthHz) + noiseFigureDb;
 
-    /// <summary>Rate at a constant signal-to-noise ratio, in bit/s.</summary>
+    /// <summary>Returns the rate in bit/s at a constant signal-to-noise ratio.</summary>
     /// <param name="bandwidthHz">Bandwidth W in Hz.</param>
     /// <param name="snr">Signal-to-noise ratio (a ratio, not dB), at least 0.</param>
     public static double BitsPerSecond(double bandwidthHz, double snr) => bandwidthHz * Math.Log2(1 + snr);
 
-    /// <summary>Mean (ergodic) rate under Rayleigh fading: W·e^(1/γ̄)·E₁(1/γ̄)/ln 2, in bit/s.</summary>
+    /// <summary>
+    /// Returns the mean (ergodic) rate in bit/s under Rayleigh fading: W·e^(1/γ̄)·E₁(1/γ̄)/ln 2, where E₁ is the
+    /// exponential integral.
+    /// </summary>
     /// <param name="bandwidthHz">Bandwidth W in Hz.</param>
     /// <param name="meanSnr">Mean signal-to-noise ratio γ̄, positive.</param>
     public static double RayleighMeanBitsPerSecond(double bandwidthHz, double meanSnr) =>
@@ -31,6 +34,7 @@ public static class ShannonRate
     {
         if (x <= 1)
         {
+            // Power series.
             var sum = -EulerGamma - Math.Log(x);
             var power = 1.0;
             for (var n = 1; n <= 40 && Math.Abs(power) > 1e-18; n++)
