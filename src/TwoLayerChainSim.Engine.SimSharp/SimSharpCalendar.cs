@@ -3,13 +3,13 @@ using SimSharp;
 namespace TwoLayerChainSim.Engine.SimSharp;
 
 /// <summary>
-/// The event calendar on the queue of Sim# (Beham et al.): each event of ours is a Sim# timeout, and one nanosecond of ours
-/// is one tick of its clock, so both calendars run the same instants exactly.
+/// An event calendar backed by the queue of the simulation library Sim# (Beham et al.). Each event is a Sim# timeout,
+/// and one simulated nanosecond is one Sim# tick, so results equal those of the built-in calendar.
 /// </summary>
 /// <remarks>
-/// Sim# serves equal (time, priority) in order of insertion, which is the order of our sequence numbers, except when its queue
-/// grows: then it inserts again in the order of its heap. <see cref="OrderedSimulation"/> mends that. Its run loop is not
-/// used: it leaves out an event exactly at the end instant, and a failed event nobody waits for is silent there.
+/// Sim# serves events of equal time and priority in insertion order, as required, but loses that order when its queue
+/// grows. <see cref="OrderedSimulation"/> fixes this. The Sim# run loop is not used, because it skips events exactly at
+/// the end time and hides failures that no process awaits.
 /// </remarks>
 public sealed class SimSharpCalendar : IEventCalendar
 {
@@ -27,7 +27,8 @@ public sealed class SimSharpCalendar : IEventCalendar
     public void Schedule(in ScheduledEvent scheduled)
     {
         Require.That(scheduled.At >= Now, $"event at {scheduled.At} scheduled at {Now}: time never moves back");
-        Require.That(scheduled.Sequence > _lastSequence, "events must be scheduled in the order of their sequence numbers");
+        Require.That(
+            scheduled.Sequence > _lastSequence, "events must be scheduled in the order of their sequence numbers");
         Require.That(scheduled.At.Nanoseconds < DateTime.MaxValue.Ticks, $"{scheduled.At} is beyond the clock of Sim#");
         _lastSequence = scheduled.Sequence;
         var copy = scheduled;
@@ -39,7 +40,7 @@ public sealed class SimSharpCalendar : IEventCalendar
     /// <inheritdoc/>
     public bool TryPeek(out SimTime at)
     {
-        at = Count > 0 ? new(_simulation.Peek().Ticks) : default;
+        at = Count > 0 ? new SimTime(_simulation.Peek().Ticks) : default;
         return Count > 0;
     }
 
@@ -48,6 +49,7 @@ public sealed class SimSharpCalendar : IEventCalendar
     {
         Require.That(Count > 0, "the calendar is empty");
         Count--;
+        // Step runs the timeout's callback, which sets _popped.
         _simulation.Step();
         return _popped;
     }

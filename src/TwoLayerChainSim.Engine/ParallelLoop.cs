@@ -2,12 +2,12 @@ using System.Runtime.ExceptionServices;
 
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>Work in parts that do not depend on each other, on several cores.</summary>
+/// <summary>Loops that run independent parts of a computation on several cores.</summary>
 public static class ParallelLoop
 {
-    /// <summary>Does each part; what one of them throws comes out as it is.</summary>
-    /// <param name="work">Does a part, by its number; may run on any thread.</param>
-    /// <param name="threads">Parts at the same time, at least 1; -1 for as many as there are cores.</param>
+    /// <summary>Runs each part. If parts throw, the first exception is rethrown unwrapped.</summary>
+    /// <param name="work">Runs the part with a given index; may be called on any thread.</param>
+    /// <param name="threads">Maximum number of concurrent parts; -1 for no limit.</param>
     public static void For(int parts, Action<int> work, int threads = -1)
     {
         if (threads == 1)
@@ -22,7 +22,7 @@ public static class ParallelLoop
 
         try
         {
-            Parallel.For(0, parts, new() { MaxDegreeOfParallelism = threads }, work);
+            Parallel.For(0, parts, new ParallelOptions { MaxDegreeOfParallelism = threads }, work);
         }
         catch (AggregateException failure)
         {
@@ -30,10 +30,10 @@ public static class ParallelLoop
         }
     }
 
-    /// <summary>An array of which each element is computed alone.</summary>
-    /// <param name="elementAt">Computes an element by its place; may run on any thread.</param>
-    /// <param name="small">Arrays up to this length are not worth a second thread.</param>
-    /// <param name="threads">Elements at the same time, as in <see cref="For"/>.</param>
+    /// <summary>Creates an array whose elements are computed independently.</summary>
+    /// <param name="elementAt">Computes the element at an index; may be called on any thread.</param>
+    /// <param name="small">Arrays up to this length are computed on the calling thread.</param>
+    /// <param name="threads">Maximum number of threads, as in <see cref="For"/>.</param>
     public static T[] Array<T>(int length, Func<int, T> elementAt, int small = 10_000, int threads = -1)
     {
         var array = new T[length];

@@ -3,11 +3,13 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>Invariants that are checked in every build; a broken one ends the run as a failure, never as a quiet result.</summary>
+/// <summary>
+/// Assertions that are checked in every build. A broken invariant fails the run instead of giving a wrong result.
+/// </summary>
 public static class Require
 {
     /// <summary>Asserts that <paramref name="condition"/> holds.</summary>
-    /// <param name="message">What is wrong, with the values; it is formatted only when the condition is false.</param>
+    /// <param name="message">The error message; it is formatted only if the condition is false.</param>
     public static void That(
         [DoesNotReturnIf(false)] bool condition,
         [InterpolatedStringHandlerArgument(nameof(condition))] ref InvariantMessage message)
@@ -31,7 +33,9 @@ public static class Require
 /// <summary>A broken invariant of the simulator: a bug, not bad input.</summary>
 public sealed class InvariantException(string message) : Exception(message);
 
-/// <summary>Formats the message of <see cref="Require"/> only when the condition is false (no allocation otherwise).</summary>
+/// <summary>
+/// Formats the message of <see cref="Require"/> only when the condition is false (no allocation otherwise).
+/// </summary>
 [InterpolatedStringHandler]
 public ref struct InvariantMessage
 {
@@ -51,9 +55,9 @@ public ref struct InvariantMessage
     /// <summary>Called by the compiler for a literal part.</summary>
     public void AppendLiteral(string value) => _inner.AppendLiteral(value);
 
-    /// <summary>Called by the compiler for a hole.</summary>
+    /// <summary>Appends an interpolated value; called by the compiler.</summary>
     public void AppendFormatted<T>(T value) => _inner.AppendFormatted(value);
 
-    /// <summary>The message; empty when it is not needed.</summary>
+    /// <summary>Returns the message; empty if the condition was true.</summary>
     public string ToText() => _enabled ? _inner.ToStringAndClear() : string.Empty;
 }

@@ -3,23 +3,31 @@ using System.Runtime.CompilerServices;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>
-/// The façade that models see: the clock, callbacks, processes and the event loop. One simulator is one run on one thread;
-/// nothing in it reads the wall clock or another thread.
+/// The discrete-event simulator that models use: clock, callbacks, processes and event loop. One simulator is one run
+/// on one thread and never reads the wall clock.
 /// </summary>
+/// <remarks>
+/// A <em>process</em> is an async method that awaits only this engine's awaitables, such as <see cref="Delay"/> and
+/// <see cref="Completion"/>. The event loop resumes it.
+/// </remarks>
 /// <param name="calendar">The event calendar; the built-in one by default.</param>
 public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits = null)
 {
     private readonly IEventCalendar _calendar = calendar ?? new LadderCalendar();
-    private readonly RunLimits _limits = limits ?? new();
+    private readonly RunLimits _limits = limits ?? new RunLimits();
     private long _sequence;
     private long _eventsThisInstant;
+
+    /// <summary>The id of the thread in <see cref="Run"/>; -1 outside it.</summary>
     private int _loopThread = -1;
     private Exception? _failure;
 
     /// <summary>The current instant.</summary>
     public SimTime Now => _calendar.Now;
 
-    /// <summary>Remembers what caused what; null when nobody asks.</summary>
+    /// <summary>
+    /// The recorder of which event caused which, for explaining delays; null unless the calendar is one.
+    /// </summary>
     public CauseRecorder? Causes { get; } = calendar as CauseRecorder;
 
     /// <summary>Number of events executed so far.</summary>
@@ -33,8 +41,10 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     public void After(SimDuration delay, IEventHandler handler, long token, int priority = 0) =>
         Enqueue(delay, priority, handler, token);
 
-    /// <summary>The same for what has a name when causes are remembered.</summary>
-    /// <param name="cause">What takes the time.</param>
+    /// <summary>
+    /// Calls <paramref name="handler"/> after a delay that the cause recorder, if any, labels and may scale.
+    /// </summary>
+    /// <param name="cause">The activity that takes the time.</param>
     public void After(SimDuration delay, Cause cause, IEventHandler handler, long token)
     {
         if (Causes is { } causes)
@@ -46,22 +56,25 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
         Enqueue(delay, 0, handler, token);
     }
 
-    /// <summary>Awaits the passing of <paramref name="delay"/> in a process.</summary>
-    /// <param name="cause">What takes the time.</param>
+    /// <summary>Returns an awaitable that resumes a process after <paramref name="delay"/>.</summary>
+    /// <param name="cause">The activity that takes the time.</param>
     public DelayAwaitable Delay(SimDuration delay, Cause cause = default) =>
         new(this, Causes?.Changed(cause, delay) ?? delay, cause);
 
-    /// <summary>Awaits the instant <paramref name="at"/> in a process; an instant in the past is now.</summary>
+    /// <summary>
+    /// Returns an awaitable that resumes a process at <paramref name="at"/>, or now if that time has passed.
+    /// </summary>
     public DelayAwaitable Until(SimTime at) => new(this, SimDuration.Max(at - Now, SimDuration.Zero), default);
 
     /// <summary>
-    /// Starts a process at the current instant. A process that throws ends the run. Awaiting the returned completion is optional.
+    /// Starts a process at the current instant. A process that throws ends the run. Awaiting the returned completion is
+    /// optional.
     /// </summary>
-    /// <param name="process">The life of the entity, awaiting only what this engine offers.</param>
+    /// <param name="process">The body of the process.</param>
     public Completion Spawn(Func<Task> process)
     {
         var completion = new Completion(this);
-        After(SimDuration.Zero, () => _ = Guard(process, completion));
+        After(SimDuration.Zero, () => _ = RunProcess(process, completion));
         return completion;
     }
 
@@ -76,15 +89,18 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
         Completion.NoteSecond(completions);
     }
 
-    /// <summary>Executes events in order until none is left or the next one is after <paramref name="until"/>.</summary>
-    /// <param name="until">The last instant executed; everything by default.</param>
-    /// <param name="cancellation">Looked at every 1024 events.</param>
+    /// <summary>
+    /// Executes events in order until none is left or the next one is after <paramref name="until"/>.
+    /// </summary>
+    /// <param name="until">The last instant to execute; null for no limit.</param>
+    /// <param name="cancellation">Checked every 1024 events.</param>
     /// <exception cref="SimulationException">A process threw or a limit was reached.</exception>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     public void Run(SimTime? until = null, CancellationToken cancellation = default)
     {
         Require.That(_loopThread < 0, "Run was called inside Run");
         var horizon = until ?? SimTime.MaxValue;
+        // Without a synchronisation context, awaited tasks continue inline on the event loop.
         var outerContext = SynchronizationContext.Current;
         SynchronizationContext.SetSynchronizationContext(null);
         _loopThread = Environment.CurrentManagedThreadId;
@@ -101,7 +117,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
         }
         catch (ArithmeticException exception)
         {
-            // The clock has an end, too.
+            // For example, the clock overflowed.
             throw new SimulationException($"an event failed at {Now}: {exception.Message}", exception);
         }
         finally
@@ -112,12 +128,12 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     }
 
     /// <summary>
-    /// Runs parts of a model that meet nothing else until they end, each on a built-in calendar of its own that begins now. A
-    /// small calendar stays in the cache of a core, and parts run on several cores.
+    /// Runs independent parts of a model to completion, each on its own built-in calendar that starts now. Small
+    /// calendars fit in the processor cache, and the parts can run in parallel.
     /// </summary>
-    /// <param name="parts">How many there are.</param>
-    /// <param name="begin">Puts the first events of a part, by its number, on its calendar.</param>
-    /// <param name="threads">Parts that run at the same time, at least 1; does not change results.</param>
+    /// <param name="parts">Number of parts.</param>
+    /// <param name="begin">Schedules the first events of the part with a given index.</param>
+    /// <param name="threads">Maximum number of concurrent parts, at least 1; it does not affect results.</param>
     public void RunApart(int parts, Action<int, Simulator> begin, int threads)
     {
         var events = 0L;
@@ -142,7 +158,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     private void Enqueue(SimDuration delay, int priority, object target, long token)
     {
         Require.That(delay >= SimDuration.Zero, $"negative delay {delay} at {Now}");
-        _calendar.Schedule(new(Now + delay, priority, _sequence++, target, token));
+        _calendar.Schedule(new ScheduledEvent(Now + delay, priority, _sequence++, target, token));
     }
 
     private void Step(SimTime at)
@@ -175,7 +191,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
         }
     }
 
-    private async Task Guard(Func<Task> process, Completion completion)
+    private async Task RunProcess(Func<Task> process, Completion completion)
     {
         try
         {
@@ -194,17 +210,19 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
 /// <summary>Limits of a run; reaching one ends it as a failure with the reason.</summary>
 public sealed record RunLimits
 {
-    /// <summary>Most events of a run. Default 2 billion.</summary>
+    /// <summary>Maximum number of events in a run. Default 2 billion.</summary>
     public long Events { get; init; } = 2_000_000_000;
 
-    /// <summary>Most events in one instant, against loops without progress of time. Default 10 million.</summary>
+    /// <summary>
+    /// Maximum number of events at one instant, to catch loops that never advance time. Default 10 million.
+    /// </summary>
     public long EventsPerInstant { get; init; } = 10_000_000;
 }
 
-/// <summary>A run that ended before its time: a limit was reached or a process threw.</summary>
+/// <summary>The error for a run that ended early because a limit was reached or a process threw.</summary>
 public sealed class SimulationException(string message, Exception? inner = null) : Exception(message, inner);
 
-/// <summary>What <see cref="Simulator.Delay"/> returns: await it in a process. No allocation per resumption.</summary>
+/// <summary>The awaitable returned by <see cref="Simulator.Delay"/>. Resuming it allocates nothing.</summary>
 public readonly struct DelayAwaitable(Simulator simulator, SimDuration delay, Cause cause) : INotifyCompletion
 {
     /// <summary>Always false: even a zero delay goes through the calendar.</summary>

@@ -1,19 +1,31 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>What took time, in constant words with places for two numbers, e.g. <c>device {0} trained</c>.</summary>
-/// <param name="What">The words; null for time to which nobody gave a name.</param>
+/// <summary>
+/// The label of an activity that takes simulated time, used to explain delays. It is a constant template, such as
+/// <c>device {0} trained</c>, with up to two numbers.
+/// </summary>
+/// <param name="What">The template; null for unlabelled time.</param>
 /// <param name="Who">The number at <c>{0}</c>.</param>
 /// <param name="Whom">The number at <c>{1}</c>.</param>
-/// <param name="With">What did it, where one thing does several, e.g. <c>the processor of device {0}</c>.</param>
+/// <param name="With">
+/// A template for the resource used, if several activities share it: <c>the processor of device {0}</c>.
+/// </param>
 public readonly record struct Cause(string? What, int Who = Cause.Any, int Whom = Cause.Any, string? With = null)
 {
-    /// <summary>No number: a resource without one is all of its kind.</summary>
+    /// <summary>
+    /// The value of an unused number. A resource without numbers stands for all resources of its kind.
+    /// </summary>
     public const int Any = -1;
 
-    /// <summary>What would have to be faster; a name that stands for itself when nothing else is said.</summary>
+    /// <summary>
+    /// The resource that the activity uses: <see cref="With"/> if given, otherwise the activity itself.
+    /// </summary>
     public Cause Resource => With is null ? this : new(With, Who, Whom);
 
-    /// <summary>Of the numbers and a length: a run names millions of steps, with few words.</summary>
+    /// <summary>
+    /// Returns a cheap hash of the numbers and the template's length, since a run labels millions of steps with few
+    /// templates.
+    /// </summary>
     public override int GetHashCode() =>
         unchecked((int)StableHash.Mix(((ulong)Who << 32) + ((ulong)(What?.Length ?? 0) << 20) + (uint)Whom));
 
@@ -21,29 +33,29 @@ public readonly record struct Cause(string? What, int Who = Cause.Any, int Whom 
     public override string ToString() => FormattableString.Invariant($"{What} ({Who}, {Whom})");
 }
 
-/// <summary>An event that ran or will run, with the one without which it would not have come then.</summary>
-/// <param name="before">Its cause in the run; null at a beginning.</param>
-/// <param name="at">Its instant.</param>
+/// <summary>A node in the chain of causes: an event, linked to the earlier event that determined its time.</summary>
+/// <param name="before">The causing step; null at the start of a chain.</param>
+/// <param name="at">The time of the event.</param>
 public sealed class CausalStep(CausalStep? before, SimTime at)
 {
-    private Remark? _remark;
+    private Annotation? _annotation;
 
-    /// <summary>Its cause in the run; null at a beginning.</summary>
+    /// <summary>The causing step; null at the start of a chain.</summary>
     public CausalStep? Before { get; private set; } = before;
 
-    /// <summary>Its instant.</summary>
+    /// <summary>The time of the event.</summary>
     public SimTime At { get; } = at;
 
-    /// <summary>What took the time since <see cref="Before"/>.</summary>
+    /// <summary>The activity that took the time since <see cref="Before"/>.</summary>
     public Cause Cause { get; private set; }
 
-    /// <summary>How many of the same name in a row it stands for.</summary>
+    /// <summary>Number of consecutive steps with the previous label that were merged into this one.</summary>
     public int Times { get; private set; } = 1;
 
-    /// <summary>The part of its time that is due to others who shared the resource.</summary>
+    /// <summary>The part of the step's duration that was caused by sharing the resource with others.</summary>
     public SimDuration Shared { get; private set; }
 
-    /// <summary>The name of the last time on the way here that has one.</summary>
+    /// <summary>The label of this step or, if it has none, of the nearest labelled step before it.</summary>
     public Cause LastName
     {
         get
@@ -58,35 +70,42 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
         }
     }
 
-    /// <summary>What else there is to say.</summary>
+    /// <summary>An additional remark for the explanation; default if there is none.</summary>
     internal Cause Note
     {
-        get => _remark?.Note ?? default;
-        set => (_remark ??= new()).Note = value;
+        get => _annotation?.Note ?? default;
+        set => (_annotation ??= new()).Note = value;
     }
 
-    /// <summary>What came second where the last of several was waited for, and how much earlier.</summary>
+    /// <summary>
+    /// If the step waited for the last of several activities: the second to last, and how much earlier it ended.
+    /// </summary>
     internal (Cause Cause, SimDuration Earlier)? Next
     {
-        get => _remark?.Next;
-        set => (_remark ??= new()).Next = value;
+        get => _annotation?.Next;
+        set => (_annotation ??= new()).Next = value;
     }
 
-    /// <summary>What the event does; the recorder keeps it while the event is pending.</summary>
+    /// <summary>The event's callback, held here while the event is pending.</summary>
     internal object? Target { get; set; }
 
-    /// <summary>Gives its time a name. One step stands for a whole busy period, however long that is.</summary>
+    /// <summary>
+    /// Labels the step and merges it with a predecessor of the previous label, so a busy period needs only one step.
+    /// </summary>
     internal void Name(Cause cause, SimDuration shared)
     {
-        (Cause, Shared) = (cause, shared);
-        if (cause.What is not null && Before is { Before: not null } same && same.Cause == cause)
+        Cause = cause;
+        Shared = shared;
+        if (cause.What is not null && Before is { Before: not null } previous && previous.Cause == cause)
         {
-            (Before, Times, Shared) = (same.Before, same.Times + 1, same.Shared + shared);
+            Before = previous.Before;
+            Times = previous.Times + 1;
+            Shared = previous.Shared + shared;
         }
     }
 
-    /// <summary>Few steps have one, and millions of steps are kept.</summary>
-    private sealed class Remark
+    /// <summary>Rarely used fields, stored separately because millions of steps are kept.</summary>
+    private sealed class Annotation
     {
         public Cause Note { get; set; }
 

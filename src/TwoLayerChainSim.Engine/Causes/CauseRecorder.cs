@@ -2,40 +2,50 @@ using System.Runtime.InteropServices;
 
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>A resource that is slower or faster in a run than its settings say.</summary>
-/// <param name="Resource">Which one; without numbers all of its kind.</param>
-/// <param name="Factor">How many times as long it takes; 0 for no time at all.</param>
-/// <param name="From">Since when.</param>
+/// <summary>A what-if change that makes a resource slower or faster than its settings say.</summary>
+/// <param name="Resource">The resource; without numbers, all resources of its kind.</param>
+/// <param name="Factor">Factor on the resource's durations; 0 makes it instantaneous.</param>
+/// <param name="From">The time from which the change applies.</param>
 public sealed record ResourceChange(Cause Resource, double Factor, SimTime From = default)
 {
-    /// <summary>Whether it changes something that happens now.</summary>
-    internal bool Concerns(Cause resource, SimTime now) => now >= From && resource.What == Resource.What
-        && (Resource.Who == Cause.Any || (Resource.Who == resource.Who && Resource.Whom == resource.Whom));
+    /// <summary>Returns true if the change applies to a resource at a given time.</summary>
+    internal bool Concerns(Cause resource, SimTime now)
+    {
+        var numbersMatch =
+            Resource.Who == Cause.Any || (Resource.Who == resource.Who && Resource.Whom == resource.Whom);
+        return now >= From && resource.What == Resource.What && numbersMatch;
+    }
 }
 
 /// <summary>
-/// A calendar that remembers which event scheduled which, and changes nothing. What no pending event descends from is garbage,
-/// so only the ways to the present are kept.
+/// An event calendar decorator that records which event scheduled which, so that delays can be explained. It also
+/// supplies the factors of what-if changes.
 /// </summary>
-/// <param name="inner">Orders the events.</param>
-/// <param name="changes">What is slower or faster in this run.</param>
+/// <remarks>
+/// Each event becomes a <see cref="CausalStep"/> that points to its cause. Models label the steps with a
+/// <see cref="Cause"/>. Steps that lead to no pending event are garbage collected. Recording does not change results.
+/// </remarks>
+/// <param name="inner">The calendar that orders the events.</param>
+/// <param name="changes">The what-if changes of this run.</param>
 public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<ResourceChange> changes) : IEventCalendar
 {
-    private readonly Dictionary<Cause, (long Nanoseconds, int Times)> _sums = [];
+    private readonly Dictionary<Cause, (long Nanoseconds, int Times)> _durationTotals = [];
+
+    /// <summary>The cause of the next scheduled event, if <see cref="Expect"/> set one.</summary>
     private CausalStep? _expected;
 
-    /// <summary>Told of every step that gets a name, before steps of one name in a row become one.</summary>
+    /// <summary>Raised for every labelled step, before consecutive steps with the same label are merged.</summary>
     public event Action<CausalStep, Cause>? Named;
 
-    /// <summary>Whether it remembers anything; if not, it only makes resources slower or faster, and takes half the time.</summary>
+    /// <summary>True to record causes. If false, only the what-if changes apply, which takes half the time.</summary>
     public bool Remembers { get; init; } = true;
 
-    /// <summary>The event that runs.</summary>
+    /// <summary>The step of the running event.</summary>
     public CausalStep Current { get; private set; } = new(null, SimTime.Zero);
 
-    /// <summary>Mean seconds of everything that has a name.</summary>
+    /// <summary>The mean duration in seconds of each labelled activity.</summary>
     public IReadOnlyDictionary<Cause, double> MeanSeconds =>
-        _sums.ToDictionary(sum => sum.Key, sum => sum.Value.Nanoseconds * 1e-9 / sum.Value.Times);
+        _durationTotals.ToDictionary(sum => sum.Key, sum => sum.Value.Nanoseconds * 1e-9 / sum.Value.Times);
 
     /// <inheritdoc/>
     public SimTime Now => inner.Now;
@@ -52,7 +62,8 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
             return;
         }
 
-        inner.Schedule(scheduled with { Target = new CausalStep(_expected ?? Current, scheduled.At) { Target = scheduled.Target } });
+        var step = new CausalStep(_expected ?? Current, scheduled.At) { Target = scheduled.Target };
+        inner.Schedule(scheduled with { Target = step });
         _expected = null;
     }
 
@@ -74,35 +85,42 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         return next with { Target = target };
     }
 
-    /// <summary>Forgets what came before this instant: an episode begins.</summary>
+    /// <summary>Starts a new chain of causes at the current time, for example when an episode begins.</summary>
     public void Begin() => Current = new(null, Now);
 
-    /// <summary>Says what took the time until this event.</summary>
-    public void Ended(Cause cause) => Name(Current, cause);
+    /// <summary>Labels the time that led up to the running event.</summary>
+    public void Ended(Cause cause) => Label(Current, cause);
 
-    /// <summary>Says what ends now and when it began, where the calendar cannot know.</summary>
-    /// <param name="since">The event at which it began.</param>
-    /// <param name="shared">The part of its time that is due to others.</param>
+    /// <summary>
+    /// Records an activity that ends now but was not caused by the scheduling event, and makes it the current step.
+    /// </summary>
+    /// <param name="since">The step at which the activity began.</param>
+    /// <param name="shared">The part of its duration caused by sharing the resource.</param>
     public CausalStep Ended(CausalStep since, Cause cause, SimDuration shared = default) =>
-        Current = Name(new(since, Now), cause, shared);
+        Current = Label(new CausalStep(since, Now), cause, shared);
 
-    /// <summary>Says what will end later and leads to the event that is scheduled next; of several, the last to end.</summary>
-    /// <param name="since">The event at which it begins.</param>
-    /// <param name="end">When it ends.</param>
+    /// <summary>
+    /// Records an activity that will end later as the cause of the next scheduled event. If called several times, the
+    /// activity that ends last is the cause.
+    /// </summary>
+    /// <param name="since">The step at which the activity begins.</param>
+    /// <param name="end">The time at which it ends.</param>
     public CausalStep Expect(CausalStep since, SimTime end, Cause cause)
     {
-        var step = Name(new(since, end), cause);
+        var step = Label(new CausalStep(since, end), cause);
         _expected = _expected?.At > end ? _expected : step;
         return step;
     }
 
-    /// <summary>Continues with another event than the one that was named last.</summary>
+    /// <summary>Restores an earlier step as the current one.</summary>
     public void Return(CausalStep step) => Current = step;
 
-    /// <summary>Says more about what ends now.</summary>
+    /// <summary>Attaches a remark to the current step.</summary>
     public void Note(Cause note) => Current.Note = note;
 
-    /// <summary>Says more about all on the way here since an event.</summary>
+    /// <summary>
+    /// Attaches a remark to all steps of the current chain that are later than <paramref name="since"/>.
+    /// </summary>
     public void Note(Cause note, CausalStep since)
     {
         for (var step = Current; step is not null && step.At > since.At; step = step.Before)
@@ -111,17 +129,21 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         }
     }
 
-    /// <summary>Says who came second where the last of several was waited for.</summary>
+    /// <summary>
+    /// Records the runner-up: the second to last of several activities that the current step waited for.
+    /// </summary>
     public void Second(Cause cause, SimTime at) => Current.Next = (cause, Now - at);
 
-    /// <summary>The same from the last names and the ends of all, at least two.</summary>
+    /// <summary>
+    /// Records the runner-up among the awaited activities, given the labels and end times of at least two.
+    /// </summary>
     public void Second(IEnumerable<(Cause Cause, SimTime At)> ends)
     {
         var (cause, at) = ends.OrderByDescending(end => end.At).ElementAt(1);
         Second(cause, at);
     }
 
-    /// <summary>How many times as long as its settings say a resource takes now.</summary>
+    /// <summary>Returns the current what-if factor on an activity's duration; 1 if no change applies.</summary>
     public double Slowness(Cause cause)
     {
         var factor = 1.0;
@@ -133,12 +155,12 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         return factor;
     }
 
-    /// <summary>How long something takes in this run.</summary>
-    /// <param name="duration">How long it takes by its settings.</param>
+    /// <summary>Returns an activity's duration after the what-if changes.</summary>
+    /// <param name="duration">The duration according to the settings.</param>
     public SimDuration Changed(Cause cause, SimDuration duration) =>
         Slowness(cause) is var factor && factor == 1 ? duration : duration.Scale(factor);
 
-    private CausalStep Name(CausalStep step, Cause cause, SimDuration shared = default)
+    private CausalStep Label(CausalStep step, Cause cause, SimDuration shared = default)
     {
         if (!Remembers)
         {
@@ -147,7 +169,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
 
         if (cause.What is not null && step.Before is { } before)
         {
-            ref var sum = ref CollectionsMarshal.GetValueRefOrAddDefault(_sums, cause, out _);
+            ref var sum = ref CollectionsMarshal.GetValueRefOrAddDefault(_durationTotals, cause, out _);
             sum = (sum.Nanoseconds + (step.At - before.At).Nanoseconds, sum.Times + 1);
             Named?.Invoke(step, cause);
         }

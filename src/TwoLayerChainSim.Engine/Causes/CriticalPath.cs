@@ -1,27 +1,31 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>A part of a critical path.</summary>
-/// <param name="Cause">What took the time; without words when nobody named it.</param>
-/// <param name="Times">How often in a row.</param>
-/// <param name="Shared">The part of the time that is due to others who shared the resource.</param>
-/// <param name="Note">What else there is to say about the last of them.</param>
-/// <param name="Next">What came second where the last of several was waited for, and how much earlier.</param>
+/// <summary>A segment of a critical path: one activity, or several consecutive ones with the later label.</summary>
+/// <param name="Cause">The label of the activity; its text is null for unlabelled time.</param>
+/// <param name="Times">Number of consecutive activities merged into the segment.</param>
+/// <param name="Shared">The part of the time caused by sharing the resource with others.</param>
+/// <param name="Note">A remark on the last of the merged activities.</param>
+/// <param name="Next">
+/// If the segment was the last of several awaited activities: the second to last, and how much earlier it ended.
+/// </param>
 public sealed record PathSegment(
     Cause Cause, SimDuration Time, int Times, SimDuration Shared, Cause Note, (Cause Cause, SimDuration Earlier)? Next);
 
-/// <summary>The chain of causes from one instant to another; its segments sum to the time between to the nanosecond.</summary>
+/// <summary>
+/// The chain of activities that determined the time between two instants. Its segments sum exactly to that time.
+/// </summary>
 public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
 {
-    /// <summary>The time between its ends.</summary>
+    /// <summary>The total duration of the path.</summary>
     public SimDuration Total => new(Segments.Sum(segment => segment.Time.Nanoseconds));
 
-    /// <summary>The way to an event.</summary>
-    /// <param name="start">Where it begins; what began earlier is cut there.</param>
-    /// <returns>The path, or null when the chain of causes ends after <paramref name="start"/>.</returns>
+    /// <summary>Builds the path that leads to an event by following its causes backwards.</summary>
+    /// <param name="start">The start of the path; an activity that began earlier is cut off here.</param>
+    /// <returns>The path; null if the chain of causes does not reach back to <paramref name="start"/>.</returns>
     public static CriticalPath? To(CausalStep last, SimTime start)
     {
         var segments = new List<PathSegment>();
-        (Cause, SimDuration)? next = null;
+        (Cause, SimDuration)? runnerUp = null;
         Cause note = default;
         for (var step = last; step.At > start; step = step.Before)
         {
@@ -30,26 +34,34 @@ public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
                 return null;
             }
 
-            (next, note) = (next ?? step.Next, note.What is null ? step.Note : note);
+            // Steps without duration pass their runner-up and remark on to the preceding segment.
+            runnerUp ??= step.Next;
+            note = note.What is null ? step.Note : note;
             var time = step.At - SimTime.Max(start, step.Before.At);
             if (time == SimDuration.Zero)
             {
                 continue;
             }
 
-            if (segments.Count > 0 && segments[^1] is var same && same.Cause == step.Cause)
+            if (segments.Count > 0 && segments[^1] is var later && later.Cause == step.Cause)
             {
-                segments[^1] = same with { Time = same.Time + time, Times = same.Times + step.Times, Shared = same.Shared + step.Shared };
+                segments[^1] = later with
+                {
+                    Time = later.Time + time,
+                    Times = later.Times + step.Times,
+                    Shared = later.Shared + step.Shared,
+                };
             }
             else
             {
-                segments.Add(new(step.Cause, time, step.Times, step.Shared, note, next));
+                segments.Add(new PathSegment(step.Cause, time, step.Times, step.Shared, note, runnerUp));
             }
 
-            (next, note) = (null, default);
+            runnerUp = null;
+            note = default;
         }
 
         segments.Reverse();
-        return new([.. segments]);
+        return new CriticalPath([.. segments]);
     }
 }

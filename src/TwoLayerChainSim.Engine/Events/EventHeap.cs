@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>What events are ordered by, and where the rest of the event is.</summary>
+/// <summary>The sort key of an event, with the slot in which the calendar stores the rest of it.</summary>
 /// <param name="Time">Instant in nanoseconds.</param>
 /// <param name="Order">Priority and sequence as one number.</param>
 internal readonly record struct EventKey(long Time, ulong Order, int Slot)
@@ -11,7 +11,9 @@ internal readonly record struct EventKey(long Time, ulong Order, int Slot)
     public bool Precedes(in EventKey other) => Time != other.Time ? Time < other.Time : Order < other.Order;
 }
 
-/// <summary>An implicit 4-ary heap of keys, shallower and kinder to caches than a binary one.</summary>
+/// <summary>
+/// An array-based 4-ary min-heap of event keys. It is shallower and more cache-friendly than a binary heap.
+/// </summary>
 internal sealed class EventHeap
 {
     private const int Arity = 4;
@@ -51,16 +53,17 @@ internal sealed class EventHeap
 
     public EventKey Pop()
     {
-        var least = _keys[0];
+        var minimum = _keys[0];
         var last = _keys[--Count];
         if (Count > 0)
         {
             SiftDown(_keys.AsSpan(0, Count), in last);
         }
 
-        return least;
+        return minimum;
     }
 
+    /// <summary>Inserts an item at the vacant root and moves it down to its place.</summary>
     private static void SiftDown(Span<EventKey> keys, in EventKey item)
     {
         var hole = 0;
@@ -72,23 +75,23 @@ internal sealed class EventHeap
                 break;
             }
 
-            var least = first;
+            var minimum = first;
             var end = Math.Min(first + Arity, keys.Length);
             for (var child = first + 1; child < end; child++)
             {
-                if (keys[child].Precedes(in keys[least]))
+                if (keys[child].Precedes(in keys[minimum]))
                 {
-                    least = child;
+                    minimum = child;
                 }
             }
 
-            if (!keys[least].Precedes(in item))
+            if (!keys[minimum].Precedes(in item))
             {
                 break;
             }
 
-            keys[hole] = keys[least];
-            hole = least;
+            keys[hole] = keys[minimum];
+            hole = minimum;
         }
 
         keys[hole] = item;

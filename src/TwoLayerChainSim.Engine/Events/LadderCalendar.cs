@@ -1,32 +1,40 @@
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>
-/// The built-in calendar, after the ladder queue (Tang, Goh and Thng, ACM TOMACS 15(3), 2005): events of the near future are
-/// in a small heap, later ones in unsorted buckets of equal width, the rest in one unsorted list. A bucket is sorted only when
-/// its time comes, so an event costs the same however many are pending. With few events it is just the heap.
+/// The built-in event calendar, based on the ladder queue (Tang, Goh and Thng, ACM TOMACS 15(3), 2005). Its amortised
+/// cost per event does not depend on the number of pending events.
 /// </summary>
-/// <param name="start">The first instant. Default the beginning of time.</param>
+/// <remarks>
+/// Events are kept in three tiers: the near future in a small heap, later events in unsorted buckets of equal width,
+/// and the rest in an unsorted far list. A bucket is sorted only when its time comes. With few events, only the heap is
+/// used.
+/// </remarks>
+/// <param name="start">The initial time. Default 0.</param>
 public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
 {
     private const int HeapOnlyUpTo = 512;
     private const int EventsPerBucket = 16;
-    private const int FewestBuckets = 64;
-    private const int MostBuckets = 1 << 17;
+    private const int MinimumBuckets = 64;
+    private const int MaximumBuckets = 1 << 17;
     private const int SampleSize = 128;
     private const int None = -1;
 
     private readonly EventHeap _near = new();
     private readonly long[] _sample = new long[SampleSize];
+
+    // All events. Buckets, the far list and the free list are linked through Entry.Next.
     private Entry[] _entries = new Entry[256];
     private int _used;
     private int _free = None;
 
+    // The head slot of each bucket, and the buckets' time range in nanoseconds.
     private int[] _buckets = [];
     private int _bucketCount;
     private int _nextBucket;
     private long _bucketsFrom;
     private long _bucketWidth = 1;
 
+    // Exclusive upper time bounds of the heap and of the buckets, and the head slot of the far list.
     private long _nearUntil = long.MaxValue;
     private long _bucketsUntil = long.MaxValue;
     private int _far = None;
@@ -43,15 +51,15 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
     {
         Require.That(scheduled.At >= Now, $"event at {scheduled.At} scheduled at {Now}: time never moves back");
         Require.That(scheduled.At < SimTime.MaxValue, "the last instant of the clock is never reached");
-        var slot = Keep(in scheduled);
+        var slot = Store(in scheduled);
         Count++;
         if (scheduled.At.Nanoseconds >= _nearUntil)
         {
-            PutAside(slot, scheduled.At.Nanoseconds);
+            AddToBucketOrFarList(slot, scheduled.At.Nanoseconds);
             return;
         }
 
-        _near.Push(new(scheduled.At.Nanoseconds, _entries[slot].Order, slot));
+        _near.Push(new EventKey(scheduled.At.Nanoseconds, _entries[slot].Order, slot));
         if (_near.Count > HeapOnlyUpTo && _nearUntil == long.MaxValue)
         {
             MoveHeapToFarList();
@@ -68,7 +76,7 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         }
 
         FillHeap();
-        at = new(_near.Least.Time);
+        at = new SimTime(_near.Least.Time);
         return true;
     }
 
@@ -79,31 +87,39 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         FillHeap();
         var key = _near.Pop();
         ref var entry = ref _entries[key.Slot];
-        var next = new ScheduledEvent(new(key.Time), Priority(key.Order), Sequence(key.Order), entry.Target!, entry.Token);
+        var next = new ScheduledEvent(
+            new SimTime(key.Time), UnpackPriority(key.Order), UnpackSequence(key.Order), entry.Target!, entry.Token);
         entry.Target = null;
         entry.Next = _free;
         _free = key.Slot;
         if (--Count == 0)
         {
-            (_nearUntil, _bucketsUntil, _nextBucket, _bucketCount) = (long.MaxValue, long.MaxValue, 0, 0);
+            // Return to using only the heap.
+            _nearUntil = long.MaxValue;
+            _bucketsUntil = long.MaxValue;
+            _nextBucket = 0;
+            _bucketCount = 0;
         }
 
         Now = next.At;
         return next;
     }
 
-    /// <summary>Priority and sequence as one number with the same order.</summary>
-    private static ulong OrderOf(in ScheduledEvent scheduled)
+    /// <summary>Packs priority (high 16 bits) and sequence (low 48 bits) into one sortable number.</summary>
+    private static ulong PackOrder(in ScheduledEvent scheduled)
     {
-        Require.That(scheduled.Priority is >= short.MinValue and <= short.MaxValue, $"priority {scheduled.Priority} is out of range");
+        Require.That(
+            scheduled.Priority is >= short.MinValue and <= short.MaxValue,
+            $"priority {scheduled.Priority} is out of range");
         return unchecked(((ulong)(scheduled.Priority - short.MinValue) << 48) | (ulong)scheduled.Sequence);
     }
 
-    private static int Priority(ulong order) => (int)(order >> 48) + short.MinValue;
+    private static int UnpackPriority(ulong order) => (int)(order >> 48) + short.MinValue;
 
-    private static long Sequence(ulong order) => (long)(order & 0xFFFF_FFFF_FFFF);
+    private static long UnpackSequence(ulong order) => (long)(order & 0xFFFF_FFFF_FFFF);
 
-    private int Keep(in ScheduledEvent scheduled)
+    /// <summary>Stores an event in a free slot and returns the slot.</summary>
+    private int Store(in ScheduledEvent scheduled)
     {
         var slot = _free;
         if (slot == None)
@@ -119,42 +135,45 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
             _free = _entries[slot].Next;
         }
 
-        _entries[slot] = new()
+        _entries[slot] = new Entry
         {
             Target = scheduled.Target,
             Token = scheduled.Token,
             Time = scheduled.At.Nanoseconds,
-            Order = OrderOf(in scheduled),
+            Order = PackOrder(in scheduled),
         };
         return slot;
     }
 
-    private void PutAside(int slot, long time)
+    private void AddToBucketOrFarList(int slot, long time)
     {
         if (time < _bucketsUntil)
         {
             ref var bucket = ref _buckets[(time - _bucketsFrom) / _bucketWidth];
-            (_entries[slot].Next, bucket) = (bucket, slot);
+            _entries[slot].Next = bucket;
+            bucket = slot;
         }
         else
         {
-            (_entries[slot].Next, _far) = (_far, slot);
+            _entries[slot].Next = _far;
+            _far = slot;
             _farCount++;
         }
     }
 
     private void MoveHeapToFarList()
     {
-        (_nearUntil, _bucketsUntil) = (long.MinValue, long.MinValue);
+        _nearUntil = long.MinValue;
+        _bucketsUntil = long.MinValue;
         foreach (var key in _near.Keys)
         {
-            PutAside(key.Slot, key.Time);
+            AddToBucketOrFarList(key.Slot, key.Time);
         }
 
         _near.Clear();
     }
 
-    /// <summary>Brings the events of the next non-empty bucket into the heap when it has run empty.</summary>
+    /// <summary>Refills an empty heap from the next non-empty bucket.</summary>
     private void FillHeap()
     {
         while (_near.Count == 0)
@@ -169,18 +188,19 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
             while (slot != None)
             {
                 ref var entry = ref _entries[slot];
-                _near.Push(new(entry.Time, entry.Order, slot));
+                _near.Push(new EventKey(entry.Time, entry.Order, slot));
                 slot = entry.Next;
             }
         }
     }
 
     /// <summary>
-    /// New buckets from the earliest event of the far list to the 90 % quantile of a sample: at least about nine tenths of the
-    /// events leave the list, so dividing it costs a constant per event.
+    /// Distributes the far list over new buckets that span from its earliest event to the 90 % quantile of a sample.
+    /// About 90 % of the events leave the list, so the amortised cost per event is constant.
     /// </summary>
     private void DivideFarList()
     {
+        // Find the earliest time and take an evenly spaced sample.
         var earliest = long.MaxValue;
         var sampled = 0;
         var stride = Math.Max(1, _farCount / SampleSize);
@@ -195,25 +215,32 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
             }
         }
 
+        // Choose the number and width of the buckets.
         var sample = _sample.AsSpan(0, sampled);
         sample.Sort();
         var span = Math.Max(0, sample[sampled * 9 / 10] - earliest);
-        _bucketCount = Math.Clamp(_farCount / EventsPerBucket, FewestBuckets, MostBuckets);
+        _bucketCount = Math.Clamp(_farCount / EventsPerBucket, MinimumBuckets, MaximumBuckets);
         if (_buckets.Length < _bucketCount)
         {
             _buckets = new int[_bucketCount];
         }
 
         Array.Fill(_buckets, None, 0, _bucketCount);
-        (_bucketsFrom, _bucketWidth, _nextBucket) = (earliest, (span / _bucketCount) + 1, 0);
-        var length = Math.Min(long.MaxValue - earliest, _bucketCount * Math.Min(_bucketWidth, long.MaxValue / _bucketCount));
-        (_nearUntil, _bucketsUntil) = (earliest, earliest + length);
+        _bucketsFrom = earliest;
+        _bucketWidth = (span / _bucketCount) + 1;
+        _nextBucket = 0;
+        var widthWithoutOverflow = Math.Min(_bucketWidth, long.MaxValue / _bucketCount);
+        _nearUntil = earliest;
+        _bucketsUntil = earliest + Math.Min(long.MaxValue - earliest, _bucketCount * widthWithoutOverflow);
+
+        // Redistribute the events; those beyond the buckets form the new far list.
         var list = _far;
-        (_far, _farCount) = (None, 0);
+        _far = None;
+        _farCount = 0;
         while (list != None)
         {
             var next = _entries[list].Next;
-            PutAside(list, _entries[list].Time);
+            AddToBucketOrFarList(list, _entries[list].Time);
             list = next;
         }
     }

@@ -4,23 +4,26 @@ using System.Runtime.Intrinsics;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>
-/// Exponentials and sums by the same operations in the same order whatever vector instructions a machine has, so that
-/// results have the same bits everywhere. TensorPrimitives promises that for element-wise arithmetic only.
+/// Exponentials and dot products that give the same bits on every machine, because they use the same operations in the
+/// same order with any vector instruction set. TensorPrimitives guarantees this only for element-wise arithmetic.
 /// </summary>
 public static class PortableMath
 {
     private const int Lanes = 8;
 
-    /// <summary>Added to a small double, it leaves the nearest whole number in the last bits.</summary>
-    private const double Rounder = 1.5 * (1L << 52);
+    /// <summary>
+    /// Adding this constant rounds a small double to an integer, which ends up in the low mantissa bits.
+    /// </summary>
+    private const double RoundingConstant = 1.5 * (1L << 52);
 
     private const double NaturalLogarithmOf2 = 0.6931471805599453;
 
-    /// <summary>1/7!, 1/6!, ..., 1/0!.</summary>
-    private static ReadOnlySpan<double> Taylor => [1.0 / 5040, 1.0 / 720, 1.0 / 120, 1.0 / 24, 1.0 / 6, 1.0 / 2, 1, 1];
+    /// <summary>The TaylorCoefficients coefficients of e^r after the leading 1/8!: 1/7!, 1/6!, ..., 1/0!.</summary>
+    private static ReadOnlySpan<double> TaylorCoefficients =>
+        [1.0 / 5040, 1.0 / 720, 1.0 / 120, 1.0 / 24, 1.0 / 6, 1.0 / 2, 1, 1];
 
-    /// <summary>Replaces each value, at most 0, by e^value.</summary>
-    /// <param name="values">Values at most 0, or not a number.</param>
+    /// <summary>Replaces each value by e^value.</summary>
+    /// <param name="values">Values that are at most 0, or NaN.</param>
     public static void Exp(Span<float> values)
     {
         for (; values.Length >= Lanes; values = values[Lanes..])
@@ -34,8 +37,8 @@ public static class PortableMath
         rest[..values.Length].CopyTo(values);
     }
 
-    /// <summary>Σ x·y in double precision.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Else a run begins with a version that is far slower.
+    /// <summary>Returns the dot product Σ x·y, accumulated in double precision.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
     public static double Dot(ReadOnlySpan<float> x, ReadOnlySpan<float> y)
     {
         Require.That(x.Length == y.Length, $"{x.Length} and {y.Length} values have no product");
@@ -65,21 +68,23 @@ public static class PortableMath
     }
 
     /// <summary>
-    /// e^x = 2^n·e^r with the whole number n nearest to x/ln 2: Taylor's series of e^r is then exact to 3e-10.
+    /// Computes e^x = 2^n·e^r, where n is the integer nearest to x/ln 2. The TaylorCoefficients series of e^r is then
+    /// accurate to 3e-10.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector256<double> Exp(Vector256<double> x)
     {
-        // e^−200 is 0 as a float, and n stays in the range of the exponent.
+        // Clamp at −200: e^−200 is already 0 as a float, and n stays within the exponent range.
         var power = Vector256.Max(x, Vector256.Create(-200.0)) * (1 / NaturalLogarithmOf2);
-        var rounded = power + Vector256.Create(Rounder);
-        var r = (power - (rounded - Vector256.Create(Rounder))) * NaturalLogarithmOf2;
+        var rounded = power + Vector256.Create(RoundingConstant);
+        var r = (power - (rounded - Vector256.Create(RoundingConstant))) * NaturalLogarithmOf2;
         var series = Vector256.Create(1.0 / 40320);
-        foreach (var coefficient in Taylor)
+        foreach (var coefficient in TaylorCoefficients)
         {
             series = (series * r) + Vector256.Create(coefficient);
         }
 
+        // Multiply by 2^n by adding n to the exponent bits.
         return (series.AsInt64() + (rounded.AsInt64() << 52)).AsDouble();
     }
 }

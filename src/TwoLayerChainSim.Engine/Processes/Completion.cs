@@ -3,18 +3,20 @@ using System.Runtime.CompilerServices;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>
-/// A one-time signal that processes await, e.g. the end of another process. Waiters are resumed by the event loop at the
-/// instant of completion, in the order in which they began to wait.
+/// A one-time signal that simulation processes (async methods) can await, such as the end of another process. The event
+/// loop resumes the waiters at the time of completion, in the order in which they began to wait.
 /// </summary>
 public sealed class Completion(Simulator simulator) : INotifyCompletion
 {
     private List<Action>? _waiting;
+
+    /// <summary>The activity that completed the signal and its end time, for explanations of delays.</summary>
     private (Cause Cause, SimTime At) _end;
 
     /// <summary>True once <see cref="Complete"/> was called.</summary>
     public bool IsCompleted { get; private set; }
 
-    /// <summary>Signals; a second call is an error.</summary>
+    /// <summary>Sets the signal and schedules all waiters. It may be called only once.</summary>
     /// <exception cref="InvariantException">Already completed.</exception>
     public void Complete()
     {
@@ -29,7 +31,9 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
         _waiting = null;
     }
 
-    /// <summary>When causes are remembered, says which of those that were waited for was the last but one.</summary>
+    /// <summary>
+    /// Tells the cause recorder, if there is one, which of the awaited signals completed second to last.
+    /// </summary>
     internal static void NoteSecond(IReadOnlyList<Completion> completions)
     {
         if (completions.Count > 1)

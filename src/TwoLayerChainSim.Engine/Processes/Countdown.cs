@@ -1,18 +1,22 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>A signal that comes when the last of several things has happened; a process each would cost more than they do.</summary>
-/// <param name="things">How many are to happen, at least 0.</param>
+/// <summary>
+/// A signal that completes once a given number of events has occurred. It is cheaper than a process for each event.
+/// </summary>
+/// <param name="things">The initial number of expected events, at least 0.</param>
 public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandler
 {
     private readonly Completion _done = new(simulator);
+
+    /// <summary>The label and time of each event, kept only when causes of delays are recorded.</summary>
     private readonly List<(Cause Cause, SimTime At)> _ends = [];
-    private int _missing = things;
+    private int _remaining = things;
 
-    /// <summary>Says that one more is to happen.</summary>
-    public void Expect() => _missing++;
+    /// <summary>Adds one expected event.</summary>
+    public void Expect() => _remaining++;
 
-    /// <summary>One of them happens now.</summary>
-    /// <param name="token">Means nothing.</param>
+    /// <summary>Counts one event as having occurred.</summary>
+    /// <param name="token">Ignored.</param>
     public void Handle(long token = 0)
     {
         if (simulator.Causes is { } causes)
@@ -20,16 +24,16 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
             _ends.Add((causes.Current.LastName, causes.Now));
         }
 
-        if (--_missing == 0)
+        if (--_remaining == 0)
         {
             _done.Complete();
         }
     }
 
-    /// <summary>Awaits the last one; called once everything is expected.</summary>
+    /// <summary>Waits for the last event. Call it after the last call of <see cref="Expect"/>.</summary>
     public async Task End()
     {
-        if (_missing == 0 && !_done.IsCompleted)
+        if (_remaining == 0 && !_done.IsCompleted)
         {
             return;
         }
@@ -37,6 +41,7 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
         await _done;
         if (_ends.Count > 1)
         {
+            // Record which event came second to last.
             simulator.Causes!.Second(_ends);
         }
     }

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>
-/// The named random streams of one replication. A stream depends on (seed, replication, purpose, entity) only, so adding a
-/// consumer shifts nobody else's draws and compared schemes share the streams whose names they share.
+/// The named random streams of one replication. A stream depends only on seed, replication, purpose and entity. Adding
+/// a consumer therefore changes no other draws, and compared schemes get the same draws from streams of the same name.
 /// </summary>
 /// <param name="replication">Index of the replication, from 0.</param>
 public sealed class RandomStreams(ulong seed, int replication)
@@ -15,14 +15,14 @@ public sealed class RandomStreams(ulong seed, int replication)
     /// <summary>Index of the replication, from 0.</summary>
     public int Replication { get; } = replication;
 
-    /// <summary>The key of a stream: what <see cref="RandomStream"/> is seeded with.</summary>
-    /// <param name="purpose">What the draws are for, e.g. "placement".</param>
+    /// <summary>Returns the key that seeds a <see cref="RandomStream"/>.</summary>
+    /// <param name="purpose">The name of the stream, such as "placement".</param>
     /// <param name="entity">Stable number of the entity that draws, e.g. a device.</param>
     /// <param name="part">A second number where one entity has several streams, e.g. the episode.</param>
     public ulong Key(string purpose, long entity = 0, long part = 0) => unchecked(
         StableHash.Combine(
             StableHash.Combine(StableHash.Combine(_root, StableHash.Of(purpose)), (ulong)entity), (ulong)part));
 
-    /// <summary>A new stream at its beginning; asking twice gives the same draws twice.</summary>
+    /// <summary>Creates a stream at its start. Two calls with the same arguments give the same draws.</summary>
     public RandomStream Stream(string purpose, long entity = 0, long part = 0) => new(Key(purpose, entity, part));
 }

@@ -3,10 +3,13 @@ using System.Runtime.CompilerServices;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>A 64-bit hash that is the same in every process and on every machine (unlike <c>HashCode</c>).</summary>
-/// <remarks>Strings by FNV-1a over UTF-16 code units, words mixed by the SplitMix64 finaliser (Steele et al., OOPSLA 2014).</remarks>
+/// <remarks>
+/// Strings are hashed by FNV-1a over UTF-16 code units. 64-bit words are mixed by the SplitMix64 finaliser (Steele et
+/// al., OOPSLA 2014).
+/// </remarks>
 public static class StableHash
 {
-    /// <summary>The SplitMix64 finaliser: a bijection of 64-bit words with full avalanche.</summary>
+    /// <summary>Applies the SplitMix64 finaliser, a bijection of 64-bit words with full avalanche.</summary>
     public static ulong Mix(ulong word)
     {
         unchecked
@@ -21,7 +24,7 @@ public static class StableHash
     public static ulong Combine(ulong hash, ulong word) =>
         Mix(unchecked((hash * 0xD1342543DE82EF95UL) + 0x9E3779B97F4A7C15UL) ^ Mix(word));
 
-    /// <summary>Hash of a text.</summary>
+    /// <summary>Returns the hash of a text.</summary>
     public static ulong Of(ReadOnlySpan<char> text)
     {
         var hash = 0xCBF29CE484222325UL;
@@ -33,7 +36,7 @@ public static class StableHash
         return Mix(hash);
     }
 
-    /// <summary>A word of evenly spread bits as a number in [0, 1) with 53 bits.</summary>
+    /// <summary>Maps the top 53 bits of a uniform word to a number in [0, 1).</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static double ToUniform(ulong word) => (word >> 11) * (1.0 / (1UL << 53));
 }

@@ -1,26 +1,31 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>When the servers of a <see cref="BatchQueue{T}"/> begin.</summary>
-/// <param name="Size">Items of a full batch, at least 1.</param>
-/// <param name="Timeout">How long a free server waits for one before it takes what there is, even nothing; null for ever.</param>
-/// <param name="Capacity">Items that have room, those in service among them. Default no limit.</param>
+/// <summary>The batch size, timeout and capacity of a <see cref="BatchQueue{T}"/>.</summary>
+/// <param name="Size">Number of items in a full batch, at least 1.</param>
+/// <param name="Timeout">
+/// Time after which an idle server takes a partial, possibly empty batch; null to wait indefinitely.
+/// </param>
+/// <param name="Capacity">Maximum number of items, including those in service. Default: no limit.</param>
 public sealed record BatchLimits(int Size, SimDuration? Timeout = null, int Capacity = int.MaxValue);
 
 /// <summary>
-/// A queue whose servers take several items at once, as miners fill blocks (Wilhelmi and Giupponi 2021). With batches of one and
-/// without a timeout it is the queue of M/M/c.
+/// A queue with batch service, as when miners fill blocks (Wilhelmi and Giupponi 2021). With batches of one and no
+/// timeout, it is an ordinary multi-server queue.
 /// </summary>
-/// <remarks>A server is a process that takes a batch, serves it, and says that it left; or returns it when the work was in vain.</remarks>
+/// <remarks>
+/// Each server is a process that calls <see cref="Take"/>, serves the batch, and then calls <see cref="Leave"/>, or
+/// <see cref="Return"/> if the service failed.
+/// </remarks>
 public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
 {
     private readonly List<T> _waiting = [];
-    private readonly List<FreeServer> _free = [];
+    private readonly List<IdleServer> _idleServers = [];
 
-    /// <summary>Items in the queue, those in service among them.</summary>
+    /// <summary>Number of items in the queue, including those in service.</summary>
     public int Count { get; private set; }
 
-    /// <summary>An item arrives.</summary>
-    /// <returns>False when there was no room for it.</returns>
+    /// <summary>Adds an item.</summary>
+    /// <returns>False if the queue is full and the item was rejected.</returns>
     public bool Enter(T item)
     {
         if (Count == limits.Capacity)
@@ -34,25 +39,25 @@ public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
         return true;
     }
 
-    /// <summary>A server that is free from now on awaits its batch: the items that came first.</summary>
+    /// <summary>Waits, as an idle server, for a batch of the oldest items.</summary>
     public async Task<ImmutableArray<T>> Take()
     {
-        var server = new FreeServer(new(simulator));
-        _free.Add(server);
+        var server = new IdleServer(new Completion(simulator));
+        _idleServers.Add(server);
         BeginIfFull();
-        if (limits.Timeout is { } timeout && !server.Begins.IsCompleted)
+        if (limits.Timeout is { } timeout && !server.BatchReady.IsCompleted)
         {
             simulator.After(timeout, () => Begin(server));
         }
 
-        await server.Begins;
+        await server.BatchReady;
         return server.Batch;
     }
 
-    /// <summary>A batch was served.</summary>
+    /// <summary>Removes a served batch from the system.</summary>
     public void Leave(ImmutableArray<T> batch) => Count -= batch.Length;
 
-    /// <summary>A batch was served in vain: its items are the first ones again.</summary>
+    /// <summary>Puts a batch whose service failed back at the front of the queue.</summary>
     public void Return(ImmutableArray<T> batch)
     {
         _waiting.InsertRange(0, batch);
@@ -61,26 +66,27 @@ public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
 
     private void BeginIfFull()
     {
-        if (_waiting.Count >= limits.Size && _free.Count > 0)
+        if (_waiting.Count >= limits.Size && _idleServers.Count > 0)
         {
-            Begin(_free[0]);
+            Begin(_idleServers[0]);
         }
     }
 
-    private void Begin(FreeServer server)
+    /// <summary>Hands the oldest items to a server, unless it already has a batch.</summary>
+    private void Begin(IdleServer server)
     {
-        if (_free.Remove(server))
+        if (_idleServers.Remove(server))
         {
             var taken = Math.Min(limits.Size, _waiting.Count);
             server.Batch = [.. _waiting.Take(taken)];
             _waiting.RemoveRange(0, taken);
-            server.Begins.Complete();
+            server.BatchReady.Complete();
         }
     }
 
-    private sealed class FreeServer(Completion begins)
+    private sealed class IdleServer(Completion batchReady)
     {
-        public Completion Begins => begins;
+        public Completion BatchReady => batchReady;
 
         public ImmutableArray<T> Batch { get; set; }
     }

@@ -5,16 +5,17 @@ namespace TwoLayerChainSim.Engine;
 /// arrival, so the departure is computed at once and no queue of objects is kept.
 /// </summary>
 /// <param name="servers">Number of servers, at least 1.</param>
-/// <param name="name">What it does, for those who ask for causes.</param>
+/// <param name="name">The label of the service in explanations of delays.</param>
 public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name = default)
 {
-    private readonly CausalStep?[] _last = new CausalStep?[servers];
+    /// <summary>For each server, the causal step of its latest job; only set when causes are recorded.</summary>
+    private readonly CausalStep?[] _lastJob = new CausalStep?[servers];
     private readonly SimTime[] _freeAt = new SimTime[servers];
 
     /// <summary>Sum of the service times accepted so far.</summary>
     public SimDuration BusyTime { get; private set; }
 
-    /// <summary>The part of it that has passed: how long the servers worked until now.</summary>
+    /// <summary>The part of <see cref="BusyTime"/> that has already elapsed.</summary>
     public SimDuration TimeServed
     {
         get
@@ -33,6 +34,7 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
     /// <param name="service">Its service time, not negative.</param>
     public SimTime Enter(SimDuration service)
     {
+        // Pick the server that is free first.
         var server = 0;
         for (var i = 1; i < _freeAt.Length; i++)
         {
@@ -44,10 +46,10 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
 
         if (simulator.Causes is { } causes)
         {
-            // Had a job that has to wait come earlier, it would not have ended earlier: it follows the job before it.
+            // If the job must wait, its end is caused by the preceding job, not by its own arrival.
             service = causes.Changed(name, service);
-            var begin = _freeAt[server] > simulator.Now ? _last[server]! : causes.Current;
-            _last[server] = causes.Expect(begin, SimTime.Max(_freeAt[server], simulator.Now) + service, name);
+            var begin = _freeAt[server] > simulator.Now ? _lastJob[server]! : causes.Current;
+            _lastJob[server] = causes.Expect(begin, SimTime.Max(_freeAt[server], simulator.Now) + service, name);
         }
 
         BusyTime += service;

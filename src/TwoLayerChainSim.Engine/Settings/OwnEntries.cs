@@ -1,23 +1,25 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>A line of a catalogue: something that a scenario selects, or a table shows, by its name.</summary>
+/// <summary>
+/// An entry of a catalogue, such as a scheme, protocol or metric, that scenarios and tables refer to by name.
+/// </summary>
 public interface ICatalogueEntry
 {
-    /// <summary>Name in scenarios, tables and figures; no other entry of its catalogue has it.</summary>
+    /// <summary>The name in scenarios, tables and figures; unique within its catalogue.</summary>
     string Name { get; }
 }
 
 /// <summary>
-/// Entries of a program that uses this library. They stand in the catalogues like those of the library, which is why they must be
-/// added before anything asks for a catalogue.
+/// The registry through which a program that uses this library adds its own catalogue entries. Entries must be added
+/// before any catalogue is first read.
 /// </summary>
 public static class OwnEntries
 {
     private static readonly Lock Gate = new();
     private static ImmutableArray<ICatalogueEntry> _added = [];
-    private static bool _isRead;
+    private static bool _isClosed;
 
-    /// <summary>All that were added.</summary>
+    /// <summary>All entries added so far.</summary>
     public static ImmutableArray<ICatalogueEntry> Added => _added;
 
     /// <summary>Adds entries to the catalogues of their types.</summary>
@@ -27,18 +29,20 @@ public static class OwnEntries
         lock (Gate)
         {
             ICatalogueEntry[] added = [.. entries];
-            Require.That(!_isRead || added.Length == 0, "entries must be added before the first catalogue is read");
+            Require.That(!_isClosed || added.Length == 0, "entries must be added before the first catalogue is read");
             _added = [.. _added, .. added];
         }
     }
 
-    /// <summary>The entries of a catalogue, those of the library first.</summary>
+    /// <summary>
+    /// Returns the built-in entries of a catalogue followed by the added ones, and closes the registry.
+    /// </summary>
     public static ImmutableArray<T> After<T>(params IEnumerable<T> ofLibrary)
         where T : ICatalogueEntry
     {
         lock (Gate)
         {
-            _isRead = true;
+            _isClosed = true;
             return [.. ofLibrary, .. _added.OfType<T>()];
         }
     }

@@ -4,25 +4,27 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>
-/// Makes a property a setting. Its key is the name of the property without a unit at the end, its default the initial value; how it
-/// is read, checked, listed and documented follows from its type and from this attribute.
+/// Marks a property as a scenario setting. Its key is the property name without a unit suffix, and its default is the
+/// initial value. Parsing, validation and documentation follow from its type and this attribute.
 /// </summary>
-/// <param name="source">Paper and place, or <c>[P]</c> and the reason of this project.</param>
+/// <param name="source">The paper and section, or <c>[P]</c> for a choice of this project, with its reason.</param>
 /// <param name="minimum">Smallest allowed value with its unit; for a list, of each item.</param>
 /// <param name="maximum">Largest allowed value with its unit; for a list, of each item.</param>
 [AttributeUsage(AttributeTargets.Property)]
 public class SettingAttribute(string meaning, string source, string minimum = "", string maximum = "") : Attribute
 {
-    /// <summary>A setting without unit.</summary>
+    /// <summary>Creates a numeric setting without a unit.</summary>
     public SettingAttribute(string meaning, string source, double minimum, double maximum)
-        : this(meaning, source, minimum.ToString(CultureInfo.InvariantCulture), maximum.ToString(CultureInfo.InvariantCulture))
+        : this(
+            meaning, source, minimum.ToString(CultureInfo.InvariantCulture),
+            maximum.ToString(CultureInfo.InvariantCulture))
     {
     }
 
     /// <summary>Meaning in one line.</summary>
     public string Meaning { get; } = meaning;
 
-    /// <summary>Where it comes from.</summary>
+    /// <summary>The origin of the default: a paper, or <c>[P]</c> for a choice of this project.</summary>
     public string Source { get; } = source;
 
     /// <summary>Smallest allowed value; empty without range.</summary>
@@ -31,17 +33,17 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     /// <summary>Largest allowed value; empty without range.</summary>
     public string Maximum { get; } = maximum;
 
-    /// <summary>The key, where it is not the name of the property.</summary>
+    /// <summary>The key; null to derive it from the property name.</summary>
     public string? Name { get; init; }
 
-    /// <summary>The unit in which the default is shown; without it the one that gives the shortest text.</summary>
+    /// <summary>The unit in which the default is shown; null for the unit that gives the shortest text.</summary>
     public string? Unit { get; init; }
 
-    /// <summary>The word for null, where a whole number may be missing.</summary>
+    /// <summary>The word that stands for null in an optional integer setting.</summary>
     public string Unset { get; init; } = "all";
 
     /// <summary>
-    /// For a setting that came after the first release, the value with which runs are as if it did not exist; null for older ones.
+    /// For a setting added after the first release, the value that reproduces the earlier behaviour; otherwise null.
     /// </summary>
     public string? Before { get; init; }
 
@@ -52,66 +54,73 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     public int SinceRevision { get; init; } = 1;
 
     /// <summary>
-    /// When the setting changes anything, in terms of other keys, such as <c>learning.partition=dirichlet and learning.mode=real</c>:
-    /// clauses joined by <c>and</c>, each of which is <c>key=word</c>, <c>key=word|word</c>, <c>key!=word</c> or several of these joined
-    /// by <c>or</c>. Empty when it always does. Users who set it in vain are told, and tests try it where it acts.
+    /// The condition under which the setting has an effect, such as <c>learning.partition=dirichlet and
+    /// learning.mode=real</c>; empty for always.
     /// </summary>
+    /// <remarks>
+    /// Clauses are joined by <c>and</c>. Each is <c>key=word</c>, <c>key=word|word</c>, <c>key!=word</c>, or several of
+    /// these joined by <c>or</c>. Users are warned about settings without effect, and tests vary a setting where it has
+    /// one.
+    /// </remarks>
     public string When { get; init; } = "";
 
-    /// <summary>What a text is, when there are no words to choose from.</summary>
+    /// <summary>The kind of text that a string setting without choices accepts.</summary>
     public TextForm Form { get; init; }
 
-    /// <summary>The words to choose from; those of an enumeration come by themselves.</summary>
+    /// <summary>The allowed words. An enum setting takes them from its members instead.</summary>
     public virtual ImmutableArray<KeyChoice> Choices => [];
 
-    /// <summary>Why a known word makes no sense here; null for others.</summary>
+    /// <summary>Returns the reason why a known word is not allowed for this setting; null if there is none.</summary>
     public virtual string? Objection(string word) => null;
 }
 
-/// <summary>What the text of a setting is.</summary>
+/// <summary>The kind of text that a string setting accepts.</summary>
 public enum TextForm
 {
-    /// <summary>A short name that is safe in files.</summary>
+    /// <summary>A short name that is safe to use in files.</summary>
     Name,
 
     /// <summary>A line of free text.</summary>
     Line,
 
-    /// <summary>A file, or null.</summary>
+    /// <summary>A file path, or null.</summary>
     File,
 
-    /// <summary>A folder, or null.</summary>
+    /// <summary>A folder path, or null.</summary>
     Folder,
 }
 
-/// <summary>The settings of the record in this property, or this setting, belong to a section.</summary>
-/// <param name="name">The section; null for that of the record around it.</param>
+/// <summary>Assigns a setting, or all settings of a nested record, to a section of the scenario.</summary>
+/// <param name="name">The section name; null for the section of the enclosing record.</param>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class SectionAttribute(string? name = null) : Attribute
 {
-    /// <summary>The section.</summary>
+    /// <summary>The section name; null for the section of the enclosing record.</summary>
     public string? Name { get; } = name;
 
-    /// <summary>When its settings change anything, as in <see cref="SettingAttribute.When"/>; each of them may add to it.</summary>
+    /// <summary>
+    /// The condition under which the section has an effect, as in <see cref="SettingAttribute.When"/>. Each setting may
+    /// add its own.
+    /// </summary>
     public string When { get; init; } = "";
 }
 
-/// <summary>Says what a member of an enumeration selects, so that a setting of this type can be chosen and documented.</summary>
-/// <param name="source">Paper and place, or <c>[P]</c> and the reason of this project.</param>
+/// <summary>Marks an enum member as a documented choice of a setting.</summary>
+/// <param name="source">The paper and section, or <c>[P]</c> for a choice of this project, with its reason.</param>
 [AttributeUsage(AttributeTargets.Field)]
 public sealed class ChoiceAttribute(string meaning, string source) : Attribute
 {
-    /// <summary>What it selects.</summary>
+    /// <summary>The meaning of the choice in one line.</summary>
     public string Meaning { get; } = meaning;
 
-    /// <summary>Where it comes from.</summary>
+    /// <summary>The origin of the choice: a paper, or <c>[P]</c> for this project.</summary>
     public string Source { get; } = source;
 }
 
 /// <summary>A word that a setting accepts.</summary>
 public sealed partial record KeyChoice(string Name, string Description, string Source)
 {
-    /// <summary>The words of an enumeration, in its order.</summary>
+    /// <summary>Returns the choices of an enum, in declaration order.</summary>
     public static ImmutableArray<KeyChoice> Of(Type enumeration) =>
     [
         .. from field in enumeration.GetFields(BindingFlags.Public | BindingFlags.Static)
@@ -120,7 +129,7 @@ public sealed partial record KeyChoice(string Name, string Description, string S
            select new KeyChoice(Word(field.Name), choice.Meaning, choice.Source),
     ];
 
-    /// <summary>The kebab-case word of a name, such as <c>hot-spot</c> of <c>HotSpot</c>.</summary>
+    /// <summary>Converts a name to kebab case, such as <c>HotSpot</c> to <c>hot-spot</c>.</summary>
     public static string Word(string name) => WordStart().Replace(name, "-$0").ToLowerInvariant();
 
     [GeneratedRegex("(?<!^)[A-Z]", RegexOptions.CultureInvariant)]

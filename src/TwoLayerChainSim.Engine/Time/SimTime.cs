@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>An instant of simulated time: a whole number of nanoseconds since the start of the run. Checked arithmetic.</summary>
+/// <summary>
+/// An instant of simulated time: a whole number of nanoseconds since the start of the run. Checked arithmetic.
+/// </summary>
 public readonly record struct SimTime(long Nanoseconds) : IComparable<SimTime>
 {
     /// <summary>The start of a run.</summary>
@@ -16,13 +18,16 @@ public readonly record struct SimTime(long Nanoseconds) : IComparable<SimTime>
     public int CompareTo(SimTime other) => Nanoseconds.CompareTo(other.Nanoseconds);
 
     /// <summary>The instant <paramref name="duration"/> later.</summary>
-    public static SimTime operator +(SimTime time, SimDuration duration) => new(time.Nanoseconds + duration.Nanoseconds);
+    public static SimTime operator +(SimTime time, SimDuration duration) =>
+        new(time.Nanoseconds + duration.Nanoseconds);
 
     /// <summary>The instant <paramref name="duration"/> earlier.</summary>
-    public static SimTime operator -(SimTime time, SimDuration duration) => new(time.Nanoseconds - duration.Nanoseconds);
+    public static SimTime operator -(SimTime time, SimDuration duration) =>
+        new(time.Nanoseconds - duration.Nanoseconds);
 
     /// <summary>The time from <paramref name="earlier"/> to <paramref name="later"/>.</summary>
-    public static SimDuration operator -(SimTime later, SimTime earlier) => new(later.Nanoseconds - earlier.Nanoseconds);
+    public static SimDuration operator -(SimTime later, SimTime earlier) =>
+        new(later.Nanoseconds - earlier.Nanoseconds);
 
     /// <summary>True when <paramref name="a"/> is before <paramref name="b"/>.</summary>
     public static bool operator <(SimTime a, SimTime b) => a.Nanoseconds < b.Nanoseconds;
@@ -56,7 +61,7 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     /// <summary>Length in seconds.</summary>
     public double TotalSeconds => Nanoseconds * 1e-9;
 
-    /// <summary>The duration nearest to <paramref name="seconds"/> (the one place where seconds become nanoseconds).</summary>
+    /// <summary>Converts seconds to a duration, rounded to the nearest nanosecond.</summary>
     /// <param name="seconds">Length in seconds; finite.</param>
     /// <exception cref="InvariantException">The value is not finite or does not fit.</exception>
     public static SimDuration FromSeconds(double seconds)
@@ -66,23 +71,23 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
         return new((long)nanoseconds);
     }
 
-    /// <summary>The duration of <paramref name="milliseconds"/> ms.</summary>
+    /// <summary>Converts milliseconds to a duration, rounded to the nearest nanosecond.</summary>
     /// <param name="milliseconds">Length in milliseconds; finite.</param>
     public static SimDuration FromMilliseconds(double milliseconds) => FromSeconds(milliseconds * 1e-3);
 
     /// <inheritdoc/>
     public int CompareTo(SimDuration other) => Nanoseconds.CompareTo(other.Nanoseconds);
 
-    /// <summary>Sum.</summary>
+    /// <summary>Adds two durations.</summary>
     public static SimDuration operator +(SimDuration a, SimDuration b) => new(a.Nanoseconds + b.Nanoseconds);
 
-    /// <summary>Difference; may be negative.</summary>
+    /// <summary>Subtracts a duration; the result may be negative.</summary>
     public static SimDuration operator -(SimDuration a, SimDuration b) => new(a.Nanoseconds - b.Nanoseconds);
 
-    /// <summary>Exact multiple.</summary>
+    /// <summary>Multiplies a duration exactly by an integer.</summary>
     public static SimDuration operator *(SimDuration a, long factor) => new(a.Nanoseconds * factor);
 
-    /// <summary>The duration <paramref name="factor"/> times as long, rounded to the nearest nanosecond.</summary>
+    /// <summary>Multiplies the duration by <paramref name="factor"/> and rounds to the nearest nanosecond.</summary>
     public SimDuration Scale(double factor) => FromSeconds(Nanoseconds * factor * 1e-9);
 
     /// <summary>True when shorter.</summary>
