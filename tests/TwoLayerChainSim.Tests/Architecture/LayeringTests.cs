@@ -34,18 +34,22 @@ public class LayeringTests
         ["Experiments.Reports"] = ["Experiments.Scenario", "Experiments.Measurements", "Experiments.Studies"],
     };
 
-    /// <summary>What schemes share, in their order. They have one namespace: the compiled code says which file uses which.</summary>
-    private static readonly string[] Rooms = ["Learning", "World", "Episodes", "Chains", ""];
+    /// <summary>
+    /// The shared folders of Schemes, lowest layer first. They have one namespace, so they are checked in compiled
+    /// code.
+    /// </summary>
+    private static readonly string[] SharedFolders = ["Learning", "World", "Episodes", "Chains", ""];
 
-    private static readonly Lazy<Dictionary<string, HashSet<string>>> Shared = new(() => FileReferences.Of(
+    private static readonly Lazy<Dictionary<string, HashSet<string>>> SharedReferences = new(() => FileReferences.Of(
         typeof(IScheme).Assembly.Location,
-        SourceTree.CSharpFiles("src/TwoLayerChainSim.Model/Schemes").Where(file => Room(file.Path) >= 0)));
+        SourceTree.CSharpFiles("src/TwoLayerChainSim.Model/Schemes").Where(file => GetSharedLayer(file.Path) >= 0)));
 
     [Fact]
     public void A_project_references_only_the_projects_below_it()
     {
         var wrong =
-            from path in Directory.EnumerateFiles(Path.Combine(SourceTree.Root, "src"), "*.csproj", SearchOption.AllDirectories)
+            from path in Directory.EnumerateFiles(
+                Path.Combine(SourceTree.Root, "src"), "*.csproj", SearchOption.AllDirectories)
             let project = Path.GetFileNameWithoutExtension(path)["TwoLayerChainSim.".Length..]
             from Match reference in Regex.Matches(File.ReadAllText(path), @"TwoLayerChainSim\.([\w.]+)\.csproj")
             where !References[project].Contains(reference.Groups[1].Value)
@@ -61,7 +65,30 @@ public class LayeringTests
         Assert.True(!wrong.Any(), string.Join('\n', wrong));
     }
 
+    /// <summary>Catches uses that need no <c>using</c>, which the search of the source text cannot see.</summary>
     [Theory]
+    [InlineData("src/TwoLayerChainSim.Model", typeof(IScheme))]
+    [InlineData("src/TwoLayerChainSim.Experiments", typeof(TwoLayerChainSim.Experiments.ExperimentRunner))]
+    public void The_compiled_code_of_a_folder_uses_only_the_folders_below_it(string project, Type anyType)
+    {
+        var wrong = FindCompiledViolations(anyType, SourceTree.CSharpFiles(project));
+        Assert.True(!wrong.Any(), string.Join('\n', wrong));
+    }
+
+    [Fact]
+    public void A_file_in_the_wrong_folder_is_noticed_in_the_compiled_code()
+    {
+        const string Misplaced = "src/TwoLayerChainSim.Model/Learning/LearningAttacks.cs";
+        var files = SourceTree.CSharpFiles("src/TwoLayerChainSim.Model").Select(
+            file => (Path.GetFileName(file.Path) == "LearningAttacks.cs" ? Misplaced : file.Path, file.Text));
+
+        Assert.Contains(
+            $"{Misplaced}: Model.Learning must not use Model.Consensus",
+            FindCompiledViolations(typeof(IScheme), files));
+    }
+
+    [Theory]
+    [InlineData("src/TwoLayerChainSim.Model/Learning/X.cs", "namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;")]
     [InlineData("src/TwoLayerChainSim.Model/Learning/X.cs", "using TwoLayerChainSim.Model.Consensus;")]
     [InlineData("src/TwoLayerChainSim.Model/Ledger/X.cs", "var x = new TwoLayerChainSim.Model.World.Topology();")]
     [InlineData("src/TwoLayerChainSim.Model/World/X.cs", "Model.Ledger.Block b;")]
@@ -70,54 +97,72 @@ public class LayeringTests
     public void A_forbidden_reference_is_noticed(string path, string text) => Assert.NotEmpty(Violations(path, text));
 
     [Fact]
-    public void A_room_of_the_schemes_uses_only_the_rooms_below_it()
+    public void A_shared_folder_of_the_schemes_uses_only_the_folders_below_it()
     {
-        Assert.All(Rooms, room => Assert.Contains(Shared.Value.Keys, path => Room(path) == Array.IndexOf(Rooms, room)));
+        Assert.All(
+            SharedFolders,
+            folder => Assert.Contains(
+                SharedReferences.Value.Keys, path => GetSharedLayer(path) == Array.IndexOf(SharedFolders, folder)));
         var wrong =
-            from file in Shared.Value
+            from file in SharedReferences.Value
             from used in file.Value
-            where Room(used) > Room(file.Key)
+            where GetSharedLayer(used) > GetSharedLayer(file.Key)
             select $"{file.Key} must not use {used}";
         Assert.True(!wrong.Any(), string.Join('\n', wrong));
     }
 
     [Fact]
-    public void No_files_of_the_schemes_use_each_other_in_a_circle()
+    public void The_files_of_the_schemes_have_no_dependency_cycle()
     {
-        var all = FileReferences.Of(typeof(IScheme).Assembly.Location, SourceTree.CSharpFiles("src/TwoLayerChainSim.Model/Schemes"));
+        var all = FileReferences.Of(
+            typeof(IScheme).Assembly.Location, SourceTree.CSharpFiles("src/TwoLayerChainSim.Model/Schemes"));
         var graph = new AdjacencyGraph<string, Edge<string>>();
         graph.AddVertexRange(all.Keys);
         graph.AddEdgeRange(all.SelectMany(file => file.Value.Select(used => new Edge<string>(file.Key, used))));
-        var circleOf = new Dictionary<string, int>();
-        graph.StronglyConnectedComponents(circleOf);
+        var componentOf = new Dictionary<string, int>();
+        graph.StronglyConnectedComponents(componentOf);
 
-        var circles = circleOf.GroupBy(file => file.Value, file => file.Key).Where(circle => circle.Count() > 1);
+        var cycles = componentOf.GroupBy(file => file.Value, file => file.Key).Where(cycle => cycle.Count() > 1);
 
-        Assert.True(!circles.Any(), string.Join('\n', circles.Select(circle => string.Join(" <-> ", circle))));
-        Assert.InRange(all.Keys.Count(path => Room(path) == Rooms.Length - 1), 1, 10);
+        Assert.True(!cycles.Any(), string.Join('\n', cycles.Select(cycle => string.Join(" <-> ", cycle))));
+        Assert.InRange(all.Keys.Count(path => GetSharedLayer(path) == SharedFolders.Length - 1), 1, 10);
     }
 
-    /// <summary>Place of a file's room in their order; -1 in the folder of a scheme.</summary>
-    private static int Room(string path) => Array.IndexOf(Rooms, Path.GetRelativePath(
+    /// <summary>
+    /// Returns the index in <see cref="SharedFolders"/> of a file's folder; -1 for the folder of a single scheme.
+    /// </summary>
+    private static int GetSharedLayer(string path) => Array.IndexOf(SharedFolders, Path.GetRelativePath(
         "src/TwoLayerChainSim.Model/Schemes", Path.GetDirectoryName(path)!).Replace(".", "", StringComparison.Ordinal));
+
+    /// <summary>Returns a file's layer, such as <c>Model.World</c>; null in the root of its project.</summary>
+    private static string? GetLayer(string path) =>
+        path.Split('/', '\\') is [_, var project, var folder, _, ..]
+            ? $"{project["TwoLayerChainSim.".Length..]}.{folder}"
+            : null;
+
+    private static string[] FindCompiledViolations(Type anyType, IEnumerable<(string Path, string Text)> files) =>
+    [
+        .. from file in FileReferences.Of(anyType.Assembly.Location, files.Where(file => GetLayer(file.Path) != null))
+        let own = GetLayer(file.Key)!
+        from used in file.Value.Select(path => GetLayer(path)!).Distinct()
+        where used != own && !MayUse[own].Contains(used)
+        select $"{file.Key}: {own} must not use {used}",
+    ];
 
     private static IEnumerable<string> Violations(string path, string text)
     {
-        var parts = path.Split('/', '\\');
-        if (parts.Length < 4)
+        if (GetLayer(path) is not { } own)
         {
             yield break;
         }
 
-        var own = $"{parts[1]["TwoLayerChainSim.".Length..]}.{parts[2]}";
         if (!MayUse.TryGetValue(own, out var allowed))
         {
             yield return $"{path}: folder {own} is not in the table of layers";
             yield break;
         }
 
-        // What lies in the project below may be used as a whole. The namespace of a file that has moved stays that of its public types.
-        text = Regex.Replace(text, "^namespace .*;", "", RegexOptions.Multiline);
+        // Only layers of the same project are restricted. A namespace declaration counts as a use.
         foreach (Match match in Regex.Matches(text, $@"{own.Split('.')[0]}\.[A-Z]\w+"))
         {
             if (match.Value != own && MayUse.ContainsKey(match.Value) && !allowed.Contains(match.Value))

@@ -1,27 +1,31 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>A way to spoil what is learned: by labels before a device trains, or by updates after it.</summary>
-/// <param name="Meaning">What it does, in a sentence.</param>
-/// <param name="Source">The paper or the reason.</param>
+/// <summary>
+/// An attack on federated learning. It corrupts a device's labels before training, or its model update afterwards.
+/// </summary>
+/// <param name="Meaning">The effect, in one sentence for the documentation.</param>
+/// <param name="Source">The paper, or "[P]" for a choice of this project.</param>
 public sealed record LearningAttack(string Name, string Meaning, string Source) : ICatalogueEntry
 {
-    /// <summary>Nothing happens.</summary>
+    /// <summary>The attack that changes nothing.</summary>
     public static LearningAttack None { get; } = new("none", "Nothing", "[P] ablation")
     {
         Label = label => label.Value,
         Update = update => update.Parameters,
     };
 
-    /// <summary>The label that a device trains on instead of a true one; null where it does nothing to labels.</summary>
+    /// <summary>
+    /// Maps a true label to the one that the device trains on; null if the attack leaves labels alone.
+    /// </summary>
     public Func<TrueLabel, int>? Label { get; init; }
 
     /// <summary>
-    /// What is sent instead of an update, or null when it is lost; the update itself stays as it is. Null where it does nothing to
-    /// updates.
+    /// Maps an honest update to the parameters sent instead, or to null for a lost update, without modifying its input.
+    /// The property is null if the attack leaves updates alone.
     /// </summary>
     public Func<HonestUpdate, float[]?>? Update { get; init; }
 
-    /// <summary>True when it takes the update of another device. Default false.</summary>
+    /// <summary>True if the attack needs the update of another device. Default false.</summary>
     public bool NeedsOthers { get; init; }
 }
 
@@ -31,17 +35,24 @@ public sealed record LearningAttack(string Name, string Meaning, string Source) 
 /// <param name="Stream">The stream of the device.</param>
 public readonly record struct TrueLabel(int Value, int Classes, AttackOptions Options, RandomStream Stream);
 
-/// <summary>An update before an attack: local minus global parameters; none of them where nothing is really trained.</summary>
-/// <param name="Previous">The same device's update of the episode before; null when there is none.</param>
+/// <summary>The input of an attack on an update.</summary>
+/// <param name="Parameters">Local minus global parameters; empty if training is only timed, not performed.</param>
+/// <param name="Previous">The device's update of the previous episode (learning round); null if there is none.</param>
 /// <param name="Heard">An update that another device of the cell sent before; null when there is none.</param>
-/// <param name="Strength">How strongly it is spoiled, above 0.</param>
+/// <param name="Strength">Strength of the attack, above 0.</param>
 /// <param name="Stream">The stream of the device and the episode.</param>
-public sealed record HonestUpdate(float[] Parameters, float[]? Previous, float[]? Heard, double Strength, RandomStream Stream)
+public sealed record HonestUpdate(
+    float[] Parameters, float[]? Previous, float[]? Heard, double Strength, RandomStream Stream)
 {
-    /// <summary>Root mean square of what was learned, where noise hides it; null where the parameters show it.</summary>
+    /// <summary>
+    /// Root mean square of the update before privacy noise was added; null to compute it from the parameters.
+    /// </summary>
     public double? LearnedRms { get; init; }
 
-    /// <summary>The update with noise of mean -<paramref name="scale"/> and deviation <paramref name="scale"/>.</summary>
+    /// <summary>
+    /// Returns the update plus normal noise with mean -<paramref name="scale"/> and standard deviation
+    /// <paramref name="scale"/>.
+    /// </summary>
     public float[] WithNoise(double scale)
     {
         var noisy = new float[Parameters.Length];
@@ -54,10 +65,10 @@ public sealed record HonestUpdate(float[] Parameters, float[]? Previous, float[]
     }
 }
 
-/// <summary>The attacks, each with a line in <see cref="MisbehaviourCatalog.Attacks"/>.</summary>
+/// <summary>The built-in attacks on learning, listed in <see cref="MisbehaviourCatalog.Attacks"/>.</summary>
 internal static class LearningAttacks
 {
-    /// <summary>Deviation of the noise in a copied update, as a share of its RMS value.</summary>
+    /// <summary>Standard deviation of the noise in a copied update, relative to its root mean square.</summary>
     private const double CopyNoise = 0.05;
 
     /// <summary>Labels in the opposite order.</summary>
@@ -66,7 +77,7 @@ internal static class LearningAttacks
         Label = label => label.Classes - 1 - label.Value,
     };
 
-    /// <summary>Any label but the true one.</summary>
+    /// <summary>A uniformly drawn wrong label.</summary>
     public static LearningAttack RandomLabels { get; } = new("random", "y becomes uniform", "[P]")
     {
         Label = label => (label.Value + 1 + label.Stream.NextInt(label.Classes - 1)) % label.Classes,
@@ -76,32 +87,41 @@ internal static class LearningAttacks
     public static LearningAttack RelativeNoise { get; } = new(
         "gaussian", "Adds N(-s, s), s being strength times the RMS value of what the device learned", "[P]")
     {
-        Update = update => update.WithNoise(
-            update.Strength
-                * (update.LearnedRms ?? Math.Sqrt(PortableMath.Dot(update.Parameters, update.Parameters) / update.Parameters.Length))),
+        Update = update =>
+        {
+            var rms = update.LearnedRms
+                ?? Math.Sqrt(PortableMath.Dot(update.Parameters, update.Parameters) / update.Parameters.Length);
+            return update.WithNoise(update.Strength * rms);
+        },
     };
 
-    /// <summary>Noise of a given size (Kim et al. 2020, BlockFL, Sec. IV: N(-0.1, 0.01), the 0.01 read as variance).</summary>
+    /// <summary>
+    /// Noise of a given size (Kim et al. 2020, BlockFL, Sec. IV: N(-0.1, 0.01), the 0.01 read as variance).
+    /// </summary>
     public static LearningAttack AbsoluteNoise { get; } = new(
         "absolute", "Adds strength times N(-0.1, 0.1), whatever the update", "Kim 2020, Sec. IV (strength 1)")
     {
         Update = update => update.WithNoise(0.1 * update.Strength),
     };
 
-    /// <summary>Noise without a direction.</summary>
+    /// <summary>Zero-mean noise.</summary>
     public static LearningAttack WhiteNoise { get; } = new("noise", "Adds N(0, strength²) to every parameter", "[P]")
     {
         Update = update =>
-            [.. update.Parameters.Select(parameter => (float)(parameter + (update.Strength * update.Stream.NextNormal())))],
+            [
+                .. update.Parameters.Select(
+                    parameter => (float)(parameter + (update.Strength * update.Stream.NextNormal()))),
+            ],
     };
 
-    /// <summary>An update that leads away from what was learned.</summary>
-    public static LearningAttack ReversedUpdate { get; } = new("sign-reversal", "Sends -strength times the update", "[P]")
-    {
-        Update = update => [.. update.Parameters.Select(parameter => parameter * (float)-update.Strength)],
-    };
+    /// <summary>An update in the opposite direction.</summary>
+    public static LearningAttack ReversedUpdate { get; } =
+        new("sign-reversal", "Sends -strength times the update", "[P]")
+        {
+            Update = update => [.. update.Parameters.Select(parameter => parameter * (float)-update.Strength)],
+        };
 
-    /// <summary>Somebody else's work, with some noise so that it is not the same to the letter.</summary>
+    /// <summary>A copy of another device's update, disguised with a little noise.</summary>
     public static LearningAttack CopiedUpdate { get; } = new(
         "copy", "Copies the update of another device in the cell and adds 5 % noise", "Ma 2022, Sec. V: lazy clients")
     {
@@ -109,7 +129,7 @@ internal static class LearningAttacks
         Update = update => update.Heard is not { } heard ? update.Parameters : Disguise(heard, update.Stream),
     };
 
-    /// <summary>An update that never leaves.</summary>
+    /// <summary>An update that is never sent.</summary>
     public static LearningAttack LostUpdate { get; } = new("drop", "Loses it", "[P]")
     {
         Update = _ => null,
@@ -128,10 +148,10 @@ internal static class LearningAttacks
     }
 }
 
-/// <summary>One class is taken for another.</summary>
+/// <summary>The attack that relabels one class as another.</summary>
 public static class TargetedLabels
 {
-    /// <summary>The attack.</summary>
+    /// <summary>The catalogue entry of the attack.</summary>
     public static LearningAttack Entry { get; } = new("targeted", "One label becomes another", "[P]")
     {
         Label = label => label.Value == label.Options.TargetFrom ? label.Options.TargetTo : label.Value,
