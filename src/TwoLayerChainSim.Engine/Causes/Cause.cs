@@ -49,7 +49,7 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     /// <summary>The activity that took the time since <see cref="Before"/>.</summary>
     public Cause Cause { get; private set; }
 
-    /// <summary>Number of consecutive steps with the previous label that were merged into this one.</summary>
+    /// <summary>Number of consecutive steps with the same label that were merged into this one.</summary>
     public int Times { get; private set; } = 1;
 
     /// <summary>The part of the step's duration that was caused by sharing the resource with others.</summary>
@@ -90,7 +90,7 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     internal object? Target { get; set; }
 
     /// <summary>
-    /// Labels the step and merges it with a predecessor of the previous label, so a busy period needs only one step.
+    /// Labels the step and merges it with a predecessor of the same label, so a busy period needs only one step.
     /// </summary>
     internal void Name(Cause cause, SimDuration shared)
     {

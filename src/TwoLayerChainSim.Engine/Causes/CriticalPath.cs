@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>A segment of a critical path: one activity, or several consecutive ones with the later label.</summary>
+/// <summary>A segment of a critical path: one activity, or several consecutive ones with the same label.</summary>
 /// <param name="Cause">The label of the activity; its text is null for unlabelled time.</param>
 /// <param name="Times">Number of consecutive activities merged into the segment.</param>
 /// <param name="Shared">The part of the time caused by sharing the resource with others.</param>

@@ -18,7 +18,7 @@ public static class PortableMath
 
     private const double NaturalLogarithmOf2 = 0.6931471805599453;
 
-    /// <summary>The TaylorCoefficients coefficients of e^r after the leading 1/8!: 1/7!, 1/6!, ..., 1/0!.</summary>
+    /// <summary>The Taylor coefficients of e^r after the leading 1/8!: 1/7!, 1/6!, ..., 1/0!.</summary>
     private static ReadOnlySpan<double> TaylorCoefficients =>
         [1.0 / 5040, 1.0 / 720, 1.0 / 120, 1.0 / 24, 1.0 / 6, 1.0 / 2, 1, 1];
 
@@ -68,7 +68,7 @@ public static class PortableMath
     }
 
     /// <summary>
-    /// Computes e^x = 2^n·e^r, where n is the integer nearest to x/ln 2. The TaylorCoefficients series of e^r is then
+    /// Computes e^x = 2^n·e^r, where n is the integer nearest to x/ln 2. The Taylor series of e^r is then
     /// accurate to 3e-10.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
