@@ -3,12 +3,14 @@
 Each array or tensor of the model has one of three roles:
 
 - Transmitted: floats that training may change. Tied arrays, which share their memory, are transmitted once.
-- Frozen: PyTorch parameters with `requires_grad=False`. Every process has its own copy, which must not change.
+- Frozen: PyTorch parameters with `requires_grad=False`. Every process has its own copy. If the self-check
+  sees training change one, the simulator restarts the program and asks it to transmit them all.
 - Local: integers, and buffers with infinite entries such as attention masks. They are reset before every call.
 """
 
 from __future__ import annotations
 
+import os
 import sys
 import zlib
 from collections.abc import Iterator, MutableMapping
@@ -123,10 +125,11 @@ class Model:
                 )
 
     def frozen_checksum(self) -> int:
-        """Returns a CRC-32 of the frozen parameters, which must be equal in all processes."""
+        """Returns a CRC-32 of the current frozen parameters, which must be equal in all processes."""
+        state = find_state(self.net)
         checksum = 0
-        for values in self._frozen.values():
-            checksum = zlib.crc32(to_numpy(values).tobytes(), checksum)
+        for name, initial in self._frozen.items():
+            checksum = zlib.crc32(to_numpy(_find(state, name, initial.shape)).tobytes(), checksum)
         return checksum
 
     def frozen_addresses(self) -> set[int]:
@@ -148,12 +151,13 @@ class Model:
     def _assign_roles(self, arrays: dict[str, Any]) -> None:
         # If no parameter requires a gradient, training uses no gradients and nothing is frozen.
         uses_gradients = any(is_tensor(array) and array.requires_grad for array in arrays.values())
+        may_freeze = uses_gradients and "TWOLAYERCHAIN_TRANSMIT_FROZEN" not in os.environ
         owners: dict[Any, _Weights] = {}
         for name, array in arrays.items():
             if not holds_floats(array):
                 if is_tensor(array) or array.flags.writeable:
                     self._local[name] = _copy(array)
-            elif uses_gradients and _is_parameter(array) and not array.requires_grad:
+            elif may_freeze and _is_parameter(array) and not array.requires_grad:
                 self._frozen[name] = _copy(array)
             elif is_tensor(array) and not _is_parameter(array) and not np.isfinite(to_numpy(array)).all():
                 self._local[name] = _copy(array)

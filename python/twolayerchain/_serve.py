@@ -90,6 +90,7 @@ class _Server:
         self._score = score
         self._aggregate = aggregate
         self._operations = operations
+        self._measured: float | None = None  # Operations per sample; None before the first `I` frame.
         self._has_own_data = data is not None
         self._data: DataSet  # Without data of its own, the program gets a `D` frame before it needs any.
         if data is not None:
@@ -207,12 +208,15 @@ class _Server:
 
     def _answer_inspection(self, body: bytearray) -> None:
         """Sends the measured operations per sample (0 if unknown) and lines for the user to read."""
-        operations = self._measure_operations(body) if not self._operations and "torch" in sys.modules else 0
+        if self._measured is None:
+            # The training also shows the simulator whether frozen parameters change.
+            needs_training = not self._operations or self._model.frozen_addresses()
+            self._measured = self._measure_operations(body) if needs_training and "torch" in sys.modules else 0
         lines = [f"warning: {warning}" for warning in self._model.warnings]
         if task.classes:
             shown = ", ".join(f"{number} = {label!r}" for number, label in enumerate(task.classes[:20]))
             lines.append(f"note: its classes are numbered {shown}{', ...' if len(task.classes) > 20 else ''}")
-        self._pipe.answer("I", struct.pack("<d", operations), "\n".join(lines).encode(errors="replace"))
+        self._pipe.answer("I", struct.pack("<d", self._measured), "\n".join(lines).encode(errors="replace"))
 
     def _measure_operations(self, body: bytearray) -> float:
         count = self._prepare_training(body)

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using TwoLayerChainSim.Model.Learning;
 
@@ -22,6 +21,9 @@ internal sealed class LearningProgram(
     private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initialModels = new();
     private bool _isStopped;
 
+    /// <summary>True once training changed layers that the program calls frozen, so it must transmit them.</summary>
+    private bool _transmitsFrozenLayers;
+
     /// <summary>The parameters that the program draws from the seed of the study.</summary>
     private float[] _firstModel = [];
 
@@ -36,18 +38,14 @@ internal sealed class LearningProgram(
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public ProgramFacts Introduce(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
     {
-        var process = Start(seed);
-        try
+        var facts = IntroduceProcess(check);
+        if (!facts.TrainsFrozenLayers)
         {
-            var hello = ProgramHello.Request(process, command);
-            _firstModel = hello.InitialModel;
-            _frozenChecksum = hello.Inspects ? RequestFrozenChecksum(process) : null;
-            return check(process, hello);
+            return facts;
         }
-        finally
-        {
-            Remove(process);
-        }
+
+        _transmitsFrozenLayers = true;
+        return IntroduceProcess(check);
     }
 
     /// <summary>Returns the initial model of a replication.</summary>
@@ -141,14 +139,6 @@ internal sealed class LearningProgram(
     /// <inheritdoc/>
     public void Dispose() => Parallel.ForEach(_all, process => process.Dispose());
 
-    private static uint RequestFrozenChecksum(ProgramProcess process)
-    {
-        var answer = new byte[sizeof(uint)];
-        process.Tell('F', ProgramHello.Activity, []);
-        process.Hear('F', ProgramHello.Activity, answer, vector: default);
-        return BinaryPrimitives.ReadUInt32LittleEndian(answer);
-    }
-
     /// <summary>Returns the environment variables of a process.</summary>
     private static Dictionary<string, string> CreateEnvironment(ulong processSeed)
     {
@@ -171,6 +161,22 @@ internal sealed class LearningProgram(
         }
 
         return variables;
+    }
+
+    private ProgramFacts IntroduceProcess(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
+    {
+        var process = Start(seed);
+        try
+        {
+            var hello = ProgramHello.Request(process, command);
+            _firstModel = hello.InitialModel;
+            _frozenChecksum = hello.Inspects ? ProgramHello.RequestFrozenChecksum(process) : null;
+            return check(process, hello);
+        }
+        finally
+        {
+            Remove(process);
+        }
     }
 
     private float[] DrawInitialModel(ulong modelSeed)
@@ -204,7 +210,7 @@ internal sealed class LearningProgram(
         var process = Start(seed);
         try
         {
-            if (_frozenChecksum is { } expected && RequestFrozenChecksum(process) != expected)
+            if (_frozenChecksum is { } expected && ProgramHello.RequestFrozenChecksum(process) != expected)
             {
                 throw process.Failure(
                     ProgramHello.Activity,
@@ -223,7 +229,13 @@ internal sealed class LearningProgram(
 
     private ProgramProcess Start(ulong processSeed)
     {
-        var process = new ProgramProcess(command, CreateEnvironment(processSeed), timeout, cancellation);
+        var environment = CreateEnvironment(processSeed);
+        if (_transmitsFrozenLayers)
+        {
+            environment["TWOLAYERCHAIN_TRANSMIT_FROZEN"] = "1";
+        }
+
+        var process = new ProgramProcess(command, environment, timeout, cancellation);
         lock (_gate)
         {
             _all.Add(process);

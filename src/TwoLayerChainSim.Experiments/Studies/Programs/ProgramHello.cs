@@ -74,6 +74,16 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         return new ProgramHello(facts, model, isDeclared, Inspects: (flags & InspectsFlag) != 0);
     }
 
+    /// <summary>Returns the checksum of a process's frozen parameters, which are not transmitted.</summary>
+    /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
+    public static uint RequestFrozenChecksum(ProgramProcess process)
+    {
+        var answer = new byte[sizeof(uint)];
+        process.Tell('F', Activity, []);
+        process.Hear('F', Activity, answer, vector: default);
+        return BinaryPrimitives.ReadUInt32LittleEndian(answer);
+    }
+
     private static DigitData SplitLabels(ProgramProcess process, byte[] labels, int trainCount)
     {
         var testCount = labels.Length - trainCount;

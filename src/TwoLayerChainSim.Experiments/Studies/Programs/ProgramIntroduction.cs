@@ -33,6 +33,7 @@ internal static class ProgramIntroduction
 
         return facts with
         {
+            TrainsFrozenLayers = check.TrainsFrozenLayers,
             Notes =
                 [DescribeSize(facts, learning, source), .. check.Notes.Select(note => $"'{facts.Command}': {note}")],
             Warnings = [.. check.Warnings.Select(warning => $"'{facts.Command}': {warning}")],

@@ -62,6 +62,9 @@ internal sealed class ProgramSelfCheck
     /// <summary>Operations per sample that the program measured; null if it measured none.</summary>
     public double? MeasuredOperations { get; private set; }
 
+    /// <summary>True if training changed parameters that the program does not transmit; the check then stops.</summary>
+    public bool TrainsFrozenLayers { get; private set; }
+
     /// <summary>Runs the check.</summary>
     /// <param name="trains">False if the study only times the training; then only the operations are measured.</param>
     /// <exception cref="ProgramException">The program would give wrong results.</exception>
@@ -70,10 +73,15 @@ internal sealed class ProgramSelfCheck
         string? defect = null;
         try
         {
-            defect = trains ? FindDefect() : null;
-            if (defect is null && _hello.Inspects)
+            if (_hello.Inspects)
             {
-                Inspect();
+                MeasureOperations();
+            }
+
+            defect = trains && !TrainsFrozenLayers ? FindDefect() : null;
+            if (_hello.Inspects)
+            {
+                CollectProgramRemarks();
             }
         }
         catch (ProgramException exception)
@@ -148,11 +156,21 @@ internal sealed class ProgramSelfCheck
         return null;
     }
 
-    private void Inspect()
+    private void MeasureOperations()
     {
-        var (operations, lines) = _requests.Inspect(_process, CreateTask(), TrainingSeed, _hello.InitialModel);
+        var checksumBefore = ProgramHello.RequestFrozenChecksum(_process);
+        var operations = Inspect().Operations;
         MeasuredOperations = double.IsFinite(operations) && operations > 0 ? operations : null;
-        foreach (var line in lines)
+        TrainsFrozenLayers = ProgramHello.RequestFrozenChecksum(_process) != checksumBefore;
+    }
+
+    private (double Operations, string[] Lines) Inspect() =>
+        _requests.Inspect(_process, CreateTask(), TrainingSeed, _hello.InitialModel);
+
+    /// <summary>Collects the notes and warnings that the program gathered during the check.</summary>
+    private void CollectProgramRemarks()
+    {
+        foreach (var line in Inspect().Lines)
         {
             var isWarning = line.StartsWith("warning: ", StringComparison.Ordinal);
             (isWarning ? _warnings : _notes).Add(line.Split(": ", count: 2)[^1]);

@@ -39,6 +39,9 @@ public sealed record ProgramFacts(
     /// <summary>The labels of the program's own data; null if it trains on the simulator's data.</summary>
     public DigitData? Data { get; init; }
 
+    /// <summary>True if training changes parameters that the program left out of its model as frozen.</summary>
+    internal bool TrainsFrozenLayers { get; init; }
+
     /// <inheritdoc/>
     public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
 

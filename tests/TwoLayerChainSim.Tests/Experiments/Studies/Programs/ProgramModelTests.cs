@@ -123,6 +123,22 @@ public class ProgramModelTests
     }
 
     [PythonFact("torch")]
+    public void A_frozen_layer_that_training_changes_from_the_start_is_transmitted()
+    {
+        using var study = new ToyStudy(
+            """
+            import torch
+            net = torch.nn.Linear(2, 1)
+            net.bias.requires_grad_(False).zero_()
+            def train(net, x, y): net.bias += 0.1
+            serve(net, train, lambda net, x, y: (net.bias, 1.0), data=data)
+            """,
+            Python.Find("torch"));
+
+        Assert.Equal(0.2, study.RunToAccuracy(), 1e-6);
+    }
+
+    [PythonFact("torch")]
     public void Frozen_layers_must_stay_the_same_in_training_and_in_all_processes()
     {
         static string RunWith(string change)
@@ -142,7 +158,8 @@ public class ProgramModelTests
             return result.Error;
         }
 
-        Assert.Matches("train changed net.bias, which was frozen", RunWith("def train(net, x, y): net.bias += 1"));
+        const string LateChange = "def train(net, x, y): net.bias += task.episode - 1";
+        Assert.Matches("train changed net.bias, which was frozen", RunWith(LateChange));
         Assert.Matches("frozen layers differ from process to process", RunWith("net.bias += os.getpid()"));
     }
 
