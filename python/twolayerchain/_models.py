@@ -23,6 +23,9 @@ from numpy.typing import NDArray
 
 from ._state import contents_of, find_state, holds_floats, is_array, is_module, is_tensor, memory_of, to_numpy
 
+# Largest relative change that loading alone can cause, by rounding to a 16-bit float.
+_ROUNDING = 1e-2
+
 
 @dataclass
 class _Weights:
@@ -65,6 +68,7 @@ class Model:
         self._frozen: dict[str, Any] = {}
         self._local: dict[str, Any] = {}
         self._assign_roles(arrays)
+        self._update = np.empty(self.size, np.float32)
         if self.size == 0:
             raise TypeError(
                 "net must be a PyTorch module, or numpy arrays of floats: one, or a list, dictionary or object that "
@@ -73,7 +77,8 @@ class Model:
 
     def read(self) -> NDArray[Any]:
         """Returns the current parameters as a new vector."""
-        return self._flatten(find_state(self.net))
+        state = find_state(self.net)
+        return np.concatenate([_flatten(weights, state) for weights in self._transmitted])
 
     def load(self, vector: NDArray[Any]) -> None:
         """Sets the parameters and undoes all other changes that the previous call made to the model."""
@@ -90,20 +95,23 @@ class Model:
             module.zero_grad(set_to_none=True)
             module.train()
 
-    def read_trained(self, start: NDArray[Any], returned: Any) -> NDArray[Any]:
-        """Returns the parameters after `train`, which began at `start` and either changed `net` or returned a model."""
+    def read_update(self, start: NDArray[Any], returned: Any) -> NDArray[Any]:
+        """Returns the change of the parameters from `start`, after `train` changed `net` or returned a model.
+
+        The next call overwrites the returned vector.
+        """
         state = find_state(self.net)
         self._check_untransmitted(state)
-        in_place = self._flatten(state)
+        self._write_update(state, start)
         returned_state = None if returned is self.net else self._match(returned)
-        if returned_state is None:
-            return in_place
-
-        self._check_untransmitted({name: returned_state.get(name, value) for name, value in state.items()})
-        trained = self._flatten(returned_state)
-        if (~np.isclose(in_place, start, rtol=1e-3) & (in_place != trained) & np.isfinite(in_place)).any():
-            raise ValueError("train changed net in place and returned different parameters; do only one of the two")
-        return trained
+        if returned_state is not None:
+            in_place = self._update.copy()
+            self._check_untransmitted({name: returned_state.get(name, value) for name, value in state.items()})
+            self._write_update(returned_state, start)
+            was_changed = np.abs(in_place) > _ROUNDING * np.abs(start)
+            if (was_changed & (in_place != self._update)).any():
+                raise ValueError("train changed net in place and returned different parameters; do only one of the two")
+        return self._update
 
     def is_model(self, value: Any) -> bool:
         """Returns whether the value has the structure of `net`."""
@@ -175,14 +183,10 @@ class Model:
         self._transmitted.append(_Weights(name, initial, place, None if finite.all() else finite))
         return self._transmitted[-1]
 
-    def _flatten(self, state: dict[str, Any]) -> NDArray[Any]:
-        vector = np.empty(self.size, np.float32)
-        for weights in self._transmitted:
-            values = to_numpy(_find(state, weights.name, weights.initial.shape))
-            vector[weights.place] = values.ravel() if weights.finite is None else values[weights.finite]
-            for name in weights.tied_names:
-                _check_tied(state, weights.name, name)
-        return vector
+    def _write_update(self, state: dict[str, Any], start: NDArray[Any]) -> None:
+        with np.errstate(all="ignore"):  # The simulator reports a model that has diverged.
+            for weights in self._transmitted:
+                np.subtract(_flatten(weights, state), start[weights.place], out=self._update[weights.place])
 
     def _match(self, candidate: Any) -> dict[str, Any] | None:
         """Returns the arrays of a candidate by name if it is a model like `net`, or its `state_dict`."""
@@ -276,6 +280,13 @@ def _check_tied(state: dict[str, Any], name: str, tied_name: str) -> None:
             f"{name} and {tied_name} were one array when serve was called, but train gave them different values; "
             "change them in place, or give each its own array"
         )
+
+
+def _flatten(weights: _Weights, state: dict[str, Any]) -> NDArray[Any]:
+    values = to_numpy(_find(state, weights.name, weights.initial.shape))
+    for name in weights.tied_names:
+        _check_tied(state, weights.name, name)
+    return values.ravel() if weights.finite is None else values[weights.finite]
 
 
 def _unflatten(weights: _Weights, vector: NDArray[Any]) -> NDArray[Any]:

@@ -136,9 +136,7 @@ class _Server:
     def _answer_training(self, body: bytearray) -> None:
         count = self._prepare_training(body)
         new_model, used = self._interpret(self._train(self._model.net, task.samples, task.labels))
-        update = self._model.read_trained(self._parameters, new_model)
-        with np.errstate(all="ignore"):  # The simulator reports a model that has diverged.
-            update -= self._parameters
+        update = self._model.read_update(self._parameters, new_model)
         self._pipe.answer("T", struct.pack("<i", count if used is None else used), update)
 
     def _prepare_training(self, body: bytearray) -> int:
