@@ -1,192 +1,99 @@
 """Runs a Flower app on the simulator: `learning.program: [python, -m, twolayerchain.flower, FOLDER]`.
 
-FOLDER is that of the app, with its pyproject.toml. The ClientApp trains and evaluates, and what the chain recorded goes to the
-strategy of the ServerApp, which makes the next global model. Devices get the samples and labels of the simulator where the app
-asks for them (`from twolayerchain import task`, then `task.samples` and `task.labels`); an app that loads a partition by itself gets
-the number of the device as `partition-id`, and attackers then cannot change its labels.
+FOLDER holds the app's pyproject.toml. The ServerApp runs until it starts its strategy. From there the simulator plays
+the rounds: the ClientApp trains and evaluates, and the strategy aggregates the updates that the chain recorded.
 """
 
 from __future__ import annotations
 
+import argparse
+import functools
 import importlib
 import logging
-import random
 import sys
 from pathlib import Path
-from typing import Any, Dict, Iterable, List, Optional, Tuple
+from typing import Any, NoReturn
 
-import numpy as np
-
-from . import serve, task
+from . import _pipe
+from ._flower_session import Federation, Session, clear_task_data, count_devices
+from ._flower_values import AppError
 
 try:
-    from flwr.app import ArrayRecord, Array, ConfigRecord, Context, Message, MetricRecord, RecordDict
-    from flwr.serverapp import Grid
-    from flwr.serverapp.strategy.strategy import Strategy
+    from flwr.app import Context, RecordDict
+    from flwr.common.config import flatten_dict
+    from flwr.server.compat import app as legacy_app
+    from flwr.serverapp.strategy import Strategy
+
+    from ._flower_nodes import RUN_ID, Nodes
+    from ._flower_strategies import LegacyFederation, MessageFederation
 except ImportError as error:
     raise SystemExit(f"twolayerchain.flower needs Flower 1.28 or later: {error}") from error
 
-_PARTITIONS = 1000
 
-
-class _Started(BaseException):
-    """Leaves the ServerApp when its strategy starts: from there on the simulator plays the rounds."""
-
-
-class _Nodes(Grid):  # type: ignore[misc]
-    """Nodes of which a strategy may choose; whom it chooses does not matter, since the scheme selects the devices."""
-
-    def __init__(self, count: int = 2) -> None:
-        self._count = count
-
-    def set_run(self, run: Any) -> None:
-        """There is one run."""
-
-    @property
-    def run(self) -> Any:
-        raise NotImplementedError("the simulator has no Run of Flower")
-
-    def create_message(self, *args: Any, **options: Any) -> Message:
-        raise NotImplementedError("create messages with Message(...)")
-
-    def get_node_ids(self) -> Iterable[int]:
-        return range(1, self._count + 1)
-
-    def push_messages(self, messages: Iterable[Message]) -> Iterable[str]:
-        raise NotImplementedError("the strategy must use Strategy.start")
-
-    def pull_messages(self, message_ids: Iterable[str]) -> Iterable[Message]:
-        raise NotImplementedError("the strategy must use Strategy.start")
-
-    def send_and_receive(self, messages: Iterable[Message], *, timeout: Optional[float] = None) -> Iterable[Message]:
-        raise NotImplementedError("the strategy must use Strategy.start")
-
-
-class _App:
-    """The parts of a Flower app, named in its pyproject.toml."""
-
-    def __init__(self, folder: Path) -> None:
-        try:
-            import tomllib
-        except ImportError:  # Before Python 3.11.
-            import tomli as tomllib  # type: ignore[no-redef]
-        with open(folder / "pyproject.toml", "rb") as file:
-            flower = tomllib.load(file)["tool"]["flwr"]["app"]
-        sys.path.insert(0, str(folder))
-        self._config: Dict[str, Any] = flower.get("config", {})
-        self._client = self._load(flower["components"]["clientapp"])
-        self._server = self._load(flower["components"]["serverapp"])
-
-    def strategy(self) -> "Tuple[Strategy, ArrayRecord, ConfigRecord, Any]":
-        """A new strategy with its first model, the configuration of training and the global evaluation."""
-        started: List[Any] = []
-
-        def start(
-            strategy: Strategy, grid: Any, initial_arrays: ArrayRecord, num_rounds: int = 3, timeout: float = 3600,
-            train_config: Optional[ConfigRecord] = None, evaluate_config: Optional[ConfigRecord] = None, evaluate_fn: Any = None,
-        ) -> None:
-            started.extend([strategy, initial_arrays, train_config or ConfigRecord(), evaluate_fn])
-            raise _Started
-
-        original, Strategy.start = Strategy.start, start
-        try:
-            self._server(_Nodes(), self._context(0))
-        except _Started:
-            pass
-        finally:
-            Strategy.start = original
-        if not started:
-            raise SystemExit("the ServerApp ended without Strategy.start")
-        return started[0], started[1], started[2], started[3]
-
-    def ask(self, kind: str, arrays: ArrayRecord, config: ConfigRecord) -> RecordDict:
-        """What the ClientApp replies."""
-        message = _message(RecordDict({"arrays": arrays, "config": config}), kind, 1)
-        return self._client(message, self._context(max(task.device, 0))).content
-
-    def _context(self, device: int) -> Context:
-        node = {"partition-id": device % _PARTITIONS, "num-partitions": _PARTITIONS}
-        return Context(1, device + 1, node, RecordDict(), self._config)
-
-    @staticmethod
-    def _load(path: str) -> Any:
-        module, _, name = path.partition(":")
-        return getattr(importlib.import_module(module), name)
-
-
-def _message(content: RecordDict, kind: str, node: int) -> Message:
-    message = Message(content=content, message_type=kind, dst_node_id=node)
-    message.metadata.__dict__["_message_id"] = str(node)  # The network of Flower gives it, and replies need it.
-    return message
-
-
-def main(folder: str) -> None:
-    """Serves the app in a folder."""
+def main(folder: str, operations: float = 0) -> None:
+    """Serves the app in a folder. `operations` is the cost of training on one sample; 0 means 6 per parameter."""
+    pipe = _pipe.Pipe()
     logging.getLogger("flwr").setLevel(logging.ERROR)
-    app = _App(Path(folder))
-    strategy, first, train_config, evaluate = app.strategy()
-    template = {name: array.numpy() for name, array in first.items()}
-    net = {name: values.astype(np.float32) for name, values in template.items() if values.dtype.kind == "f"}
+    project = Path(folder) / "pyproject.toml"
+    components, run_config = _read_project(project)
+    sys.path.insert(0, str(project.parent.absolute()))
+    clear_task_data()
+    nodes = Nodes(_load_component(project, components, "clientapp"), count_devices(), run_config)
+    server_app = _load_component(project, components, "serverapp")
 
-    def record(arrays: Dict[str, np.ndarray]) -> ArrayRecord:
-        full = {name: arrays.get(name, values).astype(values.dtype) for name, values in template.items()}
-        return ArrayRecord({name: Array(values) for name, values in full.items()})
+    # The session runs inside the ServerApp's own call, so its lifespan and open files last for the whole run.
+    def play(federation: Federation) -> NoReturn:
+        Session(pipe, federation, operations).run()
+        raise SystemExit(0)
 
-    def unpack(vector: np.ndarray) -> Dict[str, np.ndarray]:
-        ends = np.cumsum([values.size for values in net.values()])[:-1]
-        return {name: part.reshape(net[name].shape) for name, part in zip(net, np.split(vector, ends))}
+    def start(
+        strategy: Strategy,
+        grid: Any,
+        initial_arrays: Any,
+        num_rounds: int = 3,
+        timeout: float = 3600,
+        train_config: Any = None,
+        evaluate_config: Any = None,
+        evaluate_fn: Any = None,
+    ) -> NoReturn:
+        play(MessageFederation(nodes, strategy, initial_arrays, num_rounds, train_config, evaluate_config, evaluate_fn))
 
-    def configured(rules: Strategy, episode: int, arrays: ArrayRecord, config: ConfigRecord) -> ConfigRecord:
-        """What the strategy tells clients in an episode."""
-        count = max(2, getattr(rules, "min_available_nodes", 2), getattr(rules, "min_train_nodes", 2))
-        state = random.getstate()
-        messages = list(rules.configure_train(episode, arrays, config, _Nodes(count)))
-        random.setstate(state)
-        key = getattr(rules, "configrecord_key", "config")
-        return messages[0].content[key] if messages else config
+    Strategy.start = start
+    legacy_app.run_fl = lambda server, config: play(LegacyFederation(nodes, server, config.num_rounds))
+    server_app(nodes, Context(RUN_ID, 0, {}, RecordDict(), dict(run_config)))
+    raise AppError("the ServerApp ended without training; it must call Strategy.start or have a server_fn")
 
-    def train(arrays: Dict[str, np.ndarray], samples: Any, labels: Any) -> int:
-        model = record(arrays)
-        content = app.ask("train", model, configured(strategy, task.episode, model, train_config))
-        learned = next(iter(content.array_records.values()))
-        for name, values in arrays.items():
-            values[...] = learned[name].numpy()
-        used = next(iter(content.metric_records.values()), {}).get(getattr(strategy, "weighted_by_key", "num-examples"), len(labels))
-        return int(min(max(1, used), len(labels)))
 
-    def score(arrays: Dict[str, np.ndarray], samples: Any, labels: Any) -> Tuple[float, float]:
-        found = evaluate(task.episode, record(arrays)) if evaluate and task.is_test else None
-        if found is None:
-            found = next(iter(app.ask("evaluate", record(arrays), ConfigRecord()).metric_records.values()))
-        named = {word: next((float(value) for key, value in found.items() if word in key), None) for word in ("acc", "loss")}  # type: ignore[arg-type]
-        if named["acc"] is None:
-            raise SystemExit(f"the evaluation gave {sorted(found)}; one of its metrics must have 'acc' in its name")
-        return named["acc"], named["loss"] if named["loss"] is not None else float("nan")
+def _read_project(path: Path) -> tuple[dict[str, str], dict[str, Any]]:
+    """Returns the components and the flattened run config."""
+    toml = importlib.import_module("tomllib" if sys.version_info >= (3, 11) else "tomli")
+    try:
+        project = toml.loads(path.read_text(encoding="utf-8-sig"))
+        app = project.get("tool", {}).get("flwr", {}).get("app", {})
+        return app.get("components", {}), flatten_dict(app.get("config", {}))
+    except OSError as error:
+        raise AppError(f"cannot read {path}: {error.strerror}; name the folder of a Flower app") from None
+    except ValueError as error:
+        raise AppError(f"{path}: {error}") from None
 
-    class Rule:
-        """The strategy of one run, which may remember."""
 
-        def __init__(self) -> None:
-            self.strategy, _, self.config, _ = app.strategy()
-            self.episode = 0
-
-        def __call__(self, model: np.ndarray, updates: np.ndarray, samples: np.ndarray) -> np.ndarray:
-            self.episode += 1
-            configured(self.strategy, self.episode, record(unpack(model)), self.config)
-            weight = getattr(self.strategy, "weighted_by_key", "num-examples")
-            replies = []
-            for node, (update, count) in enumerate(zip(updates, samples), 1):
-                content = RecordDict({"arrays": record(unpack(model + update)), "metrics": MetricRecord({weight: int(count)})})
-                replies.append(Message(content=content, reply_to=_message(RecordDict(), "train", node)))
-            arrays, _ = self.strategy.aggregate_train(self.episode, replies)
-            if arrays is None:
-                return model
-            return np.concatenate([arrays[name].numpy().ravel() for name in net])
-
-    serve(net, train, score, aggregate=Rule)
+def _load_component(project: Path, components: dict[str, str], name: str) -> Any:
+    module_name, _, attributes = str(components.get(name, "")).partition(":")
+    if not module_name or not attributes:
+        raise AppError(f'{project}: [tool.flwr.app.components] needs {name} = "module:attribute"')
+    try:
+        module = importlib.import_module(module_name)
+    except ModuleNotFoundError as error:
+        raise AppError(f"{project}: cannot import {name} '{module_name}' with {sys.executable}: {error}") from None
+    try:
+        return functools.reduce(getattr, attributes.split("."), module)
+    except AttributeError:
+        raise AppError(f"{project}: {name}: module '{module_name}' has no '{attributes}'") from None
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 2:
-        raise SystemExit("usage: python -m twolayerchain.flower FOLDER")
-    main(sys.argv[1])
+    parser = argparse.ArgumentParser(prog="python -m twolayerchain.flower", description="Runs a Flower app.")
+    parser.add_argument("folder", help="the folder with the app's pyproject.toml")
+    parser.add_argument("--operations", type=float, default=0, help="operations of training on one sample in a round")
+    arguments = parser.parse_args()
+    main(arguments.folder, arguments.operations)

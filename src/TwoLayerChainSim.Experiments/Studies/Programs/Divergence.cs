@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -10,6 +11,17 @@ internal static class Divergence
 {
     /// <summary>Start of the remark with which the journal marks such a run.</summary>
     private const string Mark = "The model diverged under attack";
+
+    /// <summary>Growth of the largest parameter, over its initial value or 1, at which a model has diverged.</summary>
+    private const float GrowthFactor = 1e6f;
+
+    /// <summary>Returns whether a model or an update has grown beyond any plausible size.</summary>
+    public static bool IsReached(ReadOnlySpan<float> parameters, ReadOnlySpan<float> initialModel)
+    {
+        var initialSize = Math.Max(1, Math.Abs(TensorPrimitives.MaxMagnitude(initialModel)));
+        var size = Math.Abs(TensorPrimitives.MaxMagnitude(parameters));
+        return !float.IsFinite(size) || size > GrowthFactor * initialSize;
+    }
 
     /// <summary>Returns the remark for a finished run; empty if its model did not diverge.</summary>
     public static string CreateRemark(SchemeRun run)

@@ -33,6 +33,9 @@ internal sealed class LearningProgram(
     /// <summary>Checksum of the first process's frozen parameters; null if the program reports none.</summary>
     private uint? _frozenChecksum;
 
+    /// <summary>The value of <c>TWOLAYERCHAIN_DEVICES</c> for processes that serve no particular run.</summary>
+    public int TypicalDevices { get; init; } = 1;
+
     /// <summary>Starts the program, asks it to describe itself, and runs a check on that first process.</summary>
     /// <param name="check">Returns the facts to use. It may train, so the process is discarded afterwards.</param>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
@@ -106,6 +109,9 @@ internal sealed class LearningProgram(
         return StartWorker();
     }
 
+    /// <summary>Starts a process outside the pool for one run. The caller ends it with <see cref="Remove"/>.</summary>
+    public ProgramProcess StartExclusive(ulong modelSeed, int devices) => Start(modelSeed, devices);
+
     /// <summary>Puts a working process back into the pool.</summary>
     public void Return(ProgramProcess process)
     {
@@ -140,13 +146,14 @@ internal sealed class LearningProgram(
     public void Dispose() => Parallel.ForEach(_all, process => process.Dispose());
 
     /// <summary>Returns the environment variables of a process.</summary>
-    private static Dictionary<string, string> CreateEnvironment(ulong processSeed)
+    private static Dictionary<string, string> CreateEnvironment(ulong processSeed, int devices)
     {
         var packageFolder = Path.Combine(AppContext.BaseDirectory, "python");
         var userPath = Environment.GetEnvironmentVariable("PYTHONPATH");
         var variables = new Dictionary<string, string>
         {
             ["TWOLAYERCHAIN_SEED"] = processSeed.ToString(CultureInfo.InvariantCulture),
+            ["TWOLAYERCHAIN_DEVICES"] = devices.ToString(CultureInfo.InvariantCulture),
             ["PYTHONPATH"] =
                 string.IsNullOrEmpty(userPath) ? packageFolder : packageFolder + Path.PathSeparator + userPath,
 
@@ -227,9 +234,9 @@ internal sealed class LearningProgram(
         }
     }
 
-    private ProgramProcess Start(ulong processSeed)
+    private ProgramProcess Start(ulong processSeed, int? devices = null)
     {
-        var environment = CreateEnvironment(processSeed);
+        var environment = CreateEnvironment(processSeed, devices ?? TypicalDevices);
         if (_transmitsFrozenLayers)
         {
             environment["TWOLAYERCHAIN_TRANSMIT_FROZEN"] = "1";

@@ -19,6 +19,7 @@ internal sealed class LearningPrograms : IDisposable
 
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
+    private readonly HashSet<string> _reportedMismatches = [];
     private readonly ProgramRecord _record;
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
@@ -63,6 +64,7 @@ internal sealed class LearningPrograms : IDisposable
         var recorded = _record.VerifyAndRecord(scenario);
         var facts = GetOrStart(recorded).Facts;
         ValidateFit(scenario, facts);
+        facts = facts.KeepsState ? AddMismatches(scenario, facts) : facts;
         if (facts.Data is { } data)
         {
             recorded = TargetedClasses.FitDefault(recorded, data.Train.ClassCount);
@@ -97,8 +99,19 @@ internal sealed class LearningPrograms : IDisposable
     public ProgramAggregation? CreateAggregation(ResolvedScenario scenario, ITrainer trainer)
     {
         var (program, facts) = _programs[GetKey(scenario)];
-        return facts.Aggregates
+        return facts is { Aggregates: true, KeepsState: false }
             ? new ProgramAggregation(program, (ProgramTrainer)trainer, Interlocked.Increment(ref _aggregatingRuns))
+            : null;
+    }
+
+    /// <summary>
+    /// Creates the session for one learning task of a run, if the program keeps state; otherwise null.
+    /// </summary>
+    public ProgramSession? CreateSession(ResolvedScenario scenario, SimulatedWorld world, DigitData data)
+    {
+        var (program, facts) = _programs[GetKey(scenario)];
+        return facts.KeepsState
+            ? new ProgramSession(program, facts, data, world.Topology.Devices.Length, CanCorruptModel(world.Options))
             : null;
     }
 
@@ -155,6 +168,18 @@ internal sealed class LearningPrograms : IDisposable
         return new InputException([new ScenarioDiagnostic(Severity.Error, origin, key, problem, allowed)]);
     }
 
+    /// <summary>Adds the warnings that depend on the scenario, and reports each of them once.</summary>
+    private ProgramFacts AddMismatches(ResolvedScenario scenario, ProgramFacts facts)
+    {
+        string[] mismatches = [.. SessionTrial.FindMismatches(scenario, facts)];
+        foreach (var mismatch in mismatches.Where(_reportedMismatches.Add))
+        {
+            Notify?.Invoke($"warning: {mismatch}");
+        }
+
+        return facts with { Warnings = [.. facts.Warnings, .. mismatches] };
+    }
+
     private PlannedRun Introduce(PlannedRun run)
     {
         var scenario = Introduce(run.Scenario);
@@ -172,7 +197,10 @@ internal sealed class LearningPrograms : IDisposable
 
         var learning = scenario.Settings.World.Learning;
         var timeout = TimeSpan.FromSeconds(learning.ProgramTimeout.TotalSeconds);
-        var program = new LearningProgram(learning.Program, scenario.Seed, timeout, _cancellation);
+        var program = new LearningProgram(learning.Program, scenario.Seed, timeout, _cancellation)
+        {
+            TypicalDevices = scenario.Settings.World.MecNodes * scenario.Settings.World.DevicesPerMec,
+        };
         ProgramFacts facts;
         try
         {

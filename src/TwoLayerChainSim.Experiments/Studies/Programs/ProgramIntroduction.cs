@@ -17,6 +17,13 @@ internal static class ProgramIntroduction
     {
         var learning = scenario.Settings.World.Learning;
         var facts = hello.Facts;
+        var source = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";
+        if (facts.KeepsState)
+        {
+            facts = facts with { Notes = [DescribeSize(facts, learning, source)] };
+            return scenario.Trains ? SessionTrial.Run(process, facts) : facts;
+        }
+
         if (LoadSamples(scenario, facts) is not { } data)
         {
             return facts;
@@ -24,7 +31,6 @@ internal static class ProgramIntroduction
 
         var check = new ProgramSelfCheck(process, hello, data, scenario.Settings.World);
         check.Run(scenario.Trains);
-        var source = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";
         if (!hello.DeclaresOperations && check.MeasuredOperations is { } measured)
         {
             facts = facts with { OperationsPerSample = measured };

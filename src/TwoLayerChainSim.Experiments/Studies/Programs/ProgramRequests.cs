@@ -29,6 +29,14 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     /// <summary>Encodes 32-bit integers for a frame.</summary>
     public static byte[] Encode(params ReadOnlySpan<int> numbers) => MemoryMarshal.AsBytes(numbers).ToArray();
 
+    /// <summary>Tells a program that keeps state that an episode begins with this global model.</summary>
+    public void BeginEpisode(ProgramProcess process, int episode, float[] model)
+    {
+        var activity = $"start of episode {episode}";
+        SendDataAndModel(process, model, activity);
+        process.Tell('E', activity, Encode(episode));
+    }
+
     /// <summary>Trains a model and writes the change of its parameters to <c>task.Update</c>.</summary>
     /// <returns>The number of samples that the program says it used.</returns>
     public int Train(ProgramProcess process, TrainingTask task, ulong seed, float[] start)

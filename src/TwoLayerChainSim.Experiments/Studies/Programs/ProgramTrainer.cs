@@ -19,9 +19,6 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 internal sealed class ProgramTrainer(
     LearningProgram program, ProgramFacts facts, DigitData data, int threads, bool isUnderAttack) : ITrainer
 {
-    /// <summary>Growth of the largest parameter, over its initial value or 1, at which a model has diverged.</summary>
-    private const float DivergenceFactor = 1e6f;
-
     /// <summary>Bits of the seed of an initial model; every language accepts 31.</summary>
     private const int ModelSeedBits = 31;
 
@@ -38,10 +35,13 @@ internal sealed class ProgramTrainer(
     public static string DescribeInvalidAccuracy(double accuracy) =>
         $"it reports an accuracy of {accuracy}; expected a share from 0 to 1 (not a percentage), then the loss";
 
+    /// <summary>Draws the seed from which the program creates its initial model.</summary>
+    public static ulong DrawModelSeed(RandomStream stream) => stream.NextUInt64() >> (64 - ModelSeedBits);
+
     /// <inheritdoc/>
     public void Initialise(Span<float> parameters, RandomStream stream)
     {
-        _initialModel = program.GetInitialModel(stream.NextUInt64() >> (64 - ModelSeedBits));
+        _initialModel = program.GetInitialModel(DrawModelSeed(stream));
         _initialModel.CopyTo(parameters);
     }
 
@@ -148,15 +148,6 @@ internal sealed class ProgramTrainer(
     }
 
     /// <summary>Returns whether an attack has driven a model or an update beyond any plausible size.</summary>
-    private bool HasDiverged(ReadOnlySpan<float> parameters)
-    {
-        if (!isUnderAttack)
-        {
-            return false;
-        }
-
-        var initialSize = Math.Max(1, Math.Abs(TensorPrimitives.MaxMagnitude<float>(_initialModel)));
-        var size = Math.Abs(TensorPrimitives.MaxMagnitude(parameters));
-        return !float.IsFinite(size) || size > DivergenceFactor * initialSize;
-    }
+    private bool HasDiverged(ReadOnlySpan<float> parameters) =>
+        isUnderAttack && Divergence.IsReached(parameters, _initialModel);
 }

@@ -73,9 +73,24 @@ internal sealed class RunFactory(
         var material = trains ? Material(world, threads) : null;
         var aggregation = material?.Trainer is { } trainer ? programs!.CreateAggregation(scenario, trainer) : null;
         ILearningTask learning = material is null ? TimedLearning(world) : RealLearning(material, world, threads);
+        var sessions = new List<ProgramSession>();
+        ILearningTask CreateLearning(int task)
+        {
+            if (material?.Trainer is not null && programs!.CreateSession(scenario, world, data!) is { } session)
+            {
+                sessions.Add(session);
+                var served = material with { Trainer = session, Aggregation = session.Aggregate };
+                return RealLearning(served, world, threads);
+            }
+
+            return aggregation is null ? learning : RealLearning(
+                material! with { Aggregation = (model, updates) => aggregation.Aggregate(task, model, updates) },
+                world,
+                threads);
+        }
+
         ImmutableArray<FederatedTask> tasks = [.. FederatedTask.CellsOfTasks(options).Select(
-            (cells, index) => new FederatedTask(index, cells, aggregation is null ? learning : RealLearning(
-                material! with { Aggregation = (model, updates) => aggregation.Aggregate(index, model, updates) }, world, threads))
+            (cells, index) => new FederatedTask(index, cells, CreateLearning(index))
             {
                 Incentive = Incentive(world, index),
                 Privacy = new(options.Privacy, change?.Episodes ?? scenario.Settings.Episodes),
@@ -86,7 +101,11 @@ internal sealed class RunFactory(
             [.. tasks.Zip(entry.Create(new(world, tasks, scenario.Settings.Schemes)))],
             change?.Episodes ?? scenario.Settings.Episodes)
         {
-            AtEnd = () => aggregation?.End(),
+            AtEnd = () =>
+            {
+                aggregation?.End();
+                sessions.ForEach(session => session.End());
+            },
         };
     }
 
@@ -123,7 +142,11 @@ internal sealed class RunFactory(
         new(material, device => world.Topology.Devices[device].StableId, world.Streams, threads)
         {
             Size = _world.Learning.Counted(material.Trainer?.Model ?? material.Model!),
-            Common = SchemeCatalog.Find(scenario.Settings.Scheme).TrainsAll ? common : null,
+
+            // The updates of a session depend on its state, so other runs cannot reuse them.
+            Common = SchemeCatalog.Find(scenario.Settings.Scheme).TrainsAll && material.Trainer is not ProgramSession
+                ? common
+                : null,
         };
 
     private LearningMaterial Material(SimulatedWorld world, int threads)
@@ -167,7 +190,8 @@ internal sealed class RunFactory(
     private TrainingShard Shard(SimulatedWorld world, Device device, ImmutableArray<int> samples)
     {
         var shard = new TrainingShard(data!.Train, samples);
-        return world.IsMalicious[device.Id]
+        var usesLabels = _world.Learning.ProgramFacts is not { LoadsOwnData: true };
+        return usesLabels && world.IsMalicious[device.Id]
             ? shard.WithLabels([.. world.Options.Attacks.Tamper(
                 shard.Labels, data.Train.ClassCount, world.Streams.Stream("label-tampering", device.StableId))])
             : shard;

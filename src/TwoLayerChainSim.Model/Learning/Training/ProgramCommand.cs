@@ -45,6 +45,20 @@ public sealed record ProgramFacts(
     /// <inheritdoc/>
     public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
 
+    /// <summary>True if the program keeps state between requests, so that each run needs its own process.</summary>
+    internal bool KeepsState { get; init; }
+
+    /// <summary>True if the program ignores the samples and labels that it is sent, so label attacks miss it.</summary>
+    internal bool LoadsOwnData { get; init; }
+
+    /// <summary>
+    /// Number of examples that one device reported in a trial on the program's own data; null if unknown.
+    /// </summary>
+    internal int? ExamplesOfOneDevice { get; init; }
+
+    /// <summary>Number of rounds that the program itself asks for; null if it names none.</summary>
+    internal int? Rounds { get; init; }
+
     /// <summary>Information for the user, such as the model size that the runs use.</summary>
     internal ImmutableArray<string> Notes { get; init; } = [];
 

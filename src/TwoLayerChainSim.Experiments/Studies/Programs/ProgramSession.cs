@@ -1,0 +1,139 @@
+using System.Numerics.Tensors;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>One learning task of one run, served by a program that keeps state, such as a Flower app.</summary>
+/// <remarks>
+/// The task has a process of its own, which starts with the first request and serves nothing else. State therefore
+/// cannot pass between runs or depend on the number of threads. Cells may call concurrently, in any order, but their
+/// requests (reference updates and validation losses) change no state.
+/// </remarks>
+/// <param name="data">The data set whose samples the requests name by index.</param>
+/// <param name="devices">Number of devices in the run.</param>
+/// <param name="isUnderAttack">Whether attacks, faults or privacy noise can corrupt the model in this run.</param>
+internal sealed class ProgramSession(
+    LearningProgram program, ProgramFacts facts, DigitData data, int devices, bool isUnderAttack) : ITrainer
+{
+    private readonly Lock _gate = new();
+    private readonly ProgramRequests _requests = new(facts, data);
+    private ulong _modelSeed;
+    private float[] _initialModel = [];
+    private ProgramProcess? _process;
+    private int _episode;
+
+    /// <inheritdoc/>
+    public IModelSize Model => facts;
+
+    /// <summary>The task's process. It gets the seed of the initial model, which a strategy may remember.</summary>
+    private ProgramProcess Process
+    {
+        get
+        {
+            if (_process is null)
+            {
+                _process = program.StartExclusive(_modelSeed, devices);
+                ProgramHello.Request(_process, facts.Command);
+            }
+
+            return _process;
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Initialise(Span<float> parameters, RandomStream stream)
+    {
+        _modelSeed = ProgramTrainer.DrawModelSeed(stream);
+        _initialModel = program.GetInitialModel(_modelSeed);
+        _initialModel.CopyTo(parameters);
+    }
+
+    /// <inheritdoc/>
+    public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters)
+    {
+        lock (_gate)
+        {
+            return [.. tasks.Select(task => TrainOne(task, parameters))];
+        }
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>The accuracy is NaN if the program does not evaluate in this episode.</remarks>
+    public EvaluationResult Evaluate(float[] parameters, LabelledImages test)
+    {
+        lock (_gate)
+        {
+            var result =
+                _requests.Score(Process, parameters, indices: []) with { HasDiverged = HasDiverged(parameters) };
+            if (result.Accuracy is < 0 or > 1)
+            {
+                throw Process.Failure(ProgramRequests.Scoring, ProgramTrainer.DescribeInvalidAccuracy(result.Accuracy));
+            }
+
+            return result is { HasDiverged: true, Accuracy: double.NaN }
+                ? result with { Accuracy = 1.0 / data.Train.ClassCount }
+                : result;
+        }
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>Copies the parameters: the process recognises a model by its array, which the caller reuses.</remarks>
+    public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices)
+    {
+        lock (_gate)
+        {
+            return _requests.Score(Process, [.. parameters], indices);
+        }
+    }
+
+    /// <summary>Returns the next global model according to the program's strategy.</summary>
+    public float[] Aggregate(GlobalModel model, IReadOnlyList<ModelUpdate> updates)
+    {
+        lock (_gate)
+        {
+            var next = _requests.Aggregate(Process, (Run: 0, Task: 0, _episode), model.Parameters!, updates);
+            RequireFinite(next, $"aggregation of episode {_episode}");
+            return next;
+        }
+    }
+
+    /// <summary>Ends the process, and with it the program's state.</summary>
+    public void End()
+    {
+        if (_process is { } process)
+        {
+            program.Remove(process);
+        }
+    }
+
+    private TrainingReport TrainOne(TrainingTask task, float[] globalModel)
+    {
+        if (task.Episode > _episode)
+        {
+            _episode = task.Episode;
+            _requests.BeginEpisode(Process, _episode, globalModel);
+        }
+
+        var samples = _requests.Train(Process, task, task.Stream.NextUInt64(), task.Start ?? globalModel);
+        if (samples < 1)
+        {
+            throw Process.Failure(ProgramRequests.Describe(task), $"it reports using {samples} samples");
+        }
+
+        RequireFinite(task.Update.Span, ProgramRequests.Describe(task));
+        return new TrainingReport(samples, double.NaN);
+    }
+
+    /// <summary>Fails the run on NaN or infinity, unless an attack may be the cause; then that is a result.</summary>
+    private void RequireFinite(ReadOnlySpan<float> answer, string activity)
+    {
+        if (!isUnderAttack && !TensorPrimitives.IsFiniteAll(answer))
+        {
+            throw Process.Failure(activity, "its model is not finite; try a lower learning rate");
+        }
+    }
+
+    private bool HasDiverged(float[] parameters) => isUnderAttack && Divergence.IsReached(parameters, _initialModel);
+}

@@ -1,0 +1,72 @@
+using System.Text.Json;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>The trial training (frame <c>Q</c>) that replaces the self-check for a program that keeps state.</summary>
+internal static class SessionTrial
+{
+    private const string Activity = "trial training";
+
+    /// <summary>Runs the trial and returns the program's facts with its outcome.</summary>
+    /// <param name="process">A process that no run will use.</param>
+    /// <exception cref="ProgramException">The trial fails, or the answer is malformed.</exception>
+    public static ProgramFacts Run(ProgramProcess process, ProgramFacts facts)
+    {
+        process.Tell('Q', Activity, []);
+        var answer = process.Hear('Q', Activity);
+        try
+        {
+            using var json = JsonDocument.Parse(answer);
+            var root = json.RootElement;
+            var examples = root.GetProperty("examples");
+            var warnings = root.GetProperty("warnings").EnumerateArray();
+            return facts with
+            {
+                LoadsOwnData = root.GetProperty("loadsOwnData").GetBoolean(),
+                ExamplesOfOneDevice = examples.ValueKind == JsonValueKind.Null ? null : examples.GetInt32(),
+                Rounds = root.GetProperty("rounds").GetInt32(),
+                Warnings = [.. warnings.Select(warning => $"'{facts.Command}': {warning.GetString()}")],
+            };
+        }
+        catch (Exception exception) when (
+            exception is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
+        {
+            throw process.Failure(Activity, $"its answer is not the expected JSON: {exception.Message}");
+        }
+    }
+
+    /// <summary>Returns a warning for each setting of a scenario that does not fit the outcome of the trial.</summary>
+    public static IEnumerable<string> FindMismatches(ResolvedScenario scenario, ProgramFacts facts)
+    {
+        if (!scenario.Trains)
+        {
+            yield break;
+        }
+
+        var world = scenario.Settings.World;
+        var attacks = world.Attacks;
+        if (facts.LoadsOwnData && attacks.MaliciousFraction > 0 && attacks.LabelAttack != LearningAttack.None.Name)
+        {
+            yield return $"'{facts.Command}' loads its own data, so the label attack ({attacks.LabelAttack}) does not "
+                + "reach it; use attacks.update-attack, or train on task.samples and task.labels";
+        }
+
+        // Partitions differ in size, so only a large difference suggests a forgotten setting.
+        var samples = world.Learning.SamplesPerDevice;
+        if (facts.ExamplesOfOneDevice is { } examples
+            && Math.Max(examples, samples) >= 2L * Math.Min(examples, samples))
+        {
+            yield return $"'{facts.Command}': training time follows from learning.samples-per-device ({samples}), "
+                + $"but a device of the app trains on {examples} examples";
+        }
+
+        if (facts.Rounds < scenario.Settings.Episodes)
+        {
+            yield return $"'{facts.Command}': the strategy continues beyond its num_rounds ({facts.Rounds}), because "
+                + "episodes is larger; code after the last round never runs";
+        }
+    }
+}
