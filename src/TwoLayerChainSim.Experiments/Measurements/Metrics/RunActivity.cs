@@ -30,11 +30,14 @@ internal sealed record RunActivity(
         int CountDevices(Func<ActivityCounter, IEnumerable<int>> select) =>
             counters.SelectMany(select).Distinct().Count();
         var checks = counters.SelectMany(counter => counter.Checks).Distinct().Order();
+
+        // A program that loads its own data never reads the labels that it is sent.
+        var readsLabels = run.World.Options.Learning.ProgramFacts is not { LoadsOwnData: true };
         return new RunActivity(
             Devices: run.World.IsMalicious.Length,
             MaliciousDevices: run.World.IsMalicious.Count(isMalicious => isMalicious),
             Attackers: CountDevices(counter => counter.Attackers),
-            LabelTamperers: CountDevices(counter => counter.LabelTamperers),
+            LabelTamperers: readsLabels ? CountDevices(counter => counter.LabelTamperers) : 0,
             UpdateFalsifiers: CountDevices(counter => counter.UpdateFalsifiers),
             MalfunctioningNodes: counters.Max(counter => counter.MalfunctioningNodes),
             Checks: [.. checks.Select(check => KeyChoice.Word(check.ToString()))],

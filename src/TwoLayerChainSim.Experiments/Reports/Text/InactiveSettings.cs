@@ -40,7 +40,9 @@ internal static class InactiveSettings
 
         if (point.HasLabelAttack && point.Counts.All(run => run.LabelTamperers == 0))
         {
-            var cause = FindWhyNoDeviceAttacked(point) ?? "it changed no label that was trained on";
+            var cause = point.ProgramLoadsOwnData
+                ? "the program loads its own data"
+                : FindWhyNoDeviceAttacked(point) ?? "it changed no label that was trained on";
             yield return new Inactive($"label attack ({attacks.LabelAttack})", cause);
         }
 

@@ -22,6 +22,9 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
 
     public AttackOptions Attacks => Settings.World.Attacks;
 
+    /// <summary>True if the user's training program ignores the simulator's samples and labels.</summary>
+    public bool ProgramLoadsOwnData => Settings.World.Learning.ProgramFacts is { LoadsOwnData: true };
+
     /// <summary>True if the scenario asks malicious devices to train on changed labels.</summary>
     public bool HasLabelAttack => Run.Trains && Attacks.MaliciousFraction > 0 && IsAttack(Attacks.LabelAttack);
 

@@ -30,8 +30,9 @@ internal static class SetupSentence
         ImmutableArray<ObservedPoint> points, Func<ObservedPoint, string> describe) =>
             points.Select(describe).Distinct().ToArray() is [var shared] ? shared : null;
 
-    private static string DescribeDataSplit(ObservedPoint point) =>
-        $"the data split is {KeyChoice.Word(point.Settings.World.Learning.Partition.ToString())}";
+    private static string DescribeDataSplit(ObservedPoint point) => point.ProgramLoadsOwnData
+        ? "the program loads and splits its own data"
+        : $"the data split is {KeyChoice.Word(point.Settings.World.Learning.Partition.ToString())}";
 
     private static string DescribeDevices(ImmutableArray<ObservedPoint> points, bool trains)
     {

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Model.Schemes;
@@ -70,6 +71,17 @@ public class SetupTests
     }
 
     [Fact]
+    public void A_program_that_loads_its_own_data_counts_no_tampered_labels()
+    {
+        var program = new ProgramFacts(ProgramCommand.None, 7850, 47100, Aggregates: false) { LoadsOwnData = true };
+
+        var points = Observe([], program);
+
+        Assert.Matches("no device tampers.*splits its own data", SetupSentence.Describe(points));
+        Assert.EndsWith("the program loads its own data.", Assert.Single(InactiveSettings.ListWarnings(points)).Text);
+    }
+
+    [Fact]
     public void A_reference_scheme_is_named_as_an_exception_without_a_warning()
     {
         ImmutableArray<ObservedPoint> points = [.. Observe([]), .. Observe(["scheme=vanilla-ideal"])];
@@ -120,10 +132,15 @@ public class SetupTests
     public void Timing_only_runs_without_attacks_have_no_setup_sentence() => Assert.Empty(SetupSentence.Describe(
         Observe([TimingOnly, "attacks.malicious-fraction=0", "attacks.malfunctioning-mec-nodes=0"])));
 
-    private static ImmutableArray<ObservedPoint> Observe(string[] settings)
+    private static ImmutableArray<ObservedPoint> Observe(string[] settings, ProgramFacts? program = null)
     {
         var scenario = SchemeRuns.Scenario([.. Attacked, .. settings]);
         var runs = Study.OfScheme(scenario).Runs();
+        if (program is not null)
+        {
+            runs = [.. runs.Select(run => run with { Scenario = run.Scenario.Knowing(program) })];
+        }
+
         var results = new ConcurrentBag<ReplicationResult>();
         var batch = new RunBatch(Preparation.Of(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
         batch.Execute(_ => false, results.Add, threads: 1, CancellationToken.None);
