@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Where the images come from.</summary>
+/// <summary>The source of the training data.</summary>
 public enum ImageOrigin
 {
     [Choice("Synthetic handwritten digits, generated from the seed", "[P] no download")]
@@ -14,7 +14,7 @@ public enum ImageOrigin
     Program,
 }
 
-/// <summary>How samples are dealt to devices.</summary>
+/// <summary>The way samples are divided among devices.</summary>
 public enum PartitionKind
 {
     [Choice("At random, equal sizes", "McMahan 2017")]
@@ -30,7 +30,7 @@ public enum PartitionKind
     QuantitySkew,
 }
 
-/// <summary>The trained model.</summary>
+/// <summary>The architecture of the built-in model.</summary>
 public enum ModelKind
 {
     [Choice("784, hidden units with ReLU, 10 outputs", "[P] 25,450 parameters at 32 units")]
@@ -43,7 +43,7 @@ public enum ModelKind
     Cnn,
 }
 
-/// <summary>Whether devices train.</summary>
+/// <summary>Whether devices really train or only spend the time.</summary>
 public enum LearningMode
 {
     [Choice("Every device trains its model", "[P]")]
@@ -53,7 +53,11 @@ public enum LearningMode
     TimingOnly,
 }
 
-/// <summary>The data, the model and its training.</summary>
+/// <summary>Settings of the data, the model and its training.</summary>
+/// <remarks>
+/// An episode is one round of federated learning. A user's <see cref="Program"/> can replace the built-in model. The
+/// source "[P]" marks a choice of this project.
+/// </remarks>
 public sealed record LearningOptions
 {
     [Setting("Where the data come from", "Feng 2022, Simulation setting (MNIST)", When = "learning.mode=real")]
@@ -63,7 +67,9 @@ public sealed record LearningOptions
         When = "learning.data=idx")]
     public string? DataDirectory { get; init; }
 
-    [Setting("Which set to use if the folder has several, such as EMNIST's digits or mnist; none if there is only one", "Cohen 2017",
+    [Setting(
+        "Which set to use if the folder has several, such as EMNIST's digits or mnist; none if there is only one",
+        "Cohen 2017",
         When = "learning.data=idx")]
     public string Split { get; init; } = "none";
 
@@ -109,25 +115,35 @@ public sealed record LearningOptions
     [Setting("Hidden units of the MLP", "[P]", 1, 4096, When = "learning.model=mlp")]
     public int HiddenUnits { get; init; } = 32;
 
-    [Setting("Model size used to time transfers and training, while learning.model stands in for accuracy; 0 uses its own size", "[P]", 0,
+    [Setting(
+        "Model size used to time transfers and training, while learning.model stands in for accuracy; 0 uses "
+            + "its own size", "[P]", 0,
         1e9, Before = "0")]
     public int Parameters { get; init; }
 
-    [Setting("Multiply-adds to classify one sample; 0 uses those of learning.model, or one per parameter if learning.parameters is set",
+    [Setting(
+        "Multiply-adds to classify one sample; 0 uses those of learning.model, or one per parameter if "
+            + "learning.parameters is set",
         "[P]", 0, 1e15, Before = "0")]
     public double Operations { get; init; }
 
-    [Setting("Program that trains and scores in place of the built-in model, such as [python, my_model.py]; runs in the scenario's folder",
+    [Setting(
+        "Program that trains and scores in place of the built-in model, such as [python, my_model.py]; runs in the "
+            + "scenario's folder",
         "[P] a model of your own")]
     public ProgramCommand Program { get; init; } = ProgramCommand.None;
 
-    [Setting("SHA-256 of the files in learning.program, as recorded in results; other files are refused", "[P] results hold no path")]
+    [Setting(
+        "SHA-256 of the files in learning.program, as recorded in results; other files are refused",
+        "[P] results hold no path")]
     public string ProgramSha256 { get; init; } = "any";
 
     [Setting("How long to wait for the program's reply before stopping it", "[P]", "1 s", "1000 h")]
     public SimDuration ProgramTimeout { get; init; } = SimDuration.FromSeconds(600);
 
-    /// <summary>What the program said of itself; null without a program, and before it was asked.</summary>
+    /// <summary>
+    /// The properties that the user's program reported; null without a program or before it was queried.
+    /// </summary>
     public ProgramFacts? ProgramFacts { get; init; }
 
     /// <summary>Local training.</summary>
@@ -137,12 +153,13 @@ public sealed record LearningOptions
     [Setting("Whether devices train", "[P]")]
     public LearningMode Mode { get; init; } = LearningMode.Real;
 
-    [Setting("Training time allowed per episode, in every scheme; slower devices give up and are left out; 0 s for no limit",
+    [Setting(
+        "Training time allowed per episode, in every scheme; slower devices give up and are left out; 0 s for no limit",
         "Nishio 2019, arXiv 1804.08333", "0 s", "1000 h")]
     public SimDuration Deadline { get; init; }
 
-    /// <summary>The model that is trained.</summary>
-    /// <param name="features">Features of an image. Default those of a digit.</param>
+    /// <summary>Creates the built-in model that the settings select.</summary>
+    /// <param name="features">Features per image. Default: 28 × 28.</param>
     /// <exception cref="DataFormatException">The model does not fit the images.</exception>
     public IModel CreateModel(int features = GeneratedDigits.Side * GeneratedDigits.Side)
     {
@@ -155,17 +172,33 @@ public sealed record LearningOptions
         };
     }
 
-    /// <summary>What links and processors see of the model, whoever trains it.</summary>
-    /// <param name="features">Features of an image. Default those of a digit.</param>
+    /// <summary>
+    /// Returns the model size that determines transfer and training times, for the built-in model or the user's
+    /// program.
+    /// </summary>
+    /// <param name="features">Features per image. Default: 28 × 28.</param>
     public IModelSize SizeOfModel(int features = GeneratedDigits.Side * GeneratedDigits.Side) =>
         Counted(ProgramFacts is { } facts ? facts : CreateModel(features));
 
-    /// <summary>The size that counts where a model is trained: its own, unless it stands for another one.</summary>
-    public IModelSize Counted(IModelSize model) => Parameters == 0 && Operations == 0 ? model : new ModelSize(
-        Parameters > 0 ? Parameters : model.ParameterCount,
-        Operations > 0 ? Operations : Parameters);
+    /// <summary>
+    /// Returns a model's size, overridden by <see cref="Parameters"/> and <see cref="Operations"/> where they are set.
+    /// </summary>
+    public IModelSize Counted(IModelSize model)
+    {
+        if (Parameters == 0 && Operations == 0)
+        {
+            return model;
+        }
 
-    /// <summary>Passes over the samples that the operations of <see cref="SizeOfModel"/> are multiplied by.</summary>
+        return new ModelSize(
+            ParameterCount: Parameters > 0 ? Parameters : model.ParameterCount,
+            OperationCount: Operations > 0 ? Operations : Parameters);
+    }
+
+    /// <summary>
+    /// Passes over the samples per episode, for timing. It is 1 for a user's program, whose operation count includes
+    /// all passes.
+    /// </summary>
     public int Passes => ProgramFacts is null ? Training.LocalEpochs : 1;
 
     /// <summary>The partitioner of <see cref="Partition"/>.</summary>

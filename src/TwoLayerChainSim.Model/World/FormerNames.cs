@@ -7,8 +7,10 @@ public sealed class Whereabouts : DevicePositions
     public Whereabouts(Topology topology) : base(topology) { }
 
     public Whereabouts(
-        Simulator simulator, Topology topology, PlacementOptions placement, MovementOptions options, ImmutableArray<Area> areas,
-        MovementTrace? trace, RandomStreams streams) : base(simulator, topology, placement, options, areas, trace, streams) { }
+        Simulator simulator, Topology topology, PlacementOptions placement, MovementOptions options,
+        ImmutableArray<Area> areas,
+        MovementTrace? trace,
+        RandomStreams streams) : base(simulator, topology, placement, options, areas, trace, streams) { }
 
     internal Whereabouts(DevicePositions same) : base(same) { }
 }

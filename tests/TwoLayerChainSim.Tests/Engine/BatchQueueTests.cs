@@ -31,7 +31,7 @@ public class BatchQueueTests
 
     [Theory]
     [MemberData(nameof(ClosedForms))]
-    public void Batches_of_one_are_the_queue_of_Erlang(int row)
+    public void Batches_of_one_match_the_Erlang_formula(int row)
     {
         var reference = Reference.At("mmc")[row];
         TwoStage.Mean("time in the system", reference.Number("W"), 0, 20, replication =>
@@ -45,7 +45,7 @@ public class BatchQueueTests
     }
 
     [Fact]
-    public void What_was_served_in_vain_is_served_first_again()
+    public void A_returned_batch_is_served_first()
     {
         var simulator = new Simulator();
         var queue = new BatchQueue<int>(simulator, new(2, Capacity: 3));
@@ -70,7 +70,8 @@ public class BatchQueueTests
         var (rate, miners) = (reference.Number("lam"), (int)reference.Number("M"));
         var hasForks = reference.TryGetProperty("C", out var speed);
         var result = Run(
-            new((int)reference.Number("S"), SimDuration.FromSeconds(reference.Number("tau")), (int)reference.Number("K")),
+            new((int)reference.Number("S"), SimDuration.FromSeconds(reference.Number("tau")),
+                (int)reference.Number("K")),
             servers: 1, reference.Number("nu"), streams.Stream("arrivals"),
             items =>
             {
@@ -82,9 +83,12 @@ public class BatchQueueTests
         return [result.Lost, result.Delay, result.Timeouts];
     }
 
-    /// <summary>Share of lost items, mean time of the others in s, and share of the batches that were not full; after a warm-up.</summary>
+    /// <summary>
+    /// Share of lost items, mean time of the others in s, and share of the batches that were not full; after a warm-up.
+    /// </summary>
     private static (double Lost, double Delay, double Timeouts) Run(
-        BatchLimits limits, int servers, double arrivalsHz, RandomStream arrivals, Func<int, (double Seconds, bool Succeeds)> serve)
+        BatchLimits limits, int servers, double arrivalsHz, RandomStream arrivals,
+        Func<int, (double Seconds, bool Succeeds)> serve)
     {
         const int warmUp = 1_000, items = 6_000;
         var simulator = new Simulator();

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Engine.SimSharp;
 
 namespace TwoLayerChainSim.Tests.Engine;
 
-/// <summary>What every event calendar must do; a calendar is added by one line in <see cref="Calendars"/>.</summary>
+/// <summary>The contract of every event calendar; a calendar is added by one line in <see cref="Calendars"/>.</summary>
 public class CalendarConformanceTests
 {
     public static TheoryData<string> Calendars => new()
@@ -58,7 +58,8 @@ public class CalendarConformanceTests
             });
             foreach (var calendar in calendars)
             {
-                calendar.Schedule(new(new(calendar.Now.Nanoseconds + delay), (int)(sequence % 5) - 2, sequence, this, sequence));
+                calendar.Schedule(
+                    new(new(calendar.Now.Nanoseconds + delay), (int)(sequence % 5) - 2, sequence, this, sequence));
             }
 
             sequence++;
@@ -97,7 +98,7 @@ public class CalendarConformanceTests
 
     [Theory]
     [MemberData(nameof(Calendars))]
-    public void An_event_in_the_past_is_refused(string name)
+    public void An_event_in_the_past_is_rejected(string name)
     {
         var calendar = Create(name);
         calendar.Schedule(new(new(40), 0, 0, this, 0));

@@ -29,14 +29,14 @@ public class DistributionTests
 
     [Theory]
     [MemberData(nameof(LawNames))]
-    public void Samples_follow_the_law(string name)
+    public void Samples_follow_the_distribution(string name)
     {
         var (law, cdf) = Laws[name];
         Assert.True(ScaledDistance(law, cdf) < Critical, name);
     }
 
     [Fact]
-    public void A_law_with_mean_and_rate_swapped_is_noticed() =>
+    public void A_distribution_with_mean_and_rate_swapped_is_noticed() =>
         Assert.True(ScaledDistance(new ExponentialDistribution(1 / 2.5), x => Exponential.CDF(1 / 2.5, x)) > Critical);
 
     [Theory]
@@ -54,7 +54,7 @@ public class DistributionTests
     [InlineData(2, 1.1, Truncation.Clamp, 2.0149987347691583, 1.0667757861333311)]
     [InlineData(0.5, 0.25, Truncation.Resample, 0.5138119656697475, 0.23537894291857114)]
     [InlineData(0.5, 0.25, Truncation.Clamp, 0.5021226756542074, 0.2449740255092407)]
-    public void Moments_of_the_link_laws_are_the_reference_ones(
+    public void Moments_of_the_link_distributions_are_the_reference_ones(
         double mu, double sigma, Truncation truncation, double mean, double deviation)
     {
         var law = new NormalDistribution(mu, sigma, truncation);
@@ -72,7 +72,7 @@ public class DistributionTests
     }
 
     [Fact]
-    public void An_empirical_law_returns_its_values_equally_often()
+    public void An_empirical_distribution_returns_its_values_equally_often()
     {
         var law = new EmpiricalDistribution([3, 1, 2, 2]);
         var stream = new RandomStreams(1, 0).Stream("empirical");
@@ -88,7 +88,8 @@ public class DistributionTests
     [InlineData(0.1, 3, Truncation.Resample)]
     [InlineData(0.1, 3, Truncation.Clamp)]
     [InlineData(1, 0, Truncation.Resample)]
-    public void Normal_draws_filled_in_at_once_are_those_drawn_one_by_one(double mu, double sigma, Truncation truncation)
+    public void Normal_draws_filled_in_at_once_are_those_drawn_one_by_one(
+        double mu, double sigma, Truncation truncation)
     {
         var law = new NormalDistribution(mu, sigma, truncation);
         var (filling, single) = (new RandomStreams(3, 0).Stream("normal"), new RandomStreams(3, 0).Stream("normal"));

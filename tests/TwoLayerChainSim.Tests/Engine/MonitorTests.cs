@@ -34,7 +34,7 @@ public class MonitorTests
     }
 
     [Fact]
-    public void A_tally_refuses_what_is_not_a_number() =>
+    public void A_tally_rejects_NaN() =>
         Assert.Throws<InvariantException>(() => new Tally().Add(double.NaN));
 
     [Fact]

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Tests.Engine;
 public class PortableMathTests
 {
     [Fact]
-    public void Exponentials_are_those_of_the_library_but_for_the_last_bit()
+    public void Exponentials_match_the_library_up_to_the_last_bit()
     {
         // 110,001 values: the last vector is not full. Below −103.97 the result is 0.
         float[] powers = [.. Enumerable.Range(0, 110_001).Select(i => i * -0.001f)];
@@ -23,7 +23,7 @@ public class PortableMathTests
     }
 
     [Fact]
-    public void What_is_not_a_number_stays_so_and_minus_infinity_becomes_0()
+    public void Exp_keeps_NaN_and_maps_minus_infinity_to_0()
     {
         float[] values = [float.NaN, float.NegativeInfinity, 0];
 

@@ -21,6 +21,6 @@ public class RoundingTests
     }
 
     [Fact]
-    public void The_smallest_part_counts_as_one() =>
+    public void A_tiny_share_is_rounded_up_to_one() =>
         Assert.Equal((0, 0, 1), (Rounding.Down(1e-15), Rounding.Nearest(1e-15), Rounding.Up(1e-15)));
 }

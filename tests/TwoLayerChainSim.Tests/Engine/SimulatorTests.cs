@@ -27,7 +27,7 @@ public class SimulatorTests
     [Theory]
     [InlineData(1)]
     [InlineData(4)]
-    public void Parts_begin_now_run_to_their_ends_and_leave_the_clock_where_it_is(int threads)
+    public void Separate_parts_start_now_run_to_completion_and_leave_the_clock_unchanged(int threads)
     {
         var simulator = new Simulator();
         var ends = new double[10];
@@ -43,11 +43,11 @@ public class SimulatorTests
     [Theory]
     [InlineData(1)]
     [InlineData(4)]
-    public void What_a_part_throws_comes_out_as_it_is(int threads) => Assert.Throws<FormatException>(
+    public void An_exception_in_a_part_is_rethrown_unwrapped(int threads) => Assert.Throws<FormatException>(
         () => ParallelLoop.For(10, part => _ = part == 7 ? throw new FormatException() : part, threads));
 
     [Fact]
-    public void A_countdown_ends_with_the_last_thing_and_at_once_without_any()
+    public void A_countdown_ends_with_its_last_event_or_at_once_if_it_has_none()
     {
         var simulator = new Simulator();
         var ends = new List<double>();
@@ -81,7 +81,7 @@ public class SimulatorTests
     }
 
     [Fact]
-    public void A_process_nobody_awaits_that_throws_ends_the_run_with_the_time()
+    public void An_exception_in_an_unawaited_process_fails_the_run_and_names_the_time()
     {
         var simulator = new Simulator();
         simulator.Spawn(async () =>
@@ -132,7 +132,7 @@ public class SimulatorTests
     }
 
     [Fact]
-    public void A_negative_delay_is_refused()
+    public void A_negative_delay_is_rejected()
     {
         var simulator = new Simulator();
         Assert.Throws<InvariantException>(() => simulator.After(Seconds(-1), () => { }));
@@ -156,7 +156,9 @@ public class SimulatorTests
         Assert.Throws<OperationCanceledException>(() => simulator.Run(cancellation: source.Token));
     }
 
-    /// <summary>The runtime moves deep inline continuations to the thread pool; the calendar must prevent that.</summary>
+    /// <summary>
+    /// The runtime moves deep inline continuations to the thread pool; the calendar must prevent that.
+    /// </summary>
     [Fact]
     public void Ten_thousand_processes_in_a_chain_resume_on_the_event_loop()
     {
@@ -201,7 +203,7 @@ public class SimulatorTests
         Assert.Equal(nanoseconds, SimDuration.FromSeconds(seconds).Nanoseconds);
 
     [Fact]
-    public void A_time_beyond_the_clock_is_refused()
+    public void A_time_beyond_the_clock_is_rejected()
     {
         Assert.Throws<InvariantException>(() => SimDuration.FromSeconds(1e11));
         Assert.Throws<InvariantException>(() => SimDuration.FromSeconds(double.NaN));

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
-/// <summary>What else happens on the clock, and where it starts, never changes a run.</summary>
+/// <summary>Tests that unrelated events and the start time never change a run.</summary>
 public class ClockRelationTests
 {
     private static readonly SimTime Late = SimTime.Zero + SimDuration.FromSeconds(1e6);
@@ -31,7 +31,8 @@ public class ClockRelationTests
         var stream = new RandomStreams(5, 0).Stream("no-operations");
         for (var i = 0; i < 300; i++)
         {
-            run.World.Simulator.After(SimDuration.FromSeconds(10 * stream.NextDouble()), () => { }, stream.NextInt(3) - 1);
+            run.World.Simulator.After(
+                SimDuration.FromSeconds(10 * stream.NextDouble()), () => { }, stream.NextInt(3) - 1);
         }
     });
 
@@ -42,7 +43,7 @@ public class ClockRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M13_another_consumer_of_random_numbers_shifts_nobody_else(string scheme) => Compare(scheme, run =>
+    public void M13_another_consumer_of_random_numbers_changes_no_other_draws(string scheme) => Compare(scheme, run =>
     {
         var stream = run.World.Streams.Stream("consumer-that-is-new");
         run.EpisodeCompleted += _ => stream.NextNormal();
@@ -50,7 +51,8 @@ public class ClockRelationTests
     });
 
     private static void Compare(
-        string scheme, Action<SchemeRun> disturb, Func<EpisodeReport, EpisodeReport>? expected = null, params string[] instead)
+        string scheme, Action<SchemeRun> disturb, Func<EpisodeReport, EpisodeReport>? expected = null,
+        params string[] instead)
     {
         foreach (var drawn in RandomScenario.Some(15))
         {
@@ -59,7 +61,8 @@ public class ClockRelationTests
             var disturbed = SchemeRuns.Create(scheme, settings);
             disturb(disturbed);
             ImmutableArray<EpisodeReport> reports = [.. SchemeRuns.Execute(disturbed).Reports];
-            RandomScenario.AssertSame([.. plain.Reports.Select(expected ?? (report => report))], reports, scheme, settings);
+            RandomScenario.AssertSame(
+                [.. plain.Reports.Select(expected ?? (report => report))], reports, scheme, settings);
         }
     }
 }

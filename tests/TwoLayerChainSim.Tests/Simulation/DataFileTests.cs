@@ -8,7 +8,9 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
-/// <summary>Runs learn from the files that a scenario names: the keys learning.data and learning.data-directory.</summary>
+/// <summary>
+/// Runs learn from the files that a scenario names: the keys learning.data and learning.data-directory.
+/// </summary>
 public sealed class DataFileTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("images").FullName;
@@ -25,10 +27,12 @@ public sealed class DataFileTests : IDisposable
     }
 
     [Fact]
-    public void Files_with_another_hash_are_refused() =>
+    public void Files_with_another_hash_are_rejected() =>
         Assert.Throws<InputException>(() => Learn("hashed", 1, side: 2, "learning.data-sha256=0123"));
 
-    /// <summary>As many bytes as 684,785 images of 28 x 28 pixels have. Memory that is only read costs nothing.</summary>
+    /// <summary>
+    /// As many bytes as 684,785 images of 28 x 28 pixels have. Memory that is only read costs nothing.
+    /// </summary>
     [Fact]
     public void A_training_set_of_2_GiB_has_a_hash()
     {
@@ -39,11 +43,12 @@ public sealed class DataFileTests : IDisposable
             new DataSource("small", new(one, one)).Sha256, new DataSource("large", new(large, one)).Sha256);
     }
 
-    private static ImmutableArray<byte> Zeros(int count) => ImmutableCollectionsMarshal.AsImmutableArray(new byte[count]);
+    private static ImmutableArray<byte> Zeros(int count) =>
+        ImmutableCollectionsMarshal.AsImmutableArray(new byte[count]);
 
     /// <summary>The buffer of 100,000 images of 150 x 150 pixels would have more than 2^31 values.</summary>
     [Fact]
-    public void A_batch_that_is_larger_than_the_training_set_is_the_training_set() =>
+    public void A_batch_larger_than_the_training_set_is_limited_to_it() =>
         Assert.True(double.IsFinite(Learn("large", 3, side: 150, "learning.batch-size=100000").Last.Loss!.Value));
 
     private FinishedRun Learn(string name, int seed, int side = 2, params string[] more)

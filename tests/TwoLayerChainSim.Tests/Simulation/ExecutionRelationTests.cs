@@ -7,11 +7,14 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
-/// <summary>How a run is executed and watched never changes it.</summary>
+/// <summary>Tests that the way a run is executed and observed never changes it.</summary>
 public class ExecutionRelationTests
 {
     private static readonly string[] Learning =
-        [SchemeRuns.Training, "attacks.malicious-fraction=0.3", "attacks.malfunctioning-mec-nodes=1", "aggregation.roni-tolerance=0.1"];
+        [
+            SchemeRuns.Training, "attacks.malicious-fraction=0.3", "attacks.malfunctioning-mec-nodes=1",
+            "aggregation.roni-tolerance=0.1",
+        ];
 
     public static TheoryData<string> Schemes => SchemeRuns.Schemes;
 
@@ -35,7 +38,7 @@ public class ExecutionRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M6_a_run_that_nobody_watches_is_the_same(string scheme)
+    public void M6_observing_a_run_does_not_change_it(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -69,7 +72,8 @@ public class ExecutionRelationTests
     [InlineData("blockfl-pow")]
     public void M7_the_number_of_cells_that_run_at_the_same_time_changes_nothing(string scheme)
     {
-        string[] large = ["network.mec-nodes=12", "network.devices-per-mec=100", "network.placement=uniform", "episodes=2"];
+        string[] large =
+            ["network.mec-nodes=12", "network.devices-per-mec=100", "network.placement=uniform", "episodes=2"];
         var (one, many) = (Timed(threads: 1), Timed(threads: 8));
         Assert.Equal(one.Reports, many.Reports);
         Assert.Equal(one.Model().Digest, many.Model().Digest);

@@ -26,7 +26,8 @@ public class FaultHarmTests
     [InlineData("withhold-votes")]
     public void Two_of_four_MEC_nodes_that_keep_their_votes_stop_the_global_chain_until_they_vote_again(string kind)
     {
-        var run = Run("two-layer", $"{{kind: {kind}, on: mec-nodes, layer: global, count: 2, from-episode: 2, to-episode: 3}}");
+        var run = Run(
+            "two-layer", $"{{kind: {kind}, on: mec-nodes, layer: global, count: 2, from-episode: 2, to-episode: 3}}");
         Assert.Equal([0, 1, 1, 0], run.Reports.Select(report => report.Counts.Lost));
         Assert.All(run.Verdicts, verdict => Assert.Equal(VerdictKind.SafeAndLive, verdict.Kind));
     }
@@ -39,7 +40,8 @@ public class FaultHarmTests
         // The half that could not decide waits for a timer of 3.5 s.
         var tolerated = Run(scheme, "{kind: equivocating-leader, on: mec-nodes, layer: global, nodes: [1]}");
         Assert.Equal(0, tolerated.Reports.Sum(report => report.Counts.Lost));
-        Assert.True(tolerated.First.Delay.GlobalChain > Run(scheme, "").First.Delay.GlobalChain + SimDuration.FromSeconds(2.5));
+        Assert.True(
+            tolerated.First.Delay.GlobalChain > Run(scheme, "").First.Delay.GlobalChain + SimDuration.FromSeconds(2.5));
         var broken = Run(scheme, "{kind: equivocating-leader, on: mec-nodes, layer: global, nodes: [1, 2]}");
         Assert.Contains(broken.Verdicts, verdict => verdict.Kind == VerdictKind.Diverged);
     }
@@ -56,7 +58,8 @@ public class FaultHarmTests
     [Fact]
     public void A_wrong_aggregate_costs_a_view_change_and_a_late_one_its_delay()
     {
-        var wrong = Run("two-layer", "{kind: wrong-aggregate, on: mec-nodes, layer: global, nodes: [1], to-episode: 1}");
+        var wrong =
+            Run("two-layer", "{kind: wrong-aggregate, on: mec-nodes, layer: global, nodes: [1], to-episode: 1}");
         Assert.Equal([1, 0, 0, 0], wrong.Reports.Select(report => report.Counts.ViewChanges));
         var late = Run("two-layer", "{kind: delayed-leader, on: mec-nodes, layer: global, nodes: [1], delay: 10 t}");
         var plain = Run("two-layer", "");
@@ -71,14 +74,16 @@ public class FaultHarmTests
     {
         foreach (var scheme in new[] { "two-layer", "flchain", "blockfl-bft" })
         {
-            Assert.True(Run(scheme, fault).Last.EndedAt > Run(scheme, "").Last.EndedAt + SimDuration.FromSeconds(1), scheme);
+            Assert.True(
+                Run(scheme, fault).Last.EndedAt > Run(scheme, "").Last.EndedAt + SimDuration.FromSeconds(1), scheme);
         }
     }
 
     [Fact]
     public void Doubled_messages_are_counted_and_change_no_block()
     {
-        var (plain, doubled) = (Run("flchain", ""), Run("flchain", "{kind: duplication, fraction: 1, probability: 1, delay: 1 t}"));
+        var (plain, doubled) =
+            (Run("flchain", ""), Run("flchain", "{kind: duplication, fraction: 1, probability: 1, delay: 1 t}"));
         Assert.Equal(2 * plain.First.Effort.GlobalChainMessages, doubled.First.Effort.GlobalChainMessages);
         Assert.Equal(plain.Model().Digest, doubled.Model().Digest);
     }
@@ -88,7 +93,8 @@ public class FaultHarmTests
     [InlineData("count: 1", 0)]
     public void A_partition_without_a_quorum_on_any_side_loses_its_episodes_only(string side, int lost)
     {
-        var run = Run("two-layer", $"{{kind: partition, on: mec-nodes, layer: global, {side}, from-episode: 2, to-episode: 2}}");
+        var run = Run(
+            "two-layer", $"{{kind: partition, on: mec-nodes, layer: global, {side}, from-episode: 2, to-episode: 2}}");
         Assert.Equal([0, lost, 0, 0], run.Reports.Select(report => report.Counts.Lost));
     }
 
@@ -145,7 +151,7 @@ public class FaultHarmTests
     [InlineData("two-layer")]
     [InlineData("flchain")]
     [InlineData("blockfl-bft")]
-    public void Without_any_MEC_node_nobody_takes_part_and_the_run_goes_on_afterwards(string scheme)
+    public void Without_any_MEC_node_no_device_takes_part_and_the_run_recovers(string scheme)
     {
         var run = Run(scheme, "{kind: mec-down, fraction: 1, from-episode: 2, to-episode: 2}");
         Assert.Equal([16, 0, 16, 16], run.Reports.Select(report => report.Counts.Aggregated));
@@ -160,44 +166,54 @@ public class FaultHarmTests
     {
         string[] learning =
         [
-            SchemeRuns.Training, "network.devices-per-mec=2", "attacks.malicious-fraction=0.25", "learning.learning-rate=0.3",
+            SchemeRuns.Training, "network.devices-per-mec=2", "attacks.malicious-fraction=0.25",
+            "learning.learning-rate=0.3",
         ];
         var right = Run(scheme, "", learning);
         var captured = Run(scheme, $"{{kind: collude, {coalition}, strength: 2}}", learning);
         Assert.Equal(4, captured.Reports.Sum(report => report.Counts.Captured));
-        Assert.True(captured.Last.Accuracy < right.Last.Accuracy - 0.1, $"{captured.Last.Accuracy} against {right.Last.Accuracy}");
+        Assert.True(
+            captured.Last.Accuracy < right.Last.Accuracy - 0.1,
+            $"{captured.Last.Accuracy} against {right.Last.Accuracy}");
     }
 
     [Fact]
     public void A_captured_local_chain_hands_on_the_updates_of_malicious_devices()
     {
         var captured = Run(
-            "two-layer", "{kind: collude, layer: local, fraction: 1}", SchemeRuns.Training, "attacks.malicious-fraction=0.25");
+            "two-layer", "{kind: collude, layer: local, fraction: 1}", SchemeRuns.Training,
+            "attacks.malicious-fraction=0.25");
         Assert.Equal(4, captured.First.Counts.Captured);
         Assert.Equal(captured.First.Counts.SelectedMalicious, captured.First.Counts.Aggregated);
     }
 
     [Fact]
-    public void A_coalition_without_a_quorum_cannot_decide_but_stop_others()
+    public void A_coalition_without_a_quorum_can_block_but_not_decide()
     {
         var few = Run("flchain", "{kind: collude, count: 1}");
-        Assert.Equal((0, 0), (few.Reports.Sum(report => report.Counts.Captured), few.Reports.Sum(report => report.Counts.Lost)));
+        Assert.Equal(
+            (0, 0), (few.Reports.Sum(report => report.Counts.Captured), few.Reports.Sum(report => report.Counts.Lost)));
         var half = Run("flchain", "{kind: collude, count: 2}");
-        Assert.Equal((0, 4), (half.Reports.Sum(report => report.Counts.Captured), half.Reports.Sum(report => report.Counts.Lost)));
+        Assert.Equal(
+            (0, 4),
+            (half.Reports.Sum(report => report.Counts.Captured), half.Reports.Sum(report => report.Counts.Lost)));
     }
 
     [Fact]
     public void Malicious_learners_and_Byzantine_validators_act_in_one_run()
     {
         var run = Run(
-            "two-layer", "{kind: equivocating-leader, on: mec-nodes, layer: global, nodes: [1]}, {kind: silent, layer: local, count: 1}",
+            "two-layer",
+            "{kind: equivocating-leader, on: mec-nodes, layer: global, nodes: [1]}, {kind: silent, layer: "
+                + "local, count: 1}",
             SchemeRuns.Training, "attacks.malicious-fraction=0.25", "attacks.malfunctioning-mec-nodes=1");
         Assert.True(run.Reports.Sum(report => report.Counts.SelectedMalicious) > 0);
         Assert.Contains(run.Reports, report => report.Counts.ViewChanges > 0);
         Assert.All(run.Verdicts, verdict => Assert.NotEqual(VerdictKind.Diverged, verdict.Kind));
     }
 
-    private static int Blocks(FinishedRun run, string chain) => run.Verdicts.Single(verdict => verdict.Chain == chain).Blocks;
+    private static int Blocks(FinishedRun run, string chain) =>
+        run.Verdicts.Single(verdict => verdict.Chain == chain).Blocks;
 
     private static FinishedRun Run(string scheme, string faults, params string[] settings) =>
         SchemeRuns.Run(scheme, [.. FourNodes, .. settings, $"faults=[{faults}]"]);

@@ -22,7 +22,14 @@ public class FaultRelationTests
         fault => fault with { Window = AfterTheEnd },
         fault => fault with { Window = new(SimTime.Zero, SimTime.Zero) },
         fault => fault with { FirstEpisode = 1000 },
-        fault => fault with { Probability = 0, Delay = SimDuration.Zero, Factor = 1, Strength = 0, Select = HasStrength(fault) },
+        fault => fault with
+        {
+            Probability = 0,
+            Delay = SimDuration.Zero,
+            Factor = 1,
+            Strength = 0,
+            Select = HasStrength(fault),
+        },
     ];
 
     public static TheoryData<string> Schemes => SchemeRuns.Schemes;
@@ -33,7 +40,8 @@ public class FaultRelationTests
     [MemberData(nameof(Schemes))]
     public void M24_faults_of_strength_0_change_nothing(string scheme)
     {
-        var plan = new FaultPlan([.. Nothings.SelectMany(nothing => MisbehaviourCatalog.Entries.Select(entry => nothing(Strong(entry))))]);
+        var plan = new FaultPlan(
+            [.. Nothings.SelectMany(nothing => MisbehaviourCatalog.Entries.Select(entry => nothing(Strong(entry))))]);
         foreach (var settings in RandomScenario.Some(10))
         {
             RandomScenario.AssertSame(Run(scheme, settings), Run(scheme, settings, plan), scheme, settings);
@@ -42,19 +50,20 @@ public class FaultRelationTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void M24_each_way_to_ask_for_nothing_is_nothing(string kind)
+    public void M24_every_way_to_configure_no_faults_gives_the_same_run(string kind)
     {
         string[] settings = ["network.mec-nodes=4", "episodes=1"];
         var plain = Run("two-layer", settings);
         foreach (var nothing in Nothings)
         {
-            RandomScenario.AssertSame(plain, Run("two-layer", settings, FaultPlan.Of(nothing(Strong(Find(kind))))), kind, settings);
+            RandomScenario.AssertSame(
+                plain, Run("two-layer", settings, FaultPlan.Of(nothing(Strong(Find(kind))))), kind, settings);
         }
     }
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Each_kind_changes_something(string kind)
+    public void Each_fault_kind_has_an_effect(string kind)
     {
         // The canary of the tests above.
         string[] settings = ["network.mec-nodes=4", "episodes=2", "attacks.malicious-fraction=0.3"];
@@ -70,10 +79,12 @@ public class FaultRelationTests
         foreach (var settings in RandomScenario.Some(10))
         {
             string[] four = [.. settings, "network.mec-nodes=4", RandomScenario.WorkingNodes];
-            FaultSpec Down(MisbehaviourEntry kind) => new() { Kind = kind, On = FaultTarget.MecNodes, Select = new() { Count = 1 } };
+            FaultSpec Down(MisbehaviourEntry kind) =>
+                new() { Kind = kind, On = FaultTarget.MecNodes, Select = new() { Count = 1 } };
             RandomScenario.AssertSame(
                 Run(scheme, four, FaultPlan.Of(Down(CrashedReplica.Entry) with { Layers = ChainLayers.Global })),
-                Run(scheme, four, FaultPlan.Of(Down(SilentReplica.Entry) with { Layers = ChainLayers.Global })), scheme, four);
+                Run(scheme, four, FaultPlan.Of(Down(SilentReplica.Entry) with { Layers = ChainLayers.Global })), scheme,
+                four);
         }
     }
 
@@ -89,15 +100,17 @@ public class FaultRelationTests
             var run = Run("two-layer", four, plan);
             RandomScenario.AssertSame(run, Run("two-layer", four, plan), string.Join('\n', plan.Faults), four);
             Assert.All(run.Verdicts, verdict => Assert.True(
-                verdict.Kind != VerdictKind.Diverged, $"{verdict.Chain}: {verdict.Reason}\n{string.Join('\n', plan.Faults)}"));
+                verdict.Kind != VerdictKind.Diverged,
+                $"{verdict.Chain}: {verdict.Reason}\n{string.Join('\n', plan.Faults)}"));
         }
     }
 
     [Fact]
-    public void A_larger_choice_takes_the_same_nodes_and_more()
+    public void A_larger_fault_target_includes_the_nodes_of_a_smaller_one()
     {
         double Draw(long id) => new RandomStreams(5, 0).Stream("choice", id).NextDouble();
-        var chosen = Enumerable.Range(0, 11).Select(count => new FaultSelection { Count = count }.Choose(10, i => i, Draw)).ToArray();
+        var chosen = Enumerable.Range(0, 11)
+            .Select(count => new FaultSelection { Count = count }.Choose(10, i => i, Draw)).ToArray();
         for (var count = 0; count < 10; count++)
         {
             Assert.Equal(count, chosen[count].Count(isChosen => isChosen));
@@ -106,24 +119,28 @@ public class FaultRelationTests
     }
 
     [Fact]
-    public void Whom_nobody_chose_stays_as_it_is_in_a_committee()
+    public void Untargeted_committee_members_are_unaffected()
     {
         var world = SchemeRuns.World("network.mec-nodes=4");
         foreach (var entry in MisbehaviourCatalog.Entries)
         {
             var fault = Strong(entry) with { Select = new FaultSelection { Nodes = [2] } };
-            var schedule = new FaultSchedule(FaultPlan.Of(fault), 4, [.. Enumerable.Range(0, 16).Select(i => (long)i)], world.Streams);
+            var schedule = new FaultSchedule(
+                FaultPlan.Of(fault), 4, [.. Enumerable.Range(0, 16).Select(i => (long)i)], world.Streams);
             var members = Enumerable.Range(0, 4)
                 .Select(node => new TwoLayerChainSim.Model.Consensus.Committees.CommitteeMember(
                     node, new Model.Consensus.HonestApplication()))
                 .ToArray();
-            var wiring = new TwoLayerChainSim.Model.Consensus.Committees.CommitteeWiring(members, null!, new KeyRing(1));
-            var hit = schedule.Apply(wiring, new("gmuc", ChainLayers.Global, 1, SimTime.Zero, SimTime.Zero, SimTime.Zero));
+            var wiring =
+                new TwoLayerChainSim.Model.Consensus.Committees.CommitteeWiring(members, null!, new KeyRing(1));
+            var hit =
+                schedule.Apply(wiring, new("gmuc", ChainLayers.Global, 1, SimTime.Zero, SimTime.Zero, SimTime.Zero));
             Assert.All([0, 1, 3], replica => Assert.Same(members[replica], hit.Members[replica]));
         }
     }
 
-    private static MisbehaviourEntry Find(string kind) => MisbehaviourCatalog.Entries.Single(entry => entry.Name == kind);
+    private static MisbehaviourEntry Find(string kind) =>
+        MisbehaviourCatalog.Entries.Single(entry => entry.Name == kind);
 
     /// <summary>A fault that does something.</summary>
     private static FaultSpec Strong(MisbehaviourEntry kind) => new()
@@ -131,7 +148,8 @@ public class FaultRelationTests
         Kind = kind,
         Name = kind.Name,
         On = kind.Targets[0],
-        Select = kind.Name is "crash" or "mec-down" or "partition" ? new FaultSelection { Count = 1 } : FaultSelection.All,
+        Select =
+            kind.Name is "crash" or "mec-down" or "partition" ? new FaultSelection { Count = 1 } : FaultSelection.All,
         Probability = 0.5,
         Delay = SimDuration.FromSeconds(0.3),
         Factor = 3,
@@ -141,26 +159,30 @@ public class FaultRelationTests
     private static FaultSelection HasStrength(FaultSpec fault) =>
         fault.Kind.Needs.IsEmpty && fault.Kind != Collusion.Entry ? new FaultSelection { Count = 0 } : fault.Select;
 
-    private static FaultPlan RandomPlan(RandomStream stream, FaultSelection node) => new([.. Enumerable.Range(0, 3).Select(i =>
-    {
-        var kind = MisbehaviourCatalog.Entries[stream.NextInt(MisbehaviourCatalog.Entries.IndexOf(SlowDevice.Entry))];
-        var first = 1 + stream.NextInt(3);
-        var start = SimTime.Zero + SimDuration.FromSeconds(stream.NextDouble() * 4);
-        var byTime = stream.NextInt(2) == 0;
-        return Strong(kind) with
+    private static FaultPlan RandomPlan(RandomStream stream, FaultSelection node) =>
+        new([.. Enumerable.Range(0, 3).Select(i =>
         {
-            Name = $"random-{i}",
-            On = FaultTarget.MecNodes,
-            Layers = ChainLayers.Global,
-            Select = node,
-            Window = byTime ? new(start, start + SimDuration.FromSeconds(stream.NextDouble() * 4)) : FaultWindow.Always,
-            FirstEpisode = byTime ? 1 : first,
-            LastEpisode = byTime ? 3 : first + stream.NextInt(2),
-            Pauses = stream.NextInt(2) == 0,
-            OneWay = stream.NextInt(2) == 0,
-        };
-    })]);
+            var kind =
+                MisbehaviourCatalog.Entries[stream.NextInt(MisbehaviourCatalog.Entries.IndexOf(SlowDevice.Entry))];
+            var first = 1 + stream.NextInt(3);
+            var start = SimTime.Zero + SimDuration.FromSeconds(stream.NextDouble() * 4);
+            var byTime = stream.NextInt(2) == 0;
+            return Strong(kind) with
+            {
+                Name = $"random-{i}",
+                On = FaultTarget.MecNodes,
+                Layers = ChainLayers.Global,
+                Select = node,
+                Window =
+                    byTime ? new(start, start + SimDuration.FromSeconds(stream.NextDouble() * 4)) : FaultWindow.Always,
+                FirstEpisode = byTime ? 1 : first,
+                LastEpisode = byTime ? 3 : first + stream.NextInt(2),
+                Pauses = stream.NextInt(2) == 0,
+                OneWay = stream.NextInt(2) == 0,
+            };
+        })]);
 
-    private static FinishedRun Run(string scheme, IEnumerable<string> settings, FaultPlan? plan = null) => SchemeRuns.Execute(
-        SchemeRuns.Compose(scheme, settings, change: options => options with { Faults = plan ?? FaultPlan.None }));
+    private static FinishedRun Run(string scheme, IEnumerable<string> settings, FaultPlan? plan = null) =>
+        SchemeRuns.Execute(
+            SchemeRuns.Compose(scheme, settings, change: options => options with { Faults = plan ?? FaultPlan.None }));
 }

@@ -7,42 +7,49 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
-/// <summary>Where a key acts: a scheme, or the plan of the verb compare, and other settings.</summary>
+/// <summary>A context in which a key has an effect: a scheme or the compare command, and other settings.</summary>
 internal sealed record KeyContext(string Scheme, params string[] Settings)
 {
-    /// <summary>The runs that the verb compare would make, instead of one run.</summary>
+    /// <summary>The runs that the compare command would make, instead of one run.</summary>
     public const string Plan = "plan of compare";
 
-    /// <summary>The runs that the verb stress would make.</summary>
+    /// <summary>The runs that the stress command would make.</summary>
     public const string Stress = "plan of stress";
 
-    /// <summary>What the runs of the scenario leave in result files.</summary>
+    /// <summary>The name that stands for the result files of the scenario's runs.</summary>
     public const string Report = "results";
 
     /// <summary>The scheme that the scenario names.</summary>
     public const string SchemeOfScenario = "scheme of the scenario";
 
-    /// <summary>The same with other settings.</summary>
+    /// <summary>Returns this context with additional settings.</summary>
     public KeyContext With(params string[] settings) => this with
     {
-        Scheme = settings.LastOrDefault(setting => setting.StartsWith("scheme=", StringComparison.Ordinal))?.Split('=')[1] ?? Scheme,
+        Scheme =
+            settings.LastOrDefault(setting => setting.StartsWith("scheme=", StringComparison.Ordinal))?.Split('=')[1]
+                ?? Scheme,
         Settings = [.. Settings, .. settings],
     };
 
     /// <summary>The scenario whose scheme is run.</summary>
     public ScenarioReadResult Read() =>
-        SchemeRuns.Read([.. Settings, .. SchemeRuns.AllSchemes.Contains(Scheme) ? [$"scheme={Scheme}"] : Array.Empty<string>()]);
+        SchemeRuns.Read(
+            [.. Settings, .. SchemeRuns.AllSchemes.Contains(Scheme) ? [$"scheme={Scheme}"] : Array.Empty<string>()]);
 
     /// <inheritdoc/>
     public override string ToString() => $"{Scheme} {string.Join(' ', Settings)}";
 }
 
-/// <summary>Whether a key changes a number that users see: a row of metrics.csv, a planned run, or the refusal of a file.</summary>
+/// <summary>
+/// Whether a key changes a number that users see: a row of metrics.csv, a planned run, or the refusal of a file.
+/// </summary>
 internal static class KeyEffect
 {
     private static readonly ConcurrentDictionary<string, string> Known = new();
 
-    /// <summary>Other values of a key that the reader accepts: 30 % more or less, the next whole number, every other word.</summary>
+    /// <summary>
+    /// Other values of a key that the reader accepts: 30 % more or less, the next whole number, every other word.
+    /// </summary>
     public static IReadOnlyList<string> Alternatives(string path, KeyContext context) =>
         [.. Candidates(SchemeRuns.Scenario(context.Settings)[path]).Where(value =>
             SchemeRuns.Read([.. context.Settings, $"{path}={value}"]).Scenario is not null)];
@@ -59,7 +66,8 @@ internal static class KeyEffect
     {
         if (context.Scheme == KeyContext.Plan)
         {
-            return string.Join('\n', Comparison.Runs(SchemeRuns.Scenario(context.Settings)).Select(run => run.ToString()));
+            return string.Join(
+                '\n', Comparison.Runs(SchemeRuns.Scenario(context.Settings)).Select(run => run.ToString()));
         }
 
         if (context.Scheme == KeyContext.Stress)
@@ -72,7 +80,8 @@ internal static class KeyEffect
         {
             var scenario = SchemeRuns.Scenario(context.Settings);
             return string.Join('\n', AccuracyTarget.Measure(
-                SchemeRuns.Run(scenario.Settings.Scheme, context.Settings).Reports, scenario.Settings.Compare.TargetAccuracy));
+                SchemeRuns.Run(scenario.Settings.Scheme, context.Settings).Reports,
+                scenario.Settings.Compare.TargetAccuracy));
         }
 
         try
@@ -95,11 +104,13 @@ internal static class KeyEffect
         var (key, value) = (current.Key, current.Value);
         return key.Kind switch
         {
-            KeyKind.Quantity => [$"{Scaled(value, 1.3)} {key.Dimension!.SiUnit}", $"{Scaled(value, 0.7)} {key.Dimension.SiUnit}"],
+            KeyKind.Quantity =>
+                [$"{Scaled(value, 1.3)} {key.Dimension!.SiUnit}", $"{Scaled(value, 0.7)} {key.Dimension.SiUnit}"],
             KeyKind.TextList when key.Path == "devices.cpu-shares" => ["[0.5 GHz=1, 2 GHz=3]"],
             KeyKind.Number => [Scaled(value, 1.3), Scaled(value, 0.7)],
             KeyKind.Whole => [NumberText.Shortest(value.Number + 1), NumberText.Shortest(value.Number - 1)],
-            KeyKind.WholeOrWord => value.Text == key.Unset ? ["2", "1"] : [NumberText.Shortest(value.Number + 1), key.Unset],
+            KeyKind.WholeOrWord =>
+                value.Text == key.Unset ? ["2", "1"] : [NumberText.Shortest(value.Number + 1), key.Unset],
             KeyKind.Boolean => [value.Number == 0 ? "true" : "false"],
             KeyKind.Choice => key.Choices.Select(choice => choice.Name).Where(name => name != value.Text),
             KeyKind.ChoiceList => [$"[{value.Items[0]}]"],

@@ -13,7 +13,7 @@ public class LearningRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M24_a_malfunction_of_strength_0_or_of_nobody_is_none(string scheme)
+    public void M24_a_malfunction_of_strength_0_or_without_nodes_has_no_effect(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -32,7 +32,8 @@ public class LearningRelationTests
         var honest = SchemeRuns.Run(scheme, SchemeRuns.Training);
         string[] powerless =
         [
-            SchemeRuns.Training, "attacks.label-attack=random", "attacks.malfunctioning-mec-nodes=3", "attacks.malfunction-strength=0",
+            SchemeRuns.Training, "attacks.label-attack=random", "attacks.malfunctioning-mec-nodes=3",
+            "attacks.malfunction-strength=0",
         ];
         var attacked = SchemeRuns.Run(scheme, powerless);
         Assert.Equal(honest.Reports, attacked.Reports);
@@ -50,15 +51,17 @@ public class LearningRelationTests
         var honest = SchemeRuns.Create("vanilla-plain", settings);
         var attacked = SchemeRuns.Create(
             "vanilla-plain", [.. settings, "attacks.malicious-fraction=0.4", $"attacks.label-attack={attack}"]);
-        var same = FirstUpdates(honest).Zip(FirstUpdates(attacked), (one, other) => one.Digest == other.Digest).ToArray();
+        var same =
+            FirstUpdates(honest).Zip(FirstUpdates(attacked), (one, other) => one.Digest == other.Digest).ToArray();
         Assert.Equal(5, attacked.World.IsMalicious.Count(malicious => malicious));
         Assert.Equal(attacked.World.IsMalicious.Select(malicious => !malicious), same);
     }
 
     [Fact]
-    public void M24_the_upper_reference_knows_no_attack()
+    public void M24_attacks_do_not_affect_the_upper_reference()
     {
-        string[] attacks = [SchemeRuns.Training, "attacks.malicious-fraction=0.4", "attacks.malfunctioning-mec-nodes=2"];
+        string[] attacks =
+            [SchemeRuns.Training, "attacks.malicious-fraction=0.4", "attacks.malfunctioning-mec-nodes=2"];
         var plain = SchemeRuns.Run("vanilla-plain", SchemeRuns.Training);
         Assert.Equal(plain.Reports, SchemeRuns.Run("vanilla-ideal", attacks).Reports);
         Assert.NotEqual(plain.Reports, SchemeRuns.Run("vanilla-plain", attacks).Reports);
@@ -76,7 +79,7 @@ public class LearningRelationTests
     }
 
     [Fact]
-    public void M44_an_aggregate_of_nothing_is_the_model_itself()
+    public void M44_an_empty_aggregate_leaves_the_model_unchanged()
     {
         var learning = SchemeRuns.Create("vanilla-plain", Small).Tasks[0].Task.Learning;
         Assert.Equal(learning.InitialModel.Parameters, learning.Aggregate(learning.InitialModel, []).Model.Parameters);
@@ -85,10 +88,11 @@ public class LearningRelationTests
     [Fact]
     public void Schemes_without_attacks_and_checks_learn_the_same_model()
     {
-        // All of them are FedAvg over the same devices, data and streams; in crowdsensing the edge servers train. The mean of means is
-        // the same but for the rounding.
+        // All of them are FedAvg over the same devices, data and streams; in crowdsensing the edge servers train. The
+        // mean of means is the same but for the rounding.
         var models = SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing").Select(scheme =>
-            SchemeRuns.Run(scheme, [.. Small, "two-layer.quality-check=none", "two-layer.cross-chain=updates"]).Model().Digest);
+            SchemeRuns.Run(scheme, [.. Small, "two-layer.quality-check=none", "two-layer.cross-chain=updates"])
+                .Model().Digest);
         Assert.Single(models.Distinct());
     }
 
@@ -104,13 +108,14 @@ public class LearningRelationTests
             var trained = SchemeRuns.Run(scheme, [.. open, SchemeRuns.Training]).Reports;
             Assert.All(trained, report => Assert.NotNull(report.Accuracy));
             RandomScenario.AssertSame(
-                [.. timed], [.. trained.Select(report => report with { Accuracy = null, Loss = null, Recall = null })], scheme, open);
+                [.. timed], [.. trained.Select(report => report with { Accuracy = null, Loss = null, Recall = null })],
+                scheme, open);
         }
     }
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void One_device_alone_and_devices_that_are_all_malicious_come_to_a_verdict(string scheme)
+    public void Runs_with_one_device_or_only_malicious_devices_complete(string scheme)
     {
         string[] alone = [.. Small, "network.mec-nodes=1", "network.devices-per-mec=1"];
         string[] allMalicious = [.. Small, "attacks.malicious-fraction=1", "aggregation.roni-tolerance=0"];
@@ -127,6 +132,7 @@ public class LearningRelationTests
     {
         var task = run.Tasks[0].Task;
         return task.Learning.Train(
-            task.Learning.InitialModel, [.. run.World.DevicesOf(task).Select(device => new Trainee(device))], episode: 1);
+            task.Learning.InitialModel, [.. run.World.DevicesOf(task).Select(device => new Trainee(device))],
+            episode: 1);
     }
 }

@@ -20,7 +20,7 @@ public class PlantedCauseTests
     [InlineData("flchain", "the radio link between", 250)]
     [InlineData("blockfl-bft", "the message processor of", 200)]
     [InlineData("blockfl-bft", "the link from", 10)]
-    public void A_planted_cause_comes_first(string scheme, string kind, double factor)
+    public void A_planted_cause_of_delay_is_ranked_first(string scheme, string kind, double factor)
     {
         var scenario = SchemeRuns.Scenario($"scheme={scheme}", "network.devices-per-mec=6", "episodes=1");
         var (found, wrong) = (0, new List<string>());
@@ -28,8 +28,10 @@ public class PlantedCauseTests
         {
             var plain = RecordedRun.Of(scenario, replication);
             var planted = plain.World.Simulator.Causes!.MeanSeconds.Keys.Select(cause => cause.Resource).Distinct()
-                .Where(resource => resource.What!.StartsWith(kind, StringComparison.Ordinal)).Take(replication + 1).Last();
-            var explanation = new Explainer(scenario, replication, new ResourceChange(planted, factor)).Explain(1, 1, default);
+                .Where(resource => resource.What!.StartsWith(kind, StringComparison.Ordinal)).Take(replication + 1)
+                .Last();
+            var explanation =
+                new Explainer(scenario, replication, new ResourceChange(planted, factor)).Explain(1, 1, default);
             var before = plain.Episodes[0].Report.Delay.Total;
             var lost = explanation.Episode.Delay.Total - before;
             if (lost < before.Scale(Matters))
@@ -43,7 +45,8 @@ public class PlantedCauseTests
             found += first.Resource == planted ? 1 : 0;
             if (first.Resource != planted)
             {
-                wrong.Add($"{replication}: {explanation.Names.Of(planted)} cost {lost}, but {first.Time} less {first.If}");
+                wrong.Add(
+                    $"{replication}: {explanation.Names.Of(planted)} cost {lost}, but {first.Time} less {first.If}");
             }
         }
 

@@ -4,7 +4,9 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
-/// <summary>Small random scenarios, the same in every run of the tests; a failing one is named by its settings.</summary>
+/// <summary>
+/// Small random scenarios, the same in every run of the tests; a failing one is named by its settings.
+/// </summary>
 internal static class RandomScenario
 {
     /// <summary>Settings after which no MEC node malfunctions.</summary>
@@ -22,11 +24,15 @@ internal static class RandomScenario
         AssertSame([.. one.Reports], [.. other.Reports], scheme, settings);
 
     /// <summary>Both series are the same.</summary>
-    public static void AssertSame<T>(ImmutableArray<T> one, ImmutableArray<T> other, string scheme, IEnumerable<string> settings) =>
-        Assert.True(one.SequenceEqual(other), $"{Describe(scheme, settings)}\n{string.Join('\n', one)}\n---\n{string.Join('\n', other)}");
+    public static void AssertSame<T>(
+        ImmutableArray<T> one, ImmutableArray<T> other, string scheme, IEnumerable<string> settings) =>
+            Assert.True(
+                one.SequenceEqual(other),
+                $"{Describe(scheme, settings)}\n{string.Join('\n', one)}\n---\n{string.Join('\n', other)}");
 
-    /// <summary>What to write when a relation does not hold.</summary>
-    public static string Describe(string scheme, IEnumerable<string> settings) => $"{scheme}: {string.Join(' ', settings)}";
+    /// <summary>The failure message for a relation that does not hold.</summary>
+    public static string Describe(string scheme, IEnumerable<string> settings) =>
+        $"{scheme}: {string.Join(' ', settings)}";
 
     private static string[] Draw(int index)
     {

@@ -38,7 +38,8 @@ public class SensitivityTests
     /// <summary>Keys that need files of a data set; their effect is tested by <see cref="DataFileTests"/>.</summary>
     private static readonly string[] OfFiles =
     [
-        "learning.data", "learning.data-directory", "learning.data-sha256", "learning.split", // And programs, in the folder Programs:
+        // And programs, in the folder Programs:
+        "learning.data", "learning.data-directory", "learning.data-sha256", "learning.split",
         "learning.program", "learning.program-sha256", "learning.program-timeout",
     ];
 
@@ -60,10 +61,12 @@ public class SensitivityTests
             $"{path} changes nothing in {context}: {string.Join(", ", others)}; {SensitivityContexts.Advice}");
         Assert.True(
             ScenarioKeys.Of(path).When.HoldsIn(context.Read().Scenario!),
-            $"{path} acts in {context}, though its setting says that it does not: When = \"{ScenarioKeys.Of(path).When.Text}\"");
+            $"{path} acts in {context}, though its setting says that it does not: When = "
+                + $"\"{ScenarioKeys.Of(path).When.Text}\"");
     }
 
-    public static TheoryData<string> ConditionalKeys => [.. Tried.Where(key => key.When.Text.Length > 0).Select(key => key.Path)];
+    public static TheoryData<string> ConditionalKeys =>
+        [.. Tried.Where(key => key.When.Text.Length > 0).Select(key => key.Path)];
 
     [Theory]
     [MemberData(nameof(ConditionalKeys))]
@@ -79,7 +82,8 @@ public class SensitivityTests
         Assert.False(clause.HoldsIn(scenario));
         var before = KeyEffect.Numbers(elsewhere);
         Assert.All(
-            KeyEffect.Alternatives(path, elsewhere), value => Assert.Equal(before, KeyEffect.Numbers(elsewhere, path, value)));
+            KeyEffect.Alternatives(path, elsewhere),
+            value => Assert.Equal(before, KeyEffect.Numbers(elsewhere, path, value)));
     }
 
     [Theory]
@@ -87,7 +91,8 @@ public class SensitivityTests
     public void Every_word_of_a_choice_has_its_own_effect(string path)
     {
         var context = SensitivityContexts.Of(path);
-        string[] words = [SchemeRuns.Scenario(context.Settings)[path].Value.Text, .. KeyEffect.Alternatives(path, context)];
+        string[] words =
+            [SchemeRuns.Scenario(context.Settings)[path].Value.Text, .. KeyEffect.Alternatives(path, context)];
 
         var alike = words.GroupBy(word => KeyEffect.Numbers(context, path, word)).Where(group => group.Count() > 1)
             .Select(group => string.Join(" = ", group));
@@ -99,7 +104,7 @@ public class SensitivityTests
     [Theory]
     [InlineData("message")]
     [InlineData("round")]
-    public void The_fidelity_of_an_older_scenario_is_accepted_and_once_said_to_do_nothing(string word)
+    public void The_former_fidelity_key_is_accepted_with_one_warning(string word)
     {
         var (scenario, diagnostics) = SchemeRuns.Read($"consensus.fidelity={word}", "network.mec-nodes=4");
 
@@ -108,7 +113,8 @@ public class SensitivityTests
         Assert.Equal("--set: warning: consensus.fidelity: has no effect: every message is simulated", said);
     }
 
-    public static TheoryData<string> ChoiceKeys => [.. Tried.Where(key => key.Kind == KeyKind.Choice).Select(key => key.Path)];
+    public static TheoryData<string> ChoiceKeys =>
+        [.. Tried.Where(key => key.Kind == KeyKind.Choice).Select(key => key.Path)];
 
     [Fact]
     public void A_key_without_effect_would_be_noticed()

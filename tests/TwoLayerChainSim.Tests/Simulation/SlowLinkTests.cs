@@ -27,10 +27,11 @@ public class SlowLinkTests
     }
 
     [Fact]
-    public void Miners_that_fork_in_every_race_are_told_why()
+    public void A_fork_in_every_mining_race_is_reported_with_its_cause()
     {
         Assert.Contains(
-            "every race forked", SchemeRuns.Run("blade-fl", "blade-fl.block-time=1 ms").Verdicts[0].Problem, StringComparison.Ordinal);
+            "every race forked", SchemeRuns.Run("blade-fl", "blade-fl.block-time=1 ms").Verdicts[0].Problem,
+            StringComparison.Ordinal);
         Assert.Null(SchemeRuns.Run("blade-fl", "blade-fl.block-time=10 s").Verdicts[0].Problem);
     }
 }

@@ -11,16 +11,19 @@ namespace TwoLayerChainSim.Tests.Simulation;
 public class TimeRelationTests
 {
     /// <summary>
-    /// Twice as slow in everything: delays in t, waiting and coherence times twice as long, rates and processors half as fast. A
-    /// bandwidth W has the rate W log2(1 + C/(N0 W)), so half the bandwidth with twice the noise density N0 has half the rate.
+    /// Twice as slow in everything: delays in t, waiting and coherence times twice as long, rates and processors half
+    /// as fast. A bandwidth W has the rate W log2(1 + C/(N0 W)), so half the bandwidth with twice the noise density N0
+    /// has half the rate.
     /// </summary>
     private static readonly string[] HalfSpeed =
     [
         "time-unit=0.2 s", "blockfl.wait=2 s", "radio.coherence-time=20 ms",
         "devices.consensus-cpu=1 GHz",
-        "devices.cpu-min=0.5 GHz", "devices.cpu-max=1.5 GHz", "crowdsensing.server-cpu=5 GHz", "backbone.rate=0.5 Gbit/s",
+        "devices.cpu-min=0.5 GHz", "devices.cpu-max=1.5 GHz", "crowdsensing.server-cpu=5 GHz",
+        "backbone.rate=0.5 Gbit/s",
         "radio.uplink-bandwidth=10 MHz", "radio.downlink-bandwidth=10 MHz", "d2d.channel-bandwidth=0.5 MHz",
-        "radio.noise-density=-170.98970004336019 dBm/Hz", "two-layer.lmuc-mining-rate=0.5 Hz", "blade-fl.block-time=4 s",
+        "radio.noise-density=-170.98970004336019 dBm/Hz", "two-layer.lmuc-mining-rate=0.5 Hz",
+        "blade-fl.block-time=4 s",
     ];
 
     public static TheoryData<string> Schemes => SchemeRuns.Schemes;
@@ -37,18 +40,21 @@ public class TimeRelationTests
         var tolerance = SimDuration.FromMilliseconds(0.02);
         foreach (var settings in RandomScenario.Some(20))
         {
-            var rate = settings.Contains("blockfl.mining-rate=1 Hz") ? "blockfl.mining-rate=0.5 Hz" : "blockfl.mining-rate=0.05 Hz";
+            var rate = settings.Contains("blockfl.mining-rate=1 Hz")
+                ? "blockfl.mining-rate=0.5 Hz"
+                : "blockfl.mining-rate=0.05 Hz";
             var fast = SchemeRuns.Run(scheme, settings).Reports;
             var slow = SchemeRuns.Run(scheme, [.. settings, .. HalfSpeed, rate]).Reports;
             RandomScenario.AssertSame(
                 [.. fast.Select(Counts)], [.. slow.Select(Counts)], scheme, settings);
             RandomScenario.AssertSame([.. fast.Select(Traffic)], [.. slow.Select(Traffic)], scheme, settings);
             Assert.All(fast.Zip(slow), pair => AssertClose(
-                Parts(pair.First.Delay).Select(part => part * 2), Parts(pair.Second.Delay), tolerance, scheme, settings));
+                Parts(pair.First.Delay).Select(part => part * 2), Parts(pair.Second.Delay), tolerance, scheme,
+                settings));
         }
     }
 
-    /// <summary>What was counted, without the times that stand beside it.</summary>
+    /// <summary>Returns the counts of a run, without its times.</summary>
     private static EpisodeCounts Counts(EpisodeReport report) => report.Counts with { Decided = null };
 
     [Theory]
@@ -69,13 +75,17 @@ public class TimeRelationTests
     {
         // One cell and one device: nothing else is on the air. Power +10 log10(2) dB keeps the ratio.
         string[] settings =
-            ["network.mec-nodes=1", "network.devices-per-mec=1", "episodes=1", "blockfl.wait=0 s", .. SchemeRuns.Constant];
+            [
+                "network.mec-nodes=1", "network.devices-per-mec=1", "episodes=1", "blockfl.wait=0 s",
+                .. SchemeRuns.Constant,
+            ];
         string[] wide =
         [
             "radio.uplink-bandwidth=40 MHz", "radio.downlink-bandwidth=40 MHz",
             "radio.device-power=26.010299956639813 dBm", "radio.bs-power=46.01029995663981 dBm",
         ];
-        var (narrow, twice) = (SchemeRuns.Run(scheme, settings).First.Delay, SchemeRuns.Run(scheme, [.. settings, .. wide]).First.Delay);
+        var (narrow, twice) =
+            (SchemeRuns.Run(scheme, settings).First.Delay, SchemeRuns.Run(scheme, [.. settings, .. wide]).First.Delay);
         Assert.Equal(narrow.Train, twice.Train);
         Assert.Equal(narrow.Upload.TotalSeconds / 2, twice.Upload.TotalSeconds, 1e-8);
         Assert.Equal(narrow.Download.TotalSeconds / 2, twice.Download.TotalSeconds, 1e-8);
@@ -88,12 +98,13 @@ public class TimeRelationTests
         var (slow, fast) = (CrossChain(settings), CrossChain([.. settings, "backbone.rate=2 Gbit/s"]));
         Assert.Equal((slow - 0.2) / 2, fast - 0.2, 1e-8);
 
-        static double CrossChain(string[] settings) => SchemeRuns.Run("two-layer", settings).First.Delay.CrossChain.TotalSeconds;
+        static double CrossChain(string[] settings) =>
+            SchemeRuns.Run("two-layer", settings).First.Delay.CrossChain.TotalSeconds;
     }
 
     [Theory]
     [MemberData(nameof(SchemesWithLearningDevices))]
-    public void M52_processors_twice_as_fast_halve_training_and_judging_only(string scheme)
+    public void M52_processors_twice_as_fast_halve_training_and_validation_only(string scheme)
     {
         // Without fading nothing depends on when it happens, so everything after the training is only earlier.
         var tolerance = SimDuration.FromMilliseconds(0.001);
@@ -137,7 +148,8 @@ public class TimeRelationTests
         var unit = value.Key.Dimension!.Units.Single(unit => unit.Symbol == parts[1]);
         var other = value.Key.Dimension.Units.LastOrDefault(
             other => other != unit && other.Symbol != "t" && unit.Symbol != "t" && other.Factor == unit.Factor) ?? unit;
-        return $"{value.Key.Path}={NumberText.ShiftExponent(parts[0], unit.PowerOfTen - other.PowerOfTen)} {other.Symbol}";
+        return $"{value.Key.Path}={NumberText.ShiftExponent(parts[0], unit.PowerOfTen - other.PowerOfTen)} "
+            + $"{other.Symbol}";
     }
 
     private static (long, long, long, long, long, long) Traffic(EpisodeReport report) => (
@@ -150,11 +162,13 @@ public class TimeRelationTests
 
     private static SimDuration[] Parts(DelayParts delay) =>
     [
-        delay.Collect, delay.Train, delay.Upload, delay.LocalChain, delay.CrossChain, delay.GlobalChain, delay.Download, delay.Restarts,
+        delay.Collect, delay.Train, delay.Upload, delay.LocalChain, delay.CrossChain, delay.GlobalChain, delay.Download,
+        delay.Restarts,
     ];
 
     private static void AssertClose(
-        IEnumerable<SimDuration> expected, IEnumerable<SimDuration> actual, SimDuration tolerance, string scheme, string[] settings) =>
+        IEnumerable<SimDuration> expected, IEnumerable<SimDuration> actual, SimDuration tolerance, string scheme,
+        string[] settings) =>
         Assert.All(expected.Zip(actual), (pair, stage) => Assert.True(
             SimDuration.Max(pair.First - pair.Second, pair.Second - pair.First) <= tolerance,
             string.Create(

@@ -5,16 +5,18 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
-/// <summary>Who else is in the world.</summary>
+/// <summary>Tests that idle nodes and independent shards do not affect a run.</summary>
 /// <remarks>
-/// Malfunctioning nodes are off where the world changes: which node malfunctions is drawn among all of them, and a block that
-/// does not verify is fetched through any neighbouring base station.
+/// Malfunctioning nodes are off where the world changes: which node malfunctions is drawn among all of them, and a
+/// block that does not verify is fetched through any neighbouring base station.
 /// </remarks>
 public class WorldRelationTests
 {
     public static TheoryData<string> Schemes => SchemeRuns.Schemes;
 
-    /// <summary>FLchain is left out where MEC nodes without devices count: its channel is kept by all of them.</summary>
+    /// <summary>
+    /// FLchain is left out where MEC nodes without devices count: its channel is kept by all of them.
+    /// </summary>
     public static TheoryData<string> SchemesOfAShard => [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "flchain")];
 
     [Theory]
@@ -46,7 +48,8 @@ public class WorldRelationTests
             var together = SchemeRuns.Execute(SchemeRuns.Compose(scheme, sharded));
             for (var shard = 0; shard < 2; shard++)
             {
-                var alone = SchemeRuns.Execute(SchemeRuns.Compose(scheme, sharded, wanted: task => task.Index == shard));
+                var alone =
+                    SchemeRuns.Execute(SchemeRuns.Compose(scheme, sharded, wanted: task => task.Index == shard));
                 RandomScenario.AssertSame([.. together.Of(shard)], [.. alone.Reports], scheme, settings);
             }
 
@@ -64,7 +67,8 @@ public class WorldRelationTests
         {
             // Without processing time links have their draws by another name, unless a network is given.
             string[] processing = [.. settings, "consensus.processing=0.05 t"];
-            var given = SchemeRuns.Execute(SchemeRuns.Compose(scheme, processing, change: options => WithMesh(options, loss: 0)));
+            var given = SchemeRuns.Execute(
+                SchemeRuns.Compose(scheme, processing, change: options => WithMesh(options, loss: 0)));
             RandomScenario.AssertSame(SchemeRuns.Run(scheme, processing), given, scheme, settings);
         }
     }
@@ -78,7 +82,8 @@ public class WorldRelationTests
         Assert.All(lossy.Verdicts, verdict => Assert.Null(verdict.Problem));
         Assert.True(lossy.Last.EndedAt > lossless.Last.EndedAt);
         Assert.Equal(
-            lossless.Reports.Select(report => report.Counts.Aggregated), lossy.Reports.Select(report => report.Counts.Aggregated));
+            lossless.Reports.Select(report => report.Counts.Aggregated),
+            lossy.Reports.Select(report => report.Counts.Aggregated));
         Assert.All(lossy.Reports, report => Assert.True(report.Counts.Aggregated > 0));
     }
 
@@ -89,7 +94,8 @@ public class WorldRelationTests
         foreach (var settings in RandomScenario.Some(20))
         {
             RandomScenario.AssertSame(
-                scheme, settings, [.. settings, "gmuc.shards=1", "gmuc.strategy=cooperation", "gmuc.exchange-interval=1"]);
+                scheme, settings,
+                [.. settings, "gmuc.shards=1", "gmuc.strategy=cooperation", "gmuc.exchange-interval=1"]);
         }
     }
 
@@ -106,7 +112,8 @@ public class WorldRelationTests
                 "two-layer.lmuc-mining-rate=0.5 Hz",
             ];
             var whole = SchemeRuns.Execute(SchemeRuns.Compose("two-layer", flat)).First.Delay;
-            var slowest = Enumerable.Range(0, SchemeRuns.World(flat).Options.MecNodes).Max(cell => Local(AloneIn(cell, flat)));
+            var slowest =
+                Enumerable.Range(0, SchemeRuns.World(flat).Options.MecNodes).Max(cell => Local(AloneIn(cell, flat)));
             Assert.True(Local(whole) == slowest, RandomScenario.Describe("two-layer", flat));
             Assert.InRange((whole.CrossChain + whole.GlobalChain).TotalSeconds, 0, 3e-6);
         }
@@ -127,7 +134,10 @@ public class WorldRelationTests
     private static (string[] Alone, string[] WithIdle) WithAndWithoutIdleNode(string[] settings)
     {
         var nodes = SchemeRuns.Scenario(settings)["network.mec-nodes"].Value.Number;
-        string[] alone = [.. settings, RandomScenario.WorkingNodes, "attacks.malicious-fraction=0.3", $"gmuc.shard-mec-nodes={nodes}"];
+        string[] alone =
+        [
+            .. settings, RandomScenario.WorkingNodes, "attacks.malicious-fraction=0.3", $"gmuc.shard-mec-nodes={nodes}",
+        ];
         return (alone, [.. alone, $"network.mec-nodes={nodes + 1}"]);
     }
 

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
 namespace TwoLayerChainSim.Tests.Support;
 
-/// <summary>How patient a requestor has to be.</summary>
+/// <summary>The patience that a requestor needs.</summary>
 internal static class Patience
 {
     /// <summary>

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Engine;
 
 namespace TwoLayerChainSim.Tests.Support;
 
-/// <summary>Exponential law given by its mean (not its rate).</summary>
+/// <summary>Exponential distribution given by its mean (not its rate).</summary>
 /// <param name="mean">Mean, positive.</param>
 public sealed class ExponentialDistribution(double mean) : Distribution
 {
@@ -13,7 +13,7 @@ public sealed class ExponentialDistribution(double mean) : Distribution
     public override double Sample(RandomStream stream) => mean * stream.NextExponential();
 }
 
-/// <summary>Uniform law on [<paramref name="low"/>, <paramref name="high"/>).</summary>
+/// <summary>Uniform distribution on [<paramref name="low"/>, <paramref name="high"/>).</summary>
 /// <param name="low">Lower end.</param>
 /// <param name="high">Upper end, not below the lower one.</param>
 public sealed class UniformDistribution(double low, double high) : Distribution
@@ -26,7 +26,8 @@ public sealed class UniformDistribution(double low, double high) : Distribution
 }
 
 /// <summary>
-/// Log-normal distribution: the logarithm is normal with mean <paramref name="mu"/> and deviation <paramref name="sigma"/>.
+/// Log-normal distribution: the logarithm is normal with mean <paramref name="mu"/> and deviation
+/// <paramref name="sigma"/>.
 /// </summary>
 /// <param name="mu">Mean of the logarithm.</param>
 /// <param name="sigma">Standard deviation of the logarithm, positive.</param>
@@ -53,7 +54,7 @@ public sealed class EmpiricalDistribution : Distribution
 {
     private readonly double[] _sorted;
 
-    /// <summary>The empirical law of <paramref name="values"/>.</summary>
+    /// <summary>The empirical distribution of <paramref name="values"/>.</summary>
     /// <param name="values">At least one finite value.</param>
     /// <exception cref="ArgumentException">There is no value.</exception>
     public EmpiricalDistribution(IEnumerable<double> values)

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Tests.Support;
 /// replications at level 1e-4. Red when both reject in the same direction. Never a retry to pass.
 /// </summary>
 /// <remarks>
-/// Every method takes a function of the replication index. Stage 1 asks for 0..R-1 and stage 2 for R..5R-1, so a replication
-/// whose streams are keyed by its index is fresh in stage 2 and the same in every run of the tests.
+/// Every method takes a function of the replication index. Stage 1 asks for 0..R-1 and stage 2 for R..5R-1, so a
+/// replication whose streams are keyed by its index is fresh in stage 2 and the same in every run of the tests.
 /// </remarks>
 internal static class TwoStage
 {
@@ -20,12 +20,13 @@ internal static class TwoStage
         Means([new(what, mean, ci95)], replications, index => [replicate(index)]);
 
     /// <summary>Several means of the same replications agree with their reference values, in the same order.</summary>
-    public static void Means(IReadOnlyList<ReferenceMean> references, int replications, Func<int, double[]> replicate) =>
-        Decide(replications, (first, count) =>
-        {
-            var tallies = Tallies(references.Count, first, count, replicate);
-            return [.. references.Select((reference, i) => AgainstReference(reference, tallies[i]))];
-        });
+    public static void Means(
+        IReadOnlyList<ReferenceMean> references, int replications, Func<int, double[]> replicate) =>
+            Decide(replications, (first, count) =>
+            {
+                var tallies = Tallies(references.Count, first, count, replicate);
+                return [.. references.Select((reference, i) => AgainstReference(reference, tallies[i]))];
+            });
 
     /// <summary>A frequency agrees with an exact probability (exact binomial test).</summary>
     public static void Probability(string what, double probability, int replications, Func<int, bool> replicate) =>
@@ -38,7 +39,10 @@ internal static class TwoStage
                 Math.Min(1, 2 * Math.Min(below, above)))];
         });
 
-    /// <summary>One value a replication follows a continuous law (Kolmogorov-Smirnov against its distribution function).</summary>
+    /// <summary>
+    /// One value a replication follows a continuous distribution (Kolmogorov-Smirnov against its distribution
+    /// function).
+    /// </summary>
     public static void Law(string what, Func<double, double> cdf, int replications, Func<int, double> replicate) =>
         Decide(replications, (first, count) =>
         {
@@ -48,7 +52,8 @@ internal static class TwoStage
         });
 
     /// <summary>
-    /// Two samples, one value a replication each, have the same mean (Welch) and the same distribution (Kolmogorov-Smirnov).
+    /// Two samples, one value a replication each, have the same mean (Welch) and the same distribution
+    /// (Kolmogorov-Smirnov).
     /// </summary>
     public static void SameLaw(string what, int replications, Func<int, double> one, Func<int, double> other) =>
         SameLaws([what], replications, index => [one(index)], index => [other(index)]);
@@ -102,7 +107,8 @@ internal static class TwoStage
         var effective = (double)one.Length * other.Length / (one.Length + other.Length);
         return
         [
-            new($"{what}: mean {a.Mean:G6} against {b.Mean:G6}", a.Mean - b.Mean, TwoSided(a.Mean - b.Mean, error, freedom)),
+            new($"{what}: mean {a.Mean:G6} against {b.Mean:G6}", a.Mean - b.Mean,
+                TwoSided(a.Mean - b.Mean, error, freedom)),
             new($"{what}: distance {distance:F4}", distance, KolmogorovSmirnov.PValue(Math.Abs(distance), effective)),
         ];
     }

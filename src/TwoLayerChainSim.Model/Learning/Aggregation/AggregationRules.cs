@@ -1,11 +1,15 @@
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
-/// <summary>What all rules of aggregation share: screening before, sums in the order of device numbers.</summary>
+/// <summary>
+/// The steps common to all aggregation rules: reject malformed updates and order the rest by device number.
+/// </summary>
 public static class AggregationRules
 {
     /// <summary>Aggregates updates.</summary>
-    /// <param name="updates">The updates in any order; malformed ones are refused and reported.</param>
-    /// <param name="aggregate">Receives the aggregate; its length is the dimension. All zero when nothing could be used.</param>
+    /// <param name="updates">The updates in any order; malformed ones are rejected and reported.</param>
+    /// <param name="aggregate">
+    /// Receives the aggregate, or zeros if no update is usable. Its length is the number of parameters.
+    /// </param>
     public static AggregationOutcome Aggregate(
         this IAggregationRule rule, IReadOnlyCollection<ModelUpdate> updates, Span<float> aggregate)
     {
@@ -13,6 +17,6 @@ public static class AggregationRules
         ImmutableArray<ModelUpdate> usable = [.. screened.Accepted.Where(update => update.Weight > 0)];
         aggregate.Clear();
         var used = usable.IsEmpty ? usable : rule.Combine(usable, aggregate);
-        return new([.. used.Select(update => update.Device)], screened.Refused);
+        return new AggregationOutcome([.. used.Select(update => update.Device)], screened.Refused);
     }
 }

@@ -3,8 +3,9 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
-/// Centred clipping (Karimireddy et al. 2021), whatever the number of samples: from the median of each parameter, three steps to the
-/// mean of the updates, of which none pulls with more than the median distance.
+/// The robust aggregation rule centred clipping (Karimireddy et al. 2021). It starts at the coordinate-wise median and
+/// takes three steps. Each step adds the mean offset to the updates, with offsets clipped to their median norm. Sample
+/// counts are ignored.
 /// </summary>
 public sealed class CentredClipping : IAggregationRule
 {
@@ -14,23 +15,26 @@ public sealed class CentredClipping : IAggregationRule
     public ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate)
     {
         TrimmedMean.Median.Combine(updates, aggregate);
-        var pull = new float[aggregate.Length];
+        var meanOffset = new float[aggregate.Length];
         for (var step = 0; step < Steps; step++)
         {
-            var from = aggregate.ToArray();
-            ImmutableArray<ModelUpdate> pulls = [.. updates.Select(update => update with { Delta = Difference(update, from) })];
-            double[] norms = [.. pulls.Select(update => Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span)))];
-            WeightedSum.Of(pulls, [.. NormClipping.Factors(norms).Select(factor => factor / pulls.Length)], pull);
-            TensorPrimitives.Add(aggregate, pull, aggregate);
+            var centre = aggregate.ToArray();
+            ImmutableArray<ModelUpdate> offsets =
+                [.. updates.Select(update => update with { Delta = Difference(update, centre) })];
+            double[] norms =
+                [.. offsets.Select(update => Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span)))];
+            WeightedSum.Of(
+                offsets, [.. NormClipping.Factors(norms).Select(factor => factor / offsets.Length)], meanOffset);
+            TensorPrimitives.Add(aggregate, meanOffset, aggregate);
         }
 
         return updates;
     }
 
-    private static float[] Difference(ModelUpdate update, float[] from)
+    private static float[] Difference(ModelUpdate update, float[] centre)
     {
-        var difference = new float[from.Length];
-        TensorPrimitives.Subtract(update.Delta.Span, from, difference);
+        var difference = new float[centre.Length];
+        TensorPrimitives.Subtract(update.Delta.Span, centre, difference);
         return difference;
     }
 }

@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
-/// <summary>Federated averaging (McMahan et al. 2017, Algorithm 1): the mean of the updates weighted by their samples.</summary>
+/// <summary>
+/// Federated averaging (McMahan et al. 2017, Algorithm 1): the mean of the updates weighted by their samples.
+/// </summary>
 public sealed class FedAvg : IAggregationRule
 {
     private const double WeightSumTolerance = 1e-12;
@@ -12,7 +14,7 @@ public sealed class FedAvg : IAggregationRule
         return updates;
     }
 
-    /// <summary>The share n_k / n of each update on average.</summary>
+    /// <summary>Returns each update's weight divided by the total weight.</summary>
     /// <param name="updates">At least one, each with a positive weight.</param>
     internal static double[] Shares(ImmutableArray<ModelUpdate> updates)
     {
@@ -26,7 +28,8 @@ public sealed class FedAvg : IAggregationRule
         var sum = 0.0;
         for (var i = 0; i < shares.Length; i++)
         {
-            sum += shares[i] = updates[i].Weight / total;
+            shares[i] = updates[i].Weight / total;
+            sum += shares[i];
         }
 
         Require.That(Math.Abs(sum - 1) <= WeightSumTolerance, $"the weights of an aggregation sum to {sum}, not 1");

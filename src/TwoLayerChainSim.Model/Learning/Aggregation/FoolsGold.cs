@@ -3,9 +3,13 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
-/// FedAvg in which devices whose updates were alike so far count little (Fung et al. 2018). Attackers of one aim move alike;
-/// so do honest devices with the same data, and attackers without an aim do not. Belongs to one task, whose past it remembers.
+/// The aggregation rule FoolsGold (Fung et al. 2018): federated averaging that down-weights devices with similar update
+/// histories.
 /// </summary>
+/// <remarks>
+/// Colluding attackers send similar updates. So do honest devices with similar data, while random attackers do not. An
+/// instance keeps the histories of one learning task.
+/// </remarks>
 public sealed class FoolsGold : IAggregationRule
 {
     private readonly Dictionary<int, float[]> _histories = [];
@@ -25,7 +29,8 @@ public sealed class FoolsGold : IAggregationRule
 
         var weights = Weights([.. updates.Select(update => _histories[update.Device])]);
         ImmutableArray<ModelUpdate> weighted = [.. updates
-            .Select((update, i) => update with { Weight = update.Weight * weights[i] }).Where(update => update.Weight > 0)];
+            .Select((update, i) => update with { Weight = update.Weight * weights[i] })
+            .Where(update => update.Weight > 0)];
         if (!weighted.IsEmpty)
         {
             WeightedSum.Of(weighted, FedAvg.Shares(weighted), aggregate);
@@ -34,24 +39,33 @@ public sealed class FoolsGold : IAggregationRule
         return weighted;
     }
 
-    /// <summary>The weight of each device, [0, 1], by the sums of their updates so far.</summary>
+    /// <summary>Computes each device's weight in [0, 1] from the sum of its updates so far.</summary>
     internal static double[] Weights(IReadOnlyList<float[]> histories)
     {
         double[] norms = [.. histories.Select(history => Math.Sqrt(PortableMath.Dot(history, history)))];
-        double Alike(int i, int j) => i == j || norms[i] == 0 || norms[j] == 0
+
+        // Cosine similarity between different devices; negative values count as 0.
+        double ComputeSimilarity(int i, int j) => i == j || norms[i] == 0 || norms[j] == 0
             ? 0
             : Math.Max(0, PortableMath.Dot(histories[i], histories[j]) / (norms[i] * norms[j]));
-        var all = Enumerable.Range(0, norms.Length);
-        double[][] alike = [.. all.Select(i => all.Select(j => Alike(i, j)).ToArray())];
-        double[] most = [.. alike.Select(row => row.Max())];
+        var devices = Enumerable.Range(0, norms.Length);
+        double[][] similarities = [.. devices.Select(i => devices.Select(j => ComputeSimilarity(i, j)).ToArray())];
+        double[] maxSimilarity = [.. similarities.Select(row => row.Max())];
 
-        // Pardoning: who resembles somebody that is more alike to others is probably honest.
-        double[] distinct = [.. alike.Select((row, i) =>
-            1 - row.Select((cosine, j) => most[j] > most[i] ? cosine * most[i] / most[j] : cosine).Max())];
-        var best = distinct.Max();
-        return [.. distinct.Select(alone => best <= 0 ? 1 : Logit(Math.Min(0.99, alone / best)))];
+        // Pardoning: a device that resembles a more suspicious one is probably honest, so scale that similarity down.
+        double Pardon(int i, int j) => maxSimilarity[j] > maxSimilarity[i]
+            ? similarities[i][j] * maxSimilarity[i] / maxSimilarity[j]
+            : similarities[i][j];
+        double[] dissimilarities = [.. devices.Select(i => 1 - devices.Max(j => Pardon(i, j)))];
+        var largest = dissimilarities.Max();
+        return
+        [
+            .. dissimilarities.Select(
+                dissimilarity => largest <= 0 ? 1 : Logit(Math.Min(0.99, dissimilarity / largest))),
+        ];
     }
 
+    /// <summary>Returns the logit of a share plus 0.5, clamped to [0, 1].</summary>
     private static double Logit(double share) =>
         share <= 0 ? 0 : Math.Clamp(Math.Log(share / (1 - share)) + 0.5, 0, 1);
 }

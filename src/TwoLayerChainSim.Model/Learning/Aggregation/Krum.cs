@@ -3,25 +3,26 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
-/// Krum and multi-Krum (Blanchard et al. 2017): the mean of those updates whose nearest others are nearest, whatever the number of
-/// samples. Guaranteed for n >= 2f + 3 updates.
+/// The robust aggregation rules Krum and multi-Krum (Blanchard et al. 2017): the unweighted mean of the updates closest
+/// to their nearest neighbours. The guarantee needs n ≥ 2f + 3, for n updates of which f are malicious.
 /// </summary>
-/// <param name="malicious">f, the number of malicious updates among n.</param>
-/// <param name="chosen">How many updates are taken, by n and f.</param>
+/// <param name="malicious">Returns f, given n.</param>
+/// <param name="chosen">Returns the number of updates to average, given n and f.</param>
 public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) : IAggregationRule
 {
-    /// <summary>Krum: the one update of the least score.</summary>
-    /// <param name="malicious">f, the number of malicious updates among n.</param>
+    /// <summary>Creates Krum, which takes the one update with the lowest score.</summary>
+    /// <param name="malicious">Returns the assumed number of malicious updates, given the total.</param>
     public static Krum One(Func<int, int> malicious) => new(malicious, (_, _) => 1);
 
-    /// <summary>Multi-Krum: the n - f updates of the least scores.</summary>
-    /// <param name="malicious">f, the number of malicious updates among n.</param>
+    /// <summary>Creates multi-Krum, which averages the n - f updates with the lowest scores.</summary>
+    /// <param name="malicious">Returns the assumed number f of malicious updates, given the total n.</param>
     public static Krum Multi(Func<int, int> malicious) => new(malicious, (n, f) => Math.Max(1, n - f));
 
     /// <inheritdoc/>
     public ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate)
     {
-        var (n, f) = (updates.Length, malicious(updates.Length));
+        var n = updates.Length;
+        var f = malicious(n);
         var scores = Scores(updates, f);
         // Equal scores go to the lower device number: sorting is stable.
         ImmutableArray<ModelUpdate> best =
@@ -30,7 +31,9 @@ public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) :
         return best;
     }
 
-    /// <summary>For each update the sum of the squared distances to its n - f - 2 nearest others, at least to one.</summary>
+    /// <summary>
+    /// Returns each update's sum of squared distances to its n - f - 2 nearest neighbours (at least one).
+    /// </summary>
     internal static double[] Scores(ImmutableArray<ModelUpdate> updates, int malicious)
     {
         var n = updates.Length;

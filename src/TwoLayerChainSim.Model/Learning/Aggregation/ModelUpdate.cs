@@ -1,14 +1,18 @@
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
-/// <summary>One device's contribution to an episode.</summary>
+/// <summary>
+/// One device's contribution to an episode (learning round). <c>Delta</c> is its local minus the global parameters.
+/// </summary>
 /// <param name="Device">Stable number of the device; unique within an aggregation.</param>
-/// <param name="Weight">Weight before normalisation, normally the number of samples trained on; finite and at least 0.</param>
+/// <param name="Weight">
+/// Weight before normalisation, normally the number of samples trained on; finite and at least 0.
+/// </param>
 public readonly record struct ModelUpdate(int Device, double Weight, ReadOnlyMemory<float> Delta);
 
-/// <summary>Why an update was refused before aggregation.</summary>
+/// <summary>The reason why an update was rejected before aggregation.</summary>
 public enum RefusalReason
 {
-    /// <summary>The update has another length than the parameter vector (also: it is empty).</summary>
+    /// <summary>The update's length differs from the number of parameters.</summary>
     WrongDimension,
 
     /// <summary>The update holds a NaN or an infinity.</summary>
@@ -18,5 +22,5 @@ public enum RefusalReason
     InvalidWeight,
 }
 
-/// <summary>An update that was refused.</summary>
+/// <summary>An update that was rejected, with the reason.</summary>
 public readonly record struct RefusedUpdate(int Device, RefusalReason Reason);

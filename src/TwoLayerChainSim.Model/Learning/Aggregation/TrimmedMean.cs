@@ -1,13 +1,13 @@
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
-/// The trimmed mean of each parameter (Yin et al. 2018): without the f smallest and the f largest values, whatever the number of
-/// samples. Where 2f is not below the number of updates, the median is left: with an even number the mean of the middle two.
+/// The coordinate-wise trimmed mean (Yin et al. 2018): the unweighted mean of each parameter without its f smallest and
+/// f largest values. If 2f reaches the number of updates, the result is the median.
 /// </summary>
-/// <param name="trimmed">f by the number of updates.</param>
+/// <param name="trimmed">Returns f, given the number of updates.</param>
 public sealed class TrimmedMean(Func<int, int> trimmed) : IAggregationRule
 {
-    /// <summary>The median of each parameter.</summary>
+    /// <summary>The coordinate-wise median: the mean with the maximum possible trimming.</summary>
     public static TrimmedMean Median { get; } = new(updates => updates);
 
     /// <inheritdoc/>

@@ -3,8 +3,8 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
-/// The formal check that precedes every aggregation: malformed updates are refused and counted, the others are put in the
-/// order of their device numbers, so that the order of arrival never reaches a sum.
+/// The format check before every aggregation. It rejects malformed updates and sorts the others by device number, so
+/// that arrival order cannot affect floating-point sums.
 /// </summary>
 public static class UpdateScreen
 {
@@ -19,7 +19,7 @@ public static class UpdateScreen
         {
             Require.That(update.Device != previous, $"device {update.Device} has two updates in one aggregation");
             previous = update.Device;
-            if (Malformation(update, dimension) is { } reason)
+            if (FindDefect(update, dimension) is { } reason)
             {
                 refused.Add(new RefusedUpdate(update.Device, reason));
             }
@@ -32,14 +32,23 @@ public static class UpdateScreen
         return new ScreenedUpdates(accepted.ToImmutable(), refused.ToImmutable());
     }
 
-    private static RefusalReason? Malformation(ModelUpdate update, int dimension) =>
-        update.Delta.Length != dimension ? RefusalReason.WrongDimension
-        : !TensorPrimitives.IsFiniteAll(update.Delta.Span) ? RefusalReason.NotFinite
-        : !double.IsFinite(update.Weight) || update.Weight < 0 ? RefusalReason.InvalidWeight
-        : null;
+    private static RefusalReason? FindDefect(ModelUpdate update, int dimension)
+    {
+        if (update.Delta.Length != dimension)
+        {
+            return RefusalReason.WrongDimension;
+        }
+
+        if (!TensorPrimitives.IsFiniteAll(update.Delta.Span))
+        {
+            return RefusalReason.NotFinite;
+        }
+
+        return !double.IsFinite(update.Weight) || update.Weight < 0 ? RefusalReason.InvalidWeight : null;
+    }
 }
 
-/// <summary>Updates after the formal check.</summary>
+/// <summary>The result of <see cref="UpdateScreen.Screen"/>.</summary>
 /// <param name="Accepted">Well-formed updates by ascending device number.</param>
 /// <param name="Refused">Malformed updates by ascending device number.</param>
 public sealed record ScreenedUpdates(

@@ -6,16 +6,17 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// <summary>Weighted sums of updates, in double precision and in the order given.</summary>
 internal static class WeightedSum
 {
-    private const int Block = 256;
+    /// <summary>Number of parameters summed at a time, so that the accumulators fit on the stack.</summary>
+    private const int BlockSize = 256;
 
-    /// <summary>Σ factor × update.</summary>
+    /// <summary>Writes Σ factor × update to <paramref name="sum"/>.</summary>
     /// <param name="updates">The updates, in the order in which they are summed.</param>
     public static void Of(ImmutableArray<ModelUpdate> updates, double[] factors, Span<float> sum)
     {
-        Span<double> sums = stackalloc double[Block];
-        for (var start = 0; start < sum.Length; start += Block)
+        Span<double> sums = stackalloc double[BlockSize];
+        for (var start = 0; start < sum.Length; start += BlockSize)
         {
-            var count = Math.Min(Block, sum.Length - start);
+            var count = Math.Min(BlockSize, sum.Length - start);
             sums.Clear();
             for (var i = 0; i < factors.Length; i++)
             {
@@ -29,7 +30,7 @@ internal static class WeightedSum
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Else a run begins with a version that is far slower.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
     private static void AddScaled(ReadOnlySpan<float> values, double factor, Span<double> sums)
     {
         var j = 0;

@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace TwoLayerChainSim.Model.Learning.Compression;
 
-/// <summary>How devices make their updates smaller.</summary>
+/// <summary>Settings for compressing model updates by top-k sparsification and quantisation.</summary>
 public sealed record CompressionOptions
 {
     /// <summary>Bits of a parameter in single precision.</summary>
@@ -12,7 +12,9 @@ public sealed record CompressionOptions
         "Aji & Heafield 2017, arXiv 1704.05021 (top-k)", 0.0001, 1)]
     public double Keep { get; init; } = 1;
 
-    [Setting("Bits per parameter including the sign, with uniform steps and unbiased random rounding; 32 is single precision",
+    [Setting(
+        "Bits per parameter including the sign, with uniform steps and unbiased random rounding; 32 is "
+            + "single precision",
         "Alistarh 2017, arXiv 1610.02132", 2, FullBits)]
     public int Bits { get; init; } = FullBits;
 
@@ -23,19 +25,21 @@ public sealed record CompressionOptions
     /// <summary>True when updates are smaller than the model.</summary>
     public bool IsActive => Keep < 1 || Bits < FullBits;
 
-    /// <summary>How many parameters an update has.</summary>
+    /// <summary>Returns the number of parameters that a compressed update keeps.</summary>
     /// <param name="parameters">Parameters of the model, at least 1.</param>
     public int Kept(int parameters) => Rounding.Up(Keep * parameters);
 
     /// <summary>
-    /// Size of an update in bit without its signature: values, the size of a step, and where they are: a number each, or a bit for
-    /// every parameter of the model if that is less.
+    /// Returns the size of an update in bit, without its signature: the kept values, the quantisation step, and the
+    /// positions as a list of indices or a bitmap, whichever is smaller.
     /// </summary>
     /// <param name="parameters">Parameters of the model, at least 1.</param>
     public long SizeBits(int parameters)
     {
         long kept = Kept(parameters);
-        var places = kept == parameters ? 0 : Math.Min(parameters, kept * (BitOperations.Log2((uint)parameters - 1) + 1));
-        return (kept * Bits) + (Bits < FullBits ? FullBits : 0) + places;
+        var bitsPerIndex = BitOperations.Log2((uint)parameters - 1) + 1;
+        var positionBits = kept == parameters ? 0 : Math.Min(parameters, kept * bitsPerIndex);
+        var stepBits = Bits < FullBits ? FullBits : 0;
+        return (kept * Bits) + stepBits + positionBits;
     }
 }

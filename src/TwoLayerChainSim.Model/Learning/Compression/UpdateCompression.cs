@@ -2,58 +2,63 @@ using System.Numerics.Tensors;
 
 namespace TwoLayerChainSim.Model.Learning.Compression;
 
-/// <summary>Makes the updates of the devices of a task smaller, and remembers what it left out.</summary>
+/// <summary>
+/// The compressor of the model updates of one learning task: top-k sparsification, then quantisation. With error
+/// feedback, each sender's compression error is added to its next update.
+/// </summary>
 public sealed class UpdateCompression(CompressionOptions options)
 {
-    private readonly Dictionary<int, float[]> _leftOut = [];
+    private readonly Dictionary<int, float[]> _residuals = [];
 
-    /// <summary>True when it changes updates.</summary>
+    /// <summary>True if compression changes updates.</summary>
     public bool IsActive => options.IsActive;
 
-    /// <summary>What the others get of an update.</summary>
-    /// <param name="sender">Number of the sender, under which is remembered what it left out.</param>
-    /// <param name="stream">For the rounding.</param>
+    /// <summary>Returns an update as its receivers see it after compression.</summary>
+    /// <param name="sender">Number of the sender, under which its compression error is stored.</param>
+    /// <param name="stream">The stream for stochastic rounding.</param>
     public float[] Compress(int sender, float[] update, RandomStream stream)
     {
-        var whole = (float[])update.Clone();
-        if (_leftOut.GetValueOrDefault(sender) is { } before)
+        var corrected = (float[])update.Clone();
+        if (_residuals.GetValueOrDefault(sender) is { } residual)
         {
-            TensorPrimitives.Add(whole, before, whole);
+            TensorPrimitives.Add(corrected, residual, corrected);
         }
 
-        var sent = Largest(whole, options.Kept(whole.Length));
+        var sent = KeepLargest(corrected, options.Kept(corrected.Length));
         if (options.Bits < CompressionOptions.FullBits)
         {
-            Round(sent, (1L << (options.Bits - 1)) - 1, stream);
+            Quantise(sent, (1L << (options.Bits - 1)) - 1, stream);
         }
 
         if (options.ErrorFeedback)
         {
-            TensorPrimitives.Subtract(whole, sent, whole);
-            _leftOut[sender] = whole;
+            TensorPrimitives.Subtract(corrected, sent, corrected);
+            _residuals[sender] = corrected;
         }
 
         return sent;
     }
 
-    /// <summary>The values of greatest magnitude, of equal ones the first; the others are 0.</summary>
-    private static float[] Largest(float[] values, int count)
+    /// <summary>
+    /// Keeps the <paramref name="count"/> values of largest magnitude and zeroes the others. Ties go to the first.
+    /// </summary>
+    private static float[] KeepLargest(float[] values, int count)
     {
         if (count == values.Length)
         {
             return (float[])values.Clone();
         }
 
-        var sizes = new float[values.Length];
-        TensorPrimitives.Abs(values, sizes);
-        var sorted = (float[])sizes.Clone();
+        var magnitudes = new float[values.Length];
+        TensorPrimitives.Abs(values, magnitudes);
+        var sorted = (float[])magnitudes.Clone();
         Array.Sort(sorted);
-        var least = sorted[^count];
-        var equal = sorted.AsSpan()[^count..].Count(least);
+        var threshold = sorted[^count];
+        var tiesToKeep = sorted.AsSpan()[^count..].Count(threshold);
         var largest = new float[values.Length];
         for (var i = 0; i < values.Length; i++)
         {
-            if (sizes[i] > least || (sizes[i] == least && equal-- > 0))
+            if (magnitudes[i] > threshold || (magnitudes[i] == threshold && tiesToKeep-- > 0))
             {
                 largest[i] = values[i];
             }
@@ -62,8 +67,11 @@ public sealed class UpdateCompression(CompressionOptions options)
         return largest;
     }
 
-    /// <summary>Rounds to multiples of the greatest magnitude over <paramref name="steps"/>: up as often as the rest is large.</summary>
-    private static void Round(float[] values, long steps, RandomStream stream)
+    /// <summary>
+    /// Rounds each value stochastically, without bias, to a multiple of the largest magnitude divided by
+    /// <paramref name="steps"/>.
+    /// </summary>
+    private static void Quantise(float[] values, long steps, RandomStream stream)
     {
         var step = (double)TensorPrimitives.MaxMagnitude(values) / steps;
         for (var i = 0; i < values.Length; i++)

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Reads CIFAR-10 in its binary version (Krizhevsky 2009): records of a label and 32 × 32 pixels of red, then green, then blue. The
-/// channels of a pixel are put side by side, as <see cref="ConvolutionalNetwork"/> wants them.
+/// The reader for the binary version of CIFAR-10 (Krizhevsky 2009). A record is a label followed by 32 × 32 red, green
+/// and blue planes. The reader interleaves the channels, as <see cref="ConvolutionalNetwork"/> expects.
 /// </summary>
 public static class CifarReader
 {
@@ -14,22 +14,32 @@ public static class CifarReader
     private const int Classes = 10;
     private const string TestFile = "test_batch.bin";
 
-    /// <summary>Records of the largest file that is read: ten times the original ones.</summary>
-    private const int MostRecords = 100_000;
+    /// <summary>Maximum number of records in a file: ten times that of the original files.</summary>
+    private const int MaximumRecords = 100_000;
 
-    /// <summary>True for a folder that holds such files.</summary>
+    /// <summary>Returns true if a folder contains CIFAR-10 binary files.</summary>
     public static bool IsIn(string directory) => File.Exists(Path.Combine(directory, TestFile));
 
-    /// <summary>The folder with such files: a given one, or the one in it that unpacking makes; null when they are not there.</summary>
-    /// <exception cref="DataFormatException">They are there in the version for Python.</exception>
+    /// <summary>
+    /// Returns the given folder, or its subfolder from the archive, if it contains the files; otherwise null.
+    /// </summary>
+    /// <exception cref="DataFormatException">The folder contains the Python version instead.</exception>
     public static string? FolderIn(string directory)
     {
         const string Python = "cifar-10-batches-py";
         string[] folders = [directory, Path.Combine(directory, "cifar-10-batches-bin")];
-        return Array.Find(folders, IsIn)
-            ?? (File.Exists(Path.Combine(directory, "data_batch_1")) || Directory.Exists(Path.Combine(directory, Python))
-                ? throw new DataFormatException($"{directory}: these are CIFAR-10 files for Python; the binary version is read here")
-                : null);
+        if (Array.Find(folders, IsIn) is { } folder)
+        {
+            return folder;
+        }
+
+        if (File.Exists(Path.Combine(directory, "data_batch_1")) || Directory.Exists(Path.Combine(directory, Python)))
+        {
+            throw new DataFormatException(
+                $"{directory}: these are CIFAR-10 files for Python; the binary version is read here");
+        }
+
+        return null;
     }
 
     /// <summary>Loads the training and the test images of a directory.</summary>
@@ -39,27 +49,31 @@ public static class CifarReader
         string[] batches = [.. Directory.EnumerateFiles(directory, "data_batch_*.bin").Order(StringComparer.Ordinal)];
         return batches.Length == 0
             ? throw new DataFormatException($"{directory}: {TestFile} is there, but no data_batch_1.bin")
-            : new(Load(batches), Load([Path.Combine(directory, TestFile)]));
+            : new DigitData(Load(batches), Load([Path.Combine(directory, TestFile)]));
     }
 
     private static LabelledImages Load(string[] files)
     {
         byte[][] contents = [.. files.Select(Read)];
         var records = contents.Sum(content => content.Length) / RecordBytes;
-        var (pixels, labels, at) = (new byte[records * Channels * Pixels], new byte[records], 0);
+        var pixels = new byte[records * Channels * Pixels];
+        var labels = new byte[records];
+        var image = 0;
         foreach (var content in contents)
         {
-            for (var start = 0; start < content.Length; start += RecordBytes, at++)
+            for (var start = 0; start < content.Length; start += RecordBytes, image++)
             {
-                labels[at] = content[start];
+                labels[image] = content[start];
                 for (var i = 0; i < Channels * Pixels; i++)
                 {
-                    pixels[(at * Channels * Pixels) + (i % Pixels * Channels) + (i / Pixels)] = content[start + 1 + i];
+                    var pixel = i % Pixels;
+                    var channel = i / Pixels;
+                    pixels[(((image * Pixels) + pixel) * Channels) + channel] = content[start + 1 + i];
                 }
             }
         }
 
-        return new(
+        return new LabelledImages(
             ImmutableCollectionsMarshal.AsImmutableArray(pixels), ImmutableCollectionsMarshal.AsImmutableArray(labels),
             Channels * Pixels, Classes);
     }
@@ -69,10 +83,10 @@ public static class CifarReader
         try
         {
             var length = new FileInfo(file).Length;
-            if (length == 0 || length % RecordBytes != 0 || length > (long)MostRecords * RecordBytes)
+            if (length == 0 || length % RecordBytes != 0 || length > (long)MaximumRecords * RecordBytes)
             {
                 throw new DataFormatException(
-                    $"{file}: {length} bytes, expected 1 to {MostRecords} records of {RecordBytes} bytes");
+                    $"{file}: {length} bytes, expected 1 to {MaximumRecords} records of {RecordBytes} bytes");
             }
 
             var content = File.ReadAllBytes(file);
@@ -80,7 +94,8 @@ public static class CifarReader
             {
                 if (content[start] >= Classes)
                 {
-                    throw new DataFormatException($"{file}: offset {start}, label: found {content[start]}, expected 0..{Classes - 1}");
+                    throw new DataFormatException(
+                        $"{file}: offset {start}, label: found {content[start]}, expected 0..{Classes - 1}");
                 }
             }
 

@@ -1,6 +1,7 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// A data file cannot be used. The message is one sentence for the user: the file, where in it, the value found and what is expected.
+/// The error for an unusable data file. Its message tells the user the file, the position, the value found and the
+/// value expected.
 /// </summary>
 public sealed class DataFormatException(string message) : Exception(message);

@@ -4,13 +4,13 @@ using System.IO.Compression;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// One IDX file of unsigned bytes (format: yann.lecun.com/exdb/mnist), plain or gzip. The header is checked against the real
-/// length of the content before anything of the declared size is allocated.
+/// One IDX file of unsigned bytes (format: yann.lecun.com/exdb/mnist), plain or gzip. The header is checked against the
+/// real length of the content before anything of the declared size is allocated.
 /// </summary>
 /// <remarks>
-/// A small gzip file may be a bomb: deflate expands up to 1032 times (zlib technical notes), images some 2 to 20 times. A file that
-/// declares much more than images have is refused at once; the content of the others is counted in a first pass, which stops as
-/// soon as it exceeds the declared size.
+/// To guard against gzip bombs: deflate can expand data 1032 times (zlib technical notes), but images expand only 2 to
+/// 20 times. A file that declares far more is rejected at once. Other content is counted in a first pass that stops
+/// just beyond the declared size.
 /// </remarks>
 internal sealed class IdxFile
 {
@@ -18,9 +18,11 @@ internal sealed class IdxFile
     public const long LargestContent = 1L << 30;
 
     /// <summary>Largest expansion of a gzip file whose content is larger than <see cref="SmallContent"/>.</summary>
-    private const int LargestExpansion = 100;
+    private const int MaximumExpansion = 100;
 
-    /// <summary>Content that is accepted however well it is compressed: sorted labels have no limit.</summary>
+    /// <summary>
+    /// Size up to which any compression ratio is accepted, because sorted labels compress almost without limit.
+    /// </summary>
     private const long SmallContent = 1L << 24;
 
     private const int UnsignedByte = 0x08;
@@ -43,34 +45,38 @@ internal sealed class IdxFile
     /// <param name="path">The file, plain or gzip whatever its name.</param>
     /// <param name="dimensions">Expected number of dimensions: 3 for images, 1 for labels.</param>
     /// <exception cref="DataFormatException">The file cannot be used.</exception>
-    public static IdxFile Open(string path, int dimensions) => Guarded(path, () =>
+    public static IdxFile Open(string path, int dimensions) => TranslateErrors(path, () =>
     {
         using var stream = InputFile.Open(path);
         var file = new IdxFile(path, ReadHeader(path, stream, dimensions));
-        var mostContent = Math.Max(SmallContent, LargestExpansion * new FileInfo(path).Length);
-        if (stream is GZipStream && file.ContentLength > mostContent)
+        var maximumContent = Math.Max(SmallContent, MaximumExpansion * new FileInfo(path).Length);
+        if (stream is GZipStream && file.ContentLength > maximumContent)
         {
-            throw Wrong(
-                path, $"{file.Declaration}, expected at most {mostContent} in a gzip file of this size; unpack it if they are real");
+            throw CreateException(
+                path,
+                $"{file.Declaration}, expected at most {maximumContent} in a gzip file of this size; unpack it if "
+                    + $"they are real");
         }
 
         var length = file.HeaderLength + CountUpTo(stream, file.ContentLength + 1);
         var declared = file.HeaderLength + file.ContentLength;
         if (length < declared)
         {
-            throw Wrong(path, $"offset {length}: the file ends, expected {declared} bytes ({file.Declaration})");
+            throw CreateException(
+                path, $"offset {length}: the file ends, expected {declared} bytes ({file.Declaration})");
         }
 
         if (length > declared)
         {
-            throw Wrong(path, $"offset {declared}: found trailing bytes, expected the end of the file ({file.Declaration})");
+            throw CreateException(
+                path, $"offset {declared}: found trailing bytes, expected the end of the file ({file.Declaration})");
         }
 
         return file;
     });
 
-    /// <summary>The content after the header.</summary>
-    public byte[] ReadContent() => Guarded(_path, () =>
+    /// <summary>Reads the content after the header.</summary>
+    public byte[] ReadContent() => TranslateErrors(_path, () =>
     {
         using var stream = InputFile.Open(_path);
         stream.ReadExactly(new byte[HeaderLength]);
@@ -79,8 +85,8 @@ internal sealed class IdxFile
         return content;
     });
 
-    /// <summary>An error about this file.</summary>
-    public DataFormatException Wrong(string what) => Wrong(_path, what);
+    /// <summary>Creates an exception whose message begins with this file's path.</summary>
+    public DataFormatException Wrong(string what) => CreateException(_path, what);
 
     private string Declaration => $"the header declares {string.Join(" x ", Sizes)} values";
 
@@ -90,14 +96,14 @@ internal sealed class IdxFile
         var read = stream.ReadAtLeast(header, header.Length, throwOnEndOfStream: false);
         if (read < header.Length)
         {
-            throw Wrong(path, $"offset {read}: the file ends, expected a header of {header.Length} bytes");
+            throw CreateException(path, $"offset {read}: the file ends, expected a header of {header.Length} bytes");
         }
 
         var expected = (UnsignedByte << 8) | dimensions;
         var magic = BinaryPrimitives.ReadInt32BigEndian(header);
         if (magic != expected)
         {
-            throw Wrong(path, $"offset 0, magic number: found 0x{magic:X8}, expected 0x{expected:X8} "
+            throw CreateException(path, $"offset 0, magic number: found 0x{magic:X8}, expected 0x{expected:X8} "
                 + $"(unsigned bytes, {dimensions} dimension{(dimensions == 1 ? "" : "s")})");
         }
 
@@ -109,8 +115,9 @@ internal sealed class IdxFile
             var size = BinaryPrimitives.ReadUInt32BigEndian(header[offset..]);
             if (size == 0 || size > LargestContent || (product *= size) > LargestContent)
             {
-                throw Wrong(path, $"offset {offset}, size of dimension {i + 1}: found {size}, expected at least 1 and at most "
-                    + $"{LargestContent} values in all");
+                throw CreateException(
+                    path, $"offset {offset}, size of dimension {i + 1}: found {size}, expected at least 1 and at most "
+                        + $"{LargestContent} values in all");
             }
 
             sizes[i] = (int)size;
@@ -137,7 +144,7 @@ internal sealed class IdxFile
         return count;
     }
 
-    private static T Guarded<T>(string path, Func<T> read)
+    private static T TranslateErrors<T>(string path, Func<T> read)
     {
         try
         {
@@ -145,13 +152,13 @@ internal sealed class IdxFile
         }
         catch (InvalidDataException)
         {
-            throw Wrong(path, "the gzip stream is damaged, expected a complete gzip file");
+            throw CreateException(path, "the gzip stream is damaged, expected a complete gzip file");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or NotSupportedException)
         {
-            throw Wrong(path, $"cannot be read: {failure.Message}");
+            throw CreateException(path, $"cannot be read: {failure.Message}");
         }
     }
 
-    private static DataFormatException Wrong(string path, string what) => new($"{path}: {what}");
+    private static DataFormatException CreateException(string path, string what) => new($"{path}: {what}");
 }

@@ -3,22 +3,22 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// The files of one data set in a folder: side by side, as MNIST has them; below it, as torchvision (MNIST/raw) and Kaggle (each in a
-/// folder of its own name) lay them out; or beside other sets, as EMNIST has its splits.
+/// A locator for the IDX files (the MNIST format) of one data set. The files may be directly in the folder, in
+/// subfolders (torchvision's MNIST/raw, or Kaggle's one folder per file), or mixed with other sets (EMNIST's splits).
 /// </summary>
 internal sealed partial class IdxFolder
 {
-    private const int Deepest = 3;
+    private const int MaximumDepth = 3;
     private readonly string _directory;
     private readonly Entry[] _files;
 
-    /// <summary>Looks for the files.</summary>
+    /// <summary>Searches a directory and keeps the matching files nearest to it.</summary>
     /// <param name="split">Name of the set where there are several; null for the only one.</param>
     /// <exception cref="DataFormatException">There are several sets, or none of that name.</exception>
     public IdxFolder(string directory, string? split)
     {
         _directory = directory;
-        Entry[] files = [.. Files(directory).Select(Entry.Of).OfType<Entry>()];
+        Entry[] files = [.. ListCandidates(directory).Select(Entry.Parse).OfType<Entry>()];
         if (files.Length == 0)
         {
             _files = [];
@@ -30,47 +30,59 @@ internal sealed partial class IdxFolder
         string[] folders = [.. files.Select(file => file.Folder).Distinct().Order(StringComparer.Ordinal)];
         if (folders.Length > 1)
         {
-            throw new DataFormatException($"{directory}: there are data in {string.Join(", ", folders)}; name one of these folders");
+            throw new DataFormatException(
+                $"{directory}: there are data in {string.Join(", ", folders)}; name one of these folders");
         }
 
         string[] splits = [.. files.Select(file => file.Split).Distinct().Order(StringComparer.Ordinal)];
         if (split is null ? splits.Length > 1 : !splits.Contains(split))
         {
+            var subject = splits.Length == 1 ? "is the set" : "are the sets";
+            var names = string.Join(", ", splits.Select(name => name.Length == 0 ? "without name" : name));
+            var hint = splits.Contains("digits") ? ", to digits or mnist for ten classes" : "";
             throw new DataFormatException(
-                $"{folders[0]}: there {(splits.Length == 1 ? "is the set" : "are the sets")} "
-                + $"{string.Join(", ", splits.Select(name => name.Length == 0 ? "without name" : name))}; set learning.split to one of them"
-                + (splits.Contains("digits") ? ", to digits or mnist for ten classes" : ""));
+                $"{folders[0]}: there {subject} {names}; set learning.split to one of them{hint}");
         }
 
         _files = [.. files.Where(file => split is null || file.Split == split)];
     }
 
-    /// <summary>The path of a file.</summary>
-    /// <param name="set">train or t10k.</param>
-    /// <param name="content">images or labels.</param>
-    /// <exception cref="DataFormatException">It is not there.</exception>
+    /// <summary>Returns the path of one of the data set's four files.</summary>
+    /// <param name="set">"train", or "t10k" for the test set.</param>
+    /// <param name="content">"images" or "labels".</param>
+    /// <exception cref="DataFormatException">The file is missing.</exception>
     public string Find(string set, string content, string ending)
     {
         var stem = $"{set}-{content}";
         string[] names = [$"{stem}-{ending}", $"{stem}-{ending}.gz", $"{stem}.{ending}", $"{stem}.{ending}.gz"];
-        var found = _files.Where(file => (file.Set, file.Content) == (set, content)).OrderBy(file => Array.FindIndex(
-            names, name => file.Path.EndsWith(name, StringComparison.Ordinal)) is >= 0 and var rank ? rank : names.Length).FirstOrDefault();
+
+        // Prefer the standard names, in that order.
+        int Rank(Entry file)
+        {
+            var index = Array.FindIndex(names, name => file.Path.EndsWith(name, StringComparison.Ordinal));
+            return index >= 0 ? index : names.Length;
+        }
+
+        var found = _files.Where(file => file.Set == set && file.Content == content).MinBy(Rank);
         if (found is not null)
         {
             return found.Path;
         }
 
-        string[] others = [.. Directory.EnumerateFileSystemEntries(_directory).Select(path => Path.GetFileName(path)!).Order().Take(5)];
+        string[] others =
+        [
+            .. Directory.EnumerateFileSystemEntries(_directory).Select(path => Path.GetFileName(path)!).Order().Take(5),
+        ];
         throw new DataFormatException($"{_directory}: no file for {stem}, expected one of {string.Join(", ", names)}"
             + (others.Length > 0 ? $"; there are {string.Join(", ", others)}" : ""));
     }
 
-    private static string[] Files(string directory)
+    private static string[] ListCandidates(string directory)
     {
         var options = new EnumerationOptions
         {
             RecurseSubdirectories = true,
-            MaxRecursionDepth = Deepest,
+            MaxRecursionDepth = MaximumDepth,
             IgnoreInaccessible = true,
         };
         try
@@ -79,33 +91,41 @@ internal sealed partial class IdxFolder
         }
         catch (IOException)
         {
-            // Folders below it come and go, or are none.
+            // A subfolder vanished or cannot be listed, so search only the top folder.
             return [.. Directory.EnumerateFiles(directory, "*ubyte*").Order(StringComparer.Ordinal)];
         }
     }
 
-    /// <param name="Folder">Where the files of its set are.</param>
-    /// <param name="Split">What its name begins with, such as digits in emnist-digits-train-images-idx3-ubyte.</param>
+    /// <summary>An IDX file with the parts of its name.</summary>
+    /// <param name="Folder">The folder of the data set to which the file belongs.</param>
+    /// <param name="Split">The name prefix, such as digits in emnist-digits-train-images-idx3-ubyte.</param>
     private sealed record Entry(string Path, string Folder, string Split, string Set, string Content)
     {
-        public static Entry? Of(string path)
+        public static Entry? Parse(string path)
         {
-            var (name, folder) = (System.IO.Path.GetFileName(path), System.IO.Path.GetDirectoryName(path)!);
+            var name = System.IO.Path.GetFileName(path);
+            var folder = System.IO.Path.GetDirectoryName(path)!;
             if (Name().Match(name) is not { Success: true } match)
             {
                 return null;
             }
 
-            var isAlone = Name().IsMatch(System.IO.Path.GetFileName(folder));
-            return new(
-                path, isAlone ? System.IO.Path.GetDirectoryName(folder)! : folder, match.Groups[1].Value,
-                match.Groups[2].Value == "train" ? "train" : "t10k", match.Groups[3].Value);
+            // Kaggle puts each file in a folder of the same name.
+            var hasOwnFolder = Name().IsMatch(System.IO.Path.GetFileName(folder));
+            return new Entry(
+                path,
+                Folder: hasOwnFolder ? System.IO.Path.GetDirectoryName(folder)! : folder,
+                Split: match.Groups[1].Value,
+                Set: match.Groups[2].Value == "train" ? "train" : "t10k",
+                Content: match.Groups[3].Value);
         }
 
-        public int Depth(string directory) => Folder[directory.TrimEnd('/', '\\').Length..].Count(character => character is '/' or '\\');
+        public int Depth(string directory) =>
+            Folder[directory.TrimEnd('/', '\\').Length..].Count(character => character is '/' or '\\');
     }
 
     [GeneratedRegex(
-        @"\A(?:emnist-)?(?:(.+)-)?(train|t10k|test)-(images|labels)[-.]idx[13]-ubyte(?:\.gz)?\z", RegexOptions.CultureInvariant)]
+        @"\A(?:emnist-)?(?:(.+)-)?(train|t10k|test)-(images|labels)[-.]idx[13]-ubyte(?:\.gz)?\z",
+        RegexOptions.CultureInvariant)]
     private static partial Regex Name();
 }

@@ -3,22 +3,26 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Loads directories in the layout of MNIST: <c>train-images-idx3-ubyte</c>, <c>train-labels-idx1-ubyte</c> and the same with
-/// <c>t10k</c>; also with a dot before <c>idx</c>, each plain or with <c>.gz</c>, and in folders as torchvision and Kaggle have them.
+/// The loader for data sets in the IDX format of MNIST: <c>train-images-idx3-ubyte</c>, <c>train-labels-idx1-ubyte</c>
+/// and the two test files with <c>t10k</c>. Files may be gzipped, have a dot before <c>idx</c>, or lie in subfolders as
+/// torchvision and Kaggle store them.
 /// </summary>
 public static class IdxReader
 {
-    /// <summary>Pixels of the largest image, 256 x 256: the models have a weight for each pixel.</summary>
-    private const int LargestImage = 1 << 16;
+    /// <summary>Maximum pixels per image, 256 x 256, because the models have weights for each pixel.</summary>
+    private const int MaximumPixels = 1 << 16;
 
     /// <summary>Loads the training and the test images of a directory.</summary>
     /// <param name="classCount">Number of classes; labels must be below it. Default 10.</param>
     /// <exception cref="DataFormatException">The directory or a file in it cannot be used.</exception>
-    public static DigitData LoadDirectory(string directory, int classCount = 10) => LoadDirectory(directory, classCount, split: null);
+    public static DigitData LoadDirectory(string directory, int classCount = 10) =>
+        LoadDirectory(directory, classCount, split: null);
 
     /// <summary>Loads the training and the test images of one of several sets in a directory.</summary>
     /// <param name="classCount">Number of classes; labels must be below it.</param>
-    /// <param name="split">Name of the set where there are several, such as digits of EMNIST; null for the only one.</param>
+    /// <param name="split">
+    /// Name of the set where there are several, such as digits of EMNIST; null for the only one.
+    /// </param>
     /// <exception cref="DataFormatException">The directory or a file in it cannot be used.</exception>
     public static DigitData LoadDirectory(string directory, int classCount, string? split)
     {
@@ -42,17 +46,20 @@ public static class IdxReader
     private static (LabelledImages Images, string Shape) Load(IdxFolder folder, string set, int classCount)
     {
         var imageFile = IdxFile.Open(folder.Find(set, "images", "idx3-ubyte"), dimensions: 3);
-        var (rows, columns) = (imageFile.Sizes[1], imageFile.Sizes[2]);
-        if ((long)rows * columns > LargestImage)
+        var rows = imageFile.Sizes[1];
+        var columns = imageFile.Sizes[2];
+        if ((long)rows * columns > MaximumPixels)
         {
-            throw imageFile.Wrong($"offset 8, size of an image: found {rows} x {columns}, expected at most {LargestImage} pixels");
+            throw imageFile.Wrong(
+                $"offset 8, size of an image: found {rows} x {columns}, expected at most {MaximumPixels} pixels");
         }
 
         var labelFile = IdxFile.Open(folder.Find(set, "labels", "idx1-ubyte"), dimensions: 1);
         if (labelFile.Sizes[0] != imageFile.Sizes[0])
         {
             throw labelFile.Wrong(
-                $"offset 4, number of labels: found {labelFile.Sizes[0]}, expected {imageFile.Sizes[0]}, one per image");
+                $"offset 4, number of labels: found {labelFile.Sizes[0]}, expected {imageFile.Sizes[0]}, "
+                    + $"one per image");
         }
 
         var labels = labelFile.ReadContent();
@@ -60,7 +67,8 @@ public static class IdxReader
         {
             if (labels[i] >= classCount)
             {
-                throw labelFile.Wrong($"offset {8 + i}, label of image {i}: found {labels[i]}, expected 0..{classCount - 1}");
+                throw labelFile.Wrong(
+                    $"offset {8 + i}, label of image {i}: found {labels[i]}, expected 0..{classCount - 1}");
             }
         }
 

@@ -6,21 +6,21 @@ using System.Runtime.Intrinsics.X86;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// An immutable set of labelled images: one flat row of features an image. A feature is a pixel over 255; pixels are kept as bytes,
-/// which take a quarter of the memory.
+/// An immutable set of labelled images, each a flat row of features. A feature is a pixel value divided by 255. Pixels
+/// are stored as bytes, a quarter of the memory of floats.
 /// </summary>
 public sealed class LabelledImages
 {
-    private const float White = 255f;
-    private const int CacheLine = 64;
+    private const float MaximumPixelValue = 255f;
+    private const int CacheLineBytes = 64;
 
     private readonly ImmutableArray<byte> _pixels;
     private readonly ImmutableArray<byte> _labels;
 
-    /// <summary>A data set over the given rows.</summary>
+    /// <summary>Creates a data set and validates its sizes and labels.</summary>
     /// <param name="pixels">All images one after the other, row major.</param>
-    /// <param name="labels">One label an image, below <paramref name="classCount"/>.</param>
-    /// <param name="featureCount">Features (pixels) an image, at least 1.</param>
+    /// <param name="labels">One label per image, below <paramref name="classCount"/>.</param>
+    /// <param name="featureCount">Features (pixels) per image, at least 1.</param>
     /// <param name="classCount">Number of classes, at least 2.</param>
     public LabelledImages(
         ImmutableArray<byte> pixels, ImmutableArray<byte> labels, int featureCount, int classCount)
@@ -43,7 +43,7 @@ public sealed class LabelledImages
     /// <summary>Number of images.</summary>
     public int Count => _labels.Length;
 
-    /// <summary>Features (pixels) an image.</summary>
+    /// <summary>Features (pixels) per image.</summary>
     public int FeatureCount { get; }
 
     /// <summary>Number of classes; labels are 0 .. ClassCount-1.</summary>
@@ -52,21 +52,24 @@ public sealed class LabelledImages
     /// <summary>All labels, in the order of the images.</summary>
     public ReadOnlySpan<byte> Labels => _labels.AsSpan();
 
-    /// <summary>All images one after the other, row major; a feature is a pixel over 255.</summary>
+    /// <summary>The pixel values of all images, concatenated in row-major order.</summary>
     public ReadOnlySpan<byte> Pixels => _pixels.AsSpan();
 
-    /// <summary>Samples of which only the labels are known here: their features stay with the program that trains.</summary>
-    /// <param name="labels">One label a sample, below <paramref name="classCount"/>.</param>
+    /// <summary>
+    /// Creates a data set with labels only, for an external training program that keeps the features itself.
+    /// </summary>
+    /// <param name="labels">One label per sample, below <paramref name="classCount"/>.</param>
     /// <param name="classCount">Number of classes, at least 2.</param>
     public static LabelledImages OfLabels(ImmutableArray<byte> labels, int classCount) =>
         new(ImmutableArray.Create(new byte[labels.Length]), labels, 1, classCount);
 
     /// <summary>Reads features of images, one image after the other.</summary>
     /// <param name="first">Index of the first image, from 0.</param>
-    /// <param name="features">Receives as many as it holds, in [0, 1].</param>
-    public void Read(int first, Span<float> features) => Scale(_pixels.AsSpan(first * FeatureCount, features.Length), features);
+    /// <param name="features">The destination, which is filled completely with values in [0, 1].</param>
+    public void Read(int first, Span<float> features) =>
+        Scale(_pixels.AsSpan(first * FeatureCount, features.Length), features);
 
-    /// <summary>Brings an image that is read soon closer to the processor; changes nothing else.</summary>
+    /// <summary>Prefetches an image into the processor cache. This affects only speed.</summary>
     /// <param name="index">Index of the image, from 0.</param>
     public unsafe void Prefetch(int index)
     {
@@ -74,7 +77,7 @@ public sealed class LabelledImages
         {
             fixed (byte* image = _pixels.AsSpan(index * FeatureCount, FeatureCount))
             {
-                for (var line = 0; line < FeatureCount; line += CacheLine)
+                for (var line = 0; line < FeatureCount; line += CacheLineBytes)
                 {
                     Sse.Prefetch0(image + line);
                 }
@@ -82,8 +85,8 @@ public sealed class LabelledImages
         }
     }
 
-    /// <summary>Divides by 255.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Else a run begins with a version that is far slower.
+    /// <summary>Converts pixel values to features in [0, 1].</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
     private static void Scale(ReadOnlySpan<byte> pixels, Span<float> features)
     {
         ref var pixel = ref MemoryMarshal.GetReference(pixels);
@@ -93,12 +96,12 @@ public sealed class LabelledImages
         {
             var bytes = Vector128.LoadUnsafe(ref pixel, (nuint)i);
             var values = Vector512.WidenLower(Vector256.WidenLower(bytes.ToVector256()).ToVector512()).AsInt32();
-            (Vector512.ConvertToSingle(values) / White).StoreUnsafe(ref feature, (nuint)i);
+            (Vector512.ConvertToSingle(values) / MaximumPixelValue).StoreUnsafe(ref feature, (nuint)i);
         }
 
         for (; i < pixels.Length; i++)
         {
-            features[i] = pixels[i] / White;
+            features[i] = pixels[i] / MaximumPixelValue;
         }
     }
 }

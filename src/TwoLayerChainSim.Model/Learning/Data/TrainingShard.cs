@@ -1,15 +1,15 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// What a trainer sees: samples of a data set and the labels to learn for them. An honest shard carries the true labels; label
-/// tampering is <see cref="WithLabels"/> and touches nobody else's shard.
+/// The samples that one trainer holds, with the labels to learn. An honest shard has the true labels. Label attacks use
+/// <see cref="WithLabels"/>, which affects no other shard.
 /// </summary>
 public sealed class TrainingShard
 {
     private readonly ImmutableArray<int> _indices;
     private readonly ImmutableArray<byte> _labels;
 
-    /// <summary>A shard with the true labels.</summary>
+    /// <summary>Creates a shard with the true labels.</summary>
     /// <param name="indices">Indices of the samples in the data set.</param>
     public TrainingShard(LabelledImages data, ImmutableArray<int> indices)
         : this(data, indices, [.. indices.Select(index => data.Labels[index])])
@@ -38,10 +38,10 @@ public sealed class TrainingShard
     /// <summary>Indices of the samples in <see cref="Data"/>.</summary>
     public ReadOnlySpan<int> Indices => _indices.AsSpan();
 
-    /// <summary>The labels to learn, one a sample; not necessarily the true ones.</summary>
+    /// <summary>The labels to learn, one per sample; not necessarily the true ones.</summary>
     public ReadOnlySpan<byte> Labels => _labels.AsSpan();
 
-    /// <summary>A number that tells shards apart whose samples, labels or order differ.</summary>
+    /// <summary>Returns a hash of the sample indices, their labels and their order.</summary>
     public ulong Hash()
     {
         var hash = 0UL;
@@ -53,23 +53,25 @@ public sealed class TrainingShard
         return hash;
     }
 
-    /// <summary>Some consecutive samples with their labels.</summary>
-    /// <param name="first">Position of the first one.</param>
-    public TrainingShard Slice(int first, int count) => new(Data, _indices.Slice(first, count), _labels.Slice(first, count));
+    /// <summary>Returns a range of consecutive samples with their labels.</summary>
+    /// <param name="first">Position of the first sample in this shard.</param>
+    public TrainingShard Slice(int first, int count) =>
+        new(Data, _indices.Slice(first, count), _labels.Slice(first, count));
 
-    /// <summary>The samples of several shards of one data set, one shard after the other.</summary>
+    /// <summary>Concatenates shards of one data set.</summary>
     /// <param name="shards">At least one shard.</param>
     public static TrainingShard Join(IReadOnlyList<TrainingShard> shards) => new(
-        shards[0].Data, [.. shards.SelectMany(shard => shard._indices)], [.. shards.SelectMany(shard => shard._labels)]);
+        shards[0].Data, [.. shards.SelectMany(shard => shard._indices)],
+        [.. shards.SelectMany(shard => shard._labels)]);
 
-    /// <summary>The same samples with other labels.</summary>
-    /// <param name="labels">One label a sample, below the number of classes.</param>
+    /// <summary>Returns a shard with these samples and other labels.</summary>
+    /// <param name="labels">One label per sample, below the number of classes.</param>
     public TrainingShard WithLabels(ReadOnlySpan<byte> labels) => new(Data, _indices, labels.ToImmutableArray());
 
-    /// <summary>The same samples with their true labels.</summary>
+    /// <summary>Returns a shard with these samples and their true labels.</summary>
     public TrainingShard WithTrueLabels() => new(Data, _indices);
 
-    /// <summary>The first samples only.</summary>
-    /// <param name="count">How many, at most all.</param>
+    /// <summary>Returns a shard with only the first samples.</summary>
+    /// <param name="count">Number of samples, at most <see cref="Count"/>.</param>
     public TrainingShard First(int count) => new(Data, _indices[..count], _labels[..count]);
 }

@@ -4,12 +4,13 @@ using System.Runtime.Intrinsics;
 
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Draws anti-aliased curves on a square grey canvas: 0 is paper, 1 is full ink.</summary>
+/// <summary>A pen that draws anti-aliased curves on a square greyscale canvas: 0 is paper, 1 is full ink.</summary>
 internal sealed class DigitPen(int size)
 {
     private const int CurveSteps = 5; // straight pieces between two points of a curve
 
-    private readonly float[] _ink = new float[size * size + Vector256<float>.Count]; // The last vector may reach behind the canvas.
+    // Padded, because the last vector access may reach past the canvas.
+    private readonly float[] _ink = new float[size * size + Vector256<float>.Count];
 
     /// <summary>The ink of every pixel, row major, [0, 1].</summary>
     public Span<float> Ink => _ink.AsSpan(0, size * size);
@@ -24,17 +25,19 @@ internal sealed class DigitPen(int size)
         var steps = (points.Length - 1) * CurveSteps;
         for (var step = 1; step <= steps; step++)
         {
-            var to = OnCurve(points, step);
-            Line(from, to, startRadius + (endRadius - startRadius) * step / steps);
+            var to = Interpolate(points, step);
+            DrawSegment(from, to, startRadius + (endRadius - startRadius) * step / steps);
             from = to;
         }
     }
 
-    private static Vector2 OnCurve(ReadOnlySpan<Vector2> points, int step)
+    /// <summary>Returns the point of the Catmull-Rom spline after a number of steps.</summary>
+    private static Vector2 Interpolate(ReadOnlySpan<Vector2> points, int step)
     {
         var piece = Math.Min(step / CurveSteps, points.Length - 2);
         var t = step / (float)CurveSteps - piece;
-        var (p1, p2) = (points[piece], points[piece + 1]);
+        var p1 = points[piece];
+        var p2 = points[piece + 1];
         var p0 = piece > 0 ? points[piece - 1] : p1;
         var p3 = piece + 2 < points.Length ? points[piece + 2] : p2;
         var slope1 = (p2 - p0) * 0.5f;
@@ -44,17 +47,21 @@ internal sealed class DigitPen(int size)
         return ((cubic * t + square) * t + slope1) * t + p1;
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Else a run begins with a version that is far slower.
-    private void Line(Vector2 from, Vector2 to, float radius)
+    /// <summary>
+    /// Draws a straight segment. A pixel's ink falls from 1 to 0 over the last pixel of its distance to the segment.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
+    private void DrawSegment(Vector2 from, Vector2 to, float radius)
     {
         var reach = radius + 0.5f;
         var left = Math.Max(0, (int)(Math.Min(from.X, to.X) - reach));
         var right = Math.Min(size - 1, (int)(Math.Max(from.X, to.X) + reach) + 1);
         var top = Math.Max(0, (int)(Math.Min(from.Y, to.Y) - reach));
         var bottom = Math.Min(size - 1, (int)(Math.Max(from.Y, to.Y) + reach) + 1);
-        var (lengthX, lengthY) = (to.X - from.X, to.Y - from.Y);
-        var square = lengthX * lengthX + lengthY * lengthY;
-        var perSquare = square > 0 ? 1 / square : 0;
+        var lengthX = to.X - from.X;
+        var lengthY = to.Y - from.Y;
+        var lengthSquared = lengthX * lengthX + lengthY * lengthY;
+        var inverseLengthSquared = lengthSquared > 0 ? 1 / lengthSquared : 0;
         for (var y = top; y <= bottom; y++)
         {
             var fromY = Vector256.Create(y - from.Y);
@@ -62,15 +69,23 @@ internal sealed class DigitPen(int size)
             {
                 var columns = Vector256.CreateSequence((float)x, 1);
                 var fromX = columns - Vector256.Create(from.X);
+
+                // Project each pixel onto the segment: 0 is its start, 1 its end.
                 var along = Vector256.Clamp(
-                    (fromX * lengthX + fromY * lengthY) * perSquare, Vector256<float>.Zero, Vector256<float>.One);
-                var (awayX, awayY) = (fromX - along * lengthX, fromY - along * lengthY);
-                var away = awayX * awayX + awayY * awayY;
-                var isInReach = Vector256.LessThan(away, Vector256.Create(reach * reach))
-                    & Vector256.LessThanOrEqual(columns, Vector256.Create((float)right)); // Behind it the next row begins.
+                    (fromX * lengthX + fromY * lengthY) * inverseLengthSquared, Vector256<float>.Zero,
+                    Vector256<float>.One);
+                var distanceX = fromX - along * lengthX;
+                var distanceY = fromY - along * lengthY;
+                var distanceSquared = distanceX * distanceX + distanceY * distanceY;
+
+                // Lanes past the right edge must stay unchanged: they may belong to the next row.
+                var isInReach = Vector256.LessThan(distanceSquared, Vector256.Create(reach * reach))
+                    & Vector256.LessThanOrEqual(columns, Vector256.Create((float)right));
                 ref var pixels = ref _ink[y * size + x];
                 var ink = Vector256.LoadUnsafe(ref pixels);
-                var drawn = Vector256.Max(ink, Vector256.Min(Vector256<float>.One, Vector256.Create(reach) - Vector256.Sqrt(away)));
+                var drawn = Vector256.Max(
+                    ink,
+                    Vector256.Min(Vector256<float>.One, Vector256.Create(reach) - Vector256.Sqrt(distanceSquared)));
                 Vector256.ConditionalSelect(isInReach, drawn, ink).StoreUnsafe(ref pixels);
             }
         }

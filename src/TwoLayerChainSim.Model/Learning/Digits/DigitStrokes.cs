@@ -3,8 +3,8 @@ using System.Numerics;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// The pen strokes of the ten digits in a few styles each. A style lists strokes separated by bars; a stroke is a row of points
-/// "x,y" that a smooth curve passes through, in percent of a unit square with y down.
+/// The pen strokes of the ten digits in a few styles each. A style lists strokes separated by bars; a stroke is a row
+/// of points "x,y" that a smooth curve passes through, in percent of a unit square with y down.
 /// </summary>
 internal static class DigitStrokes
 {
@@ -63,7 +63,9 @@ internal static class DigitStrokes
         ],
     ];
 
-    /// <summary>For each digit its styles, for each style its strokes, for each stroke its points in the unit square.</summary>
+    /// <summary>
+    /// For each digit its styles, for each style its strokes, for each stroke its points in the unit square.
+    /// </summary>
     public static ImmutableArray<ImmutableArray<ImmutableArray<ImmutableArray<Vector2>>>> Styles { get; } =
         [.. Table.Select(digit => digit.Select(Parse).ToImmutableArray())];
 

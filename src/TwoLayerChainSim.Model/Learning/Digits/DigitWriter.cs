@@ -3,15 +3,15 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Writes one digit after the other as a person would: never twice the same.</summary>
+/// <summary>A renderer of synthetic handwritten digits, with random style, distortion, pen width and noise.</summary>
 internal sealed class DigitWriter(int size)
 {
-    private const float Shake = 0.06f; // largest displacement of a point of a stroke, share of the unit square
+    private const float LargestJitter = 0.06f; // largest displacement of a point of a stroke, share of the unit square
     private const float ThinnestPen = 0.9f; // radius in pixels
     private const float ThickestPen = 1.9f;
     private const float PenVariation = 0.25f; // of the radius between the two ends of a stroke
     private const float LightestInk = 0.85f;
-    private const float StrayShare = 0.25f; // of the images have a stray piece of line
+    private const float StrayShare = 0.25f; // probability that an image has a stray line
     private const float Grain = 0.18f; // largest relative loss of ink in a pixel
 
     private readonly DigitWarp _warp = new();
@@ -20,7 +20,7 @@ internal sealed class DigitWriter(int size)
     /// <summary>Writes a digit.</summary>
     /// <param name="digit">0 .. 9.</param>
     /// <param name="image">Receives the pixels; 255 is full ink.</param>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Else a run begins with a version that is far slower.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
     public void Write(int digit, RandomStream stream, Span<byte> image)
     {
         _pen.Ink.Clear();
@@ -41,8 +41,8 @@ internal sealed class DigitWriter(int size)
         for (var i = 0; i < image.Length; i++)
         {
             var ink = _pen.Ink[i];
-            var seen = ink > 0 ? ink * pressure * (1 - stream.NextBetween(0, Grain)) : 0;
-            image[i] = (byte)(seen * 255 + 0.5f);
+            var intensity = ink > 0 ? ink * pressure * (1 - stream.NextBetween(0, Grain)) : 0;
+            image[i] = (byte)(intensity * 255 + 0.5f);
         }
     }
 
@@ -51,7 +51,8 @@ internal sealed class DigitWriter(int size)
         Span<Vector2> points = stackalloc Vector2[stroke.Length];
         for (var i = 0; i < stroke.Length; i++)
         {
-            points[i] = _warp.Apply(stroke[i] + new Vector2(stream.NextSigned(Shake), stream.NextSigned(Shake)));
+            points[i] = _warp.Apply(
+                stroke[i] + new Vector2(stream.NextSigned(LargestJitter), stream.NextSigned(LargestJitter)));
         }
 
         _pen.Curve(
@@ -60,7 +61,7 @@ internal sealed class DigitWriter(int size)
             radius * (1 + stream.NextSigned(PenVariation)));
     }
 
-    /// <summary>A short line anywhere, as from a neighbouring letter.</summary>
+    /// <summary>Draws a short line at a random position, as if from a neighbouring character.</summary>
     private void DrawStray(float radius, RandomStream stream)
     {
         var start = new Vector2(stream.NextBetween(3, size - 3), stream.NextBetween(3, size - 3));

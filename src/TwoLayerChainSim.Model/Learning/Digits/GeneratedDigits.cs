@@ -3,20 +3,22 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Handwritten-like digits of 28 x 28 pixels that need no download: pen strokes in several styles with shaky points, a random hand
-/// (elastic distortion, slant, stretch, rotation, shift), pen width and pressure, stray ink and noise. Classes are balanced and in random
-/// order. Image i depends on (seed, i, training or test) only, and has the same bytes on every machine.
+/// A generator of synthetic handwritten digits of 28 x 28 pixels, a substitute for MNIST that needs no download.
+/// Strokes vary in style, distortion, pen width and noise. Classes are balanced and shuffled, and the images have the
+/// same bytes on every machine.
 /// </summary>
-/// <remarks>Made so that an MLP 784-32-10 trained on 10,000 images reaches 90-97 % on test images, as on MNIST.</remarks>
+/// <remarks>
+/// Tuned so that a 784-32-10 multilayer perceptron trained on 10,000 images reaches 90-97 % test accuracy, as on MNIST.
+/// </remarks>
 public static class GeneratedDigits
 {
-    /// <summary>Pixels of a side.</summary>
+    /// <summary>Width and height of an image in pixels.</summary>
     public const int Side = 28;
 
     private const int Classes = 10;
 
-    /// <summary>Images that one writer writes, one after the other.</summary>
-    private const int Sheet = 100;
+    /// <summary>Number of images rendered by one parallel task.</summary>
+    private const int ImagesPerBatch = 100;
 
     /// <summary>Generates a training and a test set.</summary>
     /// <param name="trainCount">Number of training images, at least 1.</param>
@@ -37,10 +39,10 @@ public static class GeneratedDigits
 
         streams.Stream("generated digit labels", part: part).Shuffle<byte>(labels);
         var pixels = new byte[count * Side * Side];
-        ParallelLoop.For((count + Sheet - 1) / Sheet, sheet =>
+        ParallelLoop.For((count + ImagesPerBatch - 1) / ImagesPerBatch, batch =>
         {
             var writer = new DigitWriter(Side);
-            for (var i = sheet * Sheet; i < Math.Min(count, (sheet + 1) * Sheet); i++)
+            for (var i = batch * ImagesPerBatch; i < Math.Min(count, (batch + 1) * ImagesPerBatch); i++)
             {
                 writer.Write(
                     labels[i], streams.Stream("generated digit", i, part), pixels.AsSpan(i * Side * Side, Side * Side));

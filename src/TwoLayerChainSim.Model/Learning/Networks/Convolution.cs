@@ -3,11 +3,14 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// A convolution of square images whose channels stand last: one dense layer that looks at every patch of the image.
+/// The geometry of a convolution over square images with interleaved channels. It unfolds images into patches (im2col),
+/// so that the convolution becomes one dense layer applied to every patch.
 /// </summary>
 internal sealed class Convolution
 {
-    private readonly int _row;
+    /// <summary>Number of values in one row of a patch.</summary>
+    private readonly int _rowLength;
+    /// <summary>The offset in the image of each row of each patch.</summary>
     private readonly int[] _rowStarts;
 
     /// <param name="side">Height and width of the image.</param>
@@ -17,7 +20,10 @@ internal sealed class Convolution
     public Convolution(int side, int kernel, int stride, LayerShape patch)
     {
         var channels = patch.Inputs / (kernel * kernel);
-        (Patch, OutputSide, Inputs, _row) = (patch, ((side - kernel) / stride) + 1, side * side * channels, kernel * channels);
+        Patch = patch;
+        OutputSide = ((side - kernel) / stride) + 1;
+        Inputs = side * side * channels;
+        _rowLength = kernel * channels;
         _rowStarts =
         [
             .. from top in Enumerable.Range(0, OutputSide)
@@ -32,13 +38,13 @@ internal sealed class Convolution
     /// <summary>Height and width of the output, whose channels are the filters.</summary>
     public int OutputSide { get; }
 
-    /// <summary>Patches of an image.</summary>
+    /// <summary>Number of patches per image.</summary>
     public int Patches => OutputSide * OutputSide;
 
-    /// <summary>Values of an image.</summary>
+    /// <summary>Number of input values per image.</summary>
     public int Inputs { get; }
 
-    /// <summary>Values that come out for an image.</summary>
+    /// <summary>Number of output values per image.</summary>
     public int Outputs => Patches * Patch.Outputs;
 
     /// <summary>Writes the patches of some images one after the other.</summary>
@@ -48,13 +54,13 @@ internal sealed class Convolution
         {
             foreach (var start in _rowStarts)
             {
-                images.Slice(start, _row).CopyTo(patches);
-                patches = patches[_row..];
+                images.Slice(start, _rowLength).CopyTo(patches);
+                patches = patches[_rowLength..];
             }
         }
     }
 
-    /// <summary>Adds what belongs to each patch to the pixels from which it came, in the order of the patches.</summary>
+    /// <summary>Adds each patch value back to the pixel it came from (col2im), for backpropagation.</summary>
     /// <param name="images">Cleared first.</param>
     public void Fold(ReadOnlySpan<float> patches, Span<float> images)
     {
@@ -63,9 +69,9 @@ internal sealed class Convolution
         {
             foreach (var start in _rowStarts)
             {
-                var pixels = images.Slice(start, _row);
-                TensorPrimitives.Add(pixels, patches[.._row], pixels);
-                patches = patches[_row..];
+                var pixels = images.Slice(start, _rowLength);
+                TensorPrimitives.Add(pixels, patches[.._rowLength], pixels);
+                patches = patches[_rowLength..];
             }
         }
     }

@@ -3,7 +3,8 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Forward and backward pass of a <see cref="ConvolutionalNetwork"/>; the dense layers do theirs in a workspace of their own.
+/// The forward and backward passes of a <see cref="ConvolutionalNetwork"/>, with their buffers. The dense layers use a
+/// nested <see cref="DenseWorkspace"/>. A <em>delta</em> is a gradient of the loss with respect to activations.
 /// </summary>
 internal sealed class ConvolutionalWorkspace : IModelWorkspace
 {
@@ -11,12 +12,14 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
     private readonly DenseWorkspace _head;
     private readonly Stage _first;
     private readonly Stage _second;
-    private readonly float[] _delta; // gradient of the loss by what the second convolution gives
+    private readonly float[] _delta; // for the outputs of the second convolution
 
     public ConvolutionalWorkspace(ConvolutionalNetwork network, int capacity)
     {
-        (_network, _head) = (network, new(network.Head, capacity));
-        (_first, _second) = (new(network.First, capacity), new(network.Second, capacity));
+        _network = network;
+        _head = new DenseWorkspace(network.Head, capacity);
+        _first = new Stage(network.First, capacity);
+        _second = new Stage(network.Second, capacity);
         _delta = new float[capacity * network.Second.Outputs];
     }
 
@@ -25,19 +28,22 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
     public double Gradient(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient)
     {
-        var features = Features(parameters, inputs, labels.Length);
+        var features = ExtractFeatures(parameters, inputs, labels.Length);
         var delta = _delta.AsSpan(0, features.Length);
         var loss = _head.Gradient(
             parameters[_network.HeadOffset..], features, labels, gradient[_network.HeadOffset..], delta);
-        _first.Backward(parameters, _second.Backward(parameters, delta, gradient, isFirst: false), gradient, isFirst: true);
+        var firstDelta = _second.Backward(parameters, delta, gradient, isFirst: false);
+        _first.Backward(parameters, firstDelta, gradient, isFirst: true);
         return loss;
     }
 
     public BatchScore Score(
-        ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<int> correct = default) =>
-        _head.Score(parameters[_network.HeadOffset..], Features(parameters, inputs, labels.Length), labels, correct);
+        ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels,
+        Span<int> correct = default) =>
+        _head.Score(
+            parameters[_network.HeadOffset..], ExtractFeatures(parameters, inputs, labels.Length), labels, correct);
 
-    private ReadOnlySpan<float> Features(ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, int count)
+    private ReadOnlySpan<float> ExtractFeatures(ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, int count)
     {
         Require.That(count >= 1 && count <= Capacity, $"a batch of {count} samples, expected 1..{Capacity}");
         Require.That(
@@ -62,16 +68,18 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
             var outputs = _outputs.AsSpan(0, rows * _layer.Outputs);
             convolution.Unfold(images, patches);
             MatrixProduct.Multiply(
-                patches, parameters[_layer.Weights], parameters[_layer.Biases], outputs, rows, _layer.Inputs, _layer.Outputs);
+                patches, parameters[_layer.Weights], parameters[_layer.Biases], outputs, rows, _layer.Inputs,
+                _layer.Outputs);
             TensorPrimitives.Max(outputs, 0f, outputs); // ReLU
             return outputs;
         }
 
-        /// <summary>Writes its part of the gradient.</summary>
-        /// <param name="delta">Gradient of the loss by its outputs; changed.</param>
-        /// <param name="isFirst">True when nobody needs the gradient by its inputs.</param>
-        /// <returns>The gradient by its inputs.</returns>
-        public Span<float> Backward(ReadOnlySpan<float> parameters, Span<float> delta, Span<float> gradient, bool isFirst)
+        /// <summary>Writes this layer's part of the parameter gradient.</summary>
+        /// <param name="delta">The delta of the layer's outputs; modified in place.</param>
+        /// <param name="isFirst">True for the first layer, whose input delta is not needed.</param>
+        /// <returns>The delta of the layer's inputs; empty for the first layer.</returns>
+        public Span<float> Backward(
+            ReadOnlySpan<float> parameters, Span<float> delta, Span<float> gradient, bool isFirst)
         {
             for (var i = 0; i < delta.Length; i++)
             {
@@ -80,7 +88,8 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
 
             var rows = delta.Length / _layer.Outputs;
             var patches = _patches.AsSpan(0, rows * _layer.Inputs);
-            MatrixProduct.MultiplyTransposed(patches, delta, gradient[_layer.Weights], _layer.Inputs, rows, _layer.Outputs);
+            MatrixProduct.MultiplyTransposed(
+                patches, delta, gradient[_layer.Weights], _layer.Inputs, rows, _layer.Outputs);
             DenseWorkspace.SumRows(delta, gradient[_layer.Biases]);
             if (isFirst)
             {
@@ -88,6 +97,7 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
             }
 
             DenseWorkspace.Transpose(parameters[_layer.Weights], _transposed, _layer.Inputs, _layer.Outputs);
+            // Reuse the patch buffer for the deltas of the patches.
             MatrixProduct.Multiply(delta, _transposed, [], patches, rows, _layer.Outputs, _layer.Inputs);
             var inputDelta = _inputDelta.AsSpan(0, rows / convolution.Patches * convolution.Inputs);
             convolution.Fold(patches, inputDelta);

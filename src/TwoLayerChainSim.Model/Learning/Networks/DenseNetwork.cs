@@ -1,13 +1,15 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Fully connected network with ReLU between the layers and softmax cross-entropy at the end. Without a hidden layer it is
-/// softmax regression.
+/// Fully connected network with ReLU between the layers and softmax cross-entropy at the end. Without a hidden layer it
+/// is softmax regression.
 /// </summary>
 public sealed class DenseNetwork : IModel
 {
-    /// <summary>A network with the given widths.</summary>
-    /// <param name="widths">Features, then hidden units a layer, then classes; each at least 1.</param>
+    /// <summary>Creates a network with the given layer widths.</summary>
+    /// <param name="widths">
+    /// The number of features, the units of each hidden layer, then the number of classes; each at least 1.
+    /// </param>
     public DenseNetwork(params ReadOnlySpan<int> widths)
     {
         Require.That(widths.Length >= 2, $"a network needs inputs and outputs, got {widths.Length} widths");
@@ -39,10 +41,10 @@ public sealed class DenseNetwork : IModel
     /// <inheritdoc/>
     public ImmutableArray<LayerShape> Layers { get; }
 
-    /// <summary>Softmax regression: 7,850 parameters for 784 features and 10 classes.</summary>
+    /// <summary>Creates a softmax regression: 7,850 parameters for 784 features and 10 classes.</summary>
     public static DenseNetwork SoftmaxRegression(int featureCount, int classCount) => new(featureCount, classCount);
 
-    /// <summary>One hidden ReLU layer: 25,450 parameters for 784-32-10.</summary>
+    /// <summary>Creates a perceptron with one hidden ReLU layer: 25,450 parameters for 784-32-10.</summary>
     /// <param name="hiddenCount">Hidden units.</param>
     public static DenseNetwork Mlp(int featureCount, int hiddenCount, int classCount) =>
         new(featureCount, hiddenCount, classCount);
@@ -50,7 +52,7 @@ public sealed class DenseNetwork : IModel
     /// <inheritdoc/>
     public void Initialise(Span<float> parameters, RandomStream stream) => Initialise(Layers, parameters, stream);
 
-    /// <summary>Weights of He et al. and biases 0 for layers that fill a parameter vector.</summary>
+    /// <summary>Fills a parameter vector with He-initialised weights and zero biases.</summary>
     internal static void Initialise(ImmutableArray<LayerShape> layers, Span<float> parameters, RandomStream stream)
     {
         var expected = layers[^1].Biases.End.Value;

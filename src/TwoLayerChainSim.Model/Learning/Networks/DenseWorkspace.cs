@@ -5,15 +5,15 @@ using System.Runtime.Intrinsics;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Forward and backward pass of a <see cref="DenseNetwork"/> over a batch. Element-wise arithmetic is by
-/// TensorPrimitives, the rest by <see cref="MatrixProduct"/> and <see cref="PortableMath"/>; all give the same bits
-/// with and without vector instructions.
+/// The forward and backward passes of a <see cref="DenseNetwork"/> over a batch, with their buffers. Results have the
+/// same bits with and without vector instructions. A <em>delta</em> is a gradient of the loss with respect to a layer's
+/// values.
 /// </summary>
 internal sealed class DenseWorkspace : IModelWorkspace
 {
     private readonly DenseNetwork _network;
     private readonly float[][] _outputs; // of each layer; the last holds logits, then probabilities, then deltas
-    private readonly float[][] _deltas; // of each hidden layer: gradient of the loss by its pre-activations
+    private readonly float[][] _deltas; // of each hidden layer, for its pre-activations
     private readonly float[][] _transposed; // weights of each layer but the first, outputs × inputs
 
     public DenseWorkspace(DenseNetwork network, int capacity)
@@ -33,17 +33,20 @@ internal sealed class DenseWorkspace : IModelWorkspace
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient) =>
         Gradient(parameters, inputs, labels, gradient, []);
 
-    /// <summary>The same with the gradient by the inputs, for layers before.</summary>
-    /// <param name="inputDelta">Receives it; empty when nobody needs it.</param>
+    /// <summary>
+    /// Computes the mean loss, its parameter gradient and, for preceding layers, the delta of the inputs.
+    /// </summary>
+    /// <param name="inputDelta">Receives the delta of the inputs; empty to skip it.</param>
     public double Gradient(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient,
         Span<float> inputDelta)
     {
         var layers = _network.Layers;
-        Require.That(gradient.Length == _network.ParameterCount, $"a gradient of {gradient.Length} values is too short");
+        Require.That(
+            gradient.Length == _network.ParameterCount, $"a gradient of {gradient.Length} values is too short");
         Forward(parameters, inputs, labels.Length);
         var delta = _outputs[^1].AsSpan(0, labels.Length * _network.ClassCount);
-        var loss = ProbabilitiesAndLoss(delta, labels);
+        var loss = ApplySoftmaxAndSumLoss(delta, labels);
         ProbabilitiesToDelta(delta, labels);
         for (var i = layers.Length - 1; i >= 0; i--)
         {
@@ -68,17 +71,18 @@ internal sealed class DenseWorkspace : IModelWorkspace
     }
 
     public BatchScore Score(
-        ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<int> correct = default)
+        ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels,
+        Span<int> correct = default)
     {
         Forward(parameters, inputs, labels.Length);
         var classes = _network.ClassCount;
         var logits = _outputs[^1].AsSpan(0, labels.Length * classes);
-        var all = 0;
+        var correctCount = 0;
         for (var sample = 0; sample < labels.Length; sample++)
         {
             if (IndexOfLargest(logits.Slice(sample * classes, classes)) == labels[sample])
             {
-                all++;
+                correctCount++;
                 if (!correct.IsEmpty)
                 {
                     correct[labels[sample]]++;
@@ -86,7 +90,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
             }
         }
 
-        return new BatchScore(all, ProbabilitiesAndLoss(logits, labels));
+        return new BatchScore(correctCount, ApplySoftmaxAndSumLoss(logits, labels));
     }
 
     private void Forward(ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, int count)
@@ -104,7 +108,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
             var layer = layers[i];
             var outputs = _outputs[i].AsSpan(0, count * layer.Outputs);
             MatrixProduct.Multiply(
-                inputs, parameters[layer.Weights], parameters[layer.Biases], outputs, count, layer.Inputs, layer.Outputs);
+                inputs, parameters[layer.Weights], parameters[layer.Biases], outputs, count, layer.Inputs,
+                layer.Outputs);
             if (i < layers.Length - 1)
             {
                 TensorPrimitives.Max(outputs, 0f, outputs); // ReLU
@@ -114,6 +119,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         }
     }
 
+    /// <summary>Returns the delta of the preceding layer, given the delta of layer <paramref name="index"/>.</summary>
     private Span<float> BackPropagate(ReadOnlySpan<float> parameters, int index, ReadOnlySpan<float> delta, int count)
     {
         var layer = _network.Layers[index];
@@ -123,13 +129,13 @@ internal sealed class DenseWorkspace : IModelWorkspace
         var inputDelta = _deltas[index - 1].AsSpan(0, activations.Length);
         MatrixProduct.Multiply(delta, transposed, [], inputDelta, count, layer.Outputs, layer.Inputs);
 
-        PassWhereActive(activations, inputDelta);
+        ApplyReluDerivative(activations, inputDelta);
         return inputDelta;
     }
 
-    /// <summary>The derivative of ReLU: a gradient passes where the unit was active, and is 0 elsewhere.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Else a run begins with a version that is far slower.
-    private static void PassWhereActive(ReadOnlySpan<float> activations, Span<float> gradient)
+    /// <summary>Applies the derivative of ReLU: zeroes the gradient of inactive units.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
+    private static void ApplyReluDerivative(ReadOnlySpan<float> activations, Span<float> gradient)
     {
         var i = 0;
         for (; i + Vector256<float>.Count <= gradient.Length; i += Vector256<float>.Count)
@@ -145,10 +151,11 @@ internal sealed class DenseWorkspace : IModelWorkspace
     }
 
     /// <summary>Turns logits into probabilities in place; returns the sum of the cross-entropies.</summary>
-    private double ProbabilitiesAndLoss(Span<float> rows, ReadOnlySpan<byte> labels)
+    private double ApplySoftmaxAndSumLoss(Span<float> rows, ReadOnlySpan<byte> labels)
     {
         var classes = _network.ClassCount;
         var loss = 0.0;
+        // Subtract each row's maximum, so that the exponentials cannot overflow.
         for (var sample = 0; sample < labels.Length; sample++)
         {
             var row = rows.Slice(sample * classes, classes);
@@ -173,7 +180,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         return loss;
     }
 
-    /// <summary>Turns probabilities into the gradient of the mean cross-entropy by the logits, (p - onehot) / batch.</summary>
+    /// <summary>Turns probabilities into the delta of the logits: (probability - one-hot label) / batch size.</summary>
     private void ProbabilitiesToDelta(Span<float> rows, ReadOnlySpan<byte> labels)
     {
         for (var sample = 0; sample < labels.Length; sample++)
@@ -193,7 +200,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Else a run begins with a version that is far slower.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
     internal static void Transpose(ReadOnlySpan<float> source, Span<float> destination, int rows, int columns)
     {
         for (var row = 0; row < rows; row++)

@@ -1,16 +1,18 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>What links and processors see of a model.</summary>
+/// <summary>The size of a model, which determines its transfer and computation times.</summary>
 public interface IModelSize
 {
     /// <summary>Length of the flat parameter vector.</summary>
     int ParameterCount { get; }
 
-    /// <summary>Multiply-adds of classifying one sample; a dense layer has one for each parameter.</summary>
+    /// <summary>Multiply-adds needed to classify one sample; a dense layer needs one per parameter.</summary>
     double OperationCount { get; }
 }
 
-/// <summary>A classifier over a flat parameter vector. It holds no parameters itself and is safe to share between threads.</summary>
+/// <summary>
+/// A classifier over a flat parameter vector. It holds no parameters itself and is safe to share between threads.
+/// </summary>
 public interface IModel : IModelSize
 {
     /// <inheritdoc cref="IModelSize.ParameterCount"/>
@@ -21,7 +23,7 @@ public interface IModel : IModelSize
     /// <remarks>Declared again because programs compiled against the first release look for it here.</remarks>
     new double OperationCount => ((IModelSize)this).OperationCount;
 
-    /// <summary>Features a sample.</summary>
+    /// <summary>Features per sample.</summary>
     int FeatureCount { get; }
 
     /// <summary>Number of classes.</summary>
@@ -34,35 +36,40 @@ public interface IModel : IModelSize
     /// <param name="parameters">Destination, <see cref="IModelSize.ParameterCount"/> values.</param>
     void Initialise(Span<float> parameters, RandomStream stream);
 
-    /// <summary>New scratch memory for one thread.</summary>
+    /// <summary>Creates scratch memory for one thread.</summary>
     /// <param name="capacity">Largest number of samples in a batch.</param>
     IModelWorkspace CreateWorkspace(int capacity);
 }
 
-/// <summary>Scratch memory of one thread and the computations that need it; nothing is allocated after construction.</summary>
+/// <summary>
+/// Scratch memory of one thread and the computations that need it; nothing is allocated after construction.
+/// </summary>
 public interface IModelWorkspace
 {
     /// <summary>Largest number of samples in a batch.</summary>
     int Capacity { get; }
 
-    /// <summary>Mean cross-entropy of a batch and its gradient.</summary>
+    /// <summary>Computes the mean cross-entropy of a batch and its gradient.</summary>
     /// <param name="inputs">Features of the batch, row major.</param>
-    /// <param name="labels">One label a sample; their number is the batch size.</param>
-    /// <param name="gradient">Receives the gradient of the mean loss by the parameters.</param>
+    /// <param name="labels">One label per sample; their number is the batch size.</param>
+    /// <param name="gradient">Receives the gradient of the mean loss with respect to the parameters.</param>
     /// <returns>Mean cross-entropy in nats.</returns>
     double Gradient(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient);
 
-    /// <summary>How well the parameters classify a batch.</summary>
+    /// <summary>Counts the correct classifications of a batch and sums its loss.</summary>
     /// <param name="inputs">Features of the batch, row major.</param>
-    /// <param name="labels">One label a sample; their number is the batch size.</param>
-    /// <param name="correct">Receives one more for each correct sample at the place of its label; may be empty.</param>
+    /// <param name="labels">One label per sample; their number is the batch size.</param>
+    /// <param name="correct">Per-class counters, incremented for each correct sample; empty to skip them.</param>
     BatchScore Score(
-        ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<int> correct = default);
+        ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels,
+        Span<int> correct = default);
 }
 
 /// <summary>Score of one batch.</summary>
-/// <param name="Correct">Samples whose largest output is that of their label (the first of equal outputs counts).</param>
+/// <param name="Correct">
+/// Samples whose largest output is that of their label (the first of equal outputs counts).
+/// </param>
 /// <param name="LossSum">Sum of the cross-entropies in nats.</param>
 public readonly record struct BatchScore(int Correct, double LossSum);
 

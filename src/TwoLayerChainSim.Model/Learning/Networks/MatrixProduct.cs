@@ -4,21 +4,24 @@ using System.Runtime.Intrinsics;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Dense products C = bias + A·B of row-major matrices. Every element of C is one chain of fused multiply-adds in the order
-/// of the inner index; vectors run over columns only. The result therefore has the same bits for every vector width, block shape
-/// and thread.
+/// Dense products C = bias + A·B of row-major matrices. Each element of C is one chain of fused multiply-adds in the
+/// order of the inner index (<em>depth</em>), and vectors run only over columns. The result therefore has the same bits
+/// for every vector width and block shape.
 /// </summary>
 internal static unsafe class MatrixProduct
 {
-    /// <summary>C = bias + A·B with A rows × depth, B depth × columns.</summary>
+    /// <summary>
+    /// Computes C = bias + A·B, where A is rows × depth and B is depth × columns. The bias may be empty.
+    /// </summary>
     public static void Multiply(
         ReadOnlySpan<float> a, ReadOnlySpan<float> b, ReadOnlySpan<float> bias, Span<float> c,
-        int rows, int depth, int columns) => Multiply(a, depth, 1, b, bias, c, rows, depth, columns);
+        int rows, int depth, int columns) =>
+        Multiply(a, aRowStride: depth, aDepthStride: 1, b, bias, c, rows, depth, columns);
 
-    /// <summary>C = transpose(A)·B with A depth × rows, B depth × columns.</summary>
+    /// <summary>Computes C = transpose(A)·B, where A is depth × rows and B is depth × columns.</summary>
     public static void MultiplyTransposed(
         ReadOnlySpan<float> a, ReadOnlySpan<float> b, Span<float> c, int rows, int depth, int columns) =>
-        Multiply(a, 1, rows, b, [], c, rows, depth, columns);
+        Multiply(a, aRowStride: 1, aDepthStride: rows, b, bias: [], c, rows, depth, columns);
 
     private static void Multiply(
         ReadOnlySpan<float> a, nint aRowStride, nint aDepthStride, ReadOnlySpan<float> b, ReadOnlySpan<float> bias,
@@ -41,7 +44,7 @@ internal static unsafe class MatrixProduct
         var columns = product.Columns;
         if (columns < Vector256<float>.Count)
         {
-            Scalar(product);
+            MultiplyScalar(product);
             return;
         }
 
@@ -52,40 +55,45 @@ internal static unsafe class MatrixProduct
             {
                 for (var row = 0; row < product.Rows; row += 8)
                 {
-                    EightRows(product, row, column);
+                    MultiplyEightRows(product, row, column);
                 }
             }
         }
 
-        // The vectors of the last columns may overlap each other and those before: the same sums are then written twice.
+        // The last vectors may overlap earlier ones; the same sums are then written twice.
         for (; column < columns; column += 2 * Vector256<float>.Count)
         {
             var start = Math.Min(column, columns - Vector256<float>.Count);
             var offset = Math.Min(Vector256<float>.Count, columns - Vector256<float>.Count - start);
             for (var row = 0; row < product.Rows; row += 4)
             {
-                FourRows(product, row, start, offset);
+                MultiplyFourRows(product, row, start, offset);
             }
         }
     }
 
     /// <summary>
-    /// Four rows by two vectors: eight independent chains of sums keep the multipliers busy. Rows after the last stand for the last.
+    /// Computes a block of four rows by two vectors. Its eight independent sums keep the multipliers busy. Rows past
+    /// the end repeat the last row.
     /// </summary>
     /// <param name="column">First column of the first vector.</param>
     /// <param name="offset">Columns from the first to the second vector.</param>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Else a run begins with a version that is far slower.
-    private static void FourRows(in Product product, int row, int column, nint offset)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
+    private static void MultiplyFourRows(in Product product, int row, int column, nint offset)
     {
         unchecked
         {
-            var (r0, r1, r2, r3) = (product.Row(row), product.Row(row + 1), product.Row(row + 2), product.Row(row + 3));
+            // rI: index of row I of the block. aI: its offset in A from row 0. cIJ: the sum for row I and vector J.
+            var (r0, r1, r2, r3) =
+                (product.ClampRow(row), product.ClampRow(row + 1), product.ClampRow(row + 2), product.ClampRow(row
+                    + 3));
             var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);
             var (a1, a2, a3) = ((r1 - r0) * stride, (r2 - r0) * stride, (r3 - r0) * stride);
             var bias = product.Bias + column;
             var left = product.Bias == null ? default : Vector256.Load(bias);
             var right = product.Bias == null ? default : Vector256.Load(bias + offset);
-            Vector256<float> c00 = left, c01 = right, c10 = left, c11 = right, c20 = left, c21 = right, c30 = left, c31 = right;
+            Vector256<float> c00 = left, c01 = right, c10 = left, c11 = right, c20 = left, c21 = right, c30 = left,
+            c31 = right;
             var a = product.A + r0 * stride;
             var b = product.B + column;
             for (var p = product.Depth; p > 0; p--)
@@ -115,22 +123,31 @@ internal static unsafe class MatrixProduct
         }
     }
 
-    /// <summary>The same for eight rows by two vectors of twice the width, which reads B half as often.</summary>
+    /// <summary>
+    /// Computes a block like <see cref="MultiplyFourRows"/>, but with eight rows and 512-bit vectors, so B is read half
+    /// as often.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void EightRows(in Product product, int row, int column)
+    private static void MultiplyEightRows(in Product product, int row, int column)
     {
         unchecked
         {
-            var (r0, r1, r2, r3) = (product.Row(row), product.Row(row + 1), product.Row(row + 2), product.Row(row + 3));
-            var (r4, r5, r6, r7) = (product.Row(row + 4), product.Row(row + 5), product.Row(row + 6), product.Row(row + 7));
+            var (r0, r1, r2, r3) =
+                (product.ClampRow(row), product.ClampRow(row + 1), product.ClampRow(row + 2), product.ClampRow(row
+                    + 3));
+            var (r4, r5, r6, r7) =
+                (product.ClampRow(row + 4), product.ClampRow(row + 5), product.ClampRow(row + 6), product.ClampRow(row
+                    + 7));
             var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);
             var (a1, a2, a3, a4) = ((r1 - r0) * stride, (r2 - r0) * stride, (r3 - r0) * stride, (r4 - r0) * stride);
             var (a5, a6, a7) = ((r5 - r0) * stride, (r6 - r0) * stride, (r7 - r0) * stride);
             var bias = product.Bias + column;
             var left = product.Bias == null ? default : Vector512.Load(bias);
             var right = product.Bias == null ? default : Vector512.Load(bias + Vector512<float>.Count);
-            Vector512<float> c00 = left, c01 = right, c10 = left, c11 = right, c20 = left, c21 = right, c30 = left, c31 = right;
-            Vector512<float> c40 = left, c41 = right, c50 = left, c51 = right, c60 = left, c61 = right, c70 = left, c71 = right;
+            Vector512<float> c00 = left, c01 = right, c10 = left, c11 = right, c20 = left, c21 = right, c30 = left,
+            c31 = right;
+            Vector512<float> c40 = left, c41 = right, c50 = left, c51 = right, c60 = left, c61 = right, c70 = left,
+            c71 = right;
             var a = product.A + r0 * stride;
             var b = product.B + column;
             for (var p = product.Depth; p > 0; p--)
@@ -188,8 +205,8 @@ internal static unsafe class MatrixProduct
         right.Store(destination + Vector512<float>.Count);
     }
 
-    /// <summary>For fewer columns than a vector holds.</summary>
-    private static void Scalar(in Product product)
+    /// <summary>Computes the product without vectors, for fewer columns than a vector holds.</summary>
+    private static void MultiplyScalar(in Product product)
     {
         unchecked
         {
@@ -212,6 +229,7 @@ internal static unsafe class MatrixProduct
         }
     }
 
+    /// <summary>The pinned operands and the dimensions of one product.</summary>
     private readonly struct Product(
         float* a, nint aRowStride, nint aDepthStride, float* b, float* bias, float* c, int rows, int depth, int columns)
     {
@@ -225,7 +243,7 @@ internal static unsafe class MatrixProduct
         public readonly int Depth = depth;
         public readonly int Columns = columns;
 
-        /// <summary>The same number, or the last row for one after it.</summary>
-        public nint Row(int row) => Math.Min(row, Rows - 1);
+        /// <summary>Clamps a row index to the last row.</summary>
+        public nint ClampRow(int row) => Math.Min(row, Rows - 1);
     }
 }

@@ -3,14 +3,14 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Who holds which samples of a training set. Every sample is used at most once over devices and validation sets.</summary>
-/// <param name="Devices">Sample indices of each device, at least one a device.</param>
+/// <summary>The division of a training set among devices and validation sets. No sample is used twice.</summary>
+/// <param name="Devices">Sample indices of each device, at least one per device.</param>
 /// <param name="ValidationSets">Sample indices of each held-out validation set.</param>
 public sealed record DataPartition(
     ImmutableArray<ImmutableArray<int>> Devices, ImmutableArray<ImmutableArray<int>> ValidationSets)
 {
-    /// <summary>Shares out a training set.</summary>
-    /// <param name="law">Which samples go to which device.</param>
+    /// <summary>Divides a training set at random.</summary>
+    /// <param name="law">The rule that assigns samples to devices.</param>
     /// <exception cref="NotEnoughSamplesException">The training set is too small.</exception>
     public static DataPartition Create(
         LabelledImages data, PartitionOptions options, IDataPartitioner law, RandomStream stream)
@@ -20,8 +20,10 @@ public sealed record DataPartition(
         if (reserved + wanted > data.Count)
         {
             throw new NotEnoughSamplesException(
-                $"{options.Devices} devices with {options.SamplesPerDevice ?? 1} samples each and {options.ValidationSets} validation "
-                + $"sets of {options.ValidationSize} need {reserved + wanted} samples, the training set has {data.Count}");
+                $"{options.Devices} devices with {options.SamplesPerDevice ?? 1} samples each and "
+                    + $"{options.ValidationSets} validation "
+                + $"sets of {options.ValidationSize} need {reserved + wanted} samples, the training set has "
+                + $"{data.Count}");
         }
 
         var indices = new int[data.Count];
@@ -32,12 +34,14 @@ public sealed record DataPartition(
 
         stream.Shuffle<int>(indices);
 
-        // Validation sets come from the end, so that asking for one does not change what devices hold (where sizes are given).
-        var left = indices.Length - (int)reserved;
+        // Take validation sets from the end of the shuffled order. With fixed sizes, they then leave the start
+        // unchanged for the devices.
+        var poolSize = indices.Length - (int)reserved;
         var validation = Enumerable.Range(0, options.ValidationSets)
-            .Select(set => indices.AsSpan(left + set * options.ValidationSize, options.ValidationSize).ToImmutableArray());
-        var total = options.SamplesPerDevice is null ? left : (int)wanted;
-        var devices = law.Assign(indices.AsSpan(0, left), total, options.Devices, data, stream);
+            .Select(set =>
+                indices.AsSpan(poolSize + set * options.ValidationSize, options.ValidationSize).ToImmutableArray());
+        var total = options.SamplesPerDevice is null ? poolSize : (int)wanted;
+        var devices = law.Assign(indices.AsSpan(0, poolSize), total, options.Devices, data, stream);
         Require.That(devices.Length == options.Devices, $"{devices.Length} shares for {options.Devices} devices");
         return new DataPartition(devices, [.. validation]);
     }

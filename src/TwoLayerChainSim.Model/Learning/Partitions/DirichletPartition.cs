@@ -1,16 +1,16 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Every device draws its class mixture from Dirichlet(alpha · p), p being the mixture of the training set, and its samples by that
-/// mixture (Hsu et al. 2019, arXiv 1909.06335, Sec. 3). Sizes differ by one at most.
+/// A non-IID data partition (Hsu et al. 2019, arXiv 1909.06335, Sec. 3). Each device draws its class mixture from a
+/// Dirichlet distribution, then draws its samples from that mixture. Device sizes differ by at most one.
 /// </summary>
 /// <remarks>
-/// Samples are drawn without replacement, one a device in turn; a class that has run out is left out of the mixtures. When the
-/// whole pool is shared out, the last draws are therefore less skewed than the mixtures.
-/// Deviation: the concentration is alpha · C · p (C classes), so that alpha is the parameter of each class when classes are balanced,
-/// as most papers quote it.
+/// The concentration of a class is alpha · C · p, for C classes and the class's share p of the training set. The factor
+/// C differs from the paper; it makes alpha the per-class parameter of balanced data, as most papers quote it. Devices
+/// draw in turn without replacement and skip exhausted classes, so the last draws from a fully used pool are less
+/// skewed.
 /// </remarks>
 public sealed partial record DirichletPartition : IDataPartitioner
 {
@@ -23,21 +23,21 @@ public sealed partial record DirichletPartition : IDataPartitioner
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream)
     {
         var classes = data.ClassCount;
-        var left = new Queue<int>[classes];
+        var remaining = new Queue<int>[classes];
         for (var label = 0; label < classes; label++)
         {
-            left[label] = [];
+            remaining[label] = [];
         }
 
         foreach (var index in pool)
         {
-            left[data.Labels[index]].Enqueue(index);
+            remaining[data.Labels[index]].Enqueue(index);
         }
 
         var mixtures = new double[devices][];
         for (var device = 0; device < devices; device++)
         {
-            mixtures[device] = Mixture(left, pool.Length, stream);
+            mixtures[device] = DrawMixture(remaining, pool.Length, stream);
         }
 
         var shares = new ImmutableArray<int>.Builder[devices];
@@ -45,14 +45,16 @@ public sealed partial record DirichletPartition : IDataPartitioner
         {
             var device = drawn % devices;
             shares[device] ??= ImmutableArray.CreateBuilder<int>(total / devices + 1);
-            shares[device].Add(left[DrawClass(mixtures[device], left, stream)].Dequeue());
+            shares[device].Add(remaining[DrawClass(mixtures[device], remaining, stream)].Dequeue());
         }
 
         return [.. shares.Select(share => share.ToImmutable())];
     }
 
-    /// <summary>One draw of the Dirichlet distribution by gamma variates, in logarithms since small alphas underflow.</summary>
-    private double[] Mixture(Queue<int>[] classes, int poolSize, RandomStream stream)
+    /// <summary>
+    /// Draws unnormalised Dirichlet weights from gamma variates, in logarithms because small alphas underflow.
+    /// </summary>
+    private double[] DrawMixture(Queue<int>[] classes, int poolSize, RandomStream stream)
     {
         var logarithms = new double[classes.Length];
         for (var label = 0; label < classes.Length; label++)
@@ -65,28 +67,28 @@ public sealed partial record DirichletPartition : IDataPartitioner
         return [.. logarithms.Select(value => Math.Exp(value - largest))];
     }
 
-    private static int DrawClass(double[] mixture, Queue<int>[] left, RandomStream stream)
+    private static int DrawClass(double[] mixture, Queue<int>[] remaining, RandomStream stream)
     {
         var sum = 0.0;
         var available = 0;
         for (var label = 0; label < mixture.Length; label++)
         {
-            sum += left[label].Count > 0 ? mixture[label] : 0;
-            available += left[label].Count;
+            sum += remaining[label].Count > 0 ? mixture[label] : 0;
+            available += remaining[label].Count;
         }
 
-        // Where the device's classes have run out (or underflow), any sample that is left is equally likely.
+        // If the device's classes are exhausted or underflow, all remaining samples are equally likely.
         var byMixture = sum > 0;
         var target = stream.NextDouble() * (byMixture ? sum : available);
         var last = -1;
         for (var label = 0; label < mixture.Length; label++)
         {
-            if (left[label].Count == 0)
+            if (remaining[label].Count == 0)
             {
                 continue;
             }
 
-            var mass = byMixture ? mixture[label] : left[label].Count;
+            var mass = byMixture ? mixture[label] : remaining[label].Count;
             last = mass > 0 ? label : last;
             target -= mass;
             if (target < 0)
@@ -95,6 +97,6 @@ public sealed partial record DirichletPartition : IDataPartitioner
             }
         }
 
-        return last; // rounding left a remainder
+        return last; // reached only through rounding error
     }
 }

@@ -3,7 +3,9 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <summary>Gamma variates with scale 1 (Marsaglia and Tsang, ACM TOMS 26(3), 2000).</summary>
 internal static class GammaLaw
 {
-    /// <summary>Logarithm of a gamma variate: finite also where the variate itself would underflow.</summary>
+    /// <summary>
+    /// Draws the logarithm of a gamma variate. It is finite even where the variate itself would underflow.
+    /// </summary>
     /// <param name="shape">Shape, above 0.</param>
     public static double LogSample(double shape, RandomStream stream)
     {
@@ -13,6 +15,7 @@ internal static class GammaLaw
             return LogSample(shape + 1, stream) + Math.Log(stream.NextOpenDouble()) / shape;
         }
 
+        // Rejection sampling; d, c and v are the paper's symbols.
         var d = shape - 1.0 / 3.0;
         var c = 1 / Math.Sqrt(9 * d);
         while (true)

@@ -1,9 +1,11 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Which samples go to which device.</summary>
+/// <summary>A rule that divides training samples among devices.</summary>
 public interface IDataPartitioner
 {
-    /// <summary>Assigns samples to devices, each sample to one device at most and at least one sample to each device.</summary>
+    /// <summary>
+    /// Assigns samples to devices, each sample to one device at most and at least one sample to each device.
+    /// </summary>
     /// <param name="pool">Indices of the samples that may be used, in random order.</param>
     /// <param name="total">Number of samples to assign, in [<paramref name="devices"/>, pool length].</param>
     /// <param name="data">The training set, for its labels.</param>
@@ -11,10 +13,10 @@ public interface IDataPartitioner
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream);
 }
 
-/// <summary>Cuts a row of samples into the devices' shares.</summary>
+/// <summary>Helpers that cut a sequence of samples into the devices' shares.</summary>
 internal static class Shares
 {
-    /// <summary>Sizes that add up to the total and differ by one at most.</summary>
+    /// <summary>Returns sizes that add up to the total and differ by at most one.</summary>
     public static int[] EvenSizes(int total, int parts)
     {
         var sizes = new int[parts];
@@ -26,7 +28,7 @@ internal static class Shares
         return sizes;
     }
 
-    /// <summary>Consecutive parts of the given sizes.</summary>
+    /// <summary>Splits the samples into consecutive parts of the given sizes.</summary>
     public static ImmutableArray<ImmutableArray<int>> Cut(ReadOnlySpan<int> samples, ReadOnlySpan<int> sizes)
     {
         var parts = ImmutableArray.CreateBuilder<ImmutableArray<int>>(sizes.Length);

@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Every device holds a random sample of the training set; sizes differ by one at most.</summary>
+/// <summary>
+/// The identically distributed (IID) partition: each device gets a random subset of the training set. Sizes differ by
+/// at most one.
+/// </summary>
 public sealed partial record IidPartition : IDataPartitioner
 {
     /// <inheritdoc/>

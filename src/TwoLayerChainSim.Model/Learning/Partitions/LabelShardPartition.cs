@@ -1,10 +1,10 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Samples sorted by label are cut into equal shards and every device holds a few of them (McMahan et al. 2017, Sec. 3,
-/// "pathological non-IID").
+/// The "pathological non-IID" partition of McMahan et al. 2017, Sec. 3: the samples are sorted by label and cut into
+/// equal shards, and each device gets a few random shards.
 /// </summary>
 public sealed partial record LabelShardPartition : IDataPartitioner
 {
@@ -20,13 +20,17 @@ public sealed partial record LabelShardPartition : IDataPartitioner
         if (total < shardCount)
         {
             throw new NotEnoughSamplesException(
-                $"{devices} devices with {ShardsPerDevice} label shards each need {shardCount} samples, there are {total}");
+                $"{devices} devices with {ShardsPerDevice} label shards each need {shardCount} samples, there "
+                    + $"are {total}");
         }
 
         var sorted = pool[..total].ToArray().OrderBy(index => data.Labels[index]).ToArray(); // a stable sort
         var shards = Shares.Cut(sorted, Shares.EvenSizes(total, shardCount));
         var order = Enumerable.Range(0, shardCount).ToArray();
         stream.Shuffle<int>(order);
-        return [.. order.Chunk(ShardsPerDevice).Select(own => own.SelectMany(shard => shards[shard]).ToImmutableArray())];
+        return
+        [
+            .. order.Chunk(ShardsPerDevice).Select(own => own.SelectMany(shard => shards[shard]).ToImmutableArray()),
+        ];
     }
 }

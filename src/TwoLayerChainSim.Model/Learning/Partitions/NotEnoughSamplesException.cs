@@ -1,5 +1,5 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>The training set is too small for the wanted partition. The message tells the numbers; it is meant for the user.</summary>
-/// <param name="message">What is needed and what there is.</param>
+/// <summary>The error for a training set that is too small for the requested partition.</summary>
+/// <param name="message">The required and available numbers of samples, for the user.</param>
 public sealed class NotEnoughSamplesException(string message) : Exception(message);

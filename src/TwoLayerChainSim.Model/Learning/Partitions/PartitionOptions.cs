@@ -1,14 +1,13 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>How much data goes where.</summary>
+/// <summary>The amounts of training data for devices and validation sets.</summary>
 public sealed record PartitionOptions
 {
     /// <summary>Number of devices, at least 1.</summary>
     public required int Devices { get; init; }
 
     /// <summary>
-    /// Samples a device, at least 1 (the mean, where the distribution skews quantities); null, the default, shares out everything that is
-    /// left.
+    /// Mean samples per device, at least 1. Null, the default, divides all samples outside the validation sets.
     /// </summary>
     public int? SamplesPerDevice { get; init; }
 

@@ -1,8 +1,10 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Every device holds a random sample of the training set; the sizes follow a log-normal distribution.</summary>
+/// <summary>
+/// A partition in which each device gets a random subset of the training set, with log-normally distributed sizes.
+/// </summary>
 public sealed partial record QuantitySkewPartition : IDataPartitioner
 {
     [Setting("Standard deviation of the logarithm of a device's sample count", "[P]", 0, 5, Name = "quantity-deviation",
@@ -17,7 +19,8 @@ public sealed partial record QuantitySkewPartition : IDataPartitioner
         var sum = 0.0;
         for (var i = 0; i < devices; i++)
         {
-            cumulative[i] = sum += Math.Exp(Sigma * stream.NextNormal());
+            sum += Math.Exp(Sigma * stream.NextNormal());
+            cumulative[i] = sum;
         }
 
         // One sample each, the rest in proportion; rounding the running total keeps the sum exact.

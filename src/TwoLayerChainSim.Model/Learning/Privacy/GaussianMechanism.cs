@@ -2,10 +2,10 @@ using MathNet.Numerics;
 
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 
-/// <summary>Which record two data sets differ by.</summary>
+/// <summary>The way two neighbouring data sets differ in a differential-privacy guarantee.</summary>
 public enum Neighbours
 {
-    /// <summary>One has a record more; the larger of both directions.</summary>
+    /// <summary>One data set has an extra record; the worse of both directions counts.</summary>
     Either,
 
     /// <summary>The mechanism ran on the data set without the record.</summary>
@@ -16,64 +16,82 @@ public enum Neighbours
 }
 
 /// <summary>
-/// Normal noise on a sum of bounded parts, exactly (Balle and Wang 2018, Theorem 8). Noise is the standard deviation over the
-/// sensitivity, the most that one record changes the sum.
+/// The exact differential-privacy analysis of Gaussian noise (Balle and Wang 2018, Theorem 8). <em>Noise</em> is the
+/// standard deviation divided by the sensitivity, the maximum effect of one record on the released sum.
 /// </summary>
 public static class GaussianMechanism
 {
-    private const double Largest = 1e9;
+    private const double SearchLimit = 1e9;
 
-    /// <summary>The smallest delta with which (<paramref name="epsilon"/>, delta)-differential privacy holds.</summary>
+    /// <summary>
+    /// Returns the smallest delta for which (<paramref name="epsilon"/>, delta)-differential privacy holds.
+    /// </summary>
     /// <param name="noise">Standard deviation over sensitivity, above 0.</param>
     /// <param name="rate">Probability with which each record takes part (Poisson sampling), (0, 1].</param>
     public static double Delta(double epsilon, double noise, double rate = 1, Neighbours neighbours = Neighbours.Either)
     {
         if (neighbours == Neighbours.Either)
         {
-            return Math.Max(Delta(epsilon, noise, rate, Neighbours.Add), Delta(epsilon, noise, rate, Neighbours.Remove));
+            return Math.Max(
+                Delta(epsilon, noise, rate, Neighbours.Add), Delta(epsilon, noise, rate, Neighbours.Remove));
         }
 
-        // The place at which the privacy loss is epsilon. Where all records take part, both directions are the same.
+        // Find the output at which the privacy loss equals epsilon, then compare the tail probabilities beyond it.
+        // Without sampling, both directions are equal.
         if (neighbours == Neighbours.Remove || rate == 1)
         {
             var loss = epsilon + LogOf1Plus((rate - 1) * Math.Exp(-epsilon)) - Math.Log(rate);
-            var at = (noise * noise * loss) + 0.5;
-            return (rate * Normal((1 - at) / noise)) + ((1 - rate) * Normal(-at / noise)) - Grown(epsilon, -at / noise);
+            var threshold = (noise * noise * loss) + 0.5;
+            return (rate * Normal((1 - threshold) / noise))
+                + ((1 - rate) * Normal(-threshold / noise))
+                - ExpTimesCdf(epsilon, -threshold / noise);
         }
 
         var odds = (Math.Exp(-epsilon) - 1 + rate) / rate;
         if (odds <= 0)
         {
-            return 0; // No loss is so large.
+            return 0; // The privacy loss never reaches epsilon.
         }
 
-        var place = (noise * noise * Math.Log(odds)) + 0.5;
-        return Normal(place / noise)
-            - ((1 - rate) * Grown(epsilon, place / noise)) - (rate * Grown(epsilon, (place - 1) / noise));
+        var addThreshold = (noise * noise * Math.Log(odds)) + 0.5;
+        return Normal(addThreshold / noise)
+            - ((1 - rate) * ExpTimesCdf(epsilon, addThreshold / noise)) - (rate * ExpTimesCdf(
+                epsilon, (addThreshold - 1) / noise));
     }
 
-    /// <summary>The smallest epsilon for a delta.</summary>
+    /// <summary>Returns the smallest epsilon for a given noise and delta.</summary>
     /// <param name="noise">Standard deviation over sensitivity, at least 0; infinite for no release.</param>
     /// <param name="delta">In (0, 1).</param>
-    public static double Epsilon(double noise, double delta) => noise == 0 ? double.PositiveInfinity
-        : Delta(0, noise) <= delta ? 0
-        : Smallest(epsilon => Delta(epsilon, noise) <= delta);
+    public static double Epsilon(double noise, double delta)
+    {
+        if (noise == 0)
+        {
+            return double.PositiveInfinity;
+        }
 
-    /// <summary>The least noise that gives (<paramref name="epsilon"/>, <paramref name="delta"/>)-differential privacy.</summary>
+        return Delta(0, noise) <= delta ? 0 : Smallest(epsilon => Delta(epsilon, noise) <= delta);
+    }
+
+    /// <summary>
+    /// Returns the minimum noise for (<paramref name="epsilon"/>, <paramref name="delta"/>)-differential privacy.
+    /// </summary>
     /// <param name="delta">In (0, 1).</param>
     public static double Noise(double epsilon, double delta) => Smallest(noise => Delta(epsilon, noise) <= delta);
 
     /// <summary>
-    /// The noise of the classical formula sqrt(2 ln(1.25 / delta)) / epsilon. It is proved for epsilon below 1; for large ones it
-    /// promises too much (Balle and Wang 2018, Sec. 2.3).
+    /// Returns the classical noise sqrt(2 ln(1.25 / delta)) / epsilon. It is proved only for epsilon below 1 and is too
+    /// small for large epsilon (Balle and Wang 2018, Sec. 2.3).
     /// </summary>
-    public static double ClassicalNoise(double epsilon, double delta) => Math.Sqrt(2 * Math.Log(1.25 / delta)) / epsilon;
+    public static double ClassicalNoise(double epsilon, double delta) =>
+        Math.Sqrt(2 * Math.Log(1.25 / delta)) / epsilon;
 
-    /// <summary>The smallest positive number with a property that all larger ones have, to 14 digits.</summary>
+    /// <summary>
+    /// Finds by bisection, to 14 digits, the smallest positive number that satisfies a monotone condition.
+    /// </summary>
     internal static double Smallest(Func<double, bool> isEnough)
     {
         var (low, high) = (0.0, 1e-3);
-        while (!isEnough(high) && high < Largest)
+        while (!isEnough(high) && high < SearchLimit)
         {
             (low, high) = (high, 2 * high);
         }
@@ -87,19 +105,25 @@ public static class GaussianMechanism
         return high;
     }
 
-    /// <summary>The standard normal distribution function.</summary>
+    /// <summary>Returns the standard normal cumulative distribution function (CDF).</summary>
     internal static double Normal(double x) => 0.5 * SpecialFunctions.Erfc(-x / Constants.Sqrt2);
 
-    /// <summary>ln(1 + x) with all digits also for small x (Kahan).</summary>
+    /// <summary>Returns ln(1 + x), accurate even for small x (Kahan).</summary>
     internal static double LogOf1Plus(double x) => 1 + x is var sum && sum == 1 ? x : Math.Log(sum) * (x / (sum - 1));
 
-    /// <summary>e^epsilon times the normal distribution function, also where one is beyond all numbers and the other 0.</summary>
-    private static double Grown(double epsilon, double x)
+    /// <summary>Returns e^epsilon times the normal CDF at x, without overflow or underflow of the factors.</summary>
+    private static double ExpTimesCdf(double epsilon, double x)
     {
-        const double far = -30;
-        var square = 1 / (x * x);
-        return Math.Exp(epsilon + (x > far
-            ? Math.Log(Normal(x))
-            : (-x * x / 2) - Math.Log(-x * Math.Sqrt(2 * Math.PI)) + Math.Log(1 - (square * (1 - (3 * square * (1 - (5 * square))))))));
+        const double FarTail = -30;
+        if (x > FarTail)
+        {
+            return Math.Exp(epsilon + Math.Log(Normal(x)));
+        }
+
+        // Asymptotic expansion of the normal tail.
+        var inverseSquare = 1 / (x * x);
+        var series = 1 - (inverseSquare * (1 - (3 * inverseSquare * (1 - (5 * inverseSquare)))));
+        var logCdf = (-x * x / 2) - Math.Log(-x * Math.Sqrt(2 * Math.PI)) + Math.Log(series);
+        return Math.Exp(epsilon + logCdf);
     }
 }

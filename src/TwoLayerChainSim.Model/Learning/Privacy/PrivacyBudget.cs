@@ -1,90 +1,116 @@
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 
 /// <summary>
-/// The noise of the devices of a task, episode by episode, and what they have spent. Releases add up exactly: normal noise by
-/// 1 / noise², Laplace noise by 1 / noise, noise being measured in sensitivities.
+/// The differential-privacy budget of one learning task. It sets the noise of each episode (learning round) and tracks
+/// each device's spending.
 /// </summary>
+/// <remarks>
+/// <em>Noise</em> is the noise scale divided by the sensitivity. The budget is counted as a <em>cost</em> that adds up
+/// exactly over releases: 1 / noise² for Gaussian noise, 1 / noise for Laplace noise.
+/// </remarks>
 /// <param name="episodes">Episodes for which the budget must last, at least 1.</param>
 public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
 {
-    private readonly double _total = Total(options, episodes);
+    /// <summary>Factor on the planned number of episodes whenever the loss stops falling.</summary>
+    private const double DecayFactor = 0.8;
+
+    private readonly double _totalCost = ComputeTotalCost(options, episodes);
     private readonly Dictionary<int, double> _spentBy = [];
     private double _spent;
-    private double _planned = episodes;
-    private double _loss = double.PositiveInfinity;
-    private int _released;
+    private double _plannedEpisodes = episodes;
+    private double _previousLoss = double.PositiveInfinity;
+    private int _endedEpisodes;
 
     /// <summary>True when devices add noise.</summary>
     public bool IsActive => options.Noise != PrivacyNoise.None;
 
     /// <summary>
-    /// The noise of this episode over the sensitivity: what is left of the budget is shared equally by the episodes that are still
-    /// planned. Infinite when nothing is left.
+    /// The noise of the current episode, with the remaining budget split equally over the remaining planned episodes.
+    /// Infinite once the budget is spent.
     /// </summary>
-    public double Noise => options.Noise == PrivacyNoise.Laplace ? 1 / Share : 1 / Math.Sqrt(Share);
+    public double Noise => options.Noise == PrivacyNoise.Laplace ? 1 / EpisodeCost : 1 / Math.Sqrt(EpisodeCost);
 
-    private double Share => (_total - _spent) / Math.Max(1, _planned - _released);
+    /// <summary>The cost of the current episode.</summary>
+    private double EpisodeCost => (_totalCost - _spent) / Math.Max(1, _plannedEpisodes - _endedEpisodes);
 
-    /// <summary>Ends an episode.</summary>
+    /// <summary>Charges the episode's cost to the senders and updates the plan.</summary>
     /// <param name="senders">Devices that sent an update.</param>
-    /// <param name="loss">Loss of the new global model; null where nothing is learned.</param>
+    /// <param name="loss">Loss of the new global model; null if no model is really trained.</param>
     public void Ended(IEnumerable<int> senders, double? loss)
     {
         foreach (var device in senders)
         {
-            _spentBy[device] = _spentBy.GetValueOrDefault(device) + Share;
+            _spentBy[device] = _spentBy.GetValueOrDefault(device) + EpisodeCost;
         }
 
-        _spent = _planned - _released > 1 ? _spent + Share : _total;
-        _released++;
-        _planned = options.Decay && loss >= _loss ? Math.Floor(0.8 * _planned) : _planned;
-        _loss = loss ?? _loss;
+        _spent = _plannedEpisodes - _endedEpisodes > 1 ? _spent + EpisodeCost : _totalCost;
+        _endedEpisodes++;
+        _plannedEpisodes =
+            options.Decay && loss >= _previousLoss ? Math.Floor(DecayFactor * _plannedEpisodes) : _plannedEpisodes;
+        _previousLoss = loss ?? _previousLoss;
     }
 
-    /// <summary>The epsilon that each device has really spent, whatever a formula promised: its largest and its mean.</summary>
+    /// <summary>
+    /// Returns the maximum and mean over devices of the epsilon actually spent, regardless of the formula that set the
+    /// noise.
+    /// </summary>
     /// <param name="devices">Devices of the task, at least 1.</param>
     public (double Largest, double Mean) Spent(int devices)
     {
-        double[] each = [.. _spentBy.Values.Distinct().Order()];
-        var epsilon = each.ToDictionary(cost => cost, Epsilon);
-        return (each.Length == 0 ? 0 : epsilon[each[^1]], _spentBy.Values.Order().Sum(cost => epsilon[cost]) / devices);
+        double[] costs = [.. _spentBy.Values.Distinct().Order()];
+        var epsilonByCost = costs.ToDictionary(cost => cost, Epsilon);
+        var largest = costs.Length == 0 ? 0 : epsilonByCost[costs[^1]];
+        return (largest, _spentBy.Values.Order().Sum(cost => epsilonByCost[cost]) / devices);
     }
 
-    /// <summary>The update as it is sent: shortened, with noise; zeros when the budget is spent.</summary>
+    /// <summary>Clips an update and adds noise. Returns zeros once the budget is spent.</summary>
     /// <param name="samples">Samples on which the device trained.</param>
     public float[] Protect(ReadOnlySpan<float> update, int samples, RandomStream stream)
     {
-        if (Share == 0)
+        if (EpisodeCost == 0)
         {
             return new float[update.Length];
         }
 
         var isNormal = options.Noise == PrivacyNoise.Gaussian;
-        var (factor, scale) = (Factor(update), Noise * options.Sensitivity(samples));
+        var factor = Factor(update);
+        var scale = Noise * options.Sensitivity(samples);
         var sent = new float[update.Length];
         for (var i = 0; i < sent.Length; i++)
         {
-            sent[i] = (float)((factor * update[i]) + (scale * (isNormal ? stream.NextNormal() : Laplace(stream.NextDouble()))));
+            var draw = isNormal ? stream.NextNormal() : ToLaplace(stream.NextDouble());
+            sent[i] = (float)((factor * update[i]) + (scale * draw));
         }
 
         return sent;
     }
 
-    /// <summary>What an update is multiplied by so that it is not longer than allowed, at most 1.</summary>
-    public double Factor(ReadOnlySpan<float> update) => Math.Min(1, options.Clip
-        / (options.Noise == PrivacyNoise.Gaussian ? Math.Sqrt(PortableMath.Dot(update, update)) : SumOfMagnitudes(update)));
+    /// <summary>
+    /// Returns the factor, at most 1, that clips an update's norm: L2 for Gaussian noise, otherwise L1.
+    /// </summary>
+    public double Factor(ReadOnlySpan<float> update)
+    {
+        var norm = options.Noise == PrivacyNoise.Gaussian
+            ? Math.Sqrt(PortableMath.Dot(update, update))
+            : SumOfMagnitudes(update);
+        return Math.Min(1, options.Clip / norm);
+    }
 
-    /// <summary>What the whole run really costs: more than what was asked for where a formula promises too much.</summary>
+    /// <summary>
+    /// Returns the true epsilon of a whole run. It exceeds the configured one if the chosen formula adds too little
+    /// noise.
+    /// </summary>
     public static double RealEpsilon(PrivacyOptions options, int episodes) =>
-        new PrivacyBudget(options, episodes).Epsilon(Total(options, episodes));
+        new PrivacyBudget(options, episodes).Epsilon(ComputeTotalCost(options, episodes));
 
     private double Epsilon(double cost) => options.Noise == PrivacyNoise.Laplace
         ? cost
         : GaussianMechanism.Epsilon(1 / Math.Sqrt(cost), options.Delta);
 
-    private static double Total(PrivacyOptions options, int episodes)
+    private static double ComputeTotalCost(PrivacyOptions options, int episodes)
     {
-        var (epsilon, delta) = (options.Epsilon, options.Delta);
+        var epsilon = options.Epsilon;
+        var delta = options.Delta;
         if (options.Noise != PrivacyNoise.Gaussian)
         {
             return epsilon;
@@ -93,7 +119,8 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
         var noise = options.Formula switch
         {
             PrivacyFormula.Published => Math.Sqrt(2 * Math.Log(1 / delta)) / epsilon,
-            PrivacyFormula.Classical => GaussianMechanism.ClassicalNoise(epsilon / episodes, delta / episodes) / Math.Sqrt(episodes),
+            PrivacyFormula.Classical =>
+                GaussianMechanism.ClassicalNoise(epsilon / episodes, delta / episodes) / Math.Sqrt(episodes),
             _ => GaussianMechanism.Noise(epsilon, delta),
         };
         return 1 / (noise * noise);
@@ -110,7 +137,7 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
         return sum;
     }
 
-    /// <summary>A Laplace number of scale 1 from a uniform one.</summary>
-    private static double Laplace(double uniform) =>
+    /// <summary>Converts a uniform number to a Laplace number of scale 1.</summary>
+    private static double ToLaplace(double uniform) =>
         uniform < 0.5 ? Math.Log(Math.Max(2 * uniform, double.Epsilon)) : -Math.Log(2 * (1 - uniform));
 }

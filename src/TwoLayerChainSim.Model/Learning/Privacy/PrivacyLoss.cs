@@ -4,30 +4,36 @@ using MathNet.Numerics.IntegralTransforms;
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 
 /// <summary>
-/// The true epsilon of many releases: the distribution of their privacy loss on a grid, by the fast Fourier transform (Gopi et al.
-/// 2021). Two things keep rare losses and long sums right. Losses are weighted by e^(tilt · loss), so that those that decide are
-/// the likely ones (Alghamdi et al. 2022); and each is spread over four points so that its first three moments are kept, while
-/// rounding to the nearest point adds up over the releases.
+/// A numerical accountant for the true differential-privacy epsilon of many releases. It discretises the privacy-loss
+/// distribution of one release and composes it by fast Fourier transform (Gopi et al. 2021).
 /// </summary>
+/// <remarks>
+/// Two measures keep it accurate. The distribution is <em>tilted</em>, that is weighted by e^(tilt · loss), so that the
+/// rare large losses that determine epsilon become likely (Alghamdi et al. 2022). Each loss is spread over four grid
+/// points, which preserves three moments; rounding errors would accumulate. Below, q is the sampling rate and u the
+/// loss without sampling.
+/// </remarks>
 /// <param name="neighbours">Not <see cref="Neighbours.Either"/>.</param>
 internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbours, int releases)
 {
     private const int Points = 1 << 16;
 
-    /// <summary>Noise of a release at which its loss is computed.</summary>
+    /// <summary>Number of noise values at which the loss of one release is evaluated.</summary>
     private const int Samples = 1 << 15;
 
-    /// <summary>Logarithm of the weight of sums that the grid may leave out, on either side.</summary>
-    private const double LeftOut = -23;
+    /// <summary>Logarithm of the tilted probability that may lie beyond each end of the grid.</summary>
+    private const double LogTruncatedMass = -23;
 
-    /// <summary>The epsilon after some releases: the larger for a record more and a record less.</summary>
+    /// <summary>
+    /// Returns the epsilon after a number of releases: the larger of those for adding and for removing a record.
+    /// </summary>
     /// <param name="releases">At least 1.</param>
     /// <param name="delta">In (0, 1).</param>
     public static double Epsilon(SampledGaussian mechanism, int releases, double delta)
     {
         var remove = new PrivacyLoss(mechanism, Neighbours.Remove, releases).Epsilon(delta);
 
-        // With a record more, no loss of a release is above -ln(1 - q).
+        // For an added record, the loss of a release is at most -ln(1 - q), so that case can often be skipped.
         return remove >= -releases * GaussianMechanism.LogOf1Plus(-mechanism.Rate)
             ? remove
             : Math.Max(remove, new PrivacyLoss(mechanism, Neighbours.Add, releases).Epsilon(delta));
@@ -35,21 +41,28 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
 
     private double Epsilon(double delta)
     {
-        // The bound of Chernoff for a mean of (1 - e^(epsilon - loss))+ is sharpest at the tilt that shows the losses that decide.
+        // Choose the tilt that minimises the Chernoff bound on epsilon.
         double Bound(double tilt) =>
-            (LogMean(tilt) - Math.Log(delta) + (tilt * Math.Log(tilt)) - ((1 + tilt) * Math.Log(1 + tilt))) / tilt;
-        var tilt = Lowest(Bound, 8);
+            (ComputeLogMoment(tilt) - Math.Log(delta)
+                + (tilt * Math.Log(tilt)) - ((1 + tilt) * Math.Log(1 + tilt))) / tilt;
+        var tilt = FindMinimiser(Bound, 8);
         if (Bound(tilt) <= 0)
         {
             return 0;
         }
 
-        var all = LogMean(tilt);
-        double Highest(double more) => (LogMean(tilt + more) - all - LeftOut) / more;
-        double Least(double less) => (LogMean(tilt - less) - all - LeftOut) / less;
-        var (high, low) = (Highest(Lowest(Highest, 1)), -Least(Lowest(Least, 1)));
+        // Choose the range of the grid by Chernoff bounds on both tails of the tilted distribution.
+        var logNormaliser = ComputeLogMoment(tilt);
+        double UpperBound(double extraTilt) =>
+            (ComputeLogMoment(tilt + extraTilt) - logNormaliser - LogTruncatedMass) / extraTilt;
+        double NegatedLowerBound(double extraTilt) =>
+            (ComputeLogMoment(tilt - extraTilt) - logNormaliser - LogTruncatedMass) / extraTilt;
+        var high = UpperBound(FindMinimiser(UpperBound, 1));
+        var low = -NegatedLowerBound(FindMinimiser(NegatedLowerBound, 1));
         var step = (high - low) / (Points - 4);
-        var weights = OneRelease(tilt, step);
+
+        // Convolve the distribution with itself, once per release.
+        var weights = DiscretiseRelease(tilt, step);
         Fourier.Forward(weights, FourierOptions.Matlab);
         for (var i = 0; i < Points; i++)
         {
@@ -57,23 +70,33 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
         }
 
         Fourier.Inverse(weights, FourierOptions.Matlab);
-        return Epsilon(weights, (long)Math.Ceiling(high / step), step, loss => Math.Exp(all - (tilt * loss)), delta);
+        return Epsilon(
+            weights, (long)Math.Ceiling(high / step), step, loss => Math.Exp(logNormaliser - (tilt * loss)), delta);
     }
 
-    /// <summary>Where delta = P(loss above epsilon) - e^epsilon E[e^-loss; loss above epsilon] has the wanted value.</summary>
-    /// <param name="weights">Tilted weights; the sum of losses at place p stands at p modulo their number.</param>
-    /// <param name="highest">The highest place.</param>
-    /// <param name="untilt">What makes the weight of a loss a probability.</param>
-    private static double Epsilon(Complex[] weights, long highest, double step, Func<double, double> untilt, double delta)
+    /// <summary>
+    /// Solves delta = P(loss > epsilon) - e^epsilon · E[e^-loss; loss > epsilon] for epsilon, scanning down from the
+    /// highest loss.
+    /// </summary>
+    /// <param name="weights">Tilted weights; the total loss i · step is stored at index i modulo the length.</param>
+    /// <param name="highest">The highest grid index.</param>
+    /// <param name="untilt">Returns the factor that converts the tilted weight of a loss to a probability.</param>
+    private static double Epsilon(
+        Complex[] weights, long highest, double step, Func<double, double> untilt, double delta)
     {
-        // The second sum is relative to the present loss: e^-loss alone is 0 from 745 on.
-        var (above, shrunk, decay) = (0.0, 0.0, Math.Exp(-step));
-        for (var place = highest; place > Math.Max(0, highest - Points); place--)
+        // The expectation is kept relative to the current loss, because e^-loss underflows from 745 on.
+        var tailProbability = 0.0;
+        var scaledExpectation = 0.0;
+        var decay = Math.Exp(-step);
+        for (var gridIndex = highest; gridIndex > Math.Max(0, highest - Points); gridIndex--)
         {
-            var loss = place * step;
-            var weight = weights[(int)(place % Points)].Real * untilt(loss);
-            (above, shrunk) = (above + weight, (shrunk * decay) + weight);
-            if (above > delta && loss + Math.Log((above - delta) / shrunk) is var epsilon && epsilon >= loss - step)
+            var loss = gridIndex * step;
+            var weight = weights[(int)(gridIndex % Points)].Real * untilt(loss);
+            tailProbability += weight;
+            scaledExpectation = (scaledExpectation * decay) + weight;
+            if (tailProbability > delta
+                && loss + Math.Log((tailProbability - delta) / scaledExpectation) is var epsilon
+                && epsilon >= loss - step)
             {
                 return Math.Max(0, epsilon);
             }
@@ -82,18 +105,23 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
         return 0;
     }
 
-    /// <summary>Logarithm of the mean of e^(tilt · loss) over all releases together.</summary>
-    private double LogMean(double tilt) => releases * mechanism.LogMoment(Power(tilt));
+    /// <summary>Returns ln E[e^(tilt · total loss)] over all releases.</summary>
+    private double ComputeLogMoment(double tilt) => releases * mechanism.LogMoment(Power(tilt));
 
-    /// <summary>The power of 1 - q + q e^u, u being the loss of full participation, that has the same mean without the record.</summary>
+    /// <summary>
+    /// Returns the exponent k for which E[(1 - q + q e^u)^k], taken without the record, equals E[e^(tilt · loss)].
+    /// </summary>
     private double Power(double tilt) => neighbours == Neighbours.Add ? -tilt : 1 + tilt;
 
-    /// <summary>The tilted weights of the loss of one release; their sum is 1.</summary>
-    private Complex[] OneRelease(double tilt, double step)
+    /// <summary>Returns the tilted loss distribution of one release on the grid, normalised to sum to 1.</summary>
+    private Complex[] DiscretiseRelease(double tilt, double step)
     {
-        var (noise, power) = (mechanism.Noise, Power(tilt));
+        var noise = mechanism.Noise;
+        var power = Power(tilt);
         var (from, to) = mechanism.Range(power);
-        var (weights, sum, logMoment) = (new double[Points], 0.0, mechanism.LogMoment(power));
+        var weights = new double[Points];
+        var sum = 0.0;
+        var logMoment = mechanism.LogMoment(power);
         for (var i = 0; i <= Samples; i++)
         {
             var x = from + ((to - from) * i / Samples);
@@ -104,10 +132,10 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
                 continue;
             }
 
-            // Cubic interpolation between the places around the loss.
-            var place = (neighbours == Neighbours.Add ? -ratio : ratio) / step;
-            var below = Math.Floor(place);
-            var t = place - below;
+            // Spread the weight over the four surrounding grid points by cubic Lagrange interpolation.
+            var gridIndex = (neighbours == Neighbours.Add ? -ratio : ratio) / step;
+            var below = Math.Floor(gridIndex);
+            var t = gridIndex - below;
             var first = (int)((below - 1) % Points) + Points;
             weights[first % Points] -= weight * t * (t - 1) * (t - 2) / 6;
             weights[(first + 1) % Points] += weight * (t + 1) * (t - 1) * (t - 2) / 2;
@@ -119,8 +147,11 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
         return [.. weights.Select(weight => new Complex(weight / sum, 0))];
     }
 
-    /// <summary>About where a function of a positive number with one minimum has it, or comes close to what it falls to.</summary>
-    private static double Lowest(Func<double, double> function, double start)
+    /// <summary>
+    /// Returns an approximate minimiser of a unimodal function of a positive number, by multiplicative search. It stops
+    /// when a step gains less than 0.1 %.
+    /// </summary>
+    private static double FindMinimiser(Func<double, double> function, double start)
     {
         var (best, value) = (start, function(start));
         foreach (var factor in (ReadOnlySpan<double>)[4, 0.25, 1.4, 1 / 1.4])

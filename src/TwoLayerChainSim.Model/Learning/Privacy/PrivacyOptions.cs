@@ -1,7 +1,7 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 
-/// <summary>The noise that devices add to what they send.</summary>
+/// <summary>The distribution of the noise that devices add to their updates.</summary>
 public enum PrivacyNoise
 {
     [Choice("Updates are sent unchanged", "[P] ablation")]
@@ -14,7 +14,7 @@ public enum PrivacyNoise
     Laplace,
 }
 
-/// <summary>What an observer of updates must not find out.</summary>
+/// <summary>The unit of data that differential privacy protects.</summary>
 public enum PrivacyUnit
 {
     [Choice("Whether a device holds a given sample; proved for one full-batch step, and what papers use", "Ma 2022")]
@@ -24,20 +24,25 @@ public enum PrivacyUnit
     Device,
 }
 
-/// <summary>How much noise an epsilon asks for.</summary>
+/// <summary>The formula that derives the amount of Gaussian noise from epsilon.</summary>
 public enum PrivacyFormula
 {
     [Choice("The least noise that meets the guarantee", "Balle 2018, arXiv 1805.06530")]
     Exact,
 
-    [Choice("sqrt(2 T ln(1/delta)) / epsilon for T episodes; too little noise for large epsilon", "Ma 2022 (released code)")]
+    [Choice(
+        "sqrt(2 T ln(1/delta)) / epsilon for T episodes; too little noise for large epsilon",
+        "Ma 2022 (released code)")]
     Published,
 
     [Choice("The classical formula, with epsilon and delta split over the episodes", "Dwork 2014, Theorem A.1")]
     Classical,
 }
 
-/// <summary>Differential privacy of the updates against all who see them: servers, miners, members of a chain.</summary>
+/// <summary>
+/// Settings for the differential privacy of model updates against every observer, including servers and chain members.
+/// </summary>
+/// <remarks>An episode is one round of federated learning. The source "[P]" marks a choice of this project.</remarks>
 public sealed record PrivacyOptions
 {
     [Setting("Noise that devices add to their updates", "Ma 2022, Sec. III-C")]
@@ -51,7 +56,8 @@ public sealed record PrivacyOptions
         When = "privacy.noise!=none")]
     public double Epsilon { get; init; } = 60;
 
-    [Setting("Probability that the guarantee fails, for Gaussian noise", "Ma 2022 (released code): 0.01; [P]", 1e-10, 0.5,
+    [Setting(
+        "Probability that the guarantee fails, for Gaussian noise", "Ma 2022 (released code): 0.01; [P]", 1e-10, 0.5,
         When = "privacy.noise=gaussian")]
     public double Delta { get; init; } = 1e-5;
 
@@ -61,12 +67,16 @@ public sealed record PrivacyOptions
     [Setting("How Gaussian noise is derived from epsilon", "[P]", When = "privacy.noise=gaussian")]
     public PrivacyFormula Formula { get; init; } = PrivacyFormula.Exact;
 
-    [Setting("Whether devices plan a fifth fewer episodes, and so less noise, whenever the loss stops falling; after the last "
-        + "one their updates are empty",
+    [Setting(
+        "Whether devices plan a fifth fewer episodes, and so less noise, whenever the loss stops falling; "
+            + "after the last "
+            + "one their updates are empty",
         "Ma 2022, Sec. III-C; released code", When = "privacy.noise!=none and learning.mode=real")]
     public bool Decay { get; init; }
 
-    /// <summary>The most that what is kept private can change an update.</summary>
+    /// <summary>
+    /// Returns the maximum change of a clipped update caused by one protected unit (a sample or a device).
+    /// </summary>
     /// <param name="samples">Samples of the device.</param>
     public double Sensitivity(int samples) => 2 * Clip / (Protects == PrivacyUnit.Sample ? samples : 1);
 }

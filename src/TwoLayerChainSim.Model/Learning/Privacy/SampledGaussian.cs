@@ -1,12 +1,13 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 using MathNet.Numerics.RootFinding;
 
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 
-/// <summary>How the privacy spent by many releases is counted.</summary>
+/// <summary>The method that computes the total privacy cost of many releases.</summary>
 public enum Accountant
 {
-    [Choice("The true epsilon: the distribution of the privacy loss, composed numerically", "Gopi 2021, arXiv 2106.02848")]
+    [Choice(
+        "The true epsilon: the distribution of the privacy loss, composed numerically", "Gopi 2021, arXiv 2106.02848")]
     Exact,
 
     [Choice("By Rényi divergences: an upper bound", "Mironov 2019, arXiv 1908.10530")]
@@ -16,25 +17,34 @@ public enum Accountant
     CentralLimit,
 }
 
-/// <summary>The Gaussian mechanism on a random part of the records, released many times.</summary>
+/// <summary>
+/// The differential-privacy analysis of the Gaussian mechanism applied repeatedly to a random subset of the records.
+/// </summary>
+/// <remarks>
+/// In the formulas, q is <see cref="Rate"/>, x is a draw of the noise, and u = (2x - 1) / (2 · Noise²) is the privacy
+/// loss without sampling. The likelihood ratio with sampling is 1 - q + q e^u.
+/// </remarks>
 /// <param name="Noise">Standard deviation over sensitivity, above 0.</param>
 /// <param name="Rate">Probability with which each record takes part in a release (Poisson sampling), (0, 1].</param>
 public readonly record struct SampledGaussian(double Noise, double Rate = 1)
 {
     /// <summary>
-    /// Orders at which Rényi divergences are tried: 1.1, 1.2 ... 10.9, then 12, 13 ... 63, as in the library Opacus, and higher ones
-    /// without which no noise would reach an epsilon below ln(1 / delta) / 63.
+    /// The orders of Rényi divergence to try: 1.1, 1.2 ... 10.9 and 12, 13 ... 63, as in the library Opacus, plus
+    /// higher ones that are needed for an epsilon below ln(1 / delta) / 63.
     /// </summary>
     private static readonly ImmutableArray<double> Orders =
     [
-        .. Enumerable.Range(1, 99).Select(tenth => 1 + (tenth / 10.0)), .. Enumerable.Range(12, 52).Select(order => (double)order),
+        .. Enumerable.Range(1, 99).Select(tenth => 1 + (tenth / 10.0)),
+        .. Enumerable.Range(12, 52).Select(order => (double)order),
         .. Enumerable.Range(1, 300).Select(power => 63 * Math.Pow(1.1, power)),
     ];
 
-    /// <summary>From noise so small on, nothing happens where the loss of a sampled release bends.</summary>
-    private const double Small = 0.06;
+    /// <summary>
+    /// Below this noise, the integrand is negligible where the likelihood ratio bends, so a coarser step suffices.
+    /// </summary>
+    private const double SmallNoise = 0.06;
 
-    /// <summary>Epsilon after some releases.</summary>
+    /// <summary>Returns the epsilon after a number of releases.</summary>
     /// <param name="releases">At least 1.</param>
     /// <param name="delta">In (0, 1).</param>
     public double Epsilon(int releases, double delta, Accountant accountant) => accountant switch
@@ -46,8 +56,8 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     };
 
     /// <summary>
-    /// The least noise with which some releases have at most an epsilon; 0 where that is so without any, because a record takes
-    /// part in none of them but with a probability of at most delta.
+    /// Returns the minimum noise that keeps a number of releases within an epsilon. With the exact accountant it is 0
+    /// if a record's probability of ever being sampled is at most delta.
     /// </summary>
     /// <param name="releases">At least 1.</param>
     /// <param name="delta">In (0, 1).</param>
@@ -58,7 +68,8 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
             return 0;
         }
 
-        // The larger the noise, the smaller epsilon, smoothly. Rényi divergences are quick and need a little more than the truth.
+        // Epsilon falls smoothly with the noise, so bracket the root. The fast Rényi accountant gives a close upper
+        // bound to start from.
         var high = accountant == Accountant.Exact ? NoiseFor(epsilon, rate, releases, delta, Accountant.Renyi) : 1;
         var low = 0.8 * high;
         double Excess(double noise) => Math.Log(Math.Clamp(
@@ -76,11 +87,16 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         return Math.Exp(Brent.FindRoot(noise => Excess(Math.Exp(noise)), Math.Log(low), Math.Log(high), 1e-10));
     }
 
-    /// <summary>The parameter mu of the normal distributions that are as hard to tell apart after many releases.</summary>
+    /// <summary>
+    /// Returns the parameter mu of Gaussian differential privacy that the central limit theorem gives for many
+    /// releases.
+    /// </summary>
     /// <param name="releases">At least 1.</param>
     public double CentralLimit(int releases) => Rate * Math.Sqrt(releases * ExpMinus1(1 / (Noise * Noise)));
 
-    /// <summary>The best promise that Rényi divergences give, and its order (Canonne, Kamath and Steinke 2020, Prop. 12).</summary>
+    /// <summary>
+    /// Returns the smallest epsilon over all Rényi orders, and that order (Canonne, Kamath and Steinke 2020, Prop. 12).
+    /// </summary>
     /// <param name="releases">At least 1.</param>
     /// <param name="delta">In (0, 1).</param>
     public (double Epsilon, double Order) RenyiEpsilon(int releases, double delta)
@@ -89,10 +105,12 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         foreach (var order in Orders)
         {
             var divergence = releases * Renyi(order);
-            var epsilon = divergence - ((Math.Log(delta) + Math.Log(order)) / (order - 1)) + Math.Log((order - 1) / order);
+            var epsilon =
+                divergence - ((Math.Log(delta) + Math.Log(order)) / (order - 1)) + Math.Log((order - 1) / order);
             best = epsilon < best.Epsilon ? (epsilon, order) : best;
 
-            // Divergences grow with the order, and the other terms are never less than this from here on.
+            // Stop early: the divergence grows with the order, and this expression bounds all later epsilons from
+            // below.
             if (divergence - ((1 + Math.Log(order)) / (order - 1)) >= best.Epsilon)
             {
                 break;
@@ -102,13 +120,12 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         return (Math.Max(0, best.Epsilon), best.Order);
     }
 
-    /// <summary>The Rényi divergence of one release.</summary>
+    /// <summary>Returns the Rényi divergence of one release.</summary>
     /// <param name="order">Above 1.</param>
     public double Renyi(double order) => LogMoment(order) / (order - 1);
 
     /// <summary>
-    /// ln E[(1 - q + q e^u)^power] with u the privacy loss of full participation and x normal. The mean is taken by the trapezoidal
-    /// rule, whose error falls exponentially with the step for such functions.
+    /// Returns ln E[(1 - q + q e^u)^power] by the trapezoidal rule, which converges exponentially for such functions.
     /// </summary>
     internal double LogMoment(double power)
     {
@@ -119,29 +136,32 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         }
 
         // The poles nearest to the real axis are pi times the variance away from it.
-        var step = Math.Min(Noise < Small ? double.PositiveInfinity : 0.25 * variance, 0.35 * Noise);
+        var step = Math.Min(Noise < SmallNoise ? double.PositiveInfinity : 0.25 * variance, 0.35 * Noise);
         var (from, to) = Range(power);
-        var (largest, excess) = (double.NegativeInfinity, 0.0);
+        var largest = double.NegativeInfinity;
+        var excess = 0.0;
         var exponents = new double[(int)((to - from) / step)];
         for (var i = 0; i < exponents.Length; i++)
         {
             var x = from + (i * step);
             var gain = Rate * (Math.Exp(((2 * x) - 1) / (2 * variance)) - 1);
-            var (ratio, density) = (LogRatio(x), -(x * x) / (2 * variance));
-            exponents[i] = (power * ratio) + density;
+            var ratio = LogRatio(x);
+            var logDensity = -(x * x) / (2 * variance);
+            exponents[i] = (power * ratio) + logDensity;
             largest = Math.Max(largest, exponents[i]);
 
-            // E[e^u] = 1, so this sum is the mean minus 1 without its leading digits.
-            excess += Math.Exp(density) * (ExpMinus1(power * ratio) - (power * gain));
+            // Since E[gain] = 0, this sums to the mean minus 1 without cancellation.
+            excess += Math.Exp(logDensity) * (ExpMinus1(power * ratio) - (power * gain));
         }
 
+        // Use the excess if the mean is near 1, otherwise log-sum-exp.
         var unit = step / (Noise * Math.Sqrt(2 * Math.PI));
         return Math.Abs(excess * unit) < 0.5
             ? GaussianMechanism.LogOf1Plus(excess * unit)
             : largest + Math.Log(unit * exponents.Sum(exponent => Math.Exp(exponent - largest)));
     }
 
-    /// <summary>ln(1 - q + q e^u) for one value of the noise, also where e^u is beyond all numbers.</summary>
+    /// <summary>Returns ln(1 - q + q e^u) for one noise value, even if e^u overflows.</summary>
     internal double LogRatio(double x)
     {
         var loss = ((2 * x) - 1) / (2 * Noise * Noise);
@@ -149,20 +169,27 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         return double.IsFinite(gain) ? GaussianMechanism.LogOf1Plus(gain) : Math.Log(Rate) + loss;
     }
 
-    /// <summary>Values of the noise outside which nothing adds to the mean of a power.</summary>
+    /// <summary>Returns the range of noise values that contribute to <see cref="LogMoment"/>.</summary>
     internal (double From, double To) Range(double power)
     {
-        // A negative power moves the noise to where the ratio is small, at most to where it is 1 - q.
+        // A negative power shifts the mass towards small ratios, but no further than where the ratio flattens at 1 - q.
         var flat = (Noise * Noise * (Math.Log((1 - Rate) / Rate) - 40)) + 0.5;
         return (Math.Min(0, Math.Max(power, flat)) - (12 * Noise), Math.Max(1, power) + (12 * Noise));
     }
 
-    /// <summary>The probability with which a record takes part in any release.</summary>
+    /// <summary>Returns the probability that a record is sampled in at least one release.</summary>
     internal static double TakesPart(double rate, int releases) =>
         rate == 1 ? 1 : -ExpMinus1(releases * GaussianMechanism.LogOf1Plus(-rate));
 
-    /// <summary>e^x - 1 with all digits also for small x (Kahan).</summary>
-    private static double ExpMinus1(double x) => Math.Exp(x) is var power && power == 1 ? x
-        : power - 1 == -1 || double.IsInfinity(power) ? power - 1
-        : (power - 1) * (x / Math.Log(power));
+    /// <summary>Returns e^x - 1, accurate even for small x (Kahan).</summary>
+    private static double ExpMinus1(double x)
+    {
+        var power = Math.Exp(x);
+        if (power == 1)
+        {
+            return x;
+        }
+
+        return power - 1 == -1 || double.IsInfinity(power) ? power - 1 : (power - 1) * (x / Math.Log(power));
+    }
 }

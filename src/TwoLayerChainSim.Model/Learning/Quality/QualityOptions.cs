@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
-/// <summary>How an update is judged before it enters a block.</summary>
+/// <summary>The method that validates a model update before it is aggregated or enters a block.</summary>
 public enum QualityCheck
 {
     [Choice("An update must agree with what the MEC node learns from its own samples, and copy no other update",
@@ -16,14 +16,20 @@ public enum QualityCheck
     [Choice("Cosine to the median update of the episode", "[P]")]
     Cosine,
 
-    [Choice("Every device watermarks its update; updates with another device's watermark are rejected", "Ma 2022, Algorithm 2")]
+    [Choice(
+        "Every device watermarks its update; updates with another device's watermark are rejected",
+        "Ma 2022, Algorithm 2")]
     Watermark,
 
     [Choice("Every update is accepted", "[P] ablation")]
     None,
 }
 
-/// <summary>Parameters of the quality checks.</summary>
+/// <summary>Thresholds of the quality checks on model updates, and their computational cost.</summary>
+/// <remarks>
+/// The <em>reference</em> is an update that the validator trains on its own clean samples. RONI means "reject on
+/// negative influence". The source "[P]" marks a choice of this project.
+/// </remarks>
 public sealed record QualityOptions
 {
     [Setting("Minimum cosine between an accepted update and the reference",
@@ -47,28 +53,31 @@ public sealed record QualityOptions
         When = "aggregation.check=watermark or two-layer.quality-check=watermark and learning.mode=real")]
     public double WatermarkSnrDb { get; init; } = 6;
 
-    /// <summary>True for a check that needs clean samples of the MEC nodes.</summary>
+    /// <summary>Returns true if a check needs clean validation samples at the MEC nodes.</summary>
     public static bool HasSamples(QualityCheck check) => check is QualityCheck.Reference or QualityCheck.Roni;
 
     /// <summary>
-    /// Arithmetic operations of judging the updates of a cell in an episode: a multiply-add is two, training takes three times what
-    /// classifying does, and lengths, cosines and correlations are sums of as many products as there are parameters.
+    /// Returns the arithmetic operations needed to validate a cell's updates in one episode. A multiply-add counts as
+    /// two, training costs three times as much as classifying, and each norm, cosine or correlation is one dot product.
     /// </summary>
-    /// <param name="localEpochs">Epochs in which a device, and so the reference, trains.</param>
+    /// <param name="localEpochs">Training epochs of a device, and therefore of the reference.</param>
     public static double Operations(QualityCheck check, int updates, IModelSize model, int samples, int localEpochs)
     {
-        var (classify, product, pairs) = (2 * model.OperationCount * samples, 2.0 * model.ParameterCount, updates * (updates - 1.0) / 2);
+        var classifyCost = 2 * model.OperationCount * samples;
+        var dotProductCost = 2.0 * model.ParameterCount;
+        var pairs = updates * (updates - 1.0) / 2;
         return check switch
         {
             _ when updates == 0 => 0,
 
             // The length of each update, its cosine to the reference, and its cosines to those before it.
-            QualityCheck.Reference => ReferenceOperations(check, model, samples, localEpochs) + (product * ((2 * updates) + pairs)),
+            QualityCheck.Reference =>
+                ReferenceOperations(check, model, samples, localEpochs) + (dotProductCost * ((2 * updates) + pairs)),
 
-            // The loss of the global model alone is what the others are compared with.
-            QualityCheck.Roni => classify * (updates + 1),
-            QualityCheck.Cosine => product * 2 * updates,
-            QualityCheck.Watermark => product * (updates + (2 * pairs)),
+            // One evaluation per update, and one of the global model as the baseline.
+            QualityCheck.Roni => classifyCost * (updates + 1),
+            QualityCheck.Cosine => dotProductCost * 2 * updates,
+            QualityCheck.Watermark => dotProductCost * (updates + (2 * pairs)),
             _ => 0,
         };
     }
@@ -78,10 +87,14 @@ public sealed record QualityOptions
     public static double Operations(QualityCheck check, int updates, IModel model, int samples, int localEpochs) =>
         Operations(check, updates, (IModelSize)model, samples, localEpochs);
 
-    /// <summary>Those of them that train what updates are compared with.</summary>
+    /// <summary>Returns the operations needed to train the reference; 0 for other checks.</summary>
     internal static double ReferenceOperations(QualityCheck check, IModelSize model, int samples, int localEpochs) =>
         check == QualityCheck.Reference ? 3 * (2 * model.OperationCount * samples) * localEpochs : 0;
 
-    /// <summary>Operations of seeing, on a tenth of the samples, whether a reference that somebody else trained lowers the loss.</summary>
-    internal static double ReferenceTrialOperations(IModelSize model, int samples) => 2 * 2 * model.OperationCount * samples / 10;
+    /// <summary>
+    /// Returns the operations needed to verify, on a tenth of the samples, that another node's reference lowers the
+    /// loss.
+    /// </summary>
+    internal static double ReferenceTrialOperations(IModelSize model, int samples) =>
+        2 * 2 * model.OperationCount * samples / 10;
 }

@@ -3,19 +3,20 @@ using TwoLayerChainSim.Model.Learning.Aggregation;
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
 /// <summary>
-/// Judges updates by what a judge learns on clean samples of its own: an update passes unless it points away from that reference, is
-/// far longer, or repeats another one. It needs no majority of honest devices and no IID data.
+/// A quality check that compares model updates with a <em>reference</em>, which the validator trains on its own clean
+/// samples. It rejects updates that point away from the reference, are much longer, or copy an earlier update. It needs
+/// neither an honest majority nor identically distributed data.
 /// </summary>
-/// <param name="threshold">Least cosine to the reference, [-1, 1].</param>
-/// <param name="normBound">Largest length as a multiple of the reference's, positive.</param>
+/// <param name="threshold">Minimum cosine to the reference, in [-1, 1].</param>
+/// <param name="normBound">Maximum norm as a multiple of the reference's norm, positive.</param>
 public sealed class ReferenceCheck(double threshold, double normBound)
 {
-    /// <summary>Cosine from which on two updates are the same one with some noise.</summary>
+    /// <summary>Minimum cosine at which an update counts as a noisy copy of another.</summary>
     private const double CopyCosine = 0.99;
 
-    /// <summary>Judges the updates of a cell.</summary>
+    /// <summary>Validates the updates of a cell.</summary>
     /// <param name="updates">The updates in the order of their arrival.</param>
-    /// <param name="reference">The judge's own update, and the number of its samples as weight.</param>
+    /// <param name="reference">The validator's own update, weighted by its number of samples.</param>
     /// <returns>True for each update that passes.</returns>
     public bool[] Judge(IReadOnlyList<ModelUpdate> updates, ModelUpdate reference)
     {
@@ -23,32 +24,38 @@ public sealed class ReferenceCheck(double threshold, double normBound)
         return [.. updates.Select((update, i) => !copies[i] && Follows(update, reference))];
     }
 
-    /// <summary>True unless an update points away from the reference, is far longer than it, zero or not finite.</summary>
+    /// <summary>Returns false if an update is zero, not finite, too long, or points away from the reference.</summary>
     /// <param name="update">The update; its weight is the number of samples.</param>
     internal bool Follows(ModelUpdate update, ModelUpdate reference)
     {
-        var (norm, length) = (Norm(update), Norm(reference));
-        if (!IsDirection(norm))
+        var norm = Norm(update);
+        var referenceNorm = Norm(reference);
+        if (!IsPositiveAndFinite(norm))
         {
             return false;
         }
 
-        // More samples bring longer updates; a reference of zero length says nothing.
-        var longest = normBound * Math.Max(1, update.Weight / reference.Weight) * length;
-        return length == 0
-            || (norm <= longest && PortableMath.Dot(update.Delta.Span, reference.Delta.Span) >= threshold * norm * length);
+        // Updates from more samples may be longer. A zero reference accepts everything.
+        var maximumNorm = normBound * Math.Max(1, update.Weight / reference.Weight) * referenceNorm;
+        return referenceNorm == 0
+            || (norm <= maximumNorm
+                && PortableMath.Dot(update.Delta.Span, reference.Delta.Span) >= threshold * norm * referenceNorm);
     }
 
-    /// <summary>True for each update that repeats one that arrived before it.</summary>
+    /// <summary>Returns, for each update, whether it copies one that arrived earlier.</summary>
     /// <param name="updates">The updates in the order of their arrival.</param>
     internal static bool[] Copies(IReadOnlyList<ModelUpdate> updates)
     {
         double[] norms = [.. updates.Select(Norm)];
-        return [.. updates.Select((update, i) => IsDirection(norms[i]) && Enumerable.Range(0, i).Any(j => IsDirection(norms[j])
-            && PortableMath.Dot(update.Delta.Span, updates[j].Delta.Span) >= CopyCosine * norms[i] * norms[j]))];
+        return [.. Enumerable.Range(0, updates.Count).Select(i => Enumerable.Range(0, i).Any(j => AreAlike(i, j)))];
+
+        bool AreAlike(int i, int j) =>
+            IsPositiveAndFinite(norms[i])
+            && IsPositiveAndFinite(norms[j])
+            && PortableMath.Dot(updates[i].Delta.Span, updates[j].Delta.Span) >= CopyCosine * norms[i] * norms[j];
     }
 
     private static double Norm(ModelUpdate update) => Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span));
 
-    private static bool IsDirection(double norm) => norm > 0 && double.IsFinite(norm);
+    private static bool IsPositiveAndFinite(double norm) => norm > 0 && double.IsFinite(norm);
 }

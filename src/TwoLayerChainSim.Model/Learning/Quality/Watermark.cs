@@ -4,31 +4,33 @@ using TwoLayerChainSim.Model.Learning.Privacy;
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
 /// <summary>
-/// Watermarks that tell who made an update (Ma et al. 2022, Algorithm 2): every device adds a pseudo-noise sequence of +1 and -1,
-/// times an amplitude, to what it sends. Whoever finds its own sequence in the update of another was copied.
+/// Watermarks that identify the author of a model update (Ma et al. 2022, Algorithm 2). Each device adds a scaled
+/// pseudo-noise sequence of +1 and -1 to its update. An update that contains another device's sequence is a copy.
 /// </summary>
 /// <remarks>
-/// Each pair is tested; the algorithm as printed sums over all and cannot say who was copied. The sequence has 2^15 - 1 places, not
-/// 2^15; each device has another cyclic shift of it in each episode. That an attacker might compute the shifts is not modelled.
+/// Each pair is tested separately; the printed algorithm sums over all devices and cannot tell which was copied. The
+/// sequence has 2^15 - 1 elements, not 2^15. Each device uses a different cyclic shift in each episode (learning
+/// round). Attackers that compute the shifts are not modelled.
 /// </remarks>
 public static class Watermark
 {
-    /// <summary>Places after which the sequence begins again.</summary>
+    /// <summary>The period of the sequence.</summary>
     public const int Period = (1 << 15) - 1;
 
-    /// <summary>By how much all shifts differ from those of the episode before; it has no divisor in common with the period.</summary>
+    /// <summary>The change of all shifts per episode; coprime to the period.</summary>
     private const long Stride = 9_973;
 
-    /// <summary>The sequence twice, so that every shift of it is one piece.</summary>
+    /// <summary>Two periods of the sequence, so that every cyclic shift is a contiguous slice.</summary>
     private static readonly float[] Chips = [.. Sequence().Concat(Sequence()).Select(bit => bit ? 1f : -1f)];
 
     /// <summary>
-    /// One period of the maximum length sequence of x^15 + x + 1, from the register of 15 places of the authors' code.
+    /// Generates one period of the maximum-length sequence of x^15 + x + 1, with the 15-bit shift register of the
+    /// authors' code.
     /// </summary>
     public static IEnumerable<bool> Sequence()
     {
         const int last = 14;
-        var register = 0b011101101011111; // Its first place is the lowest bit.
+        var register = 0b011101101011111; // The register's first stage is the lowest bit.
         for (var i = 0; i < Period; i++)
         {
             var output = (register >> last) & 1;
@@ -37,9 +39,9 @@ public static class Watermark
         }
     }
 
-    /// <summary>An update with the watermark of its device.</summary>
-    /// <param name="device">Its number, below <see cref="Period"/> to be told from all others.</param>
-    /// <param name="snrDb">Power of the update over that of the watermark.</param>
+    /// <summary>Returns an update with its device's watermark added.</summary>
+    /// <param name="device">The device number; numbers below <see cref="Period"/> have distinct watermarks.</param>
+    /// <param name="snrDb">Ratio of update power to watermark power, in dB.</param>
     public static float[] Mark(ReadOnlySpan<float> update, int device, int episode, double snrDb)
     {
         var amplitude = (float)(Rms(update) * Math.Pow(10, -snrDb / 20));
@@ -52,12 +54,15 @@ public static class Watermark
         return marked;
     }
 
-    /// <summary>True for each update that holds the watermark of another device: more than half of what it would be in a copy.</summary>
+    /// <summary>
+    /// Returns, for each update, whether its correlation with another device's sequence exceeds half of that expected
+    /// in a copy.
+    /// </summary>
     /// <param name="updates">Marked updates of one episode.</param>
     /// <param name="snrDb">As in <see cref="Mark"/>.</param>
     public static bool[] AreCopies(IReadOnlyList<ModelUpdate> updates, int episode, double snrDb)
     {
-        // Update and watermark add up to the power that was sent.
+        // Derive each watermark's amplitude from the power sent, which is the sum of update and watermark power.
         double[] thresholds =
         [
             .. updates.Select(update =>
@@ -71,8 +76,8 @@ public static class Watermark
     }
 
     /// <summary>
-    /// How often the test is right and wrong about a pair if parameters are independent normal numbers: the probability
-    /// that a copy is found, and that an update is taken for a copy.
+    /// Returns the theoretical probabilities of detecting a copy and of a false alarm for one pair, assuming
+    /// independent normal parameters.
     /// </summary>
     /// <param name="length">Number of parameters.</param>
     public static (double Detection, double FalseAlarm) Theory(int length, double snrDb)
@@ -82,7 +87,7 @@ public static class Watermark
         return (GaussianMechanism.Normal(half), GaussianMechanism.Normal(-half / Math.Sqrt(1 + power)));
     }
 
-    /// <summary>Sum of an update times the sequence of a device.</summary>
+    /// <summary>Returns the dot product of an update with a device's sequence.</summary>
     private static double Correlation(ReadOnlySpan<float> update, int device, int episode)
     {
         var sequence = Chips.AsSpan(Shift(device, episode), Period);
@@ -98,5 +103,6 @@ public static class Watermark
 
     private static int Shift(int device, int episode) => (int)((device + (Stride * episode)) % Period);
 
-    private static double Rms(ReadOnlySpan<float> values) => Math.Sqrt(PortableMath.Dot(values, values) / values.Length);
+    private static double Rms(ReadOnlySpan<float> values) =>
+        Math.Sqrt(PortableMath.Dot(values, values) / values.Length);
 }

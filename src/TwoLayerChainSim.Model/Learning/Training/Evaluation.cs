@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>Measures parameters on labelled images with buffers that are kept. Belongs to one thread.</summary>
+/// <summary>
+/// An evaluator of model parameters on labelled images. It reuses its buffers and is not thread-safe.
+/// </summary>
 public sealed class Evaluation(IModel model)
 {
     private const int BatchSize = 64;
@@ -8,7 +10,7 @@ public sealed class Evaluation(IModel model)
     private readonly float[] _inputs = new float[BatchSize * model.FeatureCount];
     private readonly byte[] _labels = new byte[BatchSize];
 
-    /// <summary>Accuracy and loss on all images of a data set.</summary>
+    /// <summary>Returns the accuracy, loss and per-class recall on a whole data set.</summary>
     /// <param name="data">The images; at least one.</param>
     public EvaluationResult Evaluate(ReadOnlySpan<float> parameters, LabelledImages data)
     {
@@ -30,12 +32,13 @@ public sealed class Evaluation(IModel model)
 
         return EvaluationResult.Of(sum, data.Count) with
         {
-            Recall = new([.. correct.Zip(samples, (found, all) => all == 0 ? double.NaN : (double)found / all)]),
+            Recall = new ClassShares(
+                [.. correct.Zip(samples, (found, all) => all == 0 ? double.NaN : (double)found / all)]),
         };
     }
 
-    /// <summary>Accuracy and loss on some images of a data set, e.g. the validation set of a MEC node (RONI).</summary>
-    /// <param name="indices">Which of the images; at least one.</param>
+    /// <summary>Returns the accuracy and loss on selected images, such as the validation set of a MEC node.</summary>
+    /// <param name="indices">Indices of the images; at least one.</param>
     public EvaluationResult Evaluate(
         ReadOnlySpan<float> parameters, LabelledImages data, ReadOnlySpan<int> indices)
     {
@@ -60,12 +63,14 @@ public sealed class Evaluation(IModel model)
         new(left.Correct + right.Correct, left.LossSum + right.LossSum);
 }
 
-/// <summary>How well a model classifies a set of images.</summary>
+/// <summary>The accuracy and loss of a model on a set of images.</summary>
 /// <param name="Accuracy">Share of correct classifications, [0, 1].</param>
 /// <param name="MeanLoss">Mean cross-entropy in nats; NaN when the parameters are not finite.</param>
 public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
 {
-    /// <summary>Share of the samples of each class that are classified correctly; null when only some images were asked for.</summary>
+    /// <summary>
+    /// The share of correctly classified samples in each class; null if only selected images were evaluated.
+    /// </summary>
     public ClassShares? Recall { get; init; }
 
     /// <summary>True if the trainer found that an attack has made the model diverge.</summary>
@@ -78,8 +83,8 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
     }
 }
 
-/// <summary>A share of each class; equal when all shares are.</summary>
-/// <param name="Of">By class, [0, 1]; NaN for a class without samples.</param>
+/// <summary>One share per class, with value equality.</summary>
+/// <param name="Of">The shares by class, in [0, 1]; NaN for a class without samples.</param>
 public sealed record ClassShares(ImmutableArray<double> Of)
 {
     /// <inheritdoc/>

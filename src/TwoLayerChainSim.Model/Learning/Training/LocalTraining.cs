@@ -3,13 +3,15 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Local training of one device at a time with buffers that are kept: training allocates nothing but for a larger shard than
-/// seen before. Belongs to one thread. The result depends on the arguments only, never on what was trained before.
+/// Local training of one device at a time by mini-batch stochastic gradient descent. It reuses its buffers and is not
+/// thread-safe. The result depends only on the arguments, never on earlier calls.
 /// </summary>
 public sealed class LocalTraining(IModel model, TrainingOptions options)
 {
-    /// <summary>So many images before an image is read, it is fetched from memory: else half of the time of reading is waiting.</summary>
-    private const int Ahead = 4;
+    /// <summary>
+    /// Number of images to prefetch ahead. Without prefetching, half of the read time is memory latency.
+    /// </summary>
+    private const int PrefetchDistance = 4;
 
     private readonly IModelWorkspace _workspace = model.CreateWorkspace(options.BatchSize);
     private readonly float[] _gradient = new float[model.ParameterCount];
@@ -26,7 +28,8 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
     {
         Require.That(shard.Count >= 1, "a shard without samples cannot be trained on");
         Require.That(
-            update.Length == model.ParameterCount, $"an update of {update.Length} values, {model.ParameterCount} expected");
+            update.Length == model.ParameterCount,
+            $"an update of {update.Length} values, {model.ParameterCount} expected");
         if (_order.Length < shard.Count)
         {
             _order = new int[shard.Count];
@@ -38,20 +41,22 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
             order[i] = i;
         }
 
+        // The update buffer holds the local parameters during training.
         var local = update;
         globalParameters.CopyTo(local);
         var lossSum = 0.0;
         for (var epoch = 0; epoch < options.LocalEpochs; epoch++)
         {
             stream.Shuffle(order);
-            lossSum = Epoch(shard, order, local, globalParameters);
+            lossSum = TrainEpoch(shard, order, local, globalParameters);
         }
 
         TensorPrimitives.Subtract(local, globalParameters, update);
         return new TrainingReport(shard.Count, lossSum / shard.Count);
     }
 
-    private double Epoch(
+    /// <summary>Runs one pass over the samples and returns the sum of their losses.</summary>
+    private double TrainEpoch(
         TrainingShard shard, ReadOnlySpan<int> order, Span<float> parameters, ReadOnlySpan<float> globalParameters)
     {
         var lossSum = 0.0;
@@ -61,9 +66,9 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
             var labels = _labels.AsSpan(0, batch.Length);
             for (var i = 0; i < batch.Length; i++)
             {
-                if (start + i + Ahead < order.Length)
+                if (start + i + PrefetchDistance < order.Length)
                 {
-                    shard.Data.Prefetch(shard.Indices[order[start + i + Ahead]]);
+                    shard.Data.Prefetch(shard.Indices[order[start + i + PrefetchDistance]]);
                 }
 
                 shard.Data.Read(shard.Indices[batch[i]], _inputs.AsSpan(i * model.FeatureCount, model.FeatureCount));
@@ -74,7 +79,7 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
             lossSum += batch.Length * _workspace.Gradient(parameters, inputs, labels, _gradient);
             if (options.Proximal > 0)
             {
-                // The gradient of the proximal term is a pull from here to the global model.
+                // The proximal term (FedProx) pulls the parameters towards the global model.
                 var pull = options.LearningRate * options.Proximal;
                 TensorPrimitives.Multiply(parameters, 1 - pull, parameters);
                 TensorPrimitives.MultiplyAdd(globalParameters, pull, parameters, parameters);

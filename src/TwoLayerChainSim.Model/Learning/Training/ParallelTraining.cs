@@ -4,17 +4,17 @@ using System.Runtime.ExceptionServices;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Trains the devices of an episode on several threads. Each device has its own stream and its own destination, so the result has
-/// the same bits for every number of threads. Scratch memory is kept from episode to episode, one set a thread.
+/// Parallel training of the devices of an episode (learning round). Each device has its own random stream and output
+/// buffer, so results do not depend on the number of threads. Each thread's scratch memory is reused across episodes.
 /// </summary>
 /// <param name="threads">Largest number of devices that train at the same time, at least 1.</param>
 public sealed class ParallelTraining(IModel model, TrainingOptions options, int threads)
 {
     private readonly ConcurrentBag<LocalTraining> _idle = [];
 
-    /// <summary>Trains all devices, from the global model where they have no other.</summary>
+    /// <summary>Trains all devices, starting from the global model unless a task names other parameters.</summary>
     /// <param name="tasks">The devices; no two share a stream or a destination.</param>
-    /// <returns>One report a task, in the order of the tasks.</returns>
+    /// <returns>One report per task, in the order of the tasks.</returns>
     public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, ReadOnlyMemory<float> globalParameters)
     {
         var reports = new TrainingReport[tasks.Count];
@@ -46,13 +46,15 @@ public sealed class ParallelTraining(IModel model, TrainingOptions options, int 
 
 /// <summary>The training of one device in one episode.</summary>
 /// <param name="Stream">Source of the sample order, named by device and episode.</param>
-/// <param name="Update">Receives what training changed in the parameters; supplied by the caller, who may use it again.</param>
+/// <param name="Update">
+/// Receives the trained minus the initial parameters. The caller owns the buffer and may reuse it.
+/// </param>
 public sealed record TrainingTask(TrainingShard Shard, RandomStream Stream, Memory<float> Update)
 {
-    /// <summary>The parameters from which it starts; null for those of the global model.</summary>
+    /// <summary>The initial parameters; null for the global model.</summary>
     public float[]? Start { get; init; }
 
-    /// <summary>Who trains: the number of a device, or -1 minus that of a MEC node.</summary>
+    /// <summary>The trainer: a device number, or -1 - m for MEC node m.</summary>
     public int Trainer { get; init; }
 
     /// <summary>Episode number, from 1.</summary>

@@ -27,7 +27,7 @@ public sealed class CifarReaderTests : IDisposable
     [Theory]
     [InlineData(3072, 0, "3072 bytes, expected 1 to 100000 records of 3073 bytes")]
     [InlineData(3073, 10, "offset 0, label: found 10, expected 0..9")]
-    public void A_wrong_file_is_refused_with_its_place(int length, byte label, string problem)
+    public void An_invalid_file_is_rejected_with_the_location_of_the_error(int length, byte label, string problem)
     {
         var content = new byte[length];
         content[0] = label;
@@ -42,5 +42,6 @@ public sealed class CifarReaderTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    private void Write(string name, byte[] content) => File.WriteAllBytes(Path.Combine(_folder.FullName, name), content);
+    private void Write(string name, byte[] content) =>
+        File.WriteAllBytes(Path.Combine(_folder.FullName, name), content);
 }

@@ -43,7 +43,9 @@ public class ConvolutionalNetworkTests
         convolution.Unfold(image, patches);
         convolution.Fold(weights, folded);
 
-        Assert.Equal(patches.Zip(weights, (a, b) => (double)a * b).Sum(), image.Zip(folded, (a, b) => (double)a * b).Sum(), 1e-4);
+        Assert.Equal(
+            patches.Zip(weights, (a, b) => (double)a * b).Sum(), image.Zip(folded, (a, b) => (double)a * b).Sum(),
+            1e-4);
     }
 
     [Theory]
@@ -77,7 +79,7 @@ public class ConvolutionalNetworkTests
     }
 
     [Fact]
-    public void It_learns_digits()
+    public void The_network_learns_digits()
     {
         var data = GeneratedDigits.Create(1500, 500, seed: 1);
         var network = new ConvolutionalNetwork(784, 10);
@@ -95,6 +97,7 @@ public class ConvolutionalNetworkTests
     [Theory]
     [InlineData(100)]
     [InlineData(700)]
-    public void Images_that_it_cannot_see_are_refused(int features) => Assert.Contains(
-        "cnn", Assert.Throws<DataFormatException>(() => new ConvolutionalNetwork(features, 10)).Message, StringComparison.Ordinal);
+    public void Unsupported_image_shapes_are_rejected(int features) => Assert.Contains(
+        "cnn", Assert.Throws<DataFormatException>(() => new ConvolutionalNetwork(features, 10)).Message,
+        StringComparison.Ordinal);
 }

@@ -14,7 +14,7 @@ public class DenseNetworkTests
         Assert.Equal(25450, DenseNetwork.Mlp(784, 32, 10).ParameterCount);
 
     [Fact]
-    public void A_model_that_fits_in_no_array_is_refused_with_its_size()
+    public void A_model_that_fits_in_no_array_is_rejected_with_its_size()
     {
         var exception = Assert.Throws<InvariantException>(() => new DenseNetwork(1 << 20, 1 << 12));
 
@@ -52,7 +52,8 @@ public class DenseNetworkTests
         Assert.All(network.Layers, layer => Assert.All(parameters[layer.Biases], bias => Assert.Equal(0f, bias)));
     }
 
-    // Shapes that meet every block of the product: 16, 8, overlapping 8 and fewer than 8 columns, whole and overlapping rows.
+    // Shapes that meet every block of the product: 16, 8, overlapping 8 and fewer than 8 columns, whole and overlapping
+    // rows.
     [Theory]
     [InlineData(1, 784, 32, 10)]
     [InlineData(3, 784, 32, 10)]
@@ -64,7 +65,7 @@ public class DenseNetworkTests
     [InlineData(33, 20, 24, 8)]
     [InlineData(4, 9, 16, 11)]
     [InlineData(9, 31, 23, 26)]
-    public void The_gradient_equals_that_of_a_dumb_twin_in_double_precision(int batch, params int[] widths)
+    public void The_gradient_equals_that_of_a_naive_implementation_in_double_precision(int batch, params int[] widths)
     {
         var (network, parameters, inputs, labels) = Example(batch, widths);
         var gradient = new float[parameters.Length];
@@ -78,7 +79,7 @@ public class DenseNetworkTests
     }
 
     [Fact]
-    public void The_twin_itself_agrees_with_finite_differences()
+    public void The_naive_gradient_agrees_with_finite_differences()
     {
         var (network, parameters, inputs, labels) = Example(6, 5, 7, 4);
         var wide = parameters.Select(value => (double)value).ToArray();
@@ -183,7 +184,8 @@ public class DenseNetworkTests
             }
         }
 
-        var inputs = Enumerable.Range(0, batch * network.FeatureCount).Select(_ => (float)stream.NextDouble()).ToArray();
+        var inputs =
+            Enumerable.Range(0, batch * network.FeatureCount).Select(_ => (float)stream.NextDouble()).ToArray();
         var labels = Enumerable.Range(0, batch).Select(_ => (byte)stream.NextInt(network.ClassCount)).ToArray();
         return (network, parameters, inputs, labels);
     }

@@ -15,7 +15,8 @@ public class EvaluationTests
 
         var whole = evaluation.Evaluate(parameters, Data);
 
-        Assert.Equal(whole with { Recall = null }, evaluation.Evaluate(parameters, Data, [.. Enumerable.Range(0, Data.Count)]));
+        Assert.Equal(
+            whole with { Recall = null }, evaluation.Evaluate(parameters, Data, [.. Enumerable.Range(0, Data.Count)]));
     }
 
     [Fact]
@@ -49,7 +50,7 @@ public class EvaluationTests
     }
 
     [Fact]
-    public void An_evaluation_without_images_is_a_bug() =>
+    public void An_evaluation_without_images_breaks_an_invariant() =>
         Assert.Throws<InvariantException>(() => new Evaluation(Model).Evaluate(Parameters(), Data, []));
 
     private static float[] Parameters()

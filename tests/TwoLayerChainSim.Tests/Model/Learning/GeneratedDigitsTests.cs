@@ -52,10 +52,10 @@ public class GeneratedDigitsTests
         GeneratedDigits.Create(10, 1, seed: 1).Train.Features(),
         GeneratedDigits.Create(10, 1, seed: 2).Train.Features());
 
-    // Golden: only + - * / and square roots are used, so every machine must give these bytes. A change here changes every figure that is
-    // made from generated digits.
+    // Golden: only + - * / and square roots are used, so every machine must give these bytes. A change here changes
+    // every figure that is made from generated digits.
     [Fact]
-    public void The_first_images_of_seed_1_are_these()
+    public void The_first_images_of_seed_1_are_unchanged()
     {
         var data = GeneratedDigits.Create(10, 10, seed: 1);
 

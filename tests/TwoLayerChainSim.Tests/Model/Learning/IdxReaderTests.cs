@@ -6,7 +6,8 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Tests.Model.Learning;
 
 /// <summary>
-/// IDX files, good and bad (fault I3): the bad ones are refused in one sentence, before memory of the declared size is taken.
+/// IDX files, good and bad (fault I3): the bad ones are refused in one sentence, before memory of the declared size is
+/// taken.
 /// </summary>
 public sealed class IdxReaderTests : IDisposable
 {
@@ -31,7 +32,8 @@ public sealed class IdxReaderTests : IDisposable
     {
         var data = IdxReader.LoadDirectory(_directory);
 
-        Assert.Equal((3, 1, 4, 10), (data.Train.Count, data.Test.Count, data.Train.FeatureCount, data.Train.ClassCount));
+        Assert.Equal(
+            (3, 1, 4, 10), (data.Train.Count, data.Test.Count, data.Train.FeatureCount, data.Train.ClassCount));
         Assert.Equal([0f, 1f, 0.2f, 1 / 255f], data.Train.Image(0));
         Assert.Equal([6 / 255f, 7 / 255f, 8 / 255f, 9 / 255f], data.Train.Image(2));
         Assert.Equal(new byte[] { 7, 0, 9 }, data.Train.Labels);
@@ -62,7 +64,7 @@ public sealed class IdxReaderTests : IDisposable
     }
 
     [Fact]
-    public void A_file_that_was_unpacked_under_its_old_name_is_read_as_what_it_is()
+    public void An_unpacked_file_with_a_gz_name_is_read_as_plain()
     {
         File.Move(Path.Combine(_directory, TrainImages), Path.Combine(_directory, TrainImages + ".gz"));
 
@@ -76,7 +78,8 @@ public sealed class IdxReaderTests : IDisposable
     {
         foreach (var path in Directory.GetFiles(_directory))
         {
-            var folder = Path.Combine(_directory, layout.Replace("*", Path.GetFileName(path), StringComparison.Ordinal));
+            var folder =
+                Path.Combine(_directory, layout.Replace("*", Path.GetFileName(path), StringComparison.Ordinal));
             Directory.CreateDirectory(folder);
             File.Move(path, Path.Combine(folder, Path.GetFileName(path)));
         }
@@ -113,21 +116,57 @@ public sealed class IdxReaderTests : IDisposable
     public static TheoryData<string, string, byte[], string> BadFiles { get; } = new()
     {
         { "empty", TrainImages, [], "offset 0: the file ends, expected a header of 16 bytes" },
-        { "header cut", TrainImages, Idx([3, 2, 2], [])[..9], "offset 9: the file ends, expected a header of 16 bytes" },
-        { "labels instead of images", TrainImages, Idx([300], new byte[300]), "found 0x00000801, expected 0x00000803 (unsigned bytes, 3" },
-        { "floats", TrainImages, [0, 0, 0x0D, 3, .. new byte[12]], "offset 0, magic number: found 0x00000D03, expected 0x00000803" },
-        { "not IDX", TrainLabels, "a text file"u8.ToArray(), "found 0x61207465, expected 0x00000801 (unsigned bytes, 1 dimension)" },
+        {
+            "header cut", TrainImages, Idx([3, 2, 2], [])[..9],
+            "offset 9: the file ends, expected a header of 16 bytes"
+        },
+        {
+            "labels instead of images", TrainImages, Idx([300], new byte[300]),
+            "found 0x00000801, expected 0x00000803 (unsigned bytes, 3"
+        },
+        {
+            "floats", TrainImages, [0, 0, 0x0D, 3, .. new byte[12]],
+            "offset 0, magic number: found 0x00000D03, expected 0x00000803"
+        },
+        {
+            "not IDX", TrainLabels, "a text file"u8.ToArray(),
+            "found 0x61207465, expected 0x00000801 (unsigned bytes, 1 dimension)"
+        },
         { "images instead of labels", TrainLabels, Idx([1, 1, 1], [0]), "found 0x00000803, expected 0x00000801" },
-        { "truncated", TrainImages, Idx([3, 2, 2], new byte[11]), "offset 27: the file ends, expected 28 bytes (the header declares" },
-        { "trailing", TrainImages, Idx([3, 2, 2], new byte[13]), "offset 28: found trailing bytes, expected the end of the file" },
-        { "2^31 images", TrainImages, Idx([1u << 31, 2, 2], new byte[12]), "offset 4, size of dimension 1: found 2147483648, expected" },
-        { "2^32-1 columns", TrainImages, Idx([3, 2, uint.MaxValue], new byte[12]), "offset 12, size of dimension 3: found 4294967295" },
-        { "overflowing product", TrainImages, Idx([1 << 29, 1 << 29, 64], []), "offset 8, size of dimension 2: found 536870912" },
-        { "declares a gigabyte", TrainImages, Idx([1 << 20, 32, 32], new byte[12]), "offset 28: the file ends, expected 1073741840 bytes" },
-        { "giant image", TrainImages, Idx([1, 257, 256], new byte[257 * 256]), "offset 8, size of an image: found 257 x 256, expected" },
+        {
+            "truncated", TrainImages, Idx([3, 2, 2], new byte[11]),
+            "offset 27: the file ends, expected 28 bytes (the header declares"
+        },
+        {
+            "trailing", TrainImages, Idx([3, 2, 2], new byte[13]),
+            "offset 28: found trailing bytes, expected the end of the file"
+        },
+        {
+            "2^31 images", TrainImages, Idx([1u << 31, 2, 2], new byte[12]),
+            "offset 4, size of dimension 1: found 2147483648, expected"
+        },
+        {
+            "2^32-1 columns", TrainImages, Idx([3, 2, uint.MaxValue], new byte[12]),
+            "offset 12, size of dimension 3: found 4294967295"
+        },
+        {
+            "overflowing product", TrainImages, Idx([1 << 29, 1 << 29, 64], []),
+            "offset 8, size of dimension 2: found 536870912"
+        },
+        {
+            "declares a gigabyte", TrainImages, Idx([1 << 20, 32, 32], new byte[12]),
+            "offset 28: the file ends, expected 1073741840 bytes"
+        },
+        {
+            "giant image", TrainImages, Idx([1, 257, 256], new byte[257 * 256]),
+            "offset 8, size of an image: found 257 x 256, expected"
+        },
         { "no images", TrainImages, Idx([0, 2, 2], []), "offset 4, size of dimension 1: found 0, expected at least 1" },
         { "no rows", TrainImages, Idx([3, 0, 2], []), "offset 8, size of dimension 2: found 0, expected at least 1" },
-        { "fewer labels", TrainLabels, Idx([2], [1, 2]), "offset 4, number of labels: found 2, expected 3, one per image" },
+        {
+            "fewer labels", TrainLabels, Idx([2], [1, 2]),
+            "offset 4, number of labels: found 2, expected 3, one per image"
+        },
         { "label 10", TrainLabels, Idx([3], [1, 10, 2]), "offset 9, label of image 1: found 10, expected 0..9" },
         { "label 255", TrainLabels, Idx([3], [1, 2, 255]), "offset 10, label of image 2: found 255, expected 0..9" },
         { "other shape", TestImages, Idx([1, 1, 4], new byte[4]), "test images are 1 x 4, expected 2 x 2" },
@@ -138,7 +177,7 @@ public sealed class IdxReaderTests : IDisposable
 
     [Theory]
     [MemberData(nameof(BadFiles))]
-    public void A_bad_file_is_refused_with_file_place_value_and_expectation(
+    public void A_bad_file_is_rejected_with_file_offset_value_and_expectation(
         string fault, string name, byte[] content, string message)
     {
         Write(name, content);
@@ -153,11 +192,12 @@ public sealed class IdxReaderTests : IDisposable
     }
 
     [Fact]
-    public void A_small_gzip_file_with_a_gigabyte_of_zeros_is_refused_at_once()
+    public void A_small_gzip_file_with_a_gigabyte_of_zeros_is_rejected_at_once()
     {
         File.Delete(Path.Combine(_directory, TrainImages));
         var zeros = Gzip(new byte[1 << 24]);
-        Write(TrainImages + ".gz", [.. Gzip(Idx([1 << 20, 32, 32], [])), .. Enumerable.Repeat(zeros, 64).SelectMany(part => part)]);
+        Write(TrainImages
+            + ".gz", [.. Gzip(Idx([1 << 20, 32, 32], [])), .. Enumerable.Repeat(zeros, 64).SelectMany(part => part)]);
 
         var before = GC.GetAllocatedBytesForCurrentThread();
         var failure = Assert.Throws<DataFormatException>(() => IdxReader.LoadDirectory(_directory));
@@ -168,7 +208,7 @@ public sealed class IdxReaderTests : IDisposable
     }
 
     [Fact]
-    public void A_missing_file_is_refused_with_the_names_that_would_do()
+    public void A_missing_file_is_reported_with_the_accepted_names()
     {
         File.Delete(Path.Combine(_directory, TrainLabels));
 
@@ -181,7 +221,7 @@ public sealed class IdxReaderTests : IDisposable
     }
 
     [Fact]
-    public void A_missing_directory_is_refused() => Assert.Contains(
+    public void A_missing_directory_is_rejected() => Assert.Contains(
         "there is no such directory",
         Assert.Throws<DataFormatException>(() => IdxReader.LoadDirectory(Path.Combine(_directory, "nowhere"))).Message,
         StringComparison.Ordinal);

@@ -10,7 +10,8 @@ public class PartitionTests
     private const int Classes = 5;
     private static readonly LabelledImages Data = Labelled(2000);
 
-    public static TheoryData<string> LawNames { get; } = ["iid", "dirichlet", "dirichlet tiny", "shards", "skew", "heavy skew"];
+    public static TheoryData<string> LawNames { get; } =
+        ["iid", "dirichlet", "dirichlet tiny", "shards", "skew", "heavy skew"];
 
     [Theory]
     [MemberData(nameof(LawNames))]
@@ -39,7 +40,7 @@ public class PartitionTests
     [InlineData("iid")]
     [InlineData("dirichlet")]
     [InlineData("shards")]
-    public void Laws_of_labels_keep_the_sizes_even(string law) => Check(law, (_, partition) =>
+    public void Label_skewed_partitions_keep_the_sizes_even(string law) => Check(law, (_, partition) =>
     {
         var sizes = partition.Devices.Select(device => device.Length).ToArray();
         var shardsPerDevice = law == "shards" ? 2 : 1; // each shard may be one larger
@@ -47,7 +48,7 @@ public class PartitionTests
     });
 
     [Fact]
-    public void Canary_the_check_of_use_finds_a_sample_that_is_used_twice()
+    public void Canary_a_sample_that_is_used_twice_is_detected()
     {
         var partition = Create("iid", new PartitionOptions { Devices = 4, SamplesPerDevice = 10 });
 
@@ -60,7 +61,8 @@ public class PartitionTests
     [MemberData(nameof(LawNames))]
     public void The_same_stream_gives_the_same_partition(string law)
     {
-        var options = new PartitionOptions { Devices = 7, SamplesPerDevice = 40, ValidationSets = 2, ValidationSize = 20 };
+        var options =
+            new PartitionOptions { Devices = 7, SamplesPerDevice = 40, ValidationSets = 2, ValidationSize = 20 };
 
         Assert.Equal(Used(Create(law, options)), Used(Create(law, options)));
     }
@@ -95,15 +97,16 @@ public class PartitionTests
     }
 
     [Fact]
-    public void The_share_of_a_class_has_the_moments_of_the_dirichlet_law()
+    public void The_share_of_a_class_has_the_moments_of_the_dirichlet_distribution()
     {
-        // A share of Dir(a, ..., a) over C classes has mean 1/C and variance (C-1) / (C² (C a + 1)). 600 devices from a huge set: the count
-        // of n = 200 samples adds the binomial variance E[x (1-x)] / n.
+        // A share of Dir(a, ..., a) over C classes has mean 1/C and variance (C-1) / (C² (C a + 1)). 600 devices from a
+        // huge set: the count of n = 200 samples adds the binomial variance E[x (1-x)] / n.
         const double Alpha = 0.5;
         const int Samples = 200;
         var data = Labelled(400_000);
         var options = new PartitionOptions { Devices = 600, SamplesPerDevice = Samples };
-        var partition = DataPartition.Create(data, options, new DirichletPartition { Alpha = Alpha }, new RandomStream(3));
+        var partition =
+            DataPartition.Create(data, options, new DirichletPartition { Alpha = Alpha }, new RandomStream(3));
 
         var shares = partition.Devices
             .SelectMany(device => ClassCounts(device, data).Select(count => count / (double)Samples))
@@ -112,7 +115,8 @@ public class PartitionTests
         var variance = (Classes - 1) / (Classes * Classes * (Classes * Alpha + 1));
         var expected = variance + (mean - mean * mean - variance) / Samples;
         var measured = shares.Average(share => (share - mean) * (share - mean));
-        Assert.InRange(measured, expected * 0.85, expected * 1.15); // 4 deviations of the mean of 3000 (dependent) squares
+        // 4 deviations of the mean of 3000 (dependent) squares
+        Assert.InRange(measured, expected * 0.85, expected * 1.15);
     }
 
     [Fact]
@@ -142,9 +146,10 @@ public class PartitionTests
     }
 
     [Fact]
-    public void Too_few_samples_are_refused_with_the_numbers()
+    public void Too_few_samples_are_rejected_with_the_numbers()
     {
-        var options = new PartitionOptions { Devices = 30, SamplesPerDevice = 66, ValidationSets = 3, ValidationSize = 10 };
+        var options =
+            new PartitionOptions { Devices = 30, SamplesPerDevice = 66, ValidationSets = 3, ValidationSize = 10 };
 
         var failure = Assert.Throws<NotEnoughSamplesException>(() => Create("iid", options));
 
@@ -154,7 +159,7 @@ public class PartitionTests
     }
 
     [Fact]
-    public void Too_few_samples_for_the_label_shards_are_refused_with_the_numbers()
+    public void Too_few_samples_for_the_label_shards_are_rejected_with_the_numbers()
     {
         var failure = Assert.Throws<NotEnoughSamplesException>(
             () => Create("shards", new PartitionOptions { Devices = 30, SamplesPerDevice = 1 }));

@@ -20,7 +20,8 @@ public class TrainingTests
 
         var evaluation = new Evaluation(Model);
         var held = Enumerable.Range(300, 100).ToArray();
-        Assert.True(evaluation.Evaluate(end, Data, held).MeanLoss < evaluation.Evaluate(start, Data, held).MeanLoss / 2);
+        Assert.True(
+            evaluation.Evaluate(end, Data, held).MeanLoss < evaluation.Evaluate(start, Data, held).MeanLoss / 2);
         Assert.True(evaluation.Evaluate(end, Data, held).Accuracy > 0.95);
     }
 
@@ -43,7 +44,8 @@ public class TrainingTests
     [Fact]
     public void The_proximal_term_pulls_each_step_back_to_the_global_model()
     {
-        var (shard, options) = (Shard(0, 8), new TrainingOptions { LocalEpochs = 1, LearningRate = 0.5f, BatchSize = 8 });
+        var (shard, options) =
+            (Shard(0, 8), new TrainingOptions { LocalEpochs = 1, LearningRate = 0.5f, BatchSize = 8 });
         var first = Train(options with { Proximal = 0.4f }, shard);
         var free = Train(options with { LocalEpochs = 2 }, shard);
         var pulled = Train(options with { LocalEpochs = 2, Proximal = 0.4f }, shard);
@@ -84,7 +86,7 @@ public class TrainingTests
     }
 
     [Fact]
-    public void A_shard_without_samples_is_a_bug() =>
+    public void A_shard_without_samples_breaks_an_invariant() =>
         Assert.Throws<InvariantException>(() => Train(new TrainingOptions(), Shard(0, 0)));
 
     [Fact]
@@ -149,7 +151,7 @@ public class TrainingTests
     [Theory]
     [InlineData(2)]
     [InlineData(8)]
-    public void Any_number_of_threads_gives_the_bits_of_one_thread(int threads)
+    public void Results_do_not_depend_on_the_number_of_threads(int threads)
     {
         var (expected, expectedReports) = TrainDevices(1);
 
@@ -160,7 +162,7 @@ public class TrainingTests
     }
 
     [Fact]
-    public void Canary_devices_that_share_one_stream_are_told_from_devices_with_their_own()
+    public void Canary_a_shared_stream_gives_different_results_than_separate_streams()
     {
         var (own, _) = TrainDevices(1);
         var shared = new RandomStream(4);
@@ -171,11 +173,12 @@ public class TrainingTests
     }
 
     [Fact]
-    public void A_bug_in_one_device_reaches_the_caller_as_it_is()
+    public void An_exception_in_one_device_reaches_the_caller_unwrapped()
     {
         var task = new TrainingTask(Shard(0, 10), new RandomStream(1), new float[3]);
 
-        Assert.Throws<InvariantException>(() => new ParallelTraining(Model, new TrainingOptions(), 2).Train([task], Start()));
+        Assert.Throws<InvariantException>(
+            () => new ParallelTraining(Model, new TrainingOptions(), 2).Train([task], Start()));
     }
 
     private static (float[][] Updates, TrainingReport[] Reports) TrainDevices(

@@ -21,7 +21,7 @@ public class FedAvgTests
     }
 
     [Fact]
-    public void The_aggregate_equals_that_of_a_dumb_twin() =>
+    public void The_aggregate_equals_that_of_a_naive_implementation() =>
         Prop.ForAll(Updates(), updates =>
         {
             var aggregate = new float[Dimension];
@@ -30,13 +30,15 @@ public class FedAvgTests
             return Enumerable.Range(0, Dimension).All(i =>
             {
                 var expected = total == 0 ? 0 : updates.Sum(update => update.Weight * update.Delta.Span[i]) / total;
-                return Math.Abs(expected - aggregate[i]) <= 1e-6 * updates.Max(update => Math.Abs(update.Delta.Span[i]));
+                return Math.Abs(expected - aggregate[i]) <= 1e-6 * updates.Max(
+                    update => Math.Abs(update.Delta.Span[i]));
             });
         }).QuickCheckThrowOnFailure();
 
     [Fact]
     public void A_device_with_zero_weight_changes_nothing()
-        => Prop.ForAll(Updates(), updates => SameBits(updates, [Update(-1, 0, Random(77)), .. updates])).QuickCheckThrowOnFailure();
+        => Prop.ForAll(Updates(), updates => SameBits(updates, [Update(-1, 0, Random(77)), .. updates]))
+            .QuickCheckThrowOnFailure();
 
     [Fact]
     public void The_order_of_arrival_changes_nothing()
@@ -84,7 +86,7 @@ public class FedAvgTests
     [InlineData(float.NaN)]
     [InlineData(float.PositiveInfinity)]
     [InlineData(float.NegativeInfinity)]
-    public void An_update_that_is_not_finite_is_refused_and_has_no_influence(float poison)
+    public void An_update_that_is_not_finite_is_rejected_and_has_no_influence(float poison)
     {
         var poisoned = Random(3);
         poisoned[^1] = poison;
@@ -101,7 +103,7 @@ public class FedAvgTests
     [InlineData(0)]
     [InlineData(Dimension - 1)]
     [InlineData(Dimension + 1)]
-    public void An_update_of_another_dimension_is_refused(int length)
+    public void An_update_of_another_dimension_is_rejected(int length)
     {
         var outcome = _rule.Aggregate([Update(1, 1, new float[length])], new float[Dimension]);
 
@@ -112,7 +114,7 @@ public class FedAvgTests
     [InlineData(double.NaN)]
     [InlineData(double.PositiveInfinity)]
     [InlineData(-1.0)]
-    public void An_update_with_an_impossible_weight_is_refused(double weight)
+    public void An_update_with_an_impossible_weight_is_rejected(double weight)
     {
         var outcome = _rule.Aggregate([Update(1, weight, Random(1))], new float[Dimension]);
 
@@ -131,8 +133,9 @@ public class FedAvgTests
     }
 
     [Fact]
-    public void Two_updates_of_one_device_are_a_bug() =>
-        Assert.Throws<InvariantException>(() => _rule.Aggregate([Update(1, 1, Random(1)), Update(1, 1, Random(2))], new float[Dimension]));
+    public void Two_updates_from_one_device_break_an_invariant() =>
+        Assert.Throws<InvariantException>(
+            () => _rule.Aggregate([Update(1, 1, Random(1)), Update(1, 1, Random(2))], new float[Dimension]));
 
     private const int Dimension = 301; // more than one block, and a rest that fills no vector
 

@@ -18,7 +18,8 @@ public class RuleReferenceTests
         ["multi-Krum"] = "multi-krum",
     };
 
-    public static TheoryData<int> Vectors => Ids(ReferenceData.Load("quality.json"), row => IsRule(row.GetProperty("function")));
+    public static TheoryData<int> Vectors =>
+        Ids(ReferenceData.Load("quality.json"), row => IsRule(row.GetProperty("function")));
 
     public static TheoryData<int> Published => Ids(ReferenceData.Load("aggregation.json"), _ => true);
 
@@ -40,7 +41,9 @@ public class RuleReferenceTests
 
         if (!isPlain && expected.TryGetProperty("refused", out var refused))
         {
-            Assert.Equal(refused.EnumerateArray().Select(device => device.GetInt32()), outcome.Refused.Select(update => update.Device));
+            Assert.Equal(
+                refused.EnumerateArray().Select(device => device.GetInt32()),
+                outcome.Refused.Select(update => update.Device));
         }
     }
 
@@ -49,18 +52,21 @@ public class RuleReferenceTests
     public void A_rule_agrees_with_a_library_of_robust_aggregation(int index)
     {
         var row = ReferenceData.Load("aggregation.json")[index];
-        AssertClose(row.GetProperty("result"), Aggregate(row, row.GetProperty("rule").GetString()!, "vectors").Aggregate);
+        AssertClose(
+            row.GetProperty("result"), Aggregate(row, row.GetProperty("rule").GetString()!, "vectors").Aggregate);
     }
 
     [Fact]
-    public void Devices_that_were_alike_weigh_little() => Assert.All(
-        ReferenceData.Load("quality.json").EnumerateArray().Where(row => row.GetProperty("function").GetString() == "foolsgold"),
+    public void Devices_with_similar_histories_get_low_weights() => Assert.All(
+        ReferenceData.Load("quality.json").EnumerateArray()
+            .Where(row => row.GetProperty("function").GetString() == "foolsgold"),
         row => Assert.Equal(
             row.GetProperty("expected").EnumerateArray().Select(weight => weight.GetDouble()),
             FoolsGold.Weights([.. row.GetProperty("histories").EnumerateArray().Select(ReferenceData.Floats)]),
             (expected, actual) => Math.Abs(expected - actual) < Single));
 
-    private static (float[] Aggregate, AggregationOutcome Outcome) Aggregate(JsonElement row, string rule, string updates)
+    private static (float[] Aggregate, AggregationOutcome Outcome) Aggregate(
+        JsonElement row, string rule, string updates)
     {
         float[][] deltas = [.. row.GetProperty(updates).EnumerateArray().Select(ReferenceData.Floats)];
         double[] samples = row.TryGetProperty("samples", out var given)

@@ -14,11 +14,11 @@ public class UpdateCompressionTests
     [InlineData(1, 8, (7850 * 8) + 32)]
     [InlineData(0.01, 32, 79 * (32 + 13))] // A place among 7850 takes 13 bits.
     [InlineData(0.5, 4, (3925 * 4) + 32 + 7850)] // A bit for each parameter is less than 3925 places.
-    public void An_update_has_the_size_of_its_values_and_their_places(double keep, int bits, long expected) =>
+    public void An_update_size_counts_values_and_positions(double keep, int bits, long expected) =>
         Assert.Equal(expected, new CompressionOptions { Keep = keep, Bits = bits }.SizeBits(7850));
 
     [Fact]
-    public void The_largest_parameters_are_kept_and_the_others_come_later()
+    public void Top_k_keeps_the_largest_parameters_and_carries_the_rest_over()
     {
         var compression = new UpdateCompression(new() { Keep = 0.25 });
         Assert.Equal([0, -3, 0, 2, 0, 0, 0, 0], compression.Compress(1, Update, Stream(0)));
@@ -33,14 +33,15 @@ public class UpdateCompressionTests
     }
 
     [Fact]
-    public void Rounding_takes_the_next_step_up_or_down_and_is_right_in_the_mean()
+    public void Stochastic_rounding_picks_an_adjacent_step_and_is_unbiased()
     {
         // With 3 bits there are 3 steps of 1 up to the greatest magnitude.
         var compression = new UpdateCompression(new() { Bits = 3, ErrorFeedback = false });
         var sent = Enumerable.Range(0, 4000).Select(i => compression.Compress(1, Update, Stream(i))).ToArray();
         for (var i = 0; i < Update.Length; i++)
         {
-            Assert.All(sent, one => Assert.Contains(one[i], new[] { MathF.Floor(Update[i]), MathF.Ceiling(Update[i]) }));
+            Assert.All(
+                sent, one => Assert.Contains(one[i], new[] { MathF.Floor(Update[i]), MathF.Ceiling(Update[i]) }));
             Assert.Equal(Update[i], sent.Average(one => one[i]), 0.04);
         }
     }

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Learning.Privacy;
 
-/// <summary>What devices spend, and what noise does to learning.</summary>
+/// <summary>The privacy budget that devices spend, and the effect of noise on learning.</summary>
 public class PrivacyBudgetTests
 {
     [Theory]
@@ -25,12 +25,13 @@ public class PrivacyBudgetTests
         }
 
         Assert.Equal(5, before, 1e-9);
-        Assert.InRange(budget.Spent(4).Mean, 5 / 4.0, 5 / 2.0); // Of four devices one sent always, one half of the time.
+        // Of four devices one sent always, one half of the time.
+        Assert.InRange(budget.Spent(4).Mean, 5 / 4.0, 5 / 2.0);
     }
 
     /// <summary>The example of the released code of Ma et al.: 5 of 50 episodes, then 40 are planned.</summary>
     [Fact]
-    public void Noise_falls_when_the_loss_does_not()
+    public void Noise_decreases_when_the_loss_stops_falling()
     {
         var budget = new PrivacyBudget(new() { Noise = PrivacyNoise.Gaussian, Decay = true }, 50);
         var first = budget.Noise;
@@ -57,7 +58,7 @@ public class PrivacyBudgetTests
     }
 
     [Fact]
-    public void A_sent_update_is_short_and_has_the_noise_that_is_asked_for()
+    public void A_sent_update_is_clipped_and_has_the_requested_noise()
     {
         var options = new PrivacyOptions { Noise = PrivacyNoise.Gaussian, Clip = 1, Protects = PrivacyUnit.Device };
         var budget = new PrivacyBudget(options, 1);
@@ -72,10 +73,11 @@ public class PrivacyBudgetTests
     }
 
     [Fact]
-    public void Less_epsilon_learns_worse_and_none_changes_nothing()
+    public void A_smaller_epsilon_lowers_accuracy_and_no_noise_changes_nothing()
     {
         double Accuracy(params string[] settings) => SchemeRuns.Run(
-            "flchain", [SchemeRuns.Training, "episodes=6", "learning.local-epochs=3", .. settings]).Last.Accuracy!.Value;
+            "flchain",
+            [SchemeRuns.Training, "episodes=6", "learning.local-epochs=3", .. settings]).Last.Accuracy!.Value;
 
         double Hidden(string epsilon) => Accuracy("privacy.noise=gaussian", $"privacy.epsilon={epsilon}");
         var (open, weak, strong) = (Accuracy(), Hidden("1000"), Hidden("1"));

@@ -15,7 +15,9 @@ public class PrivacyLossTests
             Assert.InRange(epsilon / entry.Number("true_epsilon"), 0.999, 1.001);
         });
 
-    /// <summary>One release has a closed form (Balle and Wang 2018), which does not use the distribution of the loss.</summary>
+    /// <summary>
+    /// One release has a closed form (Balle and Wang 2018), which does not use the distribution of the loss.
+    /// </summary>
     [Theory]
     [InlineData(0.001, 1e-3, 1e-4)]
     [InlineData(0.1, 1e-2, 1e-5)]
@@ -30,7 +32,7 @@ public class PrivacyLossTests
         Assert.InRange(GaussianMechanism.Delta(epsilon, noise, rate) / delta, 0.99, 1.01);
     }
 
-    /// <summary>Where all records take part, many releases are one with less noise, and every way to count says about the same.</summary>
+    /// <summary>Without sampling, many releases equal one with less noise, and all accountants nearly agree.</summary>
     [Theory]
     [InlineData(0.001, 1)]
     [InlineData(0.1, 1_000_000)]
@@ -44,7 +46,7 @@ public class PrivacyLossTests
     }
 
     [Fact]
-    public void A_record_that_hardly_takes_part_needs_no_noise()
+    public void A_rarely_sampled_record_needs_no_noise()
     {
         Assert.Equal(0, SampledGaussian.NoiseFor(1, 1e-4, 10, 0.0011, Accountant.Exact));
         Assert.True(SampledGaussian.NoiseFor(1, 1e-4, 10, 0.0009, Accountant.Exact) > 0);

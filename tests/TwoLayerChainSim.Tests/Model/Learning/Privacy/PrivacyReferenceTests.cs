@@ -4,7 +4,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Learning.Privacy;
 
-/// <summary>Accountants and the Gaussian mechanism against values of other libraries, recomputed from the definitions.</summary>
+/// <summary>
+/// Accountants and the Gaussian mechanism against values of other libraries, recomputed from the definitions.
+/// </summary>
 public class PrivacyReferenceTests
 {
     private static readonly JsonElement Reference = ReferenceData.Load("privacy.json");
@@ -17,7 +19,7 @@ public class PrivacyReferenceTests
     };
 
     [Fact]
-    public void Epsilon_of_many_releases() => Each("accountant_epsilon", (inputs, expect) =>
+    public void Epsilon_of_many_releases_matches_the_reference() => Each("accountant_epsilon", (inputs, expect) =>
     {
         var (releases, delta) = (inputs.GetProperty("steps").GetInt32(), inputs.Number("delta"));
         var mechanism = new SampledGaussian(inputs.Number("sigma"), inputs.Number("q"));
@@ -27,41 +29,50 @@ public class PrivacyReferenceTests
     });
 
     [Fact]
-    public void Noise_for_an_epsilon() => Each("noise_for_epsilon", (inputs, expect) => expect("sigma", SampledGaussian.NoiseFor(
-        inputs.Number("epsilon"), inputs.Number("q"), inputs.GetProperty("steps").GetInt32(), inputs.Number("delta"),
-        AccountantOf(inputs))));
+    public void Noise_for_an_epsilon_matches_the_reference() =>
+        Each("noise_for_epsilon", (inputs, expect) => expect("sigma", SampledGaussian.NoiseFor(
+            inputs.Number("epsilon"), inputs.Number("q"), inputs.GetProperty("steps").GetInt32(),
+            inputs.Number("delta"),
+            AccountantOf(inputs))));
 
     [Fact]
-    public void Delta_of_one_release() => Each("gaussian_delta", (inputs, expect) => expect("delta", GaussianMechanism.Delta(
-        inputs.Number("epsilon"), inputs.Number("sigma") / inputs.Number("sensitivity"), inputs.Number("q"),
-        Enum.Parse<Neighbours>(inputs.GetProperty("neighbours").GetString()!, ignoreCase: true))));
+    public void Delta_of_one_release_matches_the_reference() =>
+        Each("gaussian_delta", (inputs, expect) => expect("delta", GaussianMechanism.Delta(
+            inputs.Number("epsilon"), inputs.Number("sigma") / inputs.Number("sensitivity"), inputs.Number("q"),
+            Enum.Parse<Neighbours>(inputs.GetProperty("neighbours").GetString()!, ignoreCase: true))));
 
-    /// <summary>Also for an epsilon whose power is less than the rounding of 1. Values by mpmath with 60 digits.</summary>
+    /// <summary>
+    /// Also for an epsilon whose power is less than the rounding of 1. Values by mpmath with 60 digits.
+    /// </summary>
     [Theory]
     [InlineData(50, 0.05, 1)]
     [InlineData(50, 0.1, 0.460493305898614)]
-    public void Both_directions_are_the_same_where_all_records_take_part(double epsilon, double noise, double delta) => Assert.All(
-        [Neighbours.Add, Neighbours.Remove],
-        direction => Assert.Equal(delta, GaussianMechanism.Delta(epsilon, noise, 1, direction), 1e-12));
+    public void Both_directions_are_the_same_where_all_records_take_part(double epsilon, double noise, double delta) =>
+        Assert.All(
+            [Neighbours.Add, Neighbours.Remove],
+            direction => Assert.Equal(delta, GaussianMechanism.Delta(epsilon, noise, 1, direction), 1e-12));
 
     [Fact]
-    public void The_classical_formula_promises_too_much_for_large_epsilon() => Each("gaussian_sigma", (inputs, expect) =>
-    {
-        var (epsilon, delta, sensitivity) = (inputs.Number("epsilon"), inputs.Number("delta"), inputs.Number("sensitivity"));
-        var classical = GaussianMechanism.ClassicalNoise(epsilon, delta);
-        expect("sigma", GaussianMechanism.Noise(epsilon, delta) * sensitivity);
-        expect("classical_sigma", classical * sensitivity);
-        expect("classical_delta", GaussianMechanism.Delta(epsilon, classical));
-        expect("classical_keeps_promise", GaussianMechanism.Delta(epsilon, classical) <= delta ? 1 : 0);
-    });
+    public void The_classical_formula_promises_too_much_for_large_epsilon() =>
+        Each("gaussian_sigma", (inputs, expect) =>
+        {
+            var (epsilon, delta, sensitivity) =
+                (inputs.Number("epsilon"), inputs.Number("delta"), inputs.Number("sensitivity"));
+            var classical = GaussianMechanism.ClassicalNoise(epsilon, delta);
+            expect("sigma", GaussianMechanism.Noise(epsilon, delta) * sensitivity);
+            expect("classical_sigma", classical * sensitivity);
+            expect("classical_delta", GaussianMechanism.Delta(epsilon, classical));
+            expect("classical_keeps_promise", GaussianMechanism.Delta(epsilon, classical) <= delta ? 1 : 0);
+        });
 
     [Fact]
-    public void Renyi_divergence_of_a_sampled_release() => Each("rdp_sampled_gaussian", (inputs, expect) => expect(
-        "rdp", inputs.GetProperty("steps").GetInt32()
-            * new SampledGaussian(inputs.Number("sigma"), inputs.Number("q")).Renyi(inputs.Number("order"))));
+    public void Renyi_divergence_of_a_sampled_release_matches_the_reference() =>
+        Each("rdp_sampled_gaussian", (inputs, expect) => expect(
+            "rdp", inputs.GetProperty("steps").GetInt32()
+                * new SampledGaussian(inputs.Number("sigma"), inputs.Number("q")).Renyi(inputs.Number("order"))));
 
     [Fact]
-    public void Several_releases_together() => Each("composition", (inputs, expect) =>
+    public void Composition_of_several_releases_matches_the_reference() => Each("composition", (inputs, expect) =>
     {
         var times = inputs.TryGetProperty("times", out var given) ? given.GetInt32() : 0;
         if (inputs.TryGetProperty("each_epsilon", out var each))
@@ -88,22 +99,24 @@ public class PrivacyReferenceTests
     });
 
     [Fact]
-    public void The_noise_that_Ma_et_al_released() => Assert.All(Reference.GetProperty("published_sigma").EnumerateArray(), row =>
-    {
-        var options = new PrivacyOptions
+    public void The_published_noise_matches_the_code_of_Ma_et_al() =>
+        Assert.All(Reference.GetProperty("published_sigma").EnumerateArray(), row =>
         {
-            Noise = PrivacyNoise.Gaussian,
-            Formula = PrivacyFormula.Published,
-            Clip = row.Number("C"),
-            Epsilon = row.Number("eps"),
-            Delta = row.Number("delta"),
-        };
-        var noise = new PrivacyBudget(options, row.GetProperty("T").GetInt32()).Noise;
-        var sigma = noise * options.Sensitivity(row.GetProperty("m").GetInt32());
-        Assert.Equal(row.Number("sigma"), sigma, 1e-12);
-    });
+            var options = new PrivacyOptions
+            {
+                Noise = PrivacyNoise.Gaussian,
+                Formula = PrivacyFormula.Published,
+                Clip = row.Number("C"),
+                Epsilon = row.Number("eps"),
+                Delta = row.Number("delta"),
+            };
+            var noise = new PrivacyBudget(options, row.GetProperty("T").GetInt32()).Noise;
+            var sigma = noise * options.Sensitivity(row.GetProperty("m").GetInt32());
+            Assert.Equal(row.Number("sigma"), sigma, 1e-12);
+        });
 
-    private static Accountant AccountantOf(JsonElement inputs) => Accountants[inputs.GetProperty("accountant").GetString()!];
+    private static Accountant AccountantOf(JsonElement inputs) =>
+        Accountants[inputs.GetProperty("accountant").GetString()!];
 
     /// <summary>Compares what is expected of each entry; numbers that it does not name are not looked at.</summary>
     private static void Each(string section, Action<JsonElement, Action<string, double>> compute) =>
@@ -123,7 +136,9 @@ public class PrivacyReferenceTests
                         _ => value.GetDouble(),
                     };
                     var allowed = tolerance.TryGetProperty("absolute", out var absolute) ? absolute.GetDouble()
-                        : Math.Abs(wanted) * (tolerance.TryGetProperty(name, out var own) ? own.GetDouble() : tolerance.Number("relative"));
+                        : Math.Abs(wanted) * (tolerance.TryGetProperty(name, out var own)
+                            ? own.GetDouble()
+                            : tolerance.Number("relative"));
                     Assert.True(
                         double.IsNaN(wanted) ? double.IsNaN(actual) : Math.Abs(actual - wanted) <= allowed,
                         $"{entry.GetProperty("id")}: {name} is {actual:R}, expected {wanted:R} within {allowed:R}");

@@ -14,11 +14,11 @@ public class CosinesToMedianTests
             (a, b) => Math.Abs(a - b) < 1e-12);
 
     [Fact]
-    public void The_median_of_an_even_number_is_in_the_middle_of_the_middle_two() => Assert.Equal(
+    public void The_median_of_an_even_count_is_the_mean_of_the_middle_two() => Assert.Equal(
         [1 / Math.Sqrt(5), 2 / Math.Sqrt(5)], Cosines([2, 0], [0, 4]), (a, b) => Math.Abs(a - b) < 1e-12);
 
     [Fact]
-    public void Where_there_is_no_direction_there_is_no_cosine() =>
+    public void A_zero_vector_has_no_cosine() =>
         Assert.All(Cosines([0, 0], [0, 0], [1, 1]), cosine => Assert.Equal(double.NaN, cosine));
 
     private static double[] Cosines(params float[][] updates) =>

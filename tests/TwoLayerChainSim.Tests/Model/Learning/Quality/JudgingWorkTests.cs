@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Tests.Model.Learning.Quality;
 
-/// <summary>What judging costs, by counting what the checks do.</summary>
+/// <summary>The operation counts of the quality checks, compared with the work they do.</summary>
 public class JudgingWorkTests
 {
     private const int Samples = 20;
@@ -15,13 +15,16 @@ public class JudgingWorkTests
     [Theory]
     [InlineData(1)]
     [InlineData(7)]
-    public void A_check_by_the_loss_classifies_the_samples_once_for_each_loss_it_asks_for(int updates)
+    public void The_loss_check_costs_one_pass_over_the_samples_per_loss(int updates)
     {
         var judge = new CountingJudge();
         UpdateQuality.Judge(
-            QualityCheck.Roni, new(), [.. Enumerable.Range(0, updates).Select(device => new ModelUpdate(device, 1, new float[33]))], judge);
+            QualityCheck.Roni, new(),
+            [.. Enumerable.Range(0, updates).Select(device => new ModelUpdate(device, 1, new float[33]))], judge);
 
-        Assert.Equal(judge.Losses * Samples * 33 * 2.0, QualityOptions.Operations(QualityCheck.Roni, updates, Model, Samples, 5));
+        Assert.Equal(
+            judge.Losses * Samples * 33 * 2.0,
+            QualityOptions.Operations(QualityCheck.Roni, updates, Model, Samples, 5));
     }
 
     /// <summary>Every update has a length, a cosine to the reference, and one to each update before it.</summary>
@@ -44,7 +47,8 @@ public class JudgingWorkTests
         // Backwards through the network costs twice as much as forwards.
         const double training = 5 * Samples * (1 + 2) * 33 * 2;
         Assert.Equal(
-            training + (products * 33 * 2.0), QualityOptions.Operations(QualityCheck.Reference, updates, Model, Samples, localEpochs: 5));
+            training + (products * 33 * 2.0),
+            QualityOptions.Operations(QualityCheck.Reference, updates, Model, Samples, localEpochs: 5));
     }
 
     private sealed class CountingJudge : IJudge

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.Learning.Quality;
 public class ReferenceCheckTests
 {
     [Fact]
-    public void Updates_follow_the_reference_or_are_refused()
+    public void Updates_follow_the_reference_or_are_rejected()
     {
         foreach (var row in Rows("reference-check"))
         {
@@ -21,7 +21,7 @@ public class ReferenceCheckTests
     }
 
     [Fact]
-    public void Who_repeats_an_earlier_update_is_found() =>
+    public void A_copy_of_an_earlier_update_is_detected() =>
         Assert.All(Rows("copies"), row => AssertVerdicts(row, ReferenceCheck.Copies(Updates(row))));
 
     [Fact]
@@ -33,12 +33,16 @@ public class ReferenceCheckTests
     }
 
     private static JsonElement[] Rows(string function) =>
-        [.. ReferenceData.Load("quality.json").EnumerateArray().Where(row => row.GetProperty("function").GetString() == function)];
+        [
+            .. ReferenceData.Load("quality.json").EnumerateArray()
+                .Where(row => row.GetProperty("function").GetString() == function),
+        ];
 
     private static ModelUpdate[] Updates(JsonElement row) =>
     [
         .. row.GetProperty("updates").EnumerateArray().Select((update, device) => new ModelUpdate(
-            device, row.TryGetProperty("samples", out var samples) ? samples[device].GetDouble() : 1, ReferenceData.Floats(update))),
+            device, row.TryGetProperty("samples", out var samples) ? samples[device].GetDouble() : 1,
+            ReferenceData.Floats(update))),
     ];
 
     private static void AssertVerdicts(JsonElement row, IEnumerable<bool> actual) =>

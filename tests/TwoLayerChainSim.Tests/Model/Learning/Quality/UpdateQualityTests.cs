@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Tests.Model.Learning.Quality;
 public class UpdateQualityTests
 {
     [Fact]
-    public void RONI_refuses_what_raises_the_validation_loss_beyond_the_tolerance()
+    public void RONI_rejects_what_raises_the_validation_loss_beyond_the_tolerance()
     {
         // The loss is the first parameter, 1 before the update (Kang et al. 2019, Sec. III).
         var verdicts = Judge(QualityCheck.Roni, new() { RoniTolerance = 0.25 }, [0.5f, 0], [-3, 0], [0.25f, 7]);
@@ -14,20 +14,21 @@ public class UpdateQualityTests
     }
 
     [Fact]
-    public void RONI_refuses_an_update_whose_loss_is_not_a_number() =>
+    public void RONI_rejects_an_update_whose_loss_is_not_a_number() =>
         Assert.Equal([false], Judge(QualityCheck.Roni, new(), [float.NaN, 0]));
 
     [Theory]
     [InlineData(QualityCheck.Reference)]
     [InlineData(QualityCheck.Cosine)]
-    public void An_update_that_is_not_finite_is_refused_and_spoils_no_other_verdict(QualityCheck check) =>
+    public void An_update_that_is_not_finite_is_rejected_and_affects_no_other_verdict(QualityCheck check) =>
         Assert.Equal([true, false, true], Judge(check, new(), [1, 0.5f], [float.NaN, 0], [1, -0.5f]));
 
     [Fact]
-    public void The_cosine_check_refuses_what_points_away_from_the_median()
+    public void The_cosine_check_rejects_what_points_away_from_the_median()
     {
         // Coordinate-wise median (1, 1): cosines 1, 1/sqrt(2) and -1.
-        var verdicts = Judge(QualityCheck.Cosine, new() { CosineThreshold = 0.5 }, [2, 2], [1, 0], [-1, -1], [1, 1], [3, 3]);
+        var verdicts =
+            Judge(QualityCheck.Cosine, new() { CosineThreshold = 0.5 }, [2, 2], [1, 0], [-1, -1], [1, 1], [3, 3]);
         Assert.Equal([true, true, false, true, true], verdicts);
     }
 
@@ -44,8 +45,10 @@ public class UpdateQualityTests
     public void Without_a_check_everything_is_accepted() =>
         Assert.Equal([true, true], Judge(QualityCheck.None, new(), [float.NaN, 0], [1e9f, 0]));
 
-    private static bool[] Judge(QualityCheck check, QualityOptions options, params float[][] deltas) => UpdateQuality.Judge(
-        check, options, [.. deltas.Select((delta, device) => new ModelUpdate(device, 1, delta))], new FirstParameter());
+    private static bool[] Judge(QualityCheck check, QualityOptions options, params float[][] deltas) =>
+        UpdateQuality.Judge(
+            check, options, [.. deltas.Select((delta, device) => new ModelUpdate(device, 1, delta))],
+            new FirstParameter());
 
     /// <summary>The loss is the first parameter, 1 without an update; the judge's own update follows it.</summary>
     private sealed class FirstParameter : IJudge

@@ -27,21 +27,23 @@ public class WatermarkTests
         {
             var (detection, falseAlarm) = Watermark.Theory((int)row.Number("L"), row.Number("snr_dB"));
             Assert.Equal(row.Number("PD_half"), detection, 1e-12);
-            Assert.InRange(falseAlarm, row.Number("PFA_half") * (1 - 1e-9), (row.Number("PFA_half") * (1 + 1e-9)) + 1e-300);
+            Assert.InRange(
+                falseAlarm, row.Number("PFA_half") * (1 - 1e-9), (row.Number("PFA_half") * (1 + 1e-9)) + 1e-300);
         });
 
     [Theory]
     [InlineData(100, 9)]
     [InlineData(100, 3)]
     [InlineData(300, 9)]
-    public void Copies_are_found_and_updates_mistaken_as_often_as_the_theory_says(int length, double snrDb)
+    public void Detection_and_false_alarm_rates_match_the_theory(int length, double snrDb)
     {
         const int trials = 5_000;
         var (found, mistaken) = (0, 0);
         for (var episode = 0; episode < trials; episode++)
         {
             var (first, second) = (Sent(length, 0, episode, snrDb), Sent(length, 1, episode, snrDb));
-            mistaken += Watermark.AreCopies([new(0, 1, first), new(1, 1, second)], episode, snrDb).Count(isCopy => isCopy);
+            mistaken +=
+                Watermark.AreCopies([new(0, 1, first), new(1, 1, second)], episode, snrDb).Count(isCopy => isCopy);
             found += Watermark.AreCopies([new(0, 1, first), new(1, 1, first)], episode, snrDb)[1] ? 1 : 0;
         }
 
@@ -51,13 +53,17 @@ public class WatermarkTests
     }
 
     [Fact]
-    public void In_a_model_of_usual_size_only_copies_are_found_also_with_noise_and_of_copies()
+    public void With_a_usual_model_size_only_copies_are_flagged_even_noisy_and_repeated_ones()
     {
-        ModelUpdate[] updates = [.. Enumerable.Range(0, 12).Select(device => new ModelUpdate(device, 1, Sent(40_000, device, 3, 9)))];
-        float[] Noisy(int copied) => [.. updates[copied].Delta.ToArray().Select(value => value + (float)(0.3 * Stream.NextNormal()))];
+        ModelUpdate[] updates =
+            [.. Enumerable.Range(0, 12).Select(device => new ModelUpdate(device, 1, Sent(40_000, device, 3, 9)))];
+        float[] Noisy(int copied) =>
+            [.. updates[copied].Delta.ToArray().Select(value => value + (float)(0.3 * Stream.NextNormal()))];
         updates[4] = updates[4] with { Delta = Noisy(2) };
         updates[9] = updates[9] with { Delta = Noisy(4) };
-        Assert.Equal([4, 9], Watermark.AreCopies(updates, 3, 9).Index().Where(update => update.Item).Select(update => update.Index));
+        Assert.Equal(
+            [4, 9],
+            Watermark.AreCopies(updates, 3, 9).Index().Where(update => update.Item).Select(update => update.Index));
     }
 
     private static float[] Sent(int length, int device, int episode, double snrDb) => Watermark.Mark(

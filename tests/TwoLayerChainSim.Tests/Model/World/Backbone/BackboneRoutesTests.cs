@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.World.Backbone;
 public class BackboneRoutesTests
 {
     [Fact]
-    public void Routes_cost_what_Floyd_and_Warshall_say_and_both_directions_cost_the_same()
+    public void Route_costs_match_Floyd_Warshall_and_are_symmetric()
     {
         // A dumb twin on random sparse graphs.
         Prop.ForAll(Graphs(nodesMax: 9, linksMax: 100, longest: 20).ToArbitrary(), graph =>
@@ -27,9 +27,10 @@ public class BackboneRoutesTests
     }
 
     [Fact]
-    public void Of_all_routes_the_rule_picks_one_and_the_same_in_both_directions()
+    public void Ties_between_routes_are_broken_the_same_way_in_both_directions()
     {
-        // Every route of small graphs with many ties. As a sum of powers of 2 the highest link that only one of two has decides.
+        // Every route of small graphs with many ties. As a sum of powers of 2 the highest link that only one of two has
+        // decides.
         Prop.ForAll(Graphs(nodesMax: 6, linksMax: 12, longest: 2).ToArbitrary(), graph =>
         {
             var routes = new BackboneRoutes(graph, RouteMetric.Length);
@@ -67,7 +68,10 @@ public class BackboneRoutesTests
     {
         var graph = new BackboneGraph(
             BackboneProbe.Nodes(6),
-            [new(1, 3, 1, DelayDistribution.None), new(3, 5, 1, DelayDistribution.None), new(0, 4, 1, DelayDistribution.None)]);
+            [
+                new(1, 3, 1, DelayDistribution.None), new(3, 5, 1, DelayDistribution.None),
+                new(0, 4, 1, DelayDistribution.None),
+            ]);
 
         var components = graph.Components();
 
@@ -75,7 +79,7 @@ public class BackboneRoutesTests
     }
 
     [Fact]
-    public void Sending_without_a_route_is_refused()
+    public void Sending_without_a_route_is_rejected()
     {
         var probe = new BackboneProbe(new(BackboneProbe.Nodes(2), []));
 
@@ -89,17 +93,19 @@ public class BackboneRoutesTests
                        from b in Gen.Choose(0, nodes - 1)
                        from length in Gen.Choose(0, longest)
                        select new BackboneLink(a, b, 1, DelayDistribution.None) { LengthMetres = length }).ListOf()
-        select new BackboneGraph(BackboneProbe.Nodes(nodes), [.. links.Where(link => link.From != link.To).Take(linksMax)]);
+        select new BackboneGraph(
+            BackboneProbe.Nodes(nodes), [.. links.Where(link => link.From != link.To).Take(linksMax)]);
 
     /// <summary>The routes that visit no node twice, as numbers of links.</summary>
-    private static IEnumerable<int[]> AllRoutes(BackboneGraph graph, int start, int end, ImmutableArray<int> visited) => start == end
-        ? [[]]
-        : from link in Enumerable.Range(0, graph.Links.Length)
-          where graph.Links[link].From == start || graph.Links[link].To == start
-          let next = graph.Links[link].OtherEnd(start)
-          where !visited.Contains(next)
-          from rest in AllRoutes(graph, next, end, visited.Add(start))
-          select (int[])[link, .. rest];
+    private static IEnumerable<int[]> AllRoutes(BackboneGraph graph, int start, int end, ImmutableArray<int> visited) =>
+        start == end
+            ? [[]]
+            : from link in Enumerable.Range(0, graph.Links.Length)
+              where graph.Links[link].From == start || graph.Links[link].To == start
+              let next = graph.Links[link].OtherEnd(start)
+              where !visited.Contains(next)
+              from rest in AllRoutes(graph, next, end, visited.Add(start))
+              select (int[])[link, .. rest];
 
     private static double[,] FloydWarshall(BackboneGraph graph)
     {

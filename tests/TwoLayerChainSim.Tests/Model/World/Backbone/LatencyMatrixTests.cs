@@ -21,7 +21,7 @@ public class LatencyMatrixTests
         Assert.Equal(expected, Ms(LatencyMatrix.Parse(text).Between(["a", "b"], 2, 1e9), 0, 1), 9);
 
     [Fact]
-    public void Nodes_are_at_the_places_in_turns_and_a_place_without_one_is_there_too()
+    public void Nodes_take_the_places_in_turn_and_every_place_gets_a_node()
     {
         var matrix = LatencyMatrix.Parse("ms,a,b,c\na,2,30,8\nb,30,4,8\nc,8,8,6");
         var five = matrix.Between(["b", "a"], 5, 1e9);
@@ -31,13 +31,13 @@ public class LatencyMatrixTests
     }
 
     [Fact]
-    public void Messages_go_directly_though_a_detour_were_shorter()
+    public void Messages_take_the_direct_link_even_if_a_detour_is_shorter()
     {
         var graph = LatencyMatrix.Parse("ms,a,b,c\na,,90,10\nb,,,10\nc,,,").Between(["a", "b", "c"], 3, 1e9);
         Assert.Single(new BackboneNetwork(new Simulator(), graph, new(1, 0)).Routes.Route(0, 1));
     }
 
-    /// <summary>The same table as spreadsheets, R and pandas write it, and as people type it.</summary>
+    /// <summary>One table as spreadsheets, R and pandas write it, and as people type it.</summary>
     [Theory]
     // write.csv
     [InlineData(
@@ -55,7 +55,7 @@ public class LatencyMatrixTests
     [InlineData("ms;to;from\n90,5;Zürich;New York\n1200;c;Zürich\n10;c;New York\n")]
     [InlineData("from,to,ms\nNew York,Zürich,90.5\nc,Zürich,1200\nNew York,c,10\n")]
     [InlineData("from,to,ms\nNew\u00a0York,Zürich\u00a0,90.5\nc,Zürich,1\u00a0200\nNew York,c,10\n")]
-    public void Tables_are_read_as_people_have_them(string text)
+    public void Common_table_formats_are_read(string text)
     {
         var graph = LatencyMatrix.Parse(text).Between(["New York", "Zürich", "c"], 3, 1e9);
         Assert.Equal((45.25, 600, 5), (Ms(graph, 0, 1), Ms(graph, 1, 2), Ms(graph, 0, 2)));

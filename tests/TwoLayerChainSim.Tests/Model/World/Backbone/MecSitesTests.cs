@@ -9,7 +9,8 @@ public class MecSitesTests
     /// <summary>A star around node 2, with a second link to node 4. Two nodes have one label.</summary>
     private static readonly BackboneGraph Star = new(
         [
-            new("a") { Label = "Bonn" }, new("b") { Label = "Ulm" }, new("c") { Label = "a" }, new("d") { Label = "Ulm" },
+            new("a") { Label = "Bonn" }, new("b") { Label = "Ulm" }, new("c") { Label = "a" },
+            new("d") { Label = "Ulm" },
             new("e") { Label = "Kiel" },
         ],
         [.. new[] { 0, 1, 3, 4, 4 }.Select(leaf => new BackboneLink(2, leaf, 1e9, DelayDistribution.None))]);
@@ -22,7 +23,7 @@ public class MecSitesTests
         Assert.Equal(expected, new MecSites(rule).In(Star, expected.Length, new(1, 0)));
 
     [Fact]
-    public void Names_go_before_labels_and_keep_their_order()
+    public void Ids_take_precedence_over_labels_and_keep_their_order()
     {
         var sites = new MecSites(SiteRule.ByName) { Names = ["Kiel", "a", "b"] };
 
@@ -32,7 +33,7 @@ public class MecSitesTests
     }
 
     [Fact]
-    public void Random_sites_are_a_matter_of_seed_and_replication_and_each_node_is_as_likely()
+    public void Random_sites_are_uniform_and_depend_on_seed_and_replication()
     {
         var sites = new MecSites(SiteRule.Random);
         int[] Drawn(int replication) => [.. sites.In(Star, 2, new RandomStreams(7, replication))];

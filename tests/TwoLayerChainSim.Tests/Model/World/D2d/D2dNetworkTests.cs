@@ -40,7 +40,8 @@ public class D2dNetworkTests : IReceiver, IEventHandler
         _simulator.Run();
 
         Assert.Equal(3, _received.Select(entry => entry.At).Distinct().Count());
-        Assert.All(_received, entry => Assert.InRange(entry.At.TotalSeconds, SecondsTo50Metres, SecondsTo50Metres + 0.2));
+        Assert.All(
+            _received, entry => Assert.InRange(entry.At.TotalSeconds, SecondsTo50Metres, SecondsTo50Metres + 0.2));
     }
 
     [Fact]
@@ -69,7 +70,7 @@ public class D2dNetworkTests : IReceiver, IEventHandler
     }
 
     [Fact]
-    public void Sending_out_of_range_is_refused()
+    public void Sending_out_of_range_is_rejected()
     {
         var network = Network(D2dScene.At((0, 0), (200, 0)), AtOnce);
 

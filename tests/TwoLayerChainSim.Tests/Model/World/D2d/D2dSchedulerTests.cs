@@ -27,7 +27,8 @@ public class D2dSchedulerTests
         var schedule = new D2dSchedule(group, [0, 0, 1], 1e6);
 
         Assert.Equal([0, 0, 2], schedule.Turns.ToArray());
-        Assert.All(schedule.BroadcastPaths, path => Assert.All(path!.Links, link => Assert.Equal(0, link.InterferenceToNoiseHz)));
+        Assert.All(schedule.BroadcastPaths, path =>
+            Assert.All(path!.Links, link => Assert.Equal(0, link.InterferenceToNoiseHz)));
     }
 
     [Fact]
@@ -46,7 +47,7 @@ public class D2dSchedulerTests
     }
 
     [Fact]
-    public void With_a_channel_for_everyone_nobody_shares()
+    public void With_enough_channels_each_member_gets_its_own()
     {
         var group = D2dScene.HotSpot(devices: 20, seed: 3);
 
@@ -81,23 +82,27 @@ public class D2dSchedulerTests
         var group = D2dScene.HotSpot(devices: 20, seed: 3);
         var fair = Assign(group, new() { Scheduling = D2dScheduling.RoundRobin }).SlowestSecondsPerBit;
 
-        Assert.True(Assign(group, new() { Scheduling = D2dScheduling.Random }).SlowestSecondsPerBit > fair * (1 + 1e-9));
+        Assert.True(
+            Assign(group, new() { Scheduling = D2dScheduling.Random }).SlowestSecondsPerBit > fair * (1 + 1e-9));
     }
 
     [Fact]
     public void Min_max_is_optimal_or_nearly_so_in_tiny_cases()
     {
-        // Brute force over all assignments of 6 devices to 2 channels; a local search may miss a few optima, none by far.
+        // Brute force over all assignments of 6 devices to 2 channels; a local search may miss a few optima, none by
+        // far.
         var ratios = Enumerable.Range(0, 60).Select(seed =>
         {
             var group = seed % 2 == 0 ? D2dScene.HotSpot(6, seed) : D2dScene.Scattered(6, seed);
             var optimum = Enumerable.Range(0, 64).Min(code =>
-                new D2dSchedule(group, [.. Enumerable.Range(0, 6).Select(i => (code >> i) & 1)], 1e6).SlowestSecondsPerBit);
+                new D2dSchedule(
+                    group, [.. Enumerable.Range(0, 6).Select(i => (code >> i) & 1)], 1e6).SlowestSecondsPerBit);
             return Assign(group, TwoChannels).SlowestSecondsPerBit / Math.Max(optimum, double.Epsilon);
         }).ToArray();
 
         Assert.All(ratios, ratio => Assert.InRange(ratio, 0, 1.05));
-        Assert.True(ratios.Count(ratio => ratio < 1 + 1e-9) >= 54, $"optimal in {ratios.Count(r => r < 1 + 1e-9)} of 60");
+        Assert.True(
+            ratios.Count(ratio => ratio < 1 + 1e-9) >= 54, $"optimal in {ratios.Count(r => r < 1 + 1e-9)} of 60");
     }
 
     [Fact]

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Tests.Model.World.Geometry;
 public class HexagonalGridTests
 {
     [Fact]
-    public void Every_cell_touches_an_earlier_one_at_the_distance_of_hexagons_and_none_is_closer()
+    public void Each_new_cell_is_adjacent_to_an_earlier_cell_and_overlaps_none()
     {
         var centres = Enumerable.Range(0, 61).Select(cell => HexagonalGrid.Centre(cell, 500)).ToArray();
 
@@ -22,7 +22,8 @@ public class HexagonalGridTests
     [InlineData(19, 37)]
     public void Rings_are_filled_from_the_inside_outwards(int start, int end)
     {
-        var distances = Enumerable.Range(0, 37).Select(cell => HexagonalGrid.Centre(cell, 1).DistanceMetres(default)).ToArray();
+        var distances =
+            Enumerable.Range(0, 37).Select(cell => HexagonalGrid.Centre(cell, 1).DistanceMetres(default)).ToArray();
 
         Assert.True(distances[start..end].Min() > distances[..start].Max() - 1e-9);
     }

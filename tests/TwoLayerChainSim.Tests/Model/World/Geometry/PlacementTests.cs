@@ -71,11 +71,12 @@ public class PlacementTests
     }
 
     [Fact]
-    public void Devices_that_do_not_fit_are_refused()
+    public void Devices_that_do_not_fit_are_rejected()
     {
         var options = new PlacementOptions { HotSpotRadiusMetres = 5 };
 
-        var error = Assert.Throws<ArgumentException>(() => Placement.Draw(options, 0, Here, 50, new RandomStreams(1, 0)));
+        var error =
+            Assert.Throws<ArgumentException>(() => Placement.Draw(options, 0, Here, 50, new RandomStreams(1, 0)));
 
         Assert.Contains("of 50 devices fit into cell 0", error.Message, StringComparison.Ordinal);
     }

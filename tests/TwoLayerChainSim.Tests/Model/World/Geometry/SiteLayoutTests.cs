@@ -5,10 +5,13 @@ using TwoLayerChainSim.Tests.Simulation;
 
 namespace TwoLayerChainSim.Tests.Model.World.Geometry;
 
-/// <summary>Cells lie where the network file has their sites: in towns.graphml 0 and 2 are neighbours, 1 and 3 far from all.</summary>
+/// <summary>
+/// Cells lie where the network file has their sites: in towns.graphml 0 and 2 are neighbours, 1 and 3 far from all.
+/// </summary>
 public class SiteLayoutTests
 {
-    private static readonly string[] Towns = [$"backbone.file={SensitivityContexts.GraphMl("towns.graphml")}", "network.mec-nodes=4"];
+    private static readonly string[] Towns =
+        [$"backbone.file={SensitivityContexts.GraphMl("towns.graphml")}", "network.mec-nodes=4"];
 
     [Fact]
     public void Base_stations_are_as_far_apart_as_their_nodes()
@@ -17,7 +20,8 @@ public class SiteLayoutTests
         GeoLocation On(Cell cell) => topology.Backbone.Nodes[cell.BackboneNode].Location!.Value;
 
         Assert.All(topology.Cells, one => Assert.All(topology.Cells.Remove(one), other =>
-            Assert.InRange(one.BaseStation.DistanceMetres(other.BaseStation) / On(one).DistanceMetres(On(other)), 0.999, 1.001)));
+            Assert.InRange(
+                one.BaseStation.DistanceMetres(other.BaseStation) / On(one).DistanceMetres(On(other)), 0.999, 1.001)));
     }
 
     [Fact]
@@ -33,25 +37,31 @@ public class SiteLayoutTests
     [InlineData(0, true, 0)]
     [InlineData(1, true, 4)]
     [InlineData(1, false, 0)]
-    public void A_failed_site_loses_the_devices_that_reach_no_neighbour(int site, bool areAtSites, int cutOff)
+    public void Devices_of_a_failed_site_are_lost_unless_they_reach_another_site(int site, bool areAtSites, int cutOff)
     {
         string[] settings =
-            [.. Towns, $"faults=[{{kind: mec-down, nodes: [{site}]}}]", $"backbone.cells-at-sites={(areAtSites ? "true" : "false")}"];
+            [
+                .. Towns, $"faults=[{{kind: mec-down, nodes: [{site}]}}]",
+                $"backbone.cells-at-sites={(areAtSites ? "true" : "false")}",
+            ];
         var map = WorldMap.Of(SchemeRuns.Scenario(settings))!;
 
-        Assert.All(SchemeRuns.Run("two-layer", settings).Reports, report => Assert.Equal(16 - cutOff, report.Counts.Selected));
-        Assert.Contains($"down: {4 - cutOff} devices taken over, {cutOff} cut off", map.ToSvg(), StringComparison.Ordinal);
+        Assert.All(
+            SchemeRuns.Run("two-layer", settings).Reports, report => Assert.Equal(16 - cutOff, report.Counts.Selected));
+        Assert.Contains(
+            $"down: {4 - cutOff} devices taken over, {cutOff} cut off", map.ToSvg(), StringComparison.Ordinal);
         Assert.Contains($",1,4,{4 - cutOff},{cutOff}\n", map.ToCsv(), StringComparison.Ordinal);
     }
 
     [Theory]
     [MemberData(nameof(SchemeRuns.Schemes), MemberType = typeof(SchemeRuns))]
-    public void Nobody_sends_by_radio_to_a_distant_town(string scheme)
+    public void No_radio_transfer_reaches_a_distant_site(string scheme)
     {
         var run = SchemeRuns.Run(
             scheme,
             [
-                .. Towns, "network.mec-nodes=5", "network.devices-per-mec=2", "episodes=4", "attacks.malfunctioning-mec-nodes=1",
+                .. Towns, "network.mec-nodes=5", "network.devices-per-mec=2", "episodes=4",
+                "attacks.malfunctioning-mec-nodes=1",
                 "movement.model=random-waypoint", "radio.fading=ergodic",
             ]);
 

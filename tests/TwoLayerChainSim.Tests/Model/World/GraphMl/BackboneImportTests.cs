@@ -8,13 +8,14 @@ public class BackboneImportTests
     private const double QuarterOfTheEquator = 6_371_008.8 * Math.PI / 2;
 
     [Fact]
-    public void The_hand_made_traps_become_three_nodes_with_two_parallel_links_and_one_of_length_zero()
+    public void An_edge_case_file_gives_three_nodes_two_parallel_links_and_a_zero_length_link()
     {
         var import = Import(GraphMlFiles.File("traps.graphml"));
 
         Assert.Equal(["2", "3", "10"], import.Graph.Nodes.Select(node => node.Name));
         Assert.Equal(["Twin", "", "Twin"], import.Graph.Nodes.Select(node => node.Label));
-        Assert.Equal([(0, 1, 0), (0, 2, 0), (0, 2, 1)], import.Graph.Links.Select(link => (link.From, link.To, link.Parallel)));
+        Assert.Equal(
+            [(0, 1, 0), (0, 2, 0), (0, 2, 1)], import.Graph.Links.Select(link => (link.From, link.To, link.Parallel)));
         Assert.Equal([1e9, 10e9, 155e6], import.Graph.Links.Select(link => link.RateBitsPerSecond));
         Assert.Equal(0, import.Graph.Links[0].LengthMetres);
         Assert.Equal(QuarterOfTheEquator, import.Graph.Links[1].LengthMetres, 6);
@@ -33,12 +34,13 @@ public class BackboneImportTests
     }
 
     [Fact]
-    public void A_disconnected_network_is_refused_with_the_sizes_of_its_components()
+    public void A_disconnected_network_is_rejected_with_the_sizes_of_its_components()
     {
         var error = Assert.Throws<GraphMlException>(() => Import(GraphMlFiles.File("disconnected.graphml")));
 
         Assert.StartsWith(
-            "disconnected.graphml:6: the network is disconnected: 3 components, largest 3 (sizes 3, 2, 1), node a is outside",
+            "disconnected.graphml:6: the network is disconnected: 3 components, largest 3 (sizes 3, 2, 1), node "
+                + "a is outside",
             error.Message,
             StringComparison.Ordinal);
     }
@@ -53,12 +55,13 @@ public class BackboneImportTests
     }
 
     [Fact]
-    public void Missing_positions_are_refused_with_their_lines()
+    public void Missing_positions_are_rejected_with_their_lines()
     {
         var error = Assert.Throws<GraphMlException>(() => Import(GraphMlFiles.File("missing-positions.graphml")));
 
         Assert.Equal(2, error.Errors.Length);
-        Assert.StartsWith("missing-positions.graphml:9: node hub has no position", error.Errors[0], StringComparison.Ordinal);
+        Assert.StartsWith(
+            "missing-positions.graphml:9: node hub has no position", error.Errors[0], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -76,7 +79,7 @@ public class BackboneImportTests
     }
 
     [Fact]
-    public void A_network_without_any_position_is_refused_even_then()
+    public void A_network_without_any_position_is_rejected_even_with_estimation()
     {
         var document = Graph("""<node id="a"/><node id="b"/><edge source="a" target="b"/>""");
         var options = new BackboneImportOptions { MissingPosition = MissingPosition.MedianOfNeighbours };
@@ -90,9 +93,10 @@ public class BackboneImportTests
     [InlineData("0", "Infinity")]
     [InlineData("0", "1,5")]
     [InlineData("0", "west")]
-    public void A_position_that_is_none_is_refused_with_its_line(string latitude, string longitude)
+    public void An_invalid_position_is_rejected_with_its_line(string latitude, string longitude)
     {
-        var document = Graph("\n" + Node("a") + "\n" + Node("b", latitude, longitude) + """<edge source="a" target="b"/>""");
+        var document =
+            Graph("\n" + Node("a") + "\n" + Node("b", latitude, longitude) + """<edge source="a" target="b"/>""");
 
         var error = Assert.Throws<GraphMlException>(() => Import(document));
 
@@ -104,9 +108,10 @@ public class BackboneImportTests
     [InlineData("-1")]
     [InlineData("NaN")]
     [InlineData("1e400")]
-    public void A_speed_that_is_none_is_refused(string speed)
+    public void An_invalid_speed_is_rejected(string speed)
     {
-        var document = Graph(Node("a") + Node("b") + $"""<edge source="a" target="b"><data key="speed">{speed}</data></edge>""");
+        var document =
+            Graph(Node("a") + Node("b") + $"""<edge source="a" target="b"><data key="speed">{speed}</data></edge>""");
 
         var error = Assert.Throws<GraphMlException>(() => Import(document));
 
@@ -114,7 +119,7 @@ public class BackboneImportTests
     }
 
     [Fact]
-    public void An_empty_graph_is_refused() => Assert.Contains(
+    public void An_empty_graph_is_rejected() => Assert.Contains(
         "test.graphml:6: the graph has no node",
         Assert.Throws<GraphMlException>(() => Import(Graph(""))).Message,
         StringComparison.Ordinal);
@@ -134,7 +139,9 @@ public class BackboneImportTests
 
         var (first, second) = (Import(plain).Graph, Import(shuffled).Graph);
 
-        Assert.Equal(first.Nodes.Select(node => (node.Name, node.Location)), second.Nodes.Select(node => (node.Name, node.Location)));
+        Assert.Equal(
+            first.Nodes.Select(node => (node.Name, node.Location)),
+            second.Nodes.Select(node => (node.Name, node.Location)));
         Assert.Equal(first.Links.Select(Describe), second.Links.Select(Describe));
     }
 

@@ -43,7 +43,7 @@ public class GraphMlReaderTests
     }
 
     [Fact]
-    public void Everything_wrong_is_listed_at_once_with_file_and_line()
+    public void All_errors_are_listed_together_with_file_and_line()
     {
         var error = Assert.Throws<GraphMlException>(() => GraphMlFiles.File("wrong.graphml"));
 
@@ -63,14 +63,18 @@ public class GraphMlReaderTests
     [InlineData("<html/>", "test.graphml:1: the document is <html>")]
     [InlineData("<graphml xmlns='urn:x'/>", "the document is <graphml> and not <graphml> of http://graphml")]
     [InlineData("<graphml/>", "test.graphml:1: there is no <graph>")]
-    [InlineData("<graphml><graph/>\n<graph/></graphml>", "test.graphml:2: there is more than one graph; the first is in line 1")]
+    [InlineData(
+        "<graphml><graph/>\n<graph/></graphml>",
+        "test.graphml:2: there is more than one graph; the first is in line 1")]
     [InlineData("<graphml>\n<graph>\n<node id='a'", "test.graphml:3:")]
     [InlineData("<graphml><graph>words</graph></graphml>", "text 'words'")]
-    [InlineData("\n<!DOCTYPE x [<!ENTITY a 'b'>]><graphml/>", "test.graphml:2: a document type definition (<!DOCTYPE ...>) is not read")]
+    [InlineData(
+        "\n<!DOCTYPE x [<!ENTITY a 'b'>]><graphml/>",
+        "test.graphml:2: a document type definition (<!DOCTYPE ...>) is not read")]
     [InlineData("<!DOCTYPE x [<!ENTITY % a 'bb'> %a;]><graphml/>", "test.graphml:1: a document type definition")]
     [InlineData("<!DOCTYPE x SYSTEM 'file:///etc/passwd'><graphml/>", "test.graphml:1: a document type definition")]
     [InlineData("<graphml>\u0001</graphml>", "test.graphml:1:")]
-    public void A_file_that_is_no_graph_is_refused(string xml, string message)
+    public void A_file_that_is_no_graph_is_rejected(string xml, string message)
     {
         var error = Assert.Throws<GraphMlException>(() => GraphMlFiles.Text(xml));
 
@@ -80,7 +84,7 @@ public class GraphMlReaderTests
     }
 
     [Fact]
-    public void A_file_that_is_too_long_is_refused_with_the_limit()
+    public void A_file_that_is_too_long_is_rejected_with_the_limit()
     {
         var error = Assert.Throws<GraphMlException>(
             () => GraphMlFiles.Text($"<graphml><graph id='{new string('a', 16_000_000)}'/></graphml>"));
@@ -89,7 +93,7 @@ public class GraphMlReaderTests
     }
 
     [Fact]
-    public void Deep_nesting_is_refused_at_once()
+    public void Deep_nesting_is_rejected_at_once()
     {
         var deep = "<graphml>" + string.Concat(Enumerable.Repeat("<desc>", 200_000));
 
@@ -101,7 +105,8 @@ public class GraphMlReaderTests
     [Fact]
     public void A_byte_order_mark_UTF_16_and_carriage_returns_do_not_matter()
     {
-        const string xml = "<?xml version=\"1.0\"?>\r\n<graphml>\r\n<graph>\r\n<node id='a'/>\r\n</graph></graphml>\r\n";
+        const string xml =
+            "<?xml version=\"1.0\"?>\r\n<graphml>\r\n<graph>\r\n<node id='a'/>\r\n</graph></graphml>\r\n";
         foreach (var encoding in new Encoding[] { new UTF8Encoding(true), new UnicodeEncoding(false, true) })
         {
             var bytes = encoding.GetPreamble().Concat(encoding.GetBytes(xml)).ToArray();

@@ -6,7 +6,7 @@ using static TwoLayerChainSim.Tests.Model.World.GraphMl.GraphMlFiles;
 
 namespace TwoLayerChainSim.Tests.Model.World.GraphMl;
 
-/// <summary>The same three places in a row, as the programs write them from which people bring networks.</summary>
+/// <summary>One three-node line network, in the GraphML dialects of common tools.</summary>
 public class GraphMlWritersTests
 {
     private const string Positions = """
@@ -29,7 +29,7 @@ public class GraphMlWritersTests
     }
 
     [Fact]
-    public void Packed_files_are_read()
+    public void Gzipped_files_are_read()
     {
         var path = Path.GetTempFileName();
         using (var packed = new GZipStream(System.IO.File.Create(path), CompressionLevel.Fastest))
@@ -54,19 +54,23 @@ public class GraphMlWritersTests
     }
 
     [Fact]
-    public void Where_no_node_has_a_position_one_message_says_so_and_names_the_way_out()
+    public void A_file_without_positions_gives_one_error_with_a_remedy()
     {
-        var document = Text("<graphml><graph><node id='a'/><node id='b'/><edge source='a' target='b'/></graph></graphml>");
+        var document =
+            Text("<graphml><graph><node id='a'/><node id='b'/><edge source='a' target='b'/></graph></graphml>");
         foreach (var rule in new[] { MissingPosition.Refuse, MissingPosition.MedianOfNeighbours })
         {
-            var error = Assert.Single(Assert.Throws<GraphMlException>(() => Import(document, new() { MissingPosition = rule })).Errors);
-            Assert.Contains("no node has a position (the attributes Latitude and Longitude, or lat", error, StringComparison.Ordinal);
+            var error = Assert.Single(
+                Assert.Throws<GraphMlException>(() => Import(document, new() { MissingPosition = rule })).Errors);
+            Assert.Contains(
+                "no node has a position (the attributes Latitude and Longitude, or lat", error,
+                StringComparison.Ordinal);
             Assert.Contains("set backbone.missing-position to delay-mean", error, StringComparison.Ordinal);
         }
     }
 
     [Fact]
-    public void A_node_that_stands_for_a_shared_line_is_no_place()
+    public void A_shared_line_cannot_host_a_MEC_node()
     {
         var graph = Import(Text($"""
             <graphml>{Positions}<key attr.name="hyperedge" for="node" id="h"/><graph>
@@ -87,7 +91,7 @@ public class GraphMlWritersTests
     [InlineData("100", "MB/s", null)]
     [InlineData("100", "Mega", null)]
     [InlineData("100", "", null)]
-    public void Units_of_speeds_are_known_or_refused(string speed, string unit, double? expected)
+    public void Units_of_speeds_are_known_or_rejected(string speed, string unit, double? expected)
     {
         var document = Text($"""
             <graphml>{Positions}<graph><node id="a"><data key="lat">1</data><data key="lon">1</data></node>
@@ -107,7 +111,7 @@ public class GraphMlWritersTests
     }
 
     [Fact]
-    public void Two_speeds_of_one_link_are_refused()
+    public void Two_speeds_of_one_link_are_rejected()
     {
         var nodes = Node("a") + Node("b", "1");
         const string There = """<edge directed="true" source="a" target="b"><data key="speed">5</data></edge>""";

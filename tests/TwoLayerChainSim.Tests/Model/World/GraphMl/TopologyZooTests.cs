@@ -5,8 +5,8 @@ using static TwoLayerChainSim.Tests.Model.World.GraphMl.GraphMlFiles;
 namespace TwoLayerChainSim.Tests.Model.World.GraphMl;
 
 /// <summary>
-/// Golden values of five real networks (S. Knight et al., "The Internet Topology Zoo", IEEE JSAC 29(9), 2011; CC BY 4.0).
-/// The files are not shipped; the same traps in hand-made files are always tested.
+/// Golden values of five real networks (S. Knight et al., "The Internet Topology Zoo", IEEE JSAC 29(9), 2011; CC BY
+/// 4.0). The files are not shipped; the same traps in hand-made files are always tested.
 /// </summary>
 public class TopologyZooTests
 {
@@ -27,7 +27,7 @@ public class TopologyZooTests
     [TopologyZooFact]
     [InlineData("DeutscheTelekom", 39, 62, 171_042.406, 30)]
     [InlineData("Uninett", 74, 97, 12_614.482, 71)]
-    public void Disconnected_networks_are_refused_or_cut_and_their_lengths_are_golden(
+    public void Disconnected_networks_are_rejected_or_cut_and_their_lengths_are_golden(
         string name, int nodes, int links, double kilometres, int largest)
     {
         var document = Zoo(name);
@@ -36,7 +36,8 @@ public class TopologyZooTests
             double.Parse(GraphMlDocument.Value(document.FindKey("node", "Longitude"), node.Data)!, null)));
 
         Assert.Equal((nodes, links), (document.Nodes.Length, document.Edges.Length));
-        AssertKilometres(kilometres, document.Edges.Sum(edge => places[edge.Source].DistanceMetres(places[edge.Target])));
+        AssertKilometres(
+            kilometres, document.Edges.Sum(edge => places[edge.Source].DistanceMetres(places[edge.Target])));
         Assert.Contains(
             $"4 components, largest {largest}",
             Assert.Throws<GraphMlException>(() => Import(document)).Message,
@@ -100,7 +101,8 @@ public class TopologyZooTests
         var import = Import(Zoo(name));
 
         Assert.Equal(
-            [45e6, 155e6, 310e6, 2.5e9, 10e9], import.Graph.Links.Select(link => link.RateBitsPerSecond).Distinct().Order());
+            [45e6, 155e6, 310e6, 2.5e9, 10e9],
+            import.Graph.Links.Select(link => link.RateBitsPerSecond).Distinct().Order());
         Assert.Equal(0, import.Notes.DefaultedRates);
     }
 

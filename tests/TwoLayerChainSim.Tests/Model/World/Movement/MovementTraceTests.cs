@@ -7,7 +7,9 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World.Movement;
 
-/// <summary>SUMO FCD and BonnMotion files: what they say is where devices are; what is wrong is named with file and line.</summary>
+/// <summary>
+/// SUMO FCD and BonnMotion files: what they say is where devices are; what is wrong is named with file and line.
+/// </summary>
 public sealed class MovementTraceTests : IDisposable
 {
     private const string Fcd = """
@@ -34,7 +36,8 @@ public sealed class MovementTraceTests : IDisposable
     [Fact]
     public void SUMO_vehicles_and_persons_go_straight_from_record_to_record()
     {
-        // The walker is followed longest, so it is the first. The trace covers 100 m x 80 m, its middle is that of the area.
+        // The walker is followed longest, so it is the first. The trace covers 100 m x 80 m, its middle is that of the
+        // area.
         var trace = Read(Fcd);
         Assert.Equal((2, 100, 80), (trace.Nodes, trace.WidthMetres, trace.HeightMetres));
         Assert.Equal(new(0, 0), At(trace, 0, 0));
@@ -64,7 +67,7 @@ public sealed class MovementTraceTests : IDisposable
     [Theory]
     [InlineData("07:30:00.00", "07:30:10")]
     [InlineData("1:23:59:58", "2:00:00:08")]
-    public void SUMO_may_write_the_time_of_the_clock(string start, string end) => Assert.Equal(new(0, 0), At(
+    public void SUMO_clock_times_are_read(string start, string end) => Assert.Equal(new(0, 0), At(
         Read($"<fcd-export><timestep time='{start}'><vehicle id='a' x='0' y='0'/></timestep>"
             + $"<timestep time='{end}'><vehicle id='a' x='40' y='0'/></timestep></fcd-export>"),
         0, 5));
@@ -76,20 +79,21 @@ public sealed class MovementTraceTests : IDisposable
             <fcd-export><timestep time="0"><vehicle id="a" x="13.37" y="60"/><vehicle id="b" x="13.38" y="60.01"/></timestep>
             <timestep time="100"><vehicle id="a" x="13.38" y="60"/><vehicle id="b" x="13.38" y="60.01"/></timestep></fcd-export>
             """);
-        Assert.Equal((true, 556, 1112), (trace.IsInDegrees, Math.Round(trace.WidthMetres), Math.Round(trace.HeightMetres)));
+        Assert.Equal(
+            (true, 556, 1112), (trace.IsInDegrees, Math.Round(trace.WidthMetres), Math.Round(trace.HeightMetres)));
         Assert.False(Read("0 0 0 100 8 9").IsInDegrees);
         Assert.False(Read("0 100 20\n0 50 20").IsInDegrees);
     }
 
     [Fact]
-    public void Heights_of_BonnMotion_are_passed_over()
+    public void BonnMotion_heights_are_ignored()
     {
         var trace = Read("#3D\n0 5 5 0 10 45 5 7\n");
         Assert.Equal((1, 40, 0), (trace.Nodes, trace.WidthMetres, trace.HeightMetres));
     }
 
     [Fact]
-    public void Packed_traces_are_read_unless_they_are_cut_off()
+    public void Gzipped_traces_are_read_unless_truncated()
     {
         using (var packed = new GZipStream(File.Create(_path), CompressionLevel.Fastest))
         {
@@ -99,12 +103,15 @@ public sealed class MovementTraceTests : IDisposable
         Assert.Equal(40, MovementTrace.ReadFile(_path).WidthMetres);
 
         File.WriteAllBytes(_path, File.ReadAllBytes(_path)[..^9]);
-        Assert.Contains("cut off", Assert.Throws<IOException>(() => MovementTrace.ReadFile(_path)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "cut off", Assert.Throws<IOException>(() => MovementTrace.ReadFile(_path)).Message,
+            StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("time,id,x,y\n0,a,0,0\n0,b,5,5\n10,a,40,0\n")]
-    [InlineData("timestep_time;vehicle_angle;vehicle_id;vehicle_x;vehicle_y\n0.00;90;a;0;0\n0.00;90;b;5;5\n10.00;90;a;40;0\n")]
+    [InlineData(
+        "timestep_time;vehicle_angle;vehicle_id;vehicle_x;vehicle_y\n0.00;90;a;0;0\n0.00;90;b;5;5\n10.00;90;a;40;0\n")]
     [InlineData("\"id\" \"t\" \"x\" \"y\"\n\"a\" 0 0 0\n\"b\" 0 5 5\n\"a\" 10 40 0\n")]
     [InlineData("time,laneid,id,x,y\n0,l1,a,0,0\n0,l2,b,5,5\n10,l3,a,40,0\n")]
     [InlineData("id,time,vehicle_id,x,y\n1,0,a,0,0\n2,0,b,5,5\n3,10,a,40,0\n")]
@@ -112,7 +119,7 @@ public sealed class MovementTraceTests : IDisposable
     [InlineData("time,id,x,y\nms,,km,m\n0,a,0,0\n0,b,0.005,5\n10000,a,0.04,0\n")]
     [InlineData("time,id,x,y\n2024-01-31 23:59:55,a,0,0\n2024-01-31T23:59:55Z,b,5,5\n2024-02-01 00:00:05,a,40,0\n")]
     [InlineData("time,id,x,y\n0,car\u00a01,0,0\n0,b,5,5\n10,car 1,40\u00a0,0\n")]
-    public void A_table_has_a_record_a_line(string text)
+    public void A_table_with_one_record_per_line_is_read(string text)
     {
         var trace = Read(text);
         Assert.Equal(2, trace.Nodes);
@@ -120,12 +127,16 @@ public sealed class MovementTraceTests : IDisposable
     }
 
     [Fact]
-    public void A_trace_in_which_nobody_moves_is_remarked_upon()
+    public void A_trace_without_movement_gives_a_warning()
     {
         File.WriteAllText(_path, "0 0 0\n0 50 5\n");
         string[] settings =
-            ["movement.model=trace", $"movement.trace-file={_path}", "network.mec-nodes=1", "network.devices-per-mec=2", "episodes=1"];
-        var warning = Assert.Single(DryRun.Check(SchemeRuns.Read([.. settings, "scheme=flchain"])).Diagnostics, IsOfTrace);
+            [
+                "movement.model=trace", $"movement.trace-file={_path}", "network.mec-nodes=1",
+                "network.devices-per-mec=2", "episodes=1",
+            ];
+        var warning =
+            Assert.Single(DryRun.Check(SchemeRuns.Read([.. settings, "scheme=flchain"])).Diagnostics, IsOfTrace);
         Assert.Contains("no device moves", warning.Message, StringComparison.Ordinal);
         Assert.Null(MovementTrace.ReadFile(_path).FirstMovementSeconds(2, 0));
         Assert.Equal(5, Read("27000 0 0 27010 0 0 27020 40 0").FirstMovementSeconds(1, 5));
@@ -134,8 +145,11 @@ public sealed class MovementTraceTests : IDisposable
     }
 
     [Theory]
-    [InlineData("<fcd-export>\n<timestep time='0'>\n<vehicle id='a' x='1'/></timestep></fcd-export>", ":3: y is missing; allowed is a")]
-    [InlineData("<fcd-export>\n<timestep time='0'>\n<vehicle x='1' y='1'/></timestep></fcd-export>", ":3: <vehicle> has no id")]
+    [InlineData(
+        "<fcd-export>\n<timestep time='0'>\n<vehicle id='a' x='1'/></timestep></fcd-export>",
+        ":3: y is missing; allowed is a")]
+    [InlineData(
+        "<fcd-export>\n<timestep time='0'>\n<vehicle x='1' y='1'/></timestep></fcd-export>", ":3: <vehicle> has no id")]
     [InlineData("<fcd-export>\n<vehicle id='a' x='1' y='1'/></fcd-export>", ":2: time is missing")]
     [InlineData("<fcd-export>\n<timestep time='0'>", ":2: not XML: ")]
     [InlineData("<!DOCTYPE fcd-export []>\n<fcd-export/>", ":1: not XML: ")]
@@ -149,14 +163,15 @@ public sealed class MovementTraceTests : IDisposable
     [InlineData("0 1 2\n1 1 3\n2 1 4", ":2: each line has one record, and their times differ")]
     [InlineData("0 7 1 2\n1 7 1 3", ":2: each line has one record, and their times differ")]
     [InlineData("time,x,y\n0,1,2", ":1: the columns are time, x, y; needed are time, id, x and y")]
-    [InlineData("$node_(0) set X_ 1.0", ": the file begins with '$node_(0) set X_ 1.0'; allowed are the FCD output of SUMO")]
+    [InlineData(
+        "$node_(0) set X_ 1.0", ": the file begins with '$node_(0) set X_ 1.0'; allowed are the FCD output of SUMO")]
     [InlineData("time,id,x,y\n# a comment\n#DIV/0!,a,0,0\n5,a,40,0", ":3: time is '#DIV/0!'")]
     [InlineData("time;id;x;y\r\n0;a;0;0\r\n#NV;a;40;0", ":3: time is '#NV'")]
     [InlineData("time,id,x,y\n45322.5,a,0,0\n45322.500116,a,40,0", ":1: time looks like days")]
     [InlineData("time,id,x (mi),y\n0,a,0,0", ":1: x has the unknown unit 'mi'")]
     [InlineData("time,busid,tripid,x,y\n0,a,b,0,0", ":1: each of the columns busid, tripid could say who moves")]
     [InlineData("time,id,x,y\n0,a,0,0\n1,,5,5", ":3: id is missing")]
-    public void What_is_wrong_is_named_with_its_line(string text, string problem)
+    public void Errors_name_their_line(string text, string problem)
     {
         var message = Assert.Throws<TraceException>(() => Read(text)).Message;
         Assert.StartsWith(_path + problem, message, StringComparison.Ordinal);
@@ -165,7 +180,8 @@ public sealed class MovementTraceTests : IDisposable
     [Fact]
     public void A_scenario_needs_a_file_with_enough_nodes_near_its_base_stations()
     {
-        Assert.Contains(SchemeRuns.Read("movement.model=trace").Diagnostics, problem => problem.Key == "movement.trace-file");
+        Assert.Contains(
+            SchemeRuns.Read("movement.model=trace").Diagnostics, problem => problem.Key == "movement.trace-file");
         File.WriteAllText(_path, "0 0 0 10 5 5\n");
         string[] settings = ["movement.model=trace", $"movement.trace-file={_path}", "network.mec-nodes=1"];
         Assert.Contains("1 nodes move in it; at least 4 are needed", Problem(settings), StringComparison.Ordinal);
@@ -185,7 +201,8 @@ public sealed class MovementTraceTests : IDisposable
     }
 
     private static Position At(MovementTrace trace, int node, double seconds, double offset = 0) =>
-        new Track(trace.Walk(node, new(new(-50, -50), 100, 100), offset)).At(SimTime.Zero + SimDuration.FromSeconds(seconds));
+        new Track(trace.Walk(node, new(new(-50, -50), 100, 100), offset))
+            .At(SimTime.Zero + SimDuration.FromSeconds(seconds));
 
     private MovementTrace Read(string text)
     {

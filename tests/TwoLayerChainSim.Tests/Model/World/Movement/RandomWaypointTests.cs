@@ -6,8 +6,8 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Model.World.Movement;
 
 /// <summary>
-/// Legs and speeds of random waypoint against closed forms: the mean distance of two uniform points, and the harmonic mean of the
-/// speeds, to which a simulator that starts anywhere else decays (Yoon, Liu and Noble 2003).
+/// Legs and speeds of random waypoint against closed forms: the mean distance of two uniform points, and the harmonic
+/// mean of the speeds, to which a simulator that starts anywhere else decays (Yoon, Liu and Noble 2003).
 /// </summary>
 public class RandomWaypointTests
 {
@@ -50,14 +50,16 @@ public class RandomWaypointTests
     }
 
     [Fact]
-    public void Places_have_the_same_law_at_all_times_and_are_denser_in_the_middle()
+    public void The_position_distribution_is_stationary_and_denser_in_the_centre()
     {
         var options = new MovementOptions { Pause = SimDuration.FromSeconds(200) };
         double FromCentre(int device, double seconds) =>
-            new Track(Walk(Square, options, device)).At(SimTime.Zero + SimDuration.FromSeconds(seconds)).DistanceMetres(Square.Centre);
+            new Track(Walk(Square, options, device)).At(SimTime.Zero + SimDuration.FromSeconds(seconds))
+                .DistanceMetres(Square.Centre);
 
         TwoStage.SameLaw(
-            "distance from the centre", Devices, device => FromCentre(device, 0), device => FromCentre(Devices + device, 3000));
+            "distance from the centre", Devices, device => FromCentre(device, 0),
+            device => FromCentre(Devices + device, 3000));
 
         // Uniform places are 383 m from the centre on average.
         Assert.InRange(Enumerable.Range(0, Devices).Average(device => FromCentre(device, 0)), 250, 370);
@@ -66,7 +68,8 @@ public class RandomWaypointTests
     [Fact]
     public void Devices_pause_for_the_share_of_time_that_the_pause_takes()
     {
-        var options = new MovementOptions { Pause = SimDuration.FromSeconds(300), SpeedMetresPerSecond = 1, SpeedSpread = 0 };
+        var options =
+            new MovementOptions { Pause = SimDuration.FromSeconds(300), SpeedMetresPerSecond = 1, SpeedSpread = 0 };
         var travelling = 1000 * Row("RW1").Number("mean_leg");
         TwoStage.Probability(
             "pausing", 300 / (300 + travelling), Devices, device => Speed(Walk(Square, options, device), 0) == 0);
@@ -82,7 +85,8 @@ public class RandomWaypointTests
         var large = new Area(new(0, 0), 1e6, 1e6);
         TwoStage.Mean("speed", 20, 0, Devices, device =>
             Speed(GaussMarkov.Walk(large, options, new RandomStream((ulong)device)), 10));
-        TwoStage.Law("place", metres => Math.Clamp(metres / 1000, 0, 1), Devices, device => Wander(device).ElementAt(60).Position.XMetres);
+        TwoStage.Law("place", metres => Math.Clamp(metres / 1000, 0, 1), Devices, device =>
+            Wander(device).ElementAt(60).Position.XMetres);
     }
 
     private static IEnumerable<Waypoint> Walk(Area area, MovementOptions options, int device) =>

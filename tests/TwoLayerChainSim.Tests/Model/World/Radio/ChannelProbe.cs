@@ -9,14 +9,15 @@ internal sealed class ChannelProbe : IEventHandler
     public ChannelProbe(ChannelOptions options, IOccupancyListener? listener = null)
     {
         Simulator = new();
-        Channel = new(Simulator, options, listener, (sender, airtime) => Airtime[sender] = Airtime.GetValueOrDefault(sender) + airtime);
+        Channel = new(Simulator, options, listener, (sender, airtime) => Airtime[sender] =
+            Airtime.GetValueOrDefault(sender) + airtime);
     }
 
     public Simulator Simulator { get; }
 
     public RadioChannel Channel { get; }
 
-    /// <summary>How long each sender was on the air.</summary>
+    /// <summary>The airtime of each sender.</summary>
     public Dictionary<int, SimDuration> Airtime { get; } = [];
 
     /// <summary>Token and instant of each announced transfer, in order.</summary>
@@ -29,6 +30,9 @@ internal sealed class ChannelProbe : IEventHandler
 
     public SimTime TimeOf(long token) => Ended.Single(entry => entry.Token == token).At;
 
-    /// <summary>A path whose signal-to-noise ratio over <paramref name="bandwidthHz"/> is <paramref name="snr"/>.</summary>
-    public static RadioPath Path(double snr, double bandwidthHz = 1e6, ulong key = 1) => new(new RadioLink(key, snr * bandwidthHz));
+    /// <summary>
+    /// A path whose signal-to-noise ratio over <paramref name="bandwidthHz"/> is <paramref name="snr"/>.
+    /// </summary>
+    public static RadioPath Path(double snr, double bandwidthHz = 1e6, ulong key = 1) =>
+        new(new RadioLink(key, snr * bandwidthHz));
 }

@@ -82,11 +82,15 @@ public class RadioChannelFadingTests
         Assert.Equal(1, seconds, 6);
     }
 
-    /// <summary>Thousands of blocks, in each of which the worst of 10 gains counts: the mean rate has a standard error below 1 %.</summary>
+    /// <summary>
+    /// Thousands of blocks, in each of which the worst of 10 gains counts: the mean rate has a standard error below 1
+    /// %.
+    /// </summary>
     [Fact]
     public void An_ergodic_multicast_takes_as_long_as_one_over_the_gains_themselves()
     {
-        var receivers = new RadioPath([.. Enumerable.Range(1, 10).Select(key => new RadioLink((ulong)key, (1 + key) * 5e6))]);
+        var receivers =
+            new RadioPath([.. Enumerable.Range(1, 10).Select(key => new RadioLink((ulong)key, (1 + key) * 5e6))]);
 
         var seconds = Seconds(FadingMode.Ergodic);
 
@@ -103,7 +107,7 @@ public class RadioChannelFadingTests
     }
 
     [Fact]
-    public void A_hopeless_link_ends_the_run_instead_of_waiting_for_ever()
+    public void An_unusable_link_fails_the_run_instead_of_waiting_forever()
     {
         var probe = new ChannelProbe(Options with { Fading = FadingMode.None });
         probe.StartAt(default, 0, ChannelProbe.Path(snr: 1e-15), 1_000_000, 0);

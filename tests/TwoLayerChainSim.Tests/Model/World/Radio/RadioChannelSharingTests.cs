@@ -5,7 +5,9 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Tests.Model.World.Radio;
 
-/// <summary>Completion times with constant gains, against closed forms and an independent processor-sharing twin.</summary>
+/// <summary>
+/// Completion times with constant gains, against closed forms and an independent processor-sharing twin.
+/// </summary>
 public class RadioChannelSharingTests
 {
     private static readonly ChannelOptions Constant = new() { BandwidthHz = 1e6, Fading = FadingMode.None };
@@ -52,9 +54,10 @@ public class RadioChannelSharingTests
     }
 
     [Fact]
-    public void A_sender_costs_the_same_whatever_its_number()
+    public void A_high_sender_number_needs_no_extra_memory()
     {
-        // In a world of a million devices each cell has its own channel; memory for all numbers in each would be a terabyte.
+        // In a world of a million devices each cell has its own channel; memory for all numbers in each would be a
+        // terabyte.
         var probe = new ChannelProbe(Constant);
         probe.StartAt(default, int.MaxValue - 1, ChannelProbe.Path(snr: 1), 1_000_000, 1);
         var before = GC.GetAllocatedBytesForCurrentThread();
@@ -91,7 +94,8 @@ public class RadioChannelSharingTests
 
         probe.Simulator.Run();
 
-        Assert.Equal(Enumerable.Range(0, 50).Select(i => (long)i + 1_000_000_000), probe.Ended.Select(e => e.At.Nanoseconds));
+        Assert.Equal(
+            Enumerable.Range(0, 50).Select(i => (long)i + 1_000_000_000), probe.Ended.Select(e => e.At.Nanoseconds));
     }
 
     [Fact]

@@ -4,7 +4,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Tests.Model.World.Radio;
 
 /// <summary>
-/// Transfers of thousands of coherence blocks have the distribution of the block-by-block twin and the cost of short ones.
+/// Transfers of thousands of coherence blocks have the distribution of the block-by-block twin and the cost of short
+/// ones.
 /// </summary>
 public class SlowRadioTests
 {
@@ -23,7 +24,7 @@ public class SlowRadioTests
         [new(0, 300_000, 1e4), new(3.1234, 8_000_000, 1e6), new(5.5678, 40_000_000, 1e8), new(7.0042, 500, 1e6)];
 
     [Fact]
-    public void Times_under_contention_have_the_law_of_the_twin()
+    public void Transfer_times_under_contention_match_a_block_by_block_reference()
     {
         var twin = Sample(sample => BlockwiseTwin.Ends(Options, Jobs, (ulong)(10 * sample)));
         var channel = Sample(sample => Ends(Options, Jobs, (ulong)(10 * (sample + Count))));
@@ -33,7 +34,7 @@ public class SlowRadioTests
     }
 
     [Fact]
-    public void Canary_times_at_the_mean_rate_do_not_have_the_law_of_the_twin()
+    public void Canary_times_at_the_mean_rate_differ_from_the_block_by_block_reference()
     {
         var twin = Sample(sample => BlockwiseTwin.Ends(Options, Jobs[..1], (ulong)sample));
         var mean = Ends(Options with { Fading = FadingMode.Ergodic }, Jobs[..1], 0)[0];
@@ -42,7 +43,7 @@ public class SlowRadioTests
     }
 
     [Fact]
-    public void A_multicast_has_the_law_of_its_worst_receiver()
+    public void Multicast_times_are_distributed_like_those_of_the_worst_receiver()
     {
         // Three receivers with a mean of 3 are one with a mean of 1.
         var one = Sample(sample => [Seconds(new(new RadioLink((ulong)sample, 1e6)))]);
@@ -74,7 +75,7 @@ public class SlowRadioTests
     }
 
     [Fact]
-    public void A_hopeless_link_ends_the_run_with_block_fading_too()
+    public void An_unusable_link_fails_the_run_under_block_fading()
     {
         var probe = new ChannelProbe(Options);
         probe.StartAt(default, 0, ChannelProbe.Path(snr: 1e-15), 1_000_000, 0);

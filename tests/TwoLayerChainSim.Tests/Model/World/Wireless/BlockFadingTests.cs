@@ -19,14 +19,14 @@ public class BlockFadingTests
     }
 
     [Fact]
-    public void Gains_over_blocks_follow_the_exponential_law_with_mean_one()
+    public void Gains_over_blocks_follow_the_exponential_distribution_with_mean_one()
     {
         // Kolmogorov-Smirnov at alpha 1e-4: critical value 2.23/sqrt(n).
         Assert.InRange(DistanceToExponential(i => BlockFading.PowerGain(7, i), mean: 1), 0, 2.23 / Math.Sqrt(Count));
     }
 
     [Fact]
-    public void Gains_over_links_follow_the_exponential_law_with_mean_one() => Assert.InRange(
+    public void Gains_over_links_follow_the_exponential_distribution_with_mean_one() => Assert.InRange(
         DistanceToExponential(i => BlockFading.PowerGain((ulong)i, 7), mean: 1), 0, 2.23 / Math.Sqrt(Count));
 
     [Fact]
@@ -39,7 +39,8 @@ public class BlockFadingTests
         // |correlation| of independent samples stays under 4.9/sqrt(n).
         var bound = 4.9 / Math.Sqrt(Count);
 
-        Assert.InRange(Correlation(i => BlockFading.PowerGain(7, i), i => BlockFading.PowerGain(7, i + 1)), -bound, bound);
+        Assert.InRange(
+            Correlation(i => BlockFading.PowerGain(7, i), i => BlockFading.PowerGain(7, i + 1)), -bound, bound);
         Assert.InRange(Correlation(i => BlockFading.PowerGain(7, i), i => BlockFading.PowerGain(8, i)), -bound, bound);
     }
 

@@ -10,7 +10,7 @@ public class FadingSumTests
     [InlineData(0.1)]
     [InlineData(30)]
     [InlineData(1e5)]
-    public void A_drawn_sum_has_the_mean_and_the_spread_of_its_parts(double snr)
+    public void A_drawn_sum_has_the_mean_and_variance_of_the_exact_sum(double snr)
     {
         const int count = 2_000;
         var streams = new RandomStreams(1, 0);

@@ -46,7 +46,8 @@ public class ShannonRateTests
     [InlineData(10, 1)]
     [InlineData(18, 1)]
     [InlineData(36, 0.5 + (0.5 * 0.36787944117144233))]
-    public void Links_in_a_street_have_line_of_sight_with_the_probability_of_the_standard(double metres, double expected)
+    public void Links_in_a_street_have_line_of_sight_with_the_probability_of_the_standard(
+        double metres, double expected)
     {
         // 3GPP TR 38.901 Table 7.4.2-1: 1 up to 18 m, then 18/d + e^(−d/36)(1 − 18/d).
         Assert.Equal(expected, new UrbanMicroPathLoss().LineOfSightProbability(metres), 12);
@@ -65,6 +66,6 @@ public class ShannonRateTests
     }
 
     [Fact]
-    public void Distances_of_the_macro_law_are_kilometres_inside_and_metres_outside() =>
+    public void The_macro_model_takes_metres_and_applies_its_formula_in_kilometres() =>
         Assert.Equal(128.1, PathLoss.MacroCell.LossDb(1000, true), 12);
 }

@@ -16,7 +16,7 @@ public class UrbanMicroReferenceTests
 
     [Theory]
     [MemberData(nameof(Ids))]
-    public void A_loss_is_that_of_the_reference(string id)
+    public void Path_losses_match_the_reference(string id)
     {
         var row = Rows.Single(candidate => candidate.GetProperty("id").GetString() == id);
         var (inputs, expected) = (row.GetProperty("inputs"), row.GetProperty("expected"));
@@ -38,6 +38,6 @@ public class UrbanMicroReferenceTests
     }
 
     [Fact]
-    public void Below_the_mast_the_loss_is_that_of_its_height() => Assert.Equal(
+    public void Directly_below_the_antenna_its_height_determines_the_loss() => Assert.Equal(
         new UrbanMicroPathLoss(2, 10, 1.5).LossDb(0, true), 32.4 + (21 * Math.Log10(8.5)) + (20 * Math.Log10(2)), 1e-9);
 }
