@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Tests.Model.Learning.Quality;
 /// <summary>Pseudo-noise watermarks against independently computed values, and the test of copies at work.</summary>
 public class WatermarkTests
 {
-    private static readonly RandomStream Stream = new(7);
+    private readonly RandomStream _stream = new(7);
 
     [Fact]
     public void The_sequence_is_that_of_the_reference()
@@ -48,8 +48,11 @@ public class WatermarkTests
         }
 
         var (detection, falseAlarm) = Watermark.Theory(length, snrDb);
-        AssertNear(detection, found, trials);
-        AssertNear(falseAlarm, mistaken, 2 * trials);
+        AssertNear(detection, found, trials, bias: 0.002);
+
+        // The theory assumes independent sequences. Short pieces of two shifts are correlated, which raises the
+        // false-alarm rate from 0.002 to 0.006 at 100 parameters and 3 dB.
+        AssertNear(falseAlarm, mistaken, 2 * trials, bias: 0.005);
     }
 
     [Fact]
@@ -58,7 +61,7 @@ public class WatermarkTests
         ModelUpdate[] updates =
             [.. Enumerable.Range(0, 12).Select(device => new ModelUpdate(device, 1, Sent(40_000, device, 3, 9)))];
         float[] Noisy(int copied) =>
-            [.. updates[copied].Delta.ToArray().Select(value => value + (float)(0.3 * Stream.NextNormal()))];
+            [.. updates[copied].Delta.ToArray().Select(value => value + (float)(0.3 * _stream.NextNormal()))];
         updates[4] = updates[4] with { Delta = Noisy(2) };
         updates[9] = updates[9] with { Delta = Noisy(4) };
         Assert.Equal(
@@ -66,11 +69,11 @@ public class WatermarkTests
             Watermark.AreCopies(updates, 3, 9).Index().Where(update => update.Item).Select(update => update.Index));
     }
 
-    private static float[] Sent(int length, int device, int episode, double snrDb) => Watermark.Mark(
-        [.. Enumerable.Range(0, length).Select(_ => (float)Stream.NextNormal())], device, episode, snrDb);
+    private float[] Sent(int length, int device, int episode, double snrDb) => Watermark.Mark(
+        [.. Enumerable.Range(0, length).Select(_ => (float)_stream.NextNormal())], device, episode, snrDb);
 
-    private static void AssertNear(double expected, int count, int trials) => Assert.InRange(
+    private static void AssertNear(double expected, int count, int trials, double bias) => Assert.InRange(
         (double)count / trials,
-        expected - 0.002 - (4 * Math.Sqrt(expected * (1 - expected) / trials)),
-        expected + 0.002 + (4 * Math.Sqrt(expected * (1 - expected) / trials)));
+        expected - bias - (4 * Math.Sqrt(expected * (1 - expected) / trials)),
+        expected + bias + (4 * Math.Sqrt(expected * (1 - expected) / trials)));
 }
