@@ -10,7 +10,7 @@ using TwoLayerChainSim.Tests.Simulation;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The verb plan, asked in an operator's words.</summary>
+/// <summary>The command plan, asked in an operator's words.</summary>
 [Collection(InProcessCli.Collection)]
 public class OperatorPlanTests(TinyStudy study)
 {
@@ -27,18 +27,22 @@ public class OperatorPlanTests(TinyStudy study)
             ["Uninett.graphml"] = SensitivityContexts.GraphMl("towns.graphml"),
         };
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "planning.md"));
-        var steps = Regex.Matches(page, "^twolayerchain plan (--devices.*)$", RegexOptions.Multiline).Select(command => Plan(
-            [.. Regex.Matches(command.Groups[1].Value, "\"[^\"]*\"|\\S+").Select(word => word.Value.Trim('"'))
-                .Select(word => smaller.GetValueOrDefault(word, word))])).ToArray();
+        var steps =
+            Regex.Matches(page, "^twolayerchain plan (--devices.*)$", RegexOptions.Multiline).Select(command => Plan(
+                [.. Regex.Matches(command.Groups[1].Value, "\"[^\"]*\"|\\S+").Select(word => word.Value.Trim('"'))
+                    .Select(word => smaller.GetValueOrDefault(word, word))])).ToArray();
 
         Assert.Equal([0, 0, 0], steps.Select(step => step.Result.ExitCode));
         var (estimate, answer, onMap) = (steps[0].Result.Out, steps[1].Result.Out, steps[2].Result.Out);
         Assert.False(Directory.Exists(steps[0].Folder));
         Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\n(\d+) runs\."), 0.8, 1.25);
-        Assert.Matches(@"^Use 1 shard of 4 validators: .*\n95 % of episodes finish within \S+ s; with 1 site down, \S+ s", answer);
-        Assert.Matches(@"costs no updates.*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 .*\nBottleneck: ", answer);
+        Assert.Matches(
+            @"^Use 1 shard of 4 validators: .*\n95 % of episodes finish within \S+ s; with 1 site down, \S+ s", answer);
+        Assert.Matches(
+            @"costs no updates.*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 .*\nBottleneck: ", answer);
         Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}\d+ runs", answer);
-        Assert.InRange(Count(onMap, @"costs (\S+) % of the updates"), 5, 20); // Two of the four sites have no neighbour.
+        // Two of the four sites have no neighbour.
+        Assert.InRange(Count(onMap, @"costs (\S+) % of the updates"), 5, 20);
         var report = File.ReadAllText(Path.Combine(steps[2].Folder, "report.html"));
         Assert.Contains("Sites down: 1;", report, StringComparison.Ordinal);
         Assert.Contains("<h1>A plan for 8 devices on 4 sites</h1>", report, StringComparison.Ordinal);
@@ -46,7 +50,7 @@ public class OperatorPlanTests(TinyStudy study)
     }
 
     [Fact]
-    public void A_tried_assumption_gives_the_answer_of_a_plan_that_makes_it()
+    public void A_varied_assumption_gives_the_same_answer_as_a_plan_with_that_setting()
     {
         string[] question = ["--devices", "16", "--sites", "16", "--deadline", "12s"];
         var (fast, slow) = (Plan([.. question, "--set", "backbone.rate=10Mbit/s", "--set", "plan.runs=200"]).Result.Out,
@@ -54,7 +58,9 @@ public class OperatorPlanTests(TinyStudy study)
 
         Assert.StartsWith("Use 1 shard", fast, StringComparison.Ordinal);
         Assert.InRange(Count(slow, @"^Best.*: (\d) shards"), 2, 4);
-        Assert.Equal(Count(slow, @"^Best.*: (\d) shards"), Count(fast, @"any\.\nWith links of 1 Mbit/s instead of 10: (\d) shards"));
+        Assert.Equal(
+            Count(slow, @"^Best.*: (\d) shards"),
+            Count(fast, @"any\.\nWith links of 1 Mbit/s instead of 10: (\d) shards"));
     }
 
     [Theory]
@@ -66,7 +72,8 @@ public class OperatorPlanTests(TinyStudy study)
 
         Assert.Equal(4, result.ExitCode);
         Assert.StartsWith("Best so far, not confirmed: 1 shard of 8 validators.", result.Out, StringComparison.Ordinal);
-        Assert.Equal(runs, ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).DistinctBy(row => row["run_id"]).Count());
+        Assert.Equal(
+            runs, ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).DistinctBy(row => row["run_id"]).Count());
         Assert.Equal(result.Out, Plan(Path.Combine(folder, "config.yaml"), "--threads", "1").Result.Out);
     }
 
@@ -74,7 +81,8 @@ public class OperatorPlanTests(TinyStudy study)
     public void An_interrupted_plan_answers_and_resumes_to_the_same_bytes()
     {
         var scenario = OperatorQuestion.Expand(
-            ScenarioReader.ReadText("plan: {devices: 8, sites: 8, deadline: 10 s, runs: 40}", "question.yaml")).Scenario!;
+            ScenarioReader.ReadText(
+                "plan: {devices: 8, sites: 8, deadline: 10 s, runs: 40}", "question.yaml")).Scenario!;
         var (cut, whole) = (Path.Combine(study.NewFolder(), "results"), Path.Combine(study.NewFolder(), "results"));
         using var stop = new CancellationTokenSource();
         void StopAtFirstTable(IEnumerable<string> sentences, ResultTable? table)
@@ -87,39 +95,48 @@ public class OperatorPlanTests(TinyStudy study)
 
         ExperimentOutcome Run(string folder, CancellationToken cancellation) =>
             new Planner(new TickingClock()) { Show = StopAtFirstTable }.Run(
-                scenario, new() { Threads = 1, Location = new() { Output = folder, Resume = Directory.Exists(folder) } },
+                scenario,
+                new() { Threads = 1, Location = new() { Output = folder, Resume = Directory.Exists(folder) } },
                 new Progress<ExperimentProgress>(), cancellation);
 
         var early = Run(cut, stop.Token);
 
         Assert.Matches(@"(?s)^Best so far.* \d runs so far\..*--resume", string.Join(' ', early.Findings));
-        Assert.Equal(Run(whole, CancellationToken.None).Findings, Run(cut, CancellationToken.None).Findings.AsEnumerable());
+        Assert.Equal(
+            Run(whole, CancellationToken.None).Findings, Run(cut, CancellationToken.None).Findings.AsEnumerable());
         Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(cut));
     }
 
     [Fact]
     public void The_time_left_is_known_early_when_all_runs_take_the_same_time()
     {
-        var scenario = OperatorQuestion.Expand(ScenarioReader.ReadText("plan: {devices: 8, sites: 8, deadline: 10 s}", "q.yaml")).Scenario!;
+        var scenario = OperatorQuestion.Expand(
+            ScenarioReader.ReadText("plan: {devices: 8, sites: 8, deadline: 10 s}", "q.yaml")).Scenario!;
         var plan = new PlanStudy(scenario);
         var left = new List<double>();
         using var folder = ResultFolder.Create(
             new() { Output = "results" }, new("q", "", ["gmuc.shards", PlanVariation.Column], []) { IsOpen = true },
             new Experiments.Measurements.MemoryStore(), TimeProvider.System);
 
-        new PlanSession(plan, new TickingClock(), CancellationToken.None).Run(folder, 1, (_, seconds) => left.Add(seconds()));
+        new PlanSession(plan, new TickingClock(), CancellationToken.None)
+            .Run(folder, 1, (_, seconds) => left.Add(seconds()));
 
         Assert.All(left.Index().SkipLast(20), after => Assert.InRange(after.Item / (left.Count - after.Index), 0.5, 2));
     }
 
     [Theory]
     [InlineData("plan needs a scenario file or a question")]
-    [InlineData("(?s)plan.sites: is missing.*plan.deadline: is missing|plan.deadline: is missing.*plan.sites", "--devices", "9")]
-    [InlineData("--outages: .*survives at most 2 outages", "--devices", "9", "--sites", "9", "--deadline", "1s", "--outages", "3")]
-    [InlineData("--devices: .*each of the 9 sites needs a device", "--devices", "5", "--sites", "9", "--deadline", "1s")]
+    [InlineData(
+        "(?s)plan.sites: is missing.*plan.deadline: is missing|plan.deadline: is missing.*plan.sites", "--devices",
+        "9")]
+    [InlineData(
+        "--outages: .*survives at most 2 outages", "--devices", "9", "--sites", "9", "--deadline", "1s", "--outages",
+        "3")]
+    [InlineData(
+        "--devices: .*each of the 9 sites needs a device", "--devices", "5", "--sites", "9", "--deadline", "1s")]
     [InlineData("--time: found '5'", "--time", "5")]
     [InlineData("--time: found 'min'", "--time", "min")]
-    public void A_bad_question_says_what_to_give(string message, params string[] arguments)
+    public void An_invalid_question_names_the_missing_input(string message, params string[] arguments)
     {
         var (result, folder) = Plan(arguments);
 
@@ -131,7 +148,8 @@ public class OperatorPlanTests(TinyStudy study)
     private static double Count(string text, string pattern)
     {
         Assert.True(Regex.IsMatch(text, pattern), text);
-        return double.Parse(Regex.Match(text, pattern).Groups[1].Value, System.Globalization.CultureInfo.InvariantCulture);
+        return double.Parse(
+            Regex.Match(text, pattern).Groups[1].Value, System.Globalization.CultureInfo.InvariantCulture);
     }
 
     private (CliResult Result, string Folder) Plan(params string[] arguments)
@@ -140,7 +158,7 @@ public class OperatorPlanTests(TinyStudy study)
         return (InProcessCli.RunReal(["plan", .. arguments, "--output", folder, "--progress", "off"]), folder);
     }
 
-    /// <summary>A second passes whenever somebody looks.</summary>
+    /// <summary>A clock that advances by one second at each reading.</summary>
     private sealed class TickingClock : TimeProvider
     {
         private long _seconds;

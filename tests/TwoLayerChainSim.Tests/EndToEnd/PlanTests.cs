@@ -4,7 +4,7 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The verb plan from the command line to the folder.</summary>
+/// <summary>The command plan from the command line to the folder.</summary>
 [Collection(InProcessCli.Collection)]
 public class PlanTests(TinyStudy study)
 {
@@ -30,8 +30,12 @@ public class PlanTests(TinyStudy study)
         Assert.Equal(ResultFolderCheck.Hashes(folder), ResultFolderCheck.Hashes(other));
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.Matches(
-            @"^Use \d shards of \d validators: the cheapest option that meets every target \(95 % confidence\)\.\n80 % of ", one.Out);
-        Assert.Matches(@"\nRefused: \d shards? \(\S+\)\. 80 % of episodes finish within \S+ s\. Bottleneck: chains \(\d+ % busy", one.Out);
+            @"^Use \d shards of \d validators: the cheapest option that meets every target \(95 % confidence\)\."
+                + @"\n80 % of ",
+            one.Out);
+        Assert.Matches(
+            @"\nRefused: \d shards? \(\S+\)\. 80 % of episodes finish within \S+ s\. Bottleneck: chains \(\d+ % busy",
+            one.Out);
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv"));
         Assert.Equal(["1", "2", "3", "4"], rows.Select(row => row["gmuc.shards"]));
         Assert.Single(rows, row => row["verdict"] == "answer");
@@ -40,20 +44,23 @@ public class PlanTests(TinyStudy study)
                 "busy-by-shards", "capture-by-shards", "load-delay-p80-by-shards", "load-delay-p95-by-shards",
                 "throughput-by-shards",
             ],
-            Directory.EnumerateFiles(Path.Combine(folder, "figures"), "*.svg").Select(Path.GetFileNameWithoutExtension).Order());
+            Directory.EnumerateFiles(Path.Combine(folder, "figures"), "*.svg").Select(Path.GetFileNameWithoutExtension)
+                .Order());
         var report = File.ReadAllText(Path.Combine(folder, "report.html"));
         Assert.Contains("<caption>Candidates, the cheapest first</caption>", report, StringComparison.Ordinal);
         Assert.Contains("Delay p80 by number of shards", report, StringComparison.Ordinal);
         Assert.StartsWith(
-            "gmuc_shards,two_layer_load_delay_p80_s,", File.ReadAllText(Path.Combine(folder, "figures", "load-delay-p80-by-shards.csv")),
+            "gmuc_shards,two_layer_load_delay_p80_s,",
+            File.ReadAllText(Path.Combine(folder, "figures", "load-delay-p80-by-shards.csv")),
             StringComparison.Ordinal);
     }
 
     [Fact]
-    public void What_is_unsafe_is_left_out_without_a_run()
+    public void Unsafe_candidates_are_left_out_without_a_run()
     {
-        var (result, folder) = Plan([], "plan.vary=['gmuc.shards=3,4,6']", "plan.targets=['delay p50 <= 1 h','capture <= 0.1']",
-            "plan.byzantine-mec-nodes=2");
+        var (result, folder) =
+            Plan([], "plan.vary=['gmuc.shards=3,4,6']", "plan.targets=['delay p50 <= 1 h','capture <= 0.1']",
+                "plan.byzantine-mec-nodes=2");
 
         Assert.True(result.ExitCode == 4, result.Error);
         Assert.StartsWith("No candidate meets all targets", result.Out, StringComparison.Ordinal);
@@ -69,7 +76,8 @@ public class PlanTests(TinyStudy study)
     [InlineData("plan.targets: nothing is asked of a run", "plan.targets=['capture <= 0.1']")]
     [InlineData("nothing is learned", "plan.targets=['accuracy >= 0.9']")]
     [InlineData("load.tasks is 0", "plan.targets=['delay p95 <= 3 s','capture <= 0.1']", "load.tasks=0")]
-    public void A_question_that_cannot_be_answered_is_refused_before_anything_runs(string named, params string[] settings)
+    public void A_question_that_cannot_be_answered_is_refused_before_anything_runs(
+        string named, params string[] settings)
     {
         var (result, folder) = Plan([], settings);
 
@@ -79,7 +87,7 @@ public class PlanTests(TinyStudy study)
     }
 
     [Fact]
-    public void The_page_asks_what_the_shipped_scenario_asks()
+    public void The_documented_question_matches_the_shipped_scenario()
     {
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "planning.md"));
         var question = page.Split("```yaml\n")[2].Split("```")[0];
@@ -88,16 +96,19 @@ public class PlanTests(TinyStudy study)
     }
 
     [Fact]
-    public void The_page_shows_what_its_command_prints() =>
-        CommandPage.AssertIsTrue("planning.md", "--output", Path.Combine(study.NewFolder(), "results"), "--progress", "off");
+    public void The_documented_output_matches_the_command() =>
+        CommandPage.AssertIsTrue(
+            "planning.md", "--output", Path.Combine(study.NewFolder(), "results"), "--progress", "off");
 
     [Theory]
     [InlineData("  vary: ['gmuc.shards']", "plan.vary: found 'gmuc.shards'; allowed: key=a,b,c")]
     [InlineData("  vary: ['gmuc.shards=1,1']", "plan.vary: gmuc.shards = 1 of two-layer is listed twice")]
-    [InlineData("  vary: ['gmuc.shards=1,none']", "plan.vary: gmuc.shards: found 'none' (not a number); allowed: a whole number from")]
+    [InlineData(
+        "  vary: ['gmuc.shards=1,none']",
+        "plan.vary: gmuc.shards: found 'none' (not a number); allowed: a whole number from")]
     [InlineData("  targets: ['delay < 3']", "plan.targets: found 'delay < 3'; allowed: delay p95 <= 5 s")]
     [InlineData("  prices: ['scheme=1']", "plan.prices: found 'scheme=1'; allowed: key=price")]
-    public void The_verb_validate_reads_the_question_too(string line, string problem)
+    public void The_validate_command_checks_the_plan_section(string line, string problem)
     {
         var file = Path.Combine(study.NewFolder(), "question.yaml");
         string[] good = ["  vary: ['gmuc.shards=1,2']", "  targets: ['delay p95 <= 3 s']"];
@@ -116,18 +127,22 @@ public class PlanTests(TinyStudy study)
         var (result, _) = Plan([], "consensus.view-timeout=0.001 t", "consensus.processing=0 t");
 
         Assert.True(result.ExitCode == 4, result.Error);
-        Assert.Contains("its chains reach no decision; raise consensus.view-timeout", result.Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "its chains reach no decision; raise consensus.view-timeout", result.Out, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Cheap_is_what_the_prices_say()
+    public void Candidates_are_ordered_by_price()
     {
         var (result, folder) = Plan(
-            [], "plan.vary=['network.mec-nodes=8,12','gmuc.shards=1,2']", "plan.prices=['gmuc.shards=10','network.mec-nodes=1']",
+            [], "plan.vary=['network.mec-nodes=8,12','gmuc.shards=1,2']",
+            "plan.prices=['gmuc.shards=10','network.mec-nodes=1']",
             "plan.targets=['delay p50 <= 1 h']", "plan.runs=60");
 
         Assert.True(result.ExitCode == 0, result.Error);
-        Assert.Equal(["18", "22", "28", "32"], ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv")).Select(row => row["price"]));
+        Assert.Equal(
+            ["18", "22", "28", "32"],
+            ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv")).Select(row => row["price"]));
     }
 
     private (CliResult Result, string Folder) Plan(string[] options, params string[] settings)

@@ -23,7 +23,7 @@ public class WhatIfTests(TinyStudy study)
     }
 
     [Fact]
-    public void A_close_race_is_said_to_depend_on_the_seed()
+    public void A_close_race_is_reported_as_depending_on_the_seed()
     {
         var page = Report(
             "close", "--variant", "A:", "--variant", "B: backbone.delay-mean=2.5 t, backbone.delay-deviation=0 t",
@@ -35,16 +35,21 @@ public class WhatIfTests(TinyStudy study)
     [Fact]
     public void Only_stated_delays_keep_the_conditions_of_the_paper_also_when_a_result_is_run_again()
     {
-        var scenario = ScenarioReader.ReadText("compare: {edge: metro-5g, stated-delays: true, delay-devices: [2]}", "a.yaml").Scenario!;
+        var scenario = ScenarioReader.ReadText(
+            "compare: {edge: metro-5g, stated-delays: true, delay-devices: [2]}", "a.yaml").Scenario!;
         var runs = Comparison.Runs(scenario);
         var again = Comparison.Runs(ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!);
 
         Assert.All(runs, run => Assert.Equal(
             run.Key.ValueOf("delays") == "stated" ? (0.2, "separate") : (0.00079, "block"),
-            (Math.Round(run.Scenario["backbone.delay-mean"].Value.Number, 9), run.Scenario["flchain.transfer"].Value.Text)));
+            (Math.Round(run.Scenario["backbone.delay-mean"].Value.Number, 9),
+                run.Scenario["flchain.transfer"].Value.Text)));
         Assert.Equal(runs.Select(run => run.Scenario.ConfigHash), again.Select(run => run.Scenario.ConfigHash));
     }
 
     private string Report(string name, params string[] more) => File.ReadAllText(Path.Combine(
-        study.Compare(name, ["--set", "attacks.malicious-votes=false", "--set", "compare.delay-replications=4", .. more]), "report.html"));
+        study.Compare(
+            name,
+            ["--set", "attacks.malicious-votes=false", "--set", "compare.delay-replications=4", .. more]),
+                "report.html"));
 }

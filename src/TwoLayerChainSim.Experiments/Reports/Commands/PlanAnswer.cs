@@ -6,31 +6,41 @@ using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The answer of the verb plan at some moment: a recommendation with its reasons.</summary>
+/// <summary>
+/// The report of the command <c>plan</c> for one state of the search: a recommendation with its reasons.
+/// </summary>
+/// <remarks>A candidate is one configuration. It is open while its runs are inconclusive.</remarks>
 internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 {
-    /// <summary>Assumptions, and open candidates, that get a sentence; the tables have all.</summary>
-    private const int MostNamed = 3;
+    /// <summary>
+    /// The maximum number of assumptions, and of open candidates, that get a sentence. The tables list all.
+    /// </summary>
+    private const int MaxSentences = 3;
 
     private readonly PlanCandidate? _answer = state.Candidates.FirstOrDefault(one => one.Verdict == PlanVerdict.Answer);
     private readonly PlanCandidate[] _open = [.. state.Candidates.Where(one => one.Verdict == PlanVerdict.Open)];
 
     public PlanTables Tables { get; } = new(study.Targets, state);
 
-    /// <summary>Whether there is an answer, for programs.</summary>
+    /// <summary>The machine-readable verdict on whether some candidate meets all targets.</summary>
     public Verdict Verdict => new(
         "A candidate meets all targets",
-        _answer is not null ? "holds" : _open.Length > 0 ? "cannot tell" : "does not hold",
+        (_answer, _open) switch
+        {
+            (not null, _) => "holds",
+            (_, []) => "does not hold",
+            _ => "cannot tell",
+        },
         IsAsExpected: _answer is not null,
         _answer is null ? "" : string.Join(", ", _answer.Key.Swept));
 
-    /// <summary>The state in a few words.</summary>
+    /// <summary>A short progress text with the best candidate so far.</summary>
     public string SoFar => $"run {state.Runs}, best so far: {(state.Best is { } best ? Names(best) : "none")}";
 
-    /// <summary>What needs no run: the bound, what is left out, and what the question means.</summary>
+    /// <summary>The sentences that need no run: chain capacity, left-out candidates and assumptions.</summary>
     public ImmutableArray<string> Known =>
     [
-        .. Carried,
+        .. ChainCapacity,
         .. state.Candidates.Where(one => one.Verdict == PlanVerdict.LeftOut).GroupBy(one => one.Reason)
             .Select(same => $"Left out without a run: {Names([.. same])} ({same.Key})."),
         .. study.Remarks,
@@ -39,17 +49,20 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     private ImmutableArray<StudyFinding> Findings =>
     [
         new StudyFinding("decision", Importance.Verdict, Decision),
-        .. StudyFinding.From("best-candidate", Importance.Detail, state.Best is { } best ? Qualities(best) : []),
         .. StudyFinding.From(
-            "inconclusive", Importance.Caveat, _open.Length > 0 ? $"Inconclusive: {Names(_open)} may meet the targets." : ""),
+            "best-candidate", Importance.Detail, state.Best is { } best ? DescribeBestCandidate(best) : []),
+        .. StudyFinding.From(
+            "inconclusive", Importance.Caveat,
+            _open.Length > 0 ? $"Inconclusive: {Names(_open)} may meet the targets." : ""),
         .. StudyFinding.From("refused-candidate", Importance.Detail, Refused),
-        .. StudyFinding.From("lower-bound", Importance.Detail, AtLeast),
+        .. StudyFinding.From("lower-bound", Importance.Detail, LowerBound),
         .. StudyFinding.From(
             "open-candidate",
             Importance.Caveat,
-            _open.Where(one => one.HasFailed || !state.IsInterrupted).Take(MostNamed).Select(Opening)),
+            _open.Where(one => one.HasFailed || !state.IsInterrupted).Take(MaxSentences).Select(DescribeOpenCandidate)),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
-        .. StudyFinding.From("assumption", Importance.Caveat, state.Assumptions.Take(MostNamed).Select(Effect)),
+        .. StudyFinding.From(
+            "assumption", Importance.Caveat, state.Assumptions.Take(MaxSentences).Select(DescribeEffect)),
         new StudyFinding("run-count", Importance.Setup, RunCount),
     ];
 
@@ -60,31 +73,37 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         _ => ".",
     };
 
-    private string Decision =>
-        _answer is not null
-            ? $"Use {FullName(_answer)}: the cheapest option {(_open.Length > 0 ? "so far " : "")}"
-                + "that meets every target (95 % confidence)."
-        : state.Best is { } best ? $"Best so far, not confirmed: {FullName(best)}."
-        : _open.Length > 0 ? "No candidate meets all targets so far."
-        : "No candidate meets all targets (95 % confidence).";
+    private string Decision => (_answer, state.Best) switch
+    {
+        ({ } answer, _) => $"Use {FullName(answer)}: the cheapest option {(_open.Length > 0 ? "so far " : "")}"
+            + "that meets every target (95 % confidence).",
+        (_, { } best) => $"Best so far, not confirmed: {FullName(best)}.",
+        _ when _open.Length > 0 => "No candidate meets all targets so far.",
+        _ => "No candidate meets all targets (95 % confidence).",
+    };
 
-    /// <summary>The most expensive refused candidate below the answer; without an answer the one that came nearest.</summary>
+    /// <summary>
+    /// Sentences on the most expensive rejected candidate below the answer, or else on the closest one.
+    /// </summary>
     private IEnumerable<string> Refused
     {
         get
         {
             PlanCandidate[] refused =
                 [.. state.Candidates.TakeWhile(one => one != _answer).Where(one => one.Verdict == PlanVerdict.Refused)];
-            var next = _answer is not null ? refused.LastOrDefault()
-                : refused.Contains(state.Varied) ? state.Varied
+            var closest = refused.Contains(state.Varied)
+                ? state.Varied
                 : refused.MaxBy(one => one.Trial!.Bets.Min(bet => bet.Mean / bet.Least));
+            var next = _answer is not null ? refused.LastOrDefault() : closest;
             if (next is null)
             {
                 yield break;
             }
 
-            yield return $"Refused: {Names(next)} ({next.Reason}). {Results(next)}. {Bottleneck(next)}".TrimEnd();
-            if (next.Reason == PlanCandidate.Impossible && next.LongestStage is (not null, > 0) and var (stage, seconds))
+            yield return $"Refused: {Names(next)} ({next.Reason}). {DescribeResults(next)}. {DescribeBottleneck(next)}"
+                .TrimEnd();
+            if (next.Reason == PlanCandidate.Impossible
+                && next.LongestStage is (not null, > 0) and var (stage, seconds))
             {
                 yield return $"Even an episode that waits for no chain takes {Number(next.AloneSeconds)} s; "
                     + $"its longest stage is '{stage.ToLowerInvariant()}' ({Number(seconds)} s on average).";
@@ -92,29 +111,36 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
     }
 
-    /// <summary>What a chain of the best candidate, or else of the cheapest, carries at most.</summary>
-    private IEnumerable<string> Carried
+    /// <summary>A sentence on the capacity of one chain of the best candidate, or else of the cheapest.</summary>
+    private IEnumerable<string> ChainCapacity
     {
         get
         {
-            if ((state.Best ?? state.Candidates[0]) is { Bound: { Bound.BlocksPerSecond: > 0 and < double.PositiveInfinity } chain } one)
+            if ((state.Best
+                ?? state.Candidates[0])
+                    is { Bound: { Bound.BlocksPerSecond: > 0 and < double.PositiveInfinity } chain } one)
             {
                 var tasks = study.ScenarioOf(one).Settings.World.Tasks;
-                yield return $"A chain of {chain.Members} MEC nodes carries at most {Number(chain.Bound.BlocksPerSecond)} blocks/s"
-                    + (tasks == 1 ? "" : chain.Bound.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each")
-                    + $", bound by {chain.Bound.Binding}; {(tasks == 1 ? "the task asks" : $"{tasks} tasks ask")} for {Number(one.Asked)}.";
+                var tasksPerBlock = chain.Bound.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each";
+                var demand = tasks == 1 ? "the task asks" : $"{tasks} tasks ask";
+                yield return $"A chain of {chain.Members} MEC nodes carries at most "
+                    + $"{Number(chain.Bound.BlocksPerSecond)} blocks/s{(tasks == 1 ? "" : tasksPerBlock)}"
+                    + $", bound by {chain.Bound.Binding}; {demand} for {Number(one.Asked)}.";
             }
         }
     }
 
-    /// <summary>How many chains the work needs even at full utilisation, by the candidate whose episodes occupy them least.</summary>
-    private IEnumerable<string> AtLeast
+    /// <summary>
+    /// A sentence on the minimum number of chains at full utilisation, from the lowest chain time per episode.
+    /// </summary>
+    private IEnumerable<string> LowerBound
     {
         get
         {
-            // What meets the targets shows that no more episodes are needed than it completes.
+            // The answer meets the targets, so the required throughput is at most the answer's.
             var needed = _answer is null ? 0 : Math.Min(_answer.Asked, _answer.EpisodesPerSecond);
-            var least = state.Candidates.Where(one => one.Samples.Count > 0).Select(one => one.ChainSeconds).DefaultIfEmpty().Min();
+            var least = state.Candidates.Where(one => one.Samples.Count > 0).Select(one => one.ChainSeconds)
+                .DefaultIfEmpty().Min();
             if (needed * least > 1)
             {
                 yield return $"Lower bound: {Number(needed)} episodes/s, each occupying a chain for {Number(least)} s, "
@@ -123,8 +149,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
     }
 
-    /// <summary>What the report shows and says.</summary>
-    /// <param name="table">The numbers of all runs.</param>
+    /// <summary>Builds the figures, findings, tables and map.</summary>
+    /// <param name="table">The metrics of all runs, including those of the sensitivity analysis.</param>
     public ReportContent In(MetricTable table)
     {
         var pieces = new Salvage();
@@ -132,22 +158,26 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             [.. table.SweptKeys.Where(key => key != PlanVariation.Column)],
             table.Rows.Where(row => row.Run.ValueOf(PlanVariation.Column).Length == 0));
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
-        return new(pieces.Make("the figures", () => PlanFigures.Of(asked, study.Axes, study.Targets, state.Candidates), []), Findings)
+        return new(
+            pieces.Make("the figures", () => PlanFigures.Of(asked, study.Axes, study.Targets, state.Candidates), []),
+            Findings)
         {
             Tables = Tables.All,
-            Map = pieces.Make("the map", () => WorldMap.Of(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!), null),
+            Map = pieces.Make(
+                "the map", () => WorldMap.Of(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!), null),
             LeftOut = pieces.LeftOut,
         };
     }
 
-    private static string Bottleneck(PlanCandidate one) =>
+    private static string DescribeBottleneck(PlanCandidate one) =>
         one.Busiest is { } busy ? $"Bottleneck: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";
 
-    private IEnumerable<string> Qualities(PlanCandidate best)
+    private IEnumerable<string> DescribeBestCandidate(PlanCandidate best)
     {
         if (state.Outage is { } outage)
         {
-            yield return $"{Results(best)}; with {outage.Variation.Words}, {Number(outage.Seconds)} s ({outage.Runs} runs)"
+            yield return $"{DescribeResults(best)}; with {outage.Variation.Words}, {Number(outage.Seconds)} s "
+                + $"({outage.Runs} runs)"
                 + (outage.Seconds > study.Targets[0].LimitSeconds
                     ? $", which misses the deadline; the longest stage is then '{outage.Stage}'."
                     : ".");
@@ -157,12 +187,14 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
         else
         {
-            yield return Results(best) + (study.Scenario.Settings.Plan.Outages > 0 ? "; outages were not tried." : ".");
+            yield return DescribeResults(best)
+                + (study.Scenario.Settings.Plan.Outages > 0 ? "; outages were not tried." : ".");
         }
 
         if (best.Samples.Count(run => run.HasLedgerProblem) is > 0 and var troubled)
         {
-            yield return $"Caution: a ledger stalled or diverged in {troubled} of its {best.Samples.Count} runs (verdicts.csv); "
+            yield return $"Caution: a ledger stalled or diverged in {troubled} of its {best.Samples.Count} runs "
+                + $"(verdicts.csv); "
                 + "episodes without a block count as finished.";
         }
 
@@ -173,28 +205,39 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
         if (best.Busiest is not null)
         {
-            yield return Bottleneck(best);
+            yield return DescribeBottleneck(best);
         }
     }
 
-    private string Results(PlanCandidate one)
+    private string DescribeResults(PlanCandidate one)
     {
         var text = string.Join("; ", study.Targets.Select(target => Achieved(target, one)));
         return char.ToUpperInvariant(text[0]) + text[1..];
     }
 
-    private string Effect(AssumptionEffect effect) => $"With {effect.Variation.Words}: " + (effect.Choice == state.Varied
-        ? $"{(state.Best is null ? "" : "still ")}{Names(effect.Choice!)} (about {Number(effect.Seconds)} s)."
-        : $"{(effect.Choice is null ? "no candidate is fast enough" : Names(effect.Choice))} "
-            + $"({Names(state.Varied!)} would take about {Number(effect.Seconds)} s).");
+    private string DescribeEffect(AssumptionEffect effect)
+    {
+        var change = $"With {effect.Variation.Words}: ";
+        if (effect.Choice == state.Varied)
+        {
+            var still = state.Best is null ? "" : "still ";
+            return $"{change}{still}{Names(effect.Choice!)} (about {Number(effect.Seconds)} s).";
+        }
 
-    private string Opening(PlanCandidate one)
+        var choice = effect.Choice is null ? "no candidate is fast enough" : Names(effect.Choice);
+        return $"{change}{choice} ({Names(state.Varied!)} would take about {Number(effect.Seconds)} s).";
+    }
+
+    private string DescribeOpenCandidate(PlanCandidate one)
     {
         if (one.HasFailed || one.Trial is not { Runs: > 0 } trial)
         {
-            var reason = one.HasFailed ? "cannot be judged, because a run failed"
-                : one.Samples.Count == 0 ? "had no run; raise plan.runs"
-                : "had too few runs for a verdict; raise plan.runs";
+            var reason = one switch
+            {
+                { HasFailed: true } => "cannot be judged, because a run failed",
+                { Samples.Count: 0 } => "had no run; raise plan.runs",
+                _ => "had too few runs for a verdict; raise plan.runs",
+            };
             return $"Open: {Names(one)} {reason}.";
         }
 
@@ -203,6 +246,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         var advice = double.IsFinite(more)
             ? Invariant($"about {Math.Max(2, more):N0} more runs would settle it (plan.runs)")
             : "too close to call; relax the target a little, or take a more expensive option";
-        return Invariant($"Open: {Names(one)} scored {bet.Mean:0.000} for '{target.Text}', where {target.Least} is needed: {advice}.");
+        return Invariant(
+            $"Open: {Names(one)} scored {bet.Mean:0.000} for '{target.Text}', where {target.Least} is needed: ")
+            + $"{advice}.";
     }
 }

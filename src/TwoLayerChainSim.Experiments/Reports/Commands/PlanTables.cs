@@ -4,16 +4,19 @@ using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The tables of a plan.</summary>
+/// <summary>
+/// The tables of the command <c>plan</c>: plan.csv, assumptions.csv and the displayed table of candidates.
+/// </summary>
+/// <remarks>A score rates one run against one target; see <see cref="PlanTarget"/>.</remarks>
 internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState state)
 {
     private const string Title = "Candidates, the cheapest first";
 
     private readonly ImmutableArray<string> _keys = [.. state.Candidates[0].Key.Swept.Select(swept => swept.Key)];
 
-    public OutcomeTables All => new(state.Assumptions.IsEmpty ? [Exact] : [Exact, Assumptions], [Digest]);
+    public OutcomeTables All => new(state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], [Digest]);
 
-    /// <summary>The candidates, for people.</summary>
+    /// <summary>The table of candidates for the terminal and the page.</summary>
     public ResultTable Digest => ResultTable.Of(
         "plan", Title,
         [
@@ -24,7 +27,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             {
                 PlanVerdict.Dearer => "more expensive",
                 PlanVerdict.LeftOut => "left out",
-                _ => one.Reason.Length > 0 ? one.Reason : Fate(one),
+                _ => one.Reason.Length > 0 ? one.Reason : FormatVerdict(one),
             }),
             .. targets.SelectMany(target => (Column<PlanCandidate>[])
             [
@@ -33,27 +36,34 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
                     ? FormattableString.Invariant($"{Math.Floor(100 * low)}-{Math.Ceiling(100 * high)} %")
                     : ""),
             ]),
-            new("busiest", one => one.Busiest is { } busy ? $"{KeyChoice.Word($"{busy.Kind}")} {Percent(busy.Share)}" : ""),
+            new("busiest", one => one.Busiest is { } busy
+                ? $"{KeyChoice.Word($"{busy.Kind}")} {Percent(busy.Share)}"
+                : ""),
             new("runs", one => one.Samples.Count),
         ],
         state.Candidates);
 
-    private ResultTable Exact => ResultTable.Of(
+    private ResultTable CsvTable => ResultTable.Of(
         "plan", Title,
         [
-            .. _keys.Select((key, i) => new Column<PlanCandidate>(key, "string", "A key that varies.", one => one.Values[i])),
+            .. _keys.Select(
+                (key, i) => new Column<PlanCandidate>(key, "string", "A key that varies.", one => one.Values[i])),
             new("price", "number", "What it costs by plan.prices.", one => one.Price),
-            new("verdict", "string", "What became of the candidate; dearer means more expensive than the answer.", one => Fate(one)),
+            new("verdict", "string", "What became of the candidate; dearer means more expensive than the answer.",
+                one => FormatVerdict(one)),
             new("reason", "string", "Why it is not the answer.", one => one.Reason),
             new("runs", "integer", "Its number of runs.", one => one.Samples.Count),
-            .. targets.SelectMany(ColumnsOf),
-            new("busiest", "string", "The busiest kind of station.", one => one.Busiest?.Kind.ToString().ToLowerInvariant()),
+            .. targets.SelectMany(CreateTargetColumns),
+            new("busiest", "string", "The busiest kind of station.", one =>
+                one.Busiest?.Kind.ToString().ToLowerInvariant()),
             new("busy", "number", "Utilisation of the busiest station of that kind.", one => one.Busiest?.Share),
             .. targets.SelectMany(target => (Column<PlanCandidate>[])
             [
-                new(ColumnName(target) + "_score_low", "number", "Lower end of the score's 95 % interval, from all runs.",
+                new(ColumnName(target)
+                    + "_score_low", "number", "Lower end of the score's 95 % interval, from all runs.",
                     one => Interval(target, one)?.Low),
-                new(ColumnName(target) + "_score_high", "number", "Upper end of that interval.", one => Interval(target, one)?.High),
+                new(ColumnName(target) + "_score_high", "number", "Upper end of that interval.", one =>
+                    Interval(target, one)?.High),
             ]),
         ],
         state.Candidates) with
@@ -70,9 +80,11 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         ],
         state.Assumptions);
 
-    /// <summary>The table of --dry-run.</summary>
+    /// <summary>Builds the table of <c>--dry-run</c>: the expected runs and seconds of each candidate.</summary>
     public ResultTable Work(ImmutableArray<(PlanCandidate Candidate, int Runs, double Seconds)> work) => ResultTable.Of(
-        "runs", FormattableString.Invariant($"About {work.Sum(one => one.Runs)} runs, {work.Sum(one => one.Seconds):0} s on one core"),
+        "runs",
+        FormattableString.Invariant(
+            $"About {work.Sum(one => one.Runs)} runs, {work.Sum(one => one.Seconds):0} s on one core"),
         [
             .. _keys.Select((key, i) => new Column<(PlanCandidate Candidate, int Runs, double Seconds)>(
                 key, one => one.Candidate.Values[i])),
@@ -81,7 +93,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         ],
         work);
 
-    private static IEnumerable<Column<PlanCandidate>> ColumnsOf(PlanTarget target, int place)
+    private static IEnumerable<Column<PlanCandidate>> CreateTargetColumns(PlanTarget target, int place)
     {
         var unit = target.Unit.Length == 0 ? "" : "_" + target.Unit.Replace("/", "per_", StringComparison.Ordinal);
         yield return new(
@@ -98,5 +110,5 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
 
     private static string ColumnName(PlanTarget target) => target.Name.Replace(' ', '_').Replace('.', '_');
 
-    private static string Fate(PlanCandidate one) => KeyChoice.Word(one.Verdict.ToString());
+    private static string FormatVerdict(PlanCandidate one) => KeyChoice.Word(one.Verdict.ToString());
 }

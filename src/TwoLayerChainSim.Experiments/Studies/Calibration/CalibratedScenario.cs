@@ -4,13 +4,18 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
-/// <summary>Writes the user's keys with the fitted values, and copies of the files that they name, so that it runs from anywhere.</summary>
+/// <summary>The writer of calibrated.yaml: the user's scenario with the fitted values.</summary>
+/// <remarks>
+/// Input files are copied into the result folder, so that the scenario runs from any working directory.
+/// </remarks>
 internal static class CalibratedScenario
 {
     public const string FileName = "calibrated.yaml";
 
-    /// <param name="headline">How good the fit is; the file starts with it.</param>
-    public static void Write(ResultFolder folder, ResolvedScenario scenario, ImmutableArray<FitConstant> constants, string headline)
+    /// <summary>Writes the keys that the user set, and marks the fitted ones with a comment.</summary>
+    /// <param name="headline">The summary of the fit, written as the first comment.</param>
+    public static void Write(
+        ResultFolder folder, ResolvedScenario scenario, ImmutableArray<FitConstant> constants, string headline)
     {
         var yaml = new StringBuilder($"# {headline}\n");
         var written = scenario.With(constants.Select(constant => constant.Override)).Scenario!.Values
@@ -20,25 +25,37 @@ internal static class CalibratedScenario
             yaml.Append(section.Key.Length == 0 ? "" : $"\n{section.Key}:\n");
             foreach (var (key, value, _) in section)
             {
-                yaml.Append(section.Key.Length == 0 ? "" : "  ").Append(key.Leaf).Append(": ").Append(Relocated(folder, key, value))
-                    .Append(constants.Any(constant => constant.Key.Path == key.Path) ? "  # fitted\n" : "\n");
+                var indent = section.Key.Length == 0 ? "" : "  ";
+                var isFitted = constants.Any(constant => constant.Key.Path == key.Path);
+                yaml.Append(indent).Append(key.Leaf).Append(": ").Append(Relocate(folder, key, value))
+                    .Append(isFitted ? "  # fitted\n" : "\n");
             }
         }
 
         folder.Write(FileName, yaml.ToString());
     }
 
-    /// <summary>Data folders and programs stay where they are, under their full paths.</summary>
-    private static string Relocated(ResultFolder folder, ScenarioKey key, ScenarioValue value) => key.Kind switch
+    /// <summary>
+    /// Formats a value as YAML. Copies a named file into the result folder; makes other paths absolute.
+    /// </summary>
+    private static string Relocate(ResultFolder folder, ScenarioKey key, ScenarioValue value) => key.Kind switch
     {
         KeyKind.File when value.Text != "none" =>
-            Quoted(folder.Write(
-                $"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(value.Text)}", File.ReadAllBytes(value.Text)).Path),
-        KeyKind.Folder when value.Text != "none" => Quoted(Path.GetFullPath(value.Text)),
+            Quote(folder.Write(
+                $"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(value.Text)}",
+                File.ReadAllBytes(value.Text)).Path),
+        KeyKind.Folder when value.Text != "none" => Quote(Path.GetFullPath(value.Text)),
         KeyKind.Command => $"[{string.Join(", ", value.Items.Select(word =>
-            Quoted(Path.Combine(value.Folder, word) is var path && File.Exists(path) ? Path.GetFullPath(path) : word)))}]",
+            Quote(ResolveWord(value.Folder, word))))}]",
         _ => value.Yaml,
     };
 
-    private static string Quoted(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+    /// <summary>Returns the full path for a word of a command that names a file, and any other word as it is.</summary>
+    private static string ResolveWord(string folder, string word)
+    {
+        var path = Path.Combine(folder, word);
+        return File.Exists(path) ? Path.GetFullPath(path) : word;
+    }
+
+    private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -5,44 +5,56 @@ using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
-/// <summary>Simulates measured rows. Each set of constants is a numbered trial; all trials use the same random numbers.</summary>
+/// <summary>The simulation of the rows of a measurements file, for the command <c>calibrate</c>.</summary>
+/// <remarks>
+/// A setup is the set of scenario values in a row; rows with the same setup share their runs. A trial is one set of
+/// values for the fitted constants. All trials use the same random numbers.
+/// </remarks>
 internal sealed class CalibrationRuns(
     ResolvedScenario scenario, MeasuredFile file, ExperimentSettings settings, LearningPrograms programs,
     IProgress<ExperimentProgress> progress, CancellationToken cancellation)
 {
-    /// <summary>The columns that name a run: its trial, and the first line with its setup.</summary>
+    /// <summary>
+    /// The columns that identify a run: its trial number and the first line of the file that has its setup.
+    /// </summary>
     public static readonly ImmutableArray<string> Columns = ["trial", "line"];
 
     private readonly Dictionary<string, int> _trials = [];
 
-    /// <summary>Runs each setup once, to find rows that the scenario cannot answer before anything is written.</summary>
-    /// <exception cref="InputException">There is such a row.</exception>
+    /// <summary>
+    /// Runs each setup once, before anything is written, to check that every row has a simulated value.
+    /// </summary>
+    /// <exception cref="InputException">The simulation does not report the metric of a row.</exception>
     public (IReadOnlyList<PlannedRun> Runs, IReadOnlyList<DataSource> Data) Check()
     {
         var runs = Plan(file.Rows, [], "");
         var results = new ConcurrentDictionary<RunKey, ReplicationResult>();
         PlannedRun[] all = [.. runs.Values.SelectMany(same => same)];
-        var data = Execute(all, run => run.Replication > 0, result => results[result.Run] = result);
+        var data = Execute(all, isDone: run => run.Replication > 0, keep: result => results[result.Run] = result);
         foreach (var row in file.Rows)
         {
             var result = results[runs[row.Setup][0].Key];
             if (double.IsNaN(Mean(row, [result])))
             {
-                throw file.Error(row.Line, "metric", $"the simulation of this row has no {row.Metric.Name}; " + (result.CensoredBecause
-                    ?? "check that the scheme reports it, that its chain can decide, and for client_wait that consensus.client is set"));
+                throw file.Error(row.Line, "metric", $"the simulation of this row has no {row.Metric.Name}; "
+                    + (result.CensoredBecause
+                        ?? "check that the scheme reports it, that its chain can decide, "
+                            + "and for client_wait that consensus.client is set"));
             }
         }
 
         return (all, data);
     }
 
-    /// <summary>The simulated value of each row; NaN where there is none. Runs that the folder holds are not repeated.</summary>
-    public double[] Simulate(ResultFolder folder, IReadOnlyList<MeasuredRow> rows, ImmutableArray<FitConstant> constants)
+    /// <summary>Returns the simulated value of each row, or NaN. Runs already in the folder are not repeated.</summary>
+    public double[] Simulate(
+        ResultFolder folder, IReadOnlyList<MeasuredRow> rows, ImmutableArray<FitConstant> constants)
     {
         try
         {
             var runs = Plan(rows, constants, folder.Plan.Configuration);
-            if (runs.Values.SelectMany(same => same).Where(run => !folder.Holds(run.Key)).ToArray() is { Length: > 0 } left)
+            if (runs.Values.SelectMany(same => same).Where(run => !folder.Holds(run.Key))
+                .ToArray() is { Length: > 0 } left)
             {
                 Execute(left, folder.Holds, folder.Append);
             }
@@ -51,39 +63,53 @@ internal sealed class CalibrationRuns(
         }
         catch (InputException)
         {
-            // The rows have passed the check, so these constants are at fault: the fit takes a shorter step.
+            // The rows passed the check, so the constants are invalid. NaN makes the fit take a shorter step.
             return [.. rows.Select(_ => double.NaN)];
         }
     }
 
-    /// <summary>The number of the trial with these constants; 0 is the scenario itself.</summary>
+    /// <summary>
+    /// Returns the trial number of a set of constants. The first set, the scenario's own values, is trial 0.
+    /// </summary>
     public int TrialOf(ImmutableArray<FitConstant> constants)
     {
-        var name = string.Join(',', constants.Where(one => one.Value != scenario[one.Key.Path].Value.Number).Select(one => one.Phrase));
+        var name = string.Join(
+            ',', constants.Where(one => one.Value != scenario[one.Key.Path].Value.Number).Select(one => one.Phrase));
         _trials.TryAdd(name, _trials.Count);
         return _trials[name];
     }
 
-    /// <summary>The mean over replications of the value of a whole run or, where a metric has none, of its episodes.</summary>
+    /// <summary>
+    /// Averages a row's metric over the replications: its run-level value if it has one, else its episode mean.
+    /// </summary>
     private static double Mean(MeasuredRow row, IEnumerable<ReplicationResult> results) => results.Average(result =>
     {
-        var numbers = result.Measurements.Where(number => number.Metric.Name == row.Metric.Name).ToLookup(number => number.Episode is null);
+        var numbers = result.Measurements.Where(number => number.Metric.Name == row.Metric.Name)
+            .ToLookup(number => number.Episode is null);
         return numbers[numbers.Contains(true)].Average(number => number.Value) ?? double.NaN;
     });
 
-    private Dictionary<string, PlannedRun[]> Plan(IEnumerable<MeasuredRow> rows, ImmutableArray<FitConstant> constants, string hash) =>
-        rows.DistinctBy(row => row.Setup).ToDictionary(row => row.Setup, row =>
-        {
-            var read = scenario.With([.. row.Keys, .. constants.Select(constant => constant.Override)]);
-            var line = file.Rows.First(first => first.Setup == row.Setup).Line;
-            SweptValue[] swept = [new(Columns[0], $"{TrialOf(constants)}"), new(Columns[1], $"{line}")];
-            return Study.OfScheme(read.Scenario ?? throw new InputException(read.Diagnostics)).Runs().Select(run => run with
+    /// <summary>Plans the replications of each distinct setup with the given constants.</summary>
+    private Dictionary<string, PlannedRun[]> Plan(
+        IEnumerable<MeasuredRow> rows, ImmutableArray<FitConstant> constants, string hash) =>
+            rows.DistinctBy(row => row.Setup).ToDictionary(row => row.Setup, row =>
             {
-                Key = new(scenario.Name, run.Key.Scheme, swept, run.Key.Replication, run.Key.Seed) { Configuration = hash },
-            }).ToArray();
-        });
+                var read = scenario.With([.. row.Keys, .. constants.Select(constant => constant.Override)]);
+                var line = file.Rows.First(first => first.Setup == row.Setup).Line;
+                SweptValue[] swept =
+                    [new SweptValue(Columns[0], $"{TrialOf(constants)}"), new SweptValue(Columns[1], $"{line}")];
+                return Study.OfScheme(read.Scenario ?? throw new InputException(read.Diagnostics)).Runs()
+                    .Select(run => run with
+                    {
+                        Key = new RunKey(scenario.Name, run.Key.Scheme, swept, run.Key.Replication, run.Key.Seed)
+                        {
+                            Configuration = hash,
+                        },
+                    }).ToArray();
+            });
 
-    private IReadOnlyList<DataSource> Execute(PlannedRun[] runs, Func<RunKey, bool> isDone, Action<ReplicationResult> keep)
+    private IReadOnlyList<DataSource> Execute(
+        PlannedRun[] runs, Func<RunKey, bool> isDone, Action<ReplicationResult> keep)
     {
         var (data, factories) = Preparation.Of(scenario, runs, settings.Calendar, programs);
         new RunBatch(factories, runs, progress).Execute(isDone, keep, settings.Threads, cancellation);
@@ -92,7 +118,7 @@ internal sealed class CalibrationRuns(
     }
 }
 
-/// <summary>A measurement beside its simulated value, which is NaN where a run gave none.</summary>
+/// <summary>A measured row with its simulated value, which is NaN if a run gave none.</summary>
 internal sealed record PredictedRow(MeasuredRow Row, double Simulated)
 {
     /// <summary>The relative error: positive where the simulation is too high.</summary>

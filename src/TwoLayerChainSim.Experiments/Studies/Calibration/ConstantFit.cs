@@ -3,28 +3,39 @@ using MathNet.Numerics.LinearAlgebra;
 namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
 /// <summary>
-/// Least squares on relative errors, by Gauss-Newton steps within the ranges of the keys. A simulation is only piecewise smooth and
-/// each evaluation is costly, so slopes come from large steps and the search ends at three digits.
+/// A least-squares fit of scenario constants to measurements, by Gauss-Newton steps on relative errors.
 /// </summary>
-/// <param name="errors">Relative errors of the fitted rows with these constants; NaN where a row has no simulated value.</param>
+/// <remarks>
+/// A simulation is only piecewise smooth and each evaluation is costly. Slopes therefore come from large finite
+/// differences, and the search ends at three significant digits. Values stay within the ranges of their keys.
+/// </remarks>
+/// <param name="errors">
+/// Computes the relative error of each fitted row; NaN for a row without a simulated value.
+/// </param>
 internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> errors)
 {
-    private const int MaxSteps = 20, MaxHalvings = 6;
+    private const int MaxSteps = 20;
+    private const int MaxHalvings = 6;
 
-    /// <summary>The share of a constant's effect that the others must be unable to imitate.</summary>
+    /// <summary>
+    /// The minimum share of a constant's effect that must be orthogonal to the effects of the chosen constants.
+    /// </summary>
     private const double MinOwnEffect = 0.05;
 
-    /// <summary>Smaller changes of a relative error come from rounding.</summary>
+    /// <summary>The minimum change of the errors that is not attributed to rounding.</summary>
     private const double MinEffect = 1e-8;
 
-    /// <summary>What was not fitted, and why.</summary>
+    /// <summary>Notes for the user on constants that were not fitted or did not converge.</summary>
     public List<string> Remarks { get; } = [];
 
-    /// <summary>Fits the candidates that the rows can tell apart.</summary>
-    /// <param name="areNamed">Whether the user chose and ordered them; otherwise the two with the largest effect are taken.</param>
+    /// <summary>Fits the candidate constants that the rows can distinguish, and returns them.</summary>
+    /// <param name="areNamed">
+    /// Whether the user chose the candidates; if not, the two with the largest effect are fitted.
+    /// </param>
     public ImmutableArray<FitConstant> Run(ImmutableArray<FitConstant> candidates, bool areNamed)
     {
-        var (constants, steps) = (Choose(candidates, areNamed), 0);
+        var constants = Choose(candidates, areNamed);
+        var steps = 0;
         for (; steps < MaxSteps && Improve(constants) is { } better; steps++)
         {
             constants = better;
@@ -32,7 +43,8 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
 
         if (steps == MaxSteps)
         {
-            Remarks.Add($"The fit was still improving after {MaxSteps} steps; calibrate the calibrated scenario to continue.");
+            Remarks.Add(
+                $"The fit was still improving after {MaxSteps} steps; calibrate the calibrated scenario to continue.");
         }
 
         Remarks.AddRange(constants.Where(one => one.Value == one.Minimum || one.Value == one.Maximum)
@@ -40,10 +52,13 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
         return constants;
     }
 
+    /// <summary>Selects the identifiable constants by Gram-Schmidt orthogonalisation of their effects.</summary>
     private ImmutableArray<FitConstant> Choose(ImmutableArray<FitConstant> candidates, bool areNamed)
     {
-        var effects = candidates.Select((constant, index) => (Constant: constant, Effect: Effect(candidates, index)));
-        var (chosen, basis) = (ImmutableArray<FitConstant>.Empty, new List<Vector<double>>());
+        var effects =
+            candidates.Select((constant, index) => (Constant: constant, Effect: ComputeEffect(candidates, index)));
+        var chosen = ImmutableArray<FitConstant>.Empty;
+        var basis = new List<Vector<double>>();
         foreach (var (constant, effect) in areNamed ? effects : effects.OrderByDescending(one => one.Effect.L2Norm()))
         {
             var own = basis.Aggregate(effect, (rest, other) => rest - (rest.DotProduct(other) * other));
@@ -54,7 +69,8 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
             }
             else if (own.L2Norm() < MinOwnEffect * effect.L2Norm())
             {
-                Remarks.Add($"{stays} cannot tell it apart from {string.Join(" and ", chosen.Select(one => one.Key.Path))}.");
+                Remarks.Add(
+                    $"{stays} cannot tell it apart from {string.Join(" and ", chosen.Select(one => one.Key.Path))}.");
             }
             else if (areNamed || chosen.Length < 2)
             {
@@ -66,11 +82,16 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
         return chosen;
     }
 
-    /// <summary>Constants with a smaller sum of squares; null when the step finds none.</summary>
+    /// <summary>
+    /// Takes one Gauss-Newton step, halved until the sum of squares falls. Returns null if it never falls.
+    /// </summary>
     private ImmutableArray<FitConstant>? Improve(ImmutableArray<FitConstant> constants)
     {
-        var now = Errors(constants);
-        var free = constants.Select((constant, index) => (Index: index, Slope: Effect(constants, index) * Math.Sign(constant.Step)))
+        var now = ComputeErrors(constants);
+
+        // A constant at a limit of its range stays fixed if the gradient points out of the range.
+        var free = constants.Select(
+            (constant, index) => (Index: index, Slope: ComputeEffect(constants, index) * Math.Sign(constant.Step)))
             .Where(one => constants[one.Index] is var constant
                 && constant.Value != (one.Slope.DotProduct(now) > 0 ? constant.Minimum : constant.Maximum)).ToArray();
         if (free.Length == 0)
@@ -87,7 +108,7 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
                 next = next.SetItem(index, next[index].At(next[index].Value + (count * Math.Abs(next[index].Step))));
             }
 
-            if (Errors(next).L2Norm() < now.L2Norm())
+            if (ComputeErrors(next).L2Norm() < now.L2Norm())
             {
                 return next;
             }
@@ -96,14 +117,19 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
         return null;
     }
 
-    /// <summary>How one step of a constant changes the errors.</summary>
-    private Vector<double> Effect(ImmutableArray<FitConstant> constants, int index)
+    /// <summary>
+    /// Computes the change of the errors when one constant moves by its <see cref="FitConstant.Step"/>.
+    /// </summary>
+    private Vector<double> ComputeEffect(ImmutableArray<FitConstant> constants, int index)
     {
         var constant = constants[index];
         var moved = constant.At(constant.Value + constant.Step);
-        var change = (Errors(constants.SetItem(index, moved)) - Errors(constants)) * (constant.Step / (moved.Value - constant.Value));
+        var change =
+            (ComputeErrors(constants.SetItem(index, moved)) - ComputeErrors(constants))
+                * (constant.Step / (moved.Value - constant.Value));
         return change.Map(one => double.IsFinite(one) ? one : 0);
     }
 
-    private Vector<double> Errors(ImmutableArray<FitConstant> constants) => CreateVector.Dense(errors(constants));
+    private Vector<double> ComputeErrors(ImmutableArray<FitConstant> constants) =>
+        CreateVector.Dense(errors(constants));
 }

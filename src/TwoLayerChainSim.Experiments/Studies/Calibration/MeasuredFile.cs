@@ -9,22 +9,26 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
 /// <summary>One measurement of a real system.</summary>
-/// <param name="Value">In the unit of the metric; positive.</param>
-/// <param name="Unit">The unit in which the file gives it.</param>
-/// <param name="Keys">Where the measured system differs from the scenario.</param>
-internal sealed record MeasuredRow(int Line, Metric Metric, double Value, Unit Unit, bool IsFitted, ImmutableArray<ScenarioOverride> Keys)
+/// <param name="Value">The measured value in the metric's unit; positive.</param>
+/// <param name="Unit">The unit in which the file gives the value.</param>
+/// <param name="IsFitted">Whether the fit uses the row; other rows are held out to test the prediction.</param>
+/// <param name="Keys">The settings in which the measured system differs from the scenario.</param>
+internal sealed record MeasuredRow(
+    int Line, Metric Metric, double Value, Unit Unit, bool IsFitted, ImmutableArray<ScenarioOverride> Keys)
 {
-    /// <summary>Equal for rows that one run answers.</summary>
+    /// <summary>The row's settings as text. Rows with equal setups share their simulation runs.</summary>
     public string Setup { get; } = string.Join(", ", Keys.Select(key => $"{key.Key} = {key.Value}"));
 
-    /// <summary>The cell of a key; empty where the scenario's value holds.</summary>
+    /// <summary>Returns the row's cell for a key; empty if the scenario's value applies.</summary>
     public string ValueOf(string key) => Keys.Where(one => one.Key == key).Select(one => one.Value).FirstOrDefault("");
 
     /// <summary>Converts from the unit of the metric to that of this row.</summary>
     public double InOwnUnit(double value) => value / Unit.ToSi("1", 0);
 }
 
-/// <summary>A CSV file of measurements: metric, value, unit, fit, and one column per scenario key that varies.</summary>
+/// <summary>
+/// A CSV file of measurements: metric, value, unit, fit, and one column per scenario key that varies.
+/// </summary>
 internal sealed class MeasuredFile
 {
     private const int MaxRows = 1000;
@@ -48,7 +52,9 @@ internal sealed class MeasuredFile
         var body = lines[(header + 1)..];
         if (body.Count is 0 or > MaxRows)
         {
-            throw Error(lines[header].Number, "", $"found {(body.Count == 0 ? "no" : "too many")} measurements", $"1 to {MaxRows} rows");
+            throw Error(
+                lines[header].Number, "", $"found {(body.Count == 0 ? "no" : "too many")} measurements",
+                $"1 to {MaxRows} rows");
         }
 
         _numbers = new([.. body.SelectMany(line => line.Cells)], separator);
@@ -67,8 +73,9 @@ internal sealed class MeasuredFile
     /// <summary>The scenario keys among the columns.</summary>
     public IEnumerable<string> Keys => _columns.Where(ScenarioKeys.IsKey);
 
-    public InputException Error(int line, string column, string problem, string? allowed = null, string? suggestion = null) =>
-        new([new ScenarioDiagnostic(Severity.Error, new($"{Path}:{line}"), column, problem, allowed, suggestion)]);
+    public InputException Error(
+        int line, string column, string problem, string? allowed = null, string? suggestion = null) =>
+            new([new ScenarioDiagnostic(Severity.Error, new($"{Path}:{line}"), column, problem, allowed, suggestion)]);
 
     private (List<(int Number, string[] Cells)> Lines, char Separator) ReadLines()
     {
@@ -76,7 +83,7 @@ internal sealed class MeasuredFile
         {
             var text = File.Exists(Path) ? InputFile.ReadText(Path) : throw new IOException("there is no such file");
 
-            // Cells below the header may hold lists with commas, so the header alone tells the separator.
+            // Data cells may hold lists with commas, so the separator is detected from the header alone.
             var header = text.Split('\n', '\r').FirstOrDefault(
                 line => !line.StartsWith('#') && line.Contains("metric", StringComparison.OrdinalIgnoreCase), "");
             var separator = ",;\t|".MaxBy(sign => header.Count(character => character == sign));
@@ -92,7 +99,8 @@ internal sealed class MeasuredFile
             var lines = new List<(int, string[])>();
             while (lines.Count < 2 * MaxRows && csv.Read())
             {
-                var cells = Array.ConvertAll(csv.Current.ToArray(), cell => cell.Trim() is not ("NA" or "N/A") and var own ? own : "");
+                var cells = Array.ConvertAll(
+                    csv.Current.ToArray(), cell => cell.Trim() is not ("NA" or "N/A") and var own ? own : "");
                 if (Array.Exists(cells, cell => cell.Length > 0))
                 {
                     lines.Add(((int)csv.LineNumber, cells));
@@ -140,18 +148,18 @@ internal sealed class MeasuredFile
         string Cell(string column) => cells.ElementAtOrDefault(Array.IndexOf(_columns, column)) ?? "";
         if (cells.Skip(Array.FindLastIndex(_columns, name => name.Length > 0) + 1).Any(cell => cell.Length > 0))
         {
-            throw Error(line, "", "the row has more cells than the header; put cells that contain commas in double quotes");
+            throw Error(
+                line, "", "the row has more cells than the header; put cells that contain commas in double quotes");
         }
 
         var metric = FindMetric(line, Cell("metric").ToLowerInvariant());
-        ImmutableArray<Unit> units = metric.Unit == "1" ? [new("1"), new("%", -2)]
-            : Dimension.OfQuantity($"1 {metric.Unit}") is { } dimension && dimension.SiUnit == metric.Unit ? dimension.Units
-            : [new(metric.Unit)];
+        var units = ListUnits(metric);
         var symbol = Cell("unit").Replace('µ', 'u').Replace('μ', 'u');
         var unit = units.FirstOrDefault(unit => unit.Symbol == (symbol.Length == 0 ? "1" : symbol))
             ?? throw Error(line, "unit", $"found '{symbol}'", string.Join(", ", units.Select(unit => unit.Symbol)));
         var text = Cell("value");
-        if (_numbers.IsAmbiguous(text) || _numbers.Read(text) is not (>= 1e-15 and <= 1e18 and var value) || char.IsLetter(text[^1]))
+        if (_numbers.IsAmbiguous(text) || _numbers.Read(text) is not (>= 1e-15 and <= 1e18 and var value)
+            || char.IsLetter(text[^1]))
         {
             throw Error(line, "value", $"found '{text}'", "a number above 0, without unit or thousands separators");
         }
@@ -162,11 +170,25 @@ internal sealed class MeasuredFile
             "no" or "n" or "false" or "0" or "" => false,
             _ => throw Error(line, "fit", $"found '{Cell("fit")}'", "yes, no or an empty cell"),
         };
-        return new(
+        return new MeasuredRow(
             line, metric, unit.ToSi(NumberText.Shortest(value), 0), unit, isFitted,
-            [.. Keys.Where(key => Cell(key).Length > 0).Select(key => new ScenarioOverride(key, Cell(key), $"{Path}:{line}"))]);
+            [
+                .. Keys.Where(key => Cell(key).Length > 0)
+                    .Select(key => new ScenarioOverride(key, Cell(key), $"{Path}:{line}")),
+            ]);
     }
 
+    private static ImmutableArray<Unit> ListUnits(Metric metric)
+    {
+        if (metric.Unit == "1")
+        {
+            return [new Unit("1"), new Unit("%", -2)];
+        }
+
+        return Dimension.OfQuantity($"1 {metric.Unit}") is { } dimension && dimension.SiUnit == metric.Unit
+            ? dimension.Units
+            : [new Unit(metric.Unit)];
+    }
     private Metric FindMetric(int line, string name)
     {
         try

@@ -1,83 +1,105 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>
-/// Tests whether the mean of scores in [0, 1] is at least a given one. Two gamblers bet on each score, one that the mean
-/// is above, one that it is below; who is wrong ever has 1/e times the stake with probability e at most (Ville's
-/// inequality), whatever the distribution is and however often one looks.
-/// </summary>
-/// <param name="least">The mean that is asked for, in (0, 1).</param>
-/// <param name="slack">The mean is above only by more than this, and below only by more than this.</param>
+/// <summary>A sequential test of whether the mean of scores in [0, 1] is above or below a required mean.</summary>
+/// <remarks>
+/// The test is a pair of betting martingales. One bets on "above" and one on "below", each starting with a wealth of 1.
+/// By Ville's inequality, a wrong bet ever reaches a wealth of 1/p with probability at most p. This holds for any
+/// distribution and however often the test is checked. Each wealth is a mixture of six fixed betting fractions.
+/// </remarks>
+/// <param name="least">The required mean, in (0, 1).</param>
+/// <param name="slack">The margin by which the mean must differ from the required mean for a verdict.</param>
 internal sealed class Bet(double least, double slack)
 {
+    private const double IntervalLevel = 0.05;
+    private const double IntervalTolerance = 1e-4;
+
+    /// <summary>
+    /// The fractions of the wealth that are bet on each score: almost 1, 1/2, and so on down to 1/32.
+    /// </summary>
     private static readonly ImmutableArray<double> Stakes = [.. Enumerable.Range(0, 6).Select(i => 0.999 / (1 << i))];
 
     private readonly double _high = least + slack;
     private readonly double _low = least - slack;
-    private readonly double[] _up = Start();
-    private readonly double[] _down = Start();
+    private readonly double[] _up = CreateInitialWealth();
+    private readonly double[] _down = CreateInitialWealth();
     private double _sum;
     private double _sumOfSquares;
 
-    /// <summary>What the gambler who says "above" has now; he started with 1.</summary>
+    /// <summary>The current wealth of the bet that the mean is above the required mean.</summary>
     public double Up => _up.Sum();
 
-    /// <summary>What the gambler who says "below" has now.</summary>
+    /// <summary>The current wealth of the bet that the mean is below the required mean.</summary>
     public double Down => _down.Sum();
 
-    /// <summary>The most that the first one ever had.</summary>
+    /// <summary>The maximum of <see cref="Up"/> so far.</summary>
     public double Above { get; private set; } = 1;
 
-    /// <summary>The most that the second one ever had.</summary>
+    /// <summary>The maximum of <see cref="Down"/> so far.</summary>
     public double Below { get; private set; } = 1;
 
+    /// <summary>The number of scores added.</summary>
     public int Scores { get; private set; }
 
+    /// <summary>The required mean.</summary>
     public double Least => least;
 
     public double Mean => _sum / Scores;
 
-    /// <summary>Whether the mean seen so far is what is asked for.</summary>
+    /// <summary>Whether the sample mean so far reaches the required mean.</summary>
     public bool LooksMet => Mean >= least;
 
-    /// <summary>A 95 % interval of the mean score that holds whenever one looks: the means against which no bet is won.</summary>
+    /// <summary>Computes an anytime-valid 95 % interval of the mean: the means that neither bet rejects.</summary>
     public static (double Low, double High) Interval(ImmutableArray<double> scores)
     {
-        return (Edge(0, bet => bet.Up), Edge(1, bet => bet.Down));
+        return (BisectEdge(0, bet => bet.Up), BisectEdge(1, bet => bet.Down));
 
-        double Edge(double outside, Func<Bet, double> wealth)
+        double BisectEdge(double outside, Func<Bet, double> wealth)
         {
-            for (var inside = Math.Max(0, scores.Average()); Math.Abs(inside - outside) > 1e-4;)
+            var inside = Math.Max(0, scores.Average());
+            while (Math.Abs(inside - outside) > IntervalTolerance)
             {
-                var bet = new Bet((inside + outside) / 2, slack: 0);
+                var middle = (inside + outside) / 2;
+                var bet = new Bet(middle, slack: 0);
                 foreach (var score in scores)
                 {
                     bet.Add(score);
                 }
 
-                (inside, outside) = wealth(bet) < 2 / 0.05 ? (bet.Least, outside) : (inside, bet.Least);
+                if (wealth(bet) < 2 / IntervalLevel)
+                {
+                    inside = middle;
+                }
+                else
+                {
+                    outside = middle;
+                }
             }
 
             return outside;
         }
     }
 
-    /// <param name="score">At most 1. One below 0 counts in full against the mean, and may cost the first gambler a whole stake.</param>
+    /// <summary>Updates both wealths with one score.</summary>
+    /// <param name="score">At most 1. A negative score counts in full and can reduce the "above" wealth to 0.</param>
     public void Add(double score)
     {
         Require.That(score <= 1, $"score {score}");
-        (Scores, _sum, _sumOfSquares) = (Scores + 1, _sum + score, _sumOfSquares + (score * score));
+        Scores++;
+        _sum += score;
+        _sumOfSquares += score * score;
         for (var i = 0; i < Stakes.Length; i++)
         {
             _up[i] *= Math.Max(0, 1 + (Stakes[i] * (score - _high) / _high));
             _down[i] *= 1 + (Stakes[i] * (_low - score) / (1 - _low));
         }
 
-        (Above, Below) = (Math.Max(Above, Up), Math.Max(Below, Down));
+        Above = Math.Max(Above, Up);
+        Below = Math.Max(Below, Down);
     }
 
-    /// <summary>About how many scores a verdict takes in all, if they go on like this.</summary>
-    /// <param name="level">Probability of a false verdict.</param>
-    /// <param name="isHopeful">Counts a standard error in favour of a verdict: few scores rule nothing out.</param>
+    /// <summary>Estimates the total number of scores that a verdict needs; infinite if the mean is too close.</summary>
+    /// <param name="level">The probability of a false verdict.</param>
+    /// <param name="isHopeful">Whether to shift the sample mean by one standard error in favour of a verdict.</param>
     public double Forecast(double level, bool isHopeful)
     {
         var variance = Math.Max(1e-12, (_sumOfSquares / Scores) - (Mean * Mean));
@@ -87,10 +109,12 @@ internal sealed class Bet(double least, double slack)
             return double.PositiveInfinity;
         }
 
-        var square = variance + (distance * distance);
-        var stake = Math.Min(distance / square, 1 / (LooksMet ? _high : 1 - _low));
-        return Math.Log(2 / level) / ((stake * distance) - (stake * stake * square / 2));
+        // Divide the required log wealth by its growth per score (second-order approximation, best stake).
+        var secondMoment = variance + (distance * distance);
+        var stake = Math.Min(distance / secondMoment, 1 / (LooksMet ? _high : 1 - _low));
+        return Math.Log(2 / level) / ((stake * distance) - (stake * stake * secondMoment / 2));
     }
 
-    private static double[] Start() => [1 / 2.0, 1 / 4.0, 1 / 8.0, 1 / 16.0, 1 / 32.0, 1 / 32.0];
+    /// <summary>Splits the initial wealth of 1 over the <see cref="Stakes"/>.</summary>
+    private static double[] CreateInitialWealth() => [1 / 2.0, 1 / 4.0, 1 / 8.0, 1 / 16.0, 1 / 32.0, 1 / 32.0];
 }

@@ -4,37 +4,43 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>What the chains of a candidate withstand.</summary>
-/// <param name="Members">MEC nodes of each chain; of one chain only where chains overlap.</param>
-/// <param name="Outages">Members that the smallest chain can lose.</param>
-/// <param name="Byzantine">Byzantine members that it tolerates.</param>
-/// <param name="Risks">The probability that some chain is captured, for a few numbers of Byzantine MEC nodes drawn among all.</param>
+/// <summary>The fault tolerance of the global chains (shards) of a plan candidate.</summary>
+/// <param name="Members">The number of MEC nodes of each chain; only the smallest chain if chains overlap.</param>
+/// <param name="Outages">The number of members that the smallest chain can lose.</param>
+/// <param name="Byzantine">The number of Byzantine members that the smallest chain tolerates.</param>
+/// <param name="Risks">
+/// For a few numbers of randomly placed Byzantine MEC nodes, the probability that some chain is captured, that is, has
+/// more Byzantine members than it tolerates.
+/// </param>
 internal sealed record ChainSafety(
     ImmutableArray<int> Members, int Outages, int Byzantine, ImmutableArray<(int Nodes, double Probability)> Risks)
 {
-    /// <summary>Null for a scheme in which MEC nodes do not vote.</summary>
-    /// <param name="shared">Sizes of the chains that tasks share; none where they share nothing.</param>
+    /// <summary>Computes the fault tolerance of a scenario; null for a scheme in which MEC nodes do not vote.</summary>
+    /// <param name="shared">The sizes of the chains that tasks share; empty if each task has its own chain.</param>
     public static ChainSafety? Of(ResolvedScenario scenario, ImmutableArray<int> shared)
     {
         var world = scenario.Settings.World;
-        var entry = SchemeCatalog.Find(scenario.Settings.Scheme).Committees.Where(one => one.Layer == ChainLayers.Global && !one.IsRelayed)
-            .Select(one => ConsensusCatalog.Find(scenario[one.Consensus].Value.Text)).FirstOrDefault();
+        var entry = SchemeCatalog.Find(scenario.Settings.Scheme).Committees
+            .Where(committee => committee.Layer == ChainLayers.Global && !committee.IsRelayed)
+            .Select(committee => ConsensusCatalog.Find(scenario[committee.Consensus].Value.Text))
+            .FirstOrDefault();
         if (entry?.Committee is not { } protocol)
         {
             return null;
         }
 
         ImmutableArray<int> members = shared.IsEmpty ? [.. Enumerable.Repeat(world.ChainSize, world.Tasks)] : shared;
-        members = members.Sum() > world.MecNodes ? [members.Min()] : members;
-        int Tolerated(int size) => entry.FaultModel == FaultModel.Byzantine ? protocol.Faults(size) : 0;
+        var doChainsOverlap = members.Sum() > world.MecNodes;
+        members = doChainsOverlap ? [members.Min()] : members;
+        int CountTolerated(int size) => entry.FaultModel == FaultModel.Byzantine ? protocol.Faults(size) : 0;
+        var tolerated = CountTolerated(members.Min());
+        var committees = members.Select(size => (protocol.Voters(size), CountTolerated(size)));
 
-        // Those that were asked about, the fewest that can capture a chain, and the most that one chain of all nodes withstands.
-        int[] attackers = [scenario.Settings.Plan.ByzantineMecNodes, Tolerated(members.Min()) + 1, BftQuorum.Faults(world.MecNodes)];
-        return new(members, protocol.Faults(members.Min()), Tolerated(members.Min()),
-        [
-            .. attackers.Where(nodes => nodes > Tolerated(members.Min()) && nodes <= world.MecNodes).Distinct().Order().Select(nodes => (
-                nodes,
-                HypergeometricLaw.SomeHasMore(world.MecNodes, nodes, members.Select(size => (protocol.Voters(size), Tolerated(size)))))),
-        ]);
+        // The user's number of attackers, the minimum that can capture a chain, and the maximum that one chain of all
+        // nodes tolerates.
+        int[] attackers = [scenario.Settings.Plan.ByzantineMecNodes, tolerated + 1, BftQuorum.Faults(world.MecNodes)];
+        var risks = attackers.Where(nodes => nodes > tolerated && nodes <= world.MecNodes).Distinct().Order()
+            .Select(nodes => (nodes, HypergeometricLaw.SomeHasMore(world.MecNodes, nodes, committees)));
+        return new ChainSafety(members, Outages: protocol.Faults(members.Min()), Byzantine: tolerated, [.. risks]);
     }
 }

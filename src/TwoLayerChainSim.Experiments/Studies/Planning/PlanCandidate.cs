@@ -3,104 +3,117 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>What became of a candidate.</summary>
+/// <summary>The outcome of the search for one candidate.</summary>
 internal enum PlanVerdict
 {
-    /// <summary>It meets all targets, and nothing cheaper is known to.</summary>
+    /// <summary>The candidate meets all targets, and no cheaper candidate is known to.</summary>
     Answer,
 
-    /// <summary>It misses a target.</summary>
+    /// <summary>The candidate misses a target.</summary>
     Refused,
 
-    /// <summary>The runs do not tell.</summary>
+    /// <summary>The runs are inconclusive.</summary>
     Open,
 
-    /// <summary>It is more expensive than the answer; plan.csv has this name.</summary>
+    /// <summary>The candidate is more expensive than the answer. plan.csv uses this name.</summary>
     Dearer,
 
-    /// <summary>It cannot be the answer, whatever a run shows.</summary>
+    /// <summary>The candidate was excluded without a run, for example because its chains are unsafe.</summary>
     LeftOut,
 }
 
-/// <summary>A configuration that might be the answer.</summary>
-/// <param name="Key">Its first run, which has the values of what varies.</param>
-/// <param name="Asked">Episodes a second that tasks end when they are as fast as the targets ask; 0 where that says nothing.</param>
+/// <summary>One configuration that the command <c>plan</c> considers, with the results of its runs.</summary>
+/// <param name="Key">The key of its first run, which holds the values of the varied settings.</param>
+/// <param name="Price">The cost according to <c>plan.prices</c>.</param>
+/// <param name="Asked">The episodes per second that the targets imply; 0 if they imply no rate.</param>
 internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
 {
-    /// <summary>A station that is busy for less of the time has room, whatever else is slow.</summary>
-    private const double Full = 0.9;
+    /// <summary>
+    /// The utilisation from which a station (a shared resource, such as a chain) counts as saturated.
+    /// </summary>
+    private const double SaturatedShare = 0.9;
 
-    /// <summary>Reason of a candidate that cannot do the work that the targets ask for.</summary>
+    /// <summary>The reason given when a candidate lacks the capacity that the targets require.</summary>
     public const string Overloaded = "overloaded";
 
-    /// <summary>Reason of a candidate in which not even one episode is as asked, though it could do the work.</summary>
+    /// <summary>The reason given when no episode meets the targets and more capacity would not help.</summary>
     public const string Impossible = "impossible";
 
     public required PlanVerdict Verdict { get; init; }
 
-    /// <summary>The shortest delay that a target allows, in s; infinite where none is about delays.</summary>
+    /// <summary>The strictest delay limit of the targets in seconds; infinite if no target limits the delay.</summary>
     public double LimitSeconds { get; init; } = double.PositiveInfinity;
 
-    /// <summary>Why it is not the answer; empty when that needs no reason.</summary>
+    /// <summary>The reason why the candidate was rejected or left out; otherwise empty.</summary>
     public string Reason { get; init; } = string.Empty;
 
-    /// <summary>
-    /// The slowest kind of its chains: how many have how many members, and what one carries at most; null without chains.
-    /// </summary>
+    /// <summary>The number, size and capacity of the candidate's slowest chains; null without shared chains.</summary>
     public (int Chains, int Members, ChainBound Bound)? Bound { get; init; }
 
-    /// <summary>What its chains withstand; null where MEC nodes do not vote.</summary>
+    /// <summary>The fault tolerance of the chains; null if MEC nodes do not vote.</summary>
     public ChainSafety? Safety { get; init; }
 
-    /// <summary>Whether its runs so far meet every target on average.</summary>
+    /// <summary>Whether the runs so far meet every target on average.</summary>
     public bool LooksGood { get; init; }
 
-    /// <summary>Whether one of its runs failed.</summary>
+    /// <summary>Whether a run of the candidate failed.</summary>
     public bool HasFailed { get; init; }
 
-    /// <summary>Its runs.</summary>
+    /// <summary>The results of the finished runs.</summary>
     public IReadOnlyCollection<PlanSample> Samples { get; init; } = [];
 
-    /// <summary>Its trial; null when it was left out.</summary>
+    /// <summary>The sequential tests against the targets; null if the candidate was left out.</summary>
     public Trial? Trial { get; init; }
 
-    /// <summary>How probably 1, 2 and so on Byzantine MEC nodes capture a chain; none where tasks share none.</summary>
+    /// <summary>
+    /// The probabilities that 1, 2, ... Byzantine MEC nodes capture a chain; empty without shared chains.
+    /// </summary>
     public ImmutableArray<double> Captures { get; init; } = [];
 
-    /// <summary>The values of what varies.</summary>
+    /// <summary>The values of the varied settings.</summary>
     public ImmutableArray<string> Values => [.. Key.Swept.Select(swept => swept.Value)];
 
-    /// <summary>The kind of station that is busy most, and its share of the time; null where tasks share none.</summary>
+    /// <summary>
+    /// The kind of station with the highest utilisation, and that utilisation; null without shared stations.
+    /// </summary>
     public (StationKind Kind, double Share)? Busiest => Samples.Any(run => !run.Busy.IsEmpty)
         ? Enum.GetValues<StationKind>().Select(kind => (kind, share: Samples.Average(run => run.Busy[(int)kind])))
             .MaxBy(busy => busy.share)
         : null;
 
-    /// <summary>Seconds of work of chains that an episode takes.</summary>
+    /// <summary>The chain time that one episode occupies, in seconds.</summary>
     public double ChainSeconds => Samples.Average(run => run.ChainsAtWork) / EpisodesPerSecond;
 
     public double EpisodesPerSecond => Samples.Average(run => run.EpisodesPerSecond);
 
-    /// <summary>What an episode takes at least when it waits for no chain, in s.</summary>
+    /// <summary>The duration of the fastest episode without its wait for chains, in seconds.</summary>
     public double AloneSeconds => Samples.Where(run => !run.Delays.IsEmpty)
         .Select(run => run.Delays.Min() - run.WaitSeconds).DefaultIfEmpty(0).Min();
 
-    /// <summary>The stage that takes most of an episode, and its mean length in s.</summary>
+    /// <summary>The longest stage of an episode and its mean duration in seconds.</summary>
     public (string Stage, double Seconds) LongestStage => Samples.SelectMany(run => run.Stages)
         .GroupBy(stage => stage.Stage, stage => stage.Seconds).Select(stage => (stage.Key, Seconds: stage.Average()))
         .MaxBy(stage => stage.Seconds);
 
-    /// <summary>
-    /// The same as refused, because even an episode that waits for nobody is too slow, or a station had to work more than all the
-    /// time (bottleneck law), or not one episode was as asked, or else because of the target that it misses most clearly.
-    /// </summary>
-    /// <param name="missed">The word of that target.</param>
-    public PlanCandidate RefusedFor(string missed) => this with
+    /// <summary>Returns a copy that is marked as rejected, with the most fundamental reason that applies.</summary>
+    /// <param name="missed">The reason of the most clearly missed target, used if no other reason applies.</param>
+    public PlanCandidate RefusedFor(string missed) =>
+        this with { Verdict = PlanVerdict.Refused, Reason = FindFundamentalReason() ?? missed };
+
+    private string? FindFundamentalReason()
     {
-        Verdict = PlanVerdict.Refused,
-        Reason = AloneSeconds > LimitSeconds ? Impossible
-            : Busiest is { Share: >= Full } busy && busy.Share * Asked > EpisodesPerSecond ? Overloaded
-            : Trial!.Bets[Trial.Worst].Mean <= 0 ? Impossible
-            : missed,
-    };
+        if (AloneSeconds > LimitSeconds)
+        {
+            return Impossible;
+        }
+
+        // Bottleneck law: at the required rate, the station's utilisation would exceed 1.
+        if (Busiest is { Share: >= SaturatedShare } busy && busy.Share * Asked > EpisodesPerSecond)
+        {
+            return Overloaded;
+        }
+
+        var hasNoScore = Trial!.Bets[Trial.Worst].Mean <= 0;
+        return hasNoScore ? Impossible : null;
+    }
 }

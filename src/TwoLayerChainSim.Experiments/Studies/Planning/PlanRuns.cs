@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>The runs that all parts of a plan may take together.</summary>
+/// <summary>The limit on the number of runs, shared by all phases of a plan.</summary>
 internal sealed class PlanBudget(int runs)
 {
     public int Runs => runs;
@@ -14,30 +14,34 @@ internal sealed class PlanBudget(int runs)
     public bool IsCancelled { get; set; }
 }
 
-/// <summary>
-/// The runs of candidates, made some at a time and handed out in order, so that the number of threads does not show. Each is
-/// kept in the result folder as it is handed out, and not made again when that is taken up later.
-/// </summary>
-/// <param name="keys">The first run of each candidate.</param>
-/// <param name="make">Makes a run of a candidate; several at the same time.</param>
-/// <param name="threads">Runs at the same time, at least 1.</param>
-/// <param name="budget">Default: no limit.</param>
+/// <summary>The source of the runs of a plan's candidates.</summary>
+/// <remarks>
+/// Runs are computed ahead in parallel but consumed in order, so the number of threads does not affect the result.
+/// A run is stored in the result folder when it is consumed, and a resumed plan reads it from there.
+/// </remarks>
+/// <param name="keys">The key of the first run of each candidate.</param>
+/// <param name="make">Executes a run of the candidate with the given index; must be thread-safe.</param>
+/// <param name="threads">The number of parallel runs, at least 1.</param>
+/// <param name="budget">The limit on consumed runs; null for no limit.</param>
 internal sealed class PlanRuns(
-    ImmutableArray<RunKey> keys, Func<int, RunKey, ReplicationResult> make, ResultFolder folder, int threads, PlanBudget? budget = null)
+    ImmutableArray<RunKey> keys, Func<int, RunKey, ReplicationResult> make, ResultFolder folder, int threads,
+    PlanBudget? budget = null)
 {
     private readonly PlanBudget _budget = budget ?? new(int.MaxValue);
-    private readonly Dictionary<RunKey, ReplicationResult> _made = [];
-    private readonly SortedDictionary<int, PlanSample>[] _used = [.. keys.Select(_ => new SortedDictionary<int, PlanSample>())];
+    private readonly Dictionary<RunKey, ReplicationResult> _computedAhead = [];
+    private readonly SortedDictionary<int, PlanSample>[] _used =
+        [.. keys.Select(_ => new SortedDictionary<int, PlanSample>())];
     private readonly bool[] _hasFailed = new bool[keys.Length];
 
-    /// <summary>Makes a run; a failure is its result, and null means that it was cancelled.</summary>
+    /// <summary>Executes a run. Returns a failed result if the run throws, and null if it is cancelled.</summary>
     public static ReplicationResult? Attempt(RunKey key, Func<ReplicationResult> run)
     {
         try
         {
             return run();
         }
-        catch (Exception exception) when (exception is OperationCanceledException or { InnerException: OperationCanceledException })
+        catch (Exception exception)
+            when (exception is OperationCanceledException or { InnerException: OperationCanceledException })
         {
             return null;
         }
@@ -47,21 +51,22 @@ internal sealed class PlanRuns(
         }
     }
 
-    /// <summary>The runs of a candidate that were handed out.</summary>
+    /// <summary>Returns the consumed runs of a candidate.</summary>
     public IReadOnlyCollection<PlanSample> Used(int candidate) => _used[candidate].Values;
 
     public bool HasFailed(int candidate) => _hasFailed[candidate];
 
-    /// <summary>The runs of a candidate from a replication on, until one fails or the budget ends.</summary>
+    /// <summary>Enumerates a candidate's runs from a replication on, until one fails or the budget ends.</summary>
     public IEnumerable<PlanSample> From(int candidate, int replication)
     {
-        for (; (_used[candidate].GetValueOrDefault(replication) ?? Next(candidate, replication)) is { } sample; replication++)
+        while ((_used[candidate].GetValueOrDefault(replication) ?? Consume(candidate, replication)) is { } sample)
         {
             yield return sample;
+            replication++;
         }
     }
 
-    private PlanSample? Next(int candidate, int replication)
+    private PlanSample? Consume(int candidate, int replication)
     {
         if (_hasFailed[candidate] || _budget.IsCancelled || _budget.Left == 0)
         {
@@ -69,7 +74,7 @@ internal sealed class PlanRuns(
         }
 
         var key = keys[candidate].At(replication);
-        if ((folder.Find(key) ?? Make(candidate, key)) is not { } run)
+        if ((folder.Find(key) ?? ExecuteAndStore(candidate, key)) is not { } run)
         {
             _budget.IsCancelled = true;
             return null;
@@ -77,22 +82,33 @@ internal sealed class PlanRuns(
 
         _budget.Used++;
         _hasFailed[candidate] = run.CensoredBecause is not null;
-        return _hasFailed[candidate] ? null : _used[candidate][replication] = PlanSample.Of(run);
+        if (_hasFailed[candidate])
+        {
+            return null;
+        }
+
+        var sample = PlanSample.Of(run);
+        _used[candidate][replication] = sample;
+        return sample;
     }
 
-    private ReplicationResult? Make(int candidate, RunKey key)
+    /// <summary>
+    /// Executes a run, and the following replications on the other threads. Returns null if cancelled.
+    /// </summary>
+    private ReplicationResult? ExecuteAndStore(int candidate, RunKey key)
     {
-        if (!_made.ContainsKey(key))
+        if (!_computedAhead.ContainsKey(key))
         {
             RunKey[] next = [.. Enumerable.Range(key.Replication, Math.Min(threads, _budget.Left)).Select(key.At)];
-            var results = ParallelLoop.Array(next.Length, i => Attempt(next[i], () => make(candidate, next[i])), small: 1, threads);
+            var results = ParallelLoop.Array(
+                next.Length, i => Attempt(next[i], () => make(candidate, next[i])), small: 1, threads);
             foreach (var made in results.OfType<ReplicationResult>())
             {
-                _made[made.Run] = made;
+                _computedAhead[made.Run] = made;
             }
         }
 
-        if (_made.Remove(key, out var result))
+        if (_computedAhead.Remove(key, out var result))
         {
             folder.Append(result);
         }

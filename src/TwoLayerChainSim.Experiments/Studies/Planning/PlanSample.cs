@@ -3,36 +3,41 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>What a run shows of that for which targets ask.</summary>
-/// <param name="Delays">Lengths of its episodes in s; of tasks that share MEC nodes after a warm-up only.</param>
-/// <param name="Accuracy">That of the last models, a mean over the tasks; not a number if nothing is learned.</param>
+/// <summary>The results of one run that the targets of a plan are evaluated on.</summary>
+/// <param name="Delays">The episode durations in seconds; without the warm-up if tasks share MEC nodes.</param>
+/// <param name="EpisodesPerSecond">The throughput of all tasks together.</param>
+/// <param name="Accuracy">The final accuracy, averaged over the tasks; NaN in a timing-only run.</param>
 internal sealed record PlanSample(ImmutableArray<double> Delays, double EpisodesPerSecond, double Accuracy)
 {
     public int Replication { get; init; }
 
-    /// <summary>Updates in a global model, on average.</summary>
+    /// <summary>The mean number of updates in a global model.</summary>
     public double Updates { get; init; }
 
     /// <summary>Whether a ledger stalled or diverged.</summary>
     public bool HasLedgerProblem { get; init; }
 
-    /// <summary>Busy shares of what tasks share, by <see cref="StationKind"/>; none where they share nothing.</summary>
+    /// <summary>
+    /// The utilisation of shared resources, indexed by <see cref="StationKind"/>; empty if tasks share none.
+    /// </summary>
     public ImmutableArray<double> Busy { get; init; } = [];
 
-    /// <summary>Mean number of chains that are at work, where tasks share them.</summary>
+    /// <summary>The mean number of busy chains, if tasks share chains.</summary>
     public double ChainsAtWork { get; init; }
 
-    /// <summary>What tasks waited for their turn on chains, in s an episode; 0 where they share none.</summary>
+    /// <summary>
+    /// The time per episode that a task waits for shared chains, in seconds; 0 without shared chains.
+    /// </summary>
     public double WaitSeconds { get; init; }
 
-    /// <summary>Mean length of each stage of an episode in s.</summary>
+    /// <summary>The mean duration of each stage of an episode, in seconds.</summary>
     public ImmutableArray<(string Stage, double Seconds)> Stages { get; init; } = [];
 
     private static readonly ImmutableArray<Metric<EpisodeReport>> AllStages =
         [.. MetricCatalog.OfEpisodes.Where(metric => metric.Stage.Length > 0)];
 
-    /// <summary>Makes a run, of which only numbers of the whole are kept.</summary>
-    /// <param name="asked">Quantities of delays that targets ask for.</param>
+    /// <summary>Executes a run and returns its run-level measurements, without rows for single episodes.</summary>
+    /// <param name="asked">The delay quantiles that the targets need, in addition to the usual load metrics.</param>
     public static ReplicationResult Make(
         RunKey key, SchemeRun run, ImmutableArray<Metric<LoadReport>> asked, CancellationToken cancellation)
     {
@@ -40,39 +45,46 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         run.EpisodeCompleted += reports.Add;
         var ledgers = run.Execute(cancellation);
         var last = reports.Where(report => report.Episode == run.Episodes);
-        Measurement[] accuracy = last.Average(report => report.Accuracy) is { } share ? [new(Metrics.Accuracy, share)] : [];
+        Measurement[] accuracy =
+            last.Average(report => report.Accuracy) is { } share ? [new(Metrics.Accuracy, share)] : [];
         Measurement[] ofEpisodes =
         [
             .. accuracy,
             new(Metrics.Aggregated, reports.Average(Metrics.Aggregated.Of)),
             .. AllStages.Select(stage => new Measurement(stage, reports.Average(stage.Of))),
         ];
-        return run.Load is { } load
-            ? ReplicationResult.Finished(key, [.. ofEpisodes, .. Measurement.Of(LoadMetrics.All.Union(asked), load)]) with
-            {
-                Delays = [.. load.Delays.Select(delay => delay.TotalSeconds)],
-                Ledgers = [.. ledgers],
-                Activity = RunActivity.Count(run),
-            }
-            : ReplicationResult.Finished(
-                key,
-                [
-                    .. ofEpisodes,
-                    new(Metrics.Delay, reports.Average(report => report.Delay.Total.TotalSeconds)),
-                    new(LoadMetrics.Throughput, reports.Count / (reports.Max(report => report.EndedAt) - SimTime.Zero).TotalSeconds),
-                ]) with
-            {
-                Delays = [.. reports.Select(report => report.Delay.Total.TotalSeconds)],
-                Ledgers = [.. ledgers],
-                Activity = RunActivity.Count(run),
-            };
+        Measurement[] ofRun;
+        IEnumerable<double> delays;
+        if (run.Load is { } load)
+        {
+            ofRun = [.. Measurement.Of(LoadMetrics.All.Union(asked), load)];
+            delays = load.Delays.Select(delay => delay.TotalSeconds);
+        }
+        else
+        {
+            delays = reports.Select(report => report.Delay.Total.TotalSeconds);
+            var seconds = (reports.Max(report => report.EndedAt) - SimTime.Zero).TotalSeconds;
+            ofRun =
+            [
+                new Measurement(Metrics.Delay, delays.Average()),
+                new Measurement(LoadMetrics.Throughput, reports.Count / seconds),
+            ];
+        }
+
+        return ReplicationResult.Finished(key, [.. ofEpisodes, .. ofRun]) with
+        {
+            Delays = [.. delays],
+            Ledgers = [.. ledgers],
+            Activity = RunActivity.Count(run),
+        };
     }
 
-    /// <summary>What a finished run showed.</summary>
+    /// <summary>Extracts the sample from the result of a finished run.</summary>
     public static PlanSample Of(ReplicationResult run)
     {
         double ValueOf(Metric metric) =>
-            run.Measurements.Where(number => number.Metric == metric).Select(number => number.Value).FirstOrDefault() ?? double.NaN;
+            run.Measurements.Where(number => number.Metric == metric).Select(number => number.Value).FirstOrDefault()
+                ?? double.NaN;
         var sample = new PlanSample(run.Delays, ValueOf(LoadMetrics.Throughput), ValueOf(Metrics.Accuracy))
         {
             Replication = run.Run.Replication,
@@ -80,7 +92,8 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             HasLedgerProblem = run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Diverged),
             Stages = [.. AllStages.Select(stage => (stage.Stage, ValueOf(stage)))],
         };
-        return double.IsNaN(ValueOf(LoadMetrics.ChainsAtWork)) ? sample : sample with
+        var hasSharedChains = !double.IsNaN(ValueOf(LoadMetrics.ChainsAtWork));
+        return !hasSharedChains ? sample : sample with
         {
             Busy = [.. LoadMetrics.Busy.Select(ValueOf)],
             ChainsAtWork = ValueOf(LoadMetrics.ChainsAtWork),

@@ -2,46 +2,55 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>What a changed assumption does.</summary>
-/// <param name="Seconds">Estimated delay of the recommended candidate.</param>
-/// <param name="Choice">The cheapest candidate that then keeps the deadline; null for none.</param>
+/// <summary>The effect of one changed assumption on a plan.</summary>
+/// <param name="Seconds">The estimated delay of the recommended candidate after the change.</param>
+/// <param name="Choice">The cheapest candidate that then meets the deadline; null if none does.</param>
 internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds, PlanCandidate? Choice);
 
-/// <summary>What failed sites do to the recommended candidate.</summary>
-/// <param name="LostShare">Share of the updates that no longer reach the global model.</param>
+/// <summary>The effect of failed sites (MEC nodes) on the recommended candidate.</summary>
+/// <param name="LostShare">The share of the updates that no longer reach the global model.</param>
 /// <param name="Stage">The longest stage of the slowest run.</param>
 internal sealed record OutageEffect(PlanVariation Variation, double Seconds, int Runs, double LostShare, string Stage);
 
-/// <summary>Tries the answer to an operator's question with failed sites and with other assumptions.</summary>
-/// <param name="deadline">The target that the deadline stands for.</param>
-/// <param name="chosen">The recommended candidate, or else the one that came nearest.</param>
-/// <param name="runs">The runs of a changed candidate from replication 0 on; they end early when the plan stops.</param>
+/// <summary>The sensitivity analysis of a plan: its answer with failed sites and with changed assumptions.</summary>
+/// <param name="deadline">The delay target that represents the operator's deadline.</param>
+/// <param name="chosen">The recommended candidate, or else the one that came closest.</param>
+/// <param name="runs">Enumerates the runs of a changed candidate from replication 0 until the plan stops.</param>
 internal sealed class PlanSensitivity(
-    ResolvedScenario scenario, PlanTarget deadline, PlanCandidate chosen, Func<PlanCandidate, PlanVariation, IEnumerable<PlanSample>> runs)
+    ResolvedScenario scenario, PlanTarget deadline, PlanCandidate chosen,
+    Func<PlanCandidate, PlanVariation, IEnumerable<PlanSample>> runs)
 {
     private const int OutageRuns = 40;
     private const int PairedRuns = 2;
 
     private readonly double _seconds = deadline.Measure(chosen.Samples);
 
-    /// <summary>About how many runs all this takes.</summary>
+    /// <summary>Estimates the number of runs that the analysis takes.</summary>
     public static int ExpectedRuns(ResolvedScenario scenario) => !OperatorQuestion.IsAsked(scenario) ? 0
-        : (scenario.Settings.Plan.Outages > 0 ? OutageRuns : 0) + (2 * PairedRuns * PlanVariation.OfAssumptions(scenario, true).Count());
+        : (scenario.Settings.Plan.Outages > 0 ? OutageRuns : 0)
+            + (2 * PairedRuns * PlanVariation.OfAssumptions(scenario, true).Count());
 
-    /// <summary>Null where no site may fail, or no run is left.</summary>
+    /// <summary>Simulates the outages. Returns null if the question allows none or no run is left.</summary>
     public OutageEffect? Outage()
     {
         var variation = PlanVariation.Outage(scenario);
         PlanSample[] samples = scenario.Settings.Plan.Outages > 0 ? [.. runs(chosen, variation).Take(OutageRuns)] : [];
-        var pairs = Paired(samples);
-        return pairs.Length == 0 ? null : new(
-            variation, deadline.Measure(samples), samples.Length,
-            1 - (pairs.Sum(pair => pair.Changed.Updates) / pairs.Sum(pair => pair.Asked.Updates)),
-            samples.MaxBy(run => deadline.Measure([run]))!.Stages.MaxBy(stage => stage.Seconds).Stage.ToLowerInvariant());
+        var pairs = PairWithBaseline(samples);
+        if (pairs.Length == 0)
+        {
+            return null;
+        }
+
+        var lostShare = 1 - (pairs.Sum(pair => pair.Changed.Updates) / pairs.Sum(pair => pair.Baseline.Updates));
+        var slowest = samples.MaxBy(run => deadline.Measure([run]))!;
+        var longestStage = slowest.Stages.MaxBy(stage => stage.Seconds).Stage.ToLowerInvariant();
+        return new OutageEffect(variation, deadline.Measure(samples), samples.Length, lostShare, longestStage);
     }
 
-    /// <summary>Those that change the answer come first, then those that change the delay most.</summary>
-    /// <param name="candidates">Those that ran, the cheapest first.</param>
+    /// <summary>
+    /// Tries the assumptions. Lists first those that change the answer, then by their effect on delay.
+    /// </summary>
+    /// <param name="candidates">The candidates that have runs, the cheapest first.</param>
     public ImmutableArray<AssumptionEffect> Assumptions(IReadOnlyList<PlanCandidate> candidates)
     {
         var isMet = _seconds <= deadline.LimitSeconds;
@@ -50,26 +59,37 @@ internal sealed class PlanSensitivity(
         {
             var own = Estimate(chosen, variation);
 
-            // Worse conditions save no cheaper candidate, and better ones that fail the nearest candidate save none.
-            var others = isMet ? candidates.SkipWhile(one => one != chosen) : own <= deadline.LimitSeconds ? candidates : [];
-            var (choice, seconds) = others.Select(one => (One: one, Seconds: one == chosen ? own : Estimate(one, variation)))
-                .FirstOrDefault(tried => !(tried.Seconds > deadline.LimitSeconds));
+            // Worse conditions cannot help a cheaper candidate. Better ones that do not help the closest help none.
+            var contenders = isMet ? candidates.SkipWhile(one => one != chosen) : candidates;
+            var others = isMet || own <= deadline.LimitSeconds ? contenders : [];
+            var (choice, seconds) =
+                others.Select(one => (One: one, Seconds: one == chosen ? own : Estimate(one, variation)))
+                    .FirstOrDefault(tried => !(tried.Seconds > deadline.LimitSeconds));
             if (!double.IsNaN(own + seconds))
             {
                 effects.Add(new(variation, own, choice));
             }
         }
 
-        return [.. effects.OrderBy(one => one.Choice == (isMet ? chosen : null)).ThenByDescending(one => Math.Abs(one.Seconds - _seconds))];
+        return
+        [
+            .. effects.OrderBy(one => one.Choice == (isMet ? chosen : null))
+                .ThenByDescending(one => Math.Abs(one.Seconds - _seconds)),
+        ];
     }
 
-    /// <summary>A few runs show no quantile, so the known one is scaled by what the change does to the same replications.</summary>
+    /// <summary>Estimates a candidate's delay quantile after a change; NaN if no run is left.</summary>
+    /// <remarks>
+    /// A few runs cannot give a quantile, so the known quantile is scaled by the ratio of delays in paired
+    /// replications.
+    /// </remarks>
     private double Estimate(PlanCandidate candidate, PlanVariation variation)
     {
-        var pairs = Paired(runs(candidate, variation).Take(PairedRuns));
-        return _seconds * pairs.Sum(pair => deadline.Measure([pair.Changed])) / pairs.Sum(pair => deadline.Measure([pair.Asked]));
+        var pairs = PairWithBaseline(runs(candidate, variation).Take(PairedRuns));
+        return _seconds * pairs.Sum(pair => deadline.Measure([pair.Changed])) / pairs.Sum(
+            pair => deadline.Measure([pair.Baseline]));
     }
 
-    private (PlanSample Changed, PlanSample Asked)[] Paired(IEnumerable<PlanSample> changed) =>
+    private (PlanSample Changed, PlanSample Baseline)[] PairWithBaseline(IEnumerable<PlanSample> changed) =>
         [.. changed.Join(chosen.Samples, run => run.Replication, run => run.Replication, (one, other) => (one, other))];
 }

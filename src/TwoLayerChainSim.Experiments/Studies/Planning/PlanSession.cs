@@ -2,18 +2,21 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>What a plan knows at some moment.</summary>
-/// <param name="Candidates">The cheapest first.</param>
+/// <summary>A snapshot of the results of a plan.</summary>
+/// <param name="Candidates">The candidates, the cheapest first.</param>
+/// <param name="Runs">The number of runs used so far.</param>
 internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int Runs)
 {
-    /// <summary>The answer, or else the cheapest open candidate whose runs meet the targets so far; null for none.</summary>
+    /// <summary>
+    /// The answer, or else the cheapest open candidate whose runs meet the targets so far; null for none.
+    /// </summary>
     public PlanCandidate? Best => Candidates.FirstOrDefault(one => one.Verdict == PlanVerdict.Answer)
         ?? Candidates.FirstOrDefault(one => one is { Verdict: PlanVerdict.Open, LooksGood: true, HasFailed: false });
 
-    /// <summary>Whether a signal or the time limit ended it.</summary>
+    /// <summary>Whether a signal or the time limit ended the plan.</summary>
     public bool IsInterrupted { get; init; }
 
-    /// <summary>Whether it has used up plan.runs.</summary>
+    /// <summary>Whether the plan has used all of <c>plan.runs</c>.</summary>
     public bool IsOutOfRuns { get; init; }
 
     public OutageEffect? Outage { get; init; }
@@ -24,37 +27,51 @@ internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int R
     public ImmutableArray<AssumptionEffect> Assumptions { get; init; } = [];
 }
 
-/// <summary>One execution of a plan: a first look at the candidates, the search, then the variations of its answer.</summary>
+/// <summary>
+/// One execution of a plan: a first look at the candidates, the search, then the variations of its answer.
+/// </summary>
 internal sealed class PlanSession
 {
-    /// <summary>The cheapest candidates get one run each before the search, so that a first table comes early.</summary>
+    /// <summary>
+    /// The number of cheapest candidates that get one run before the search, so that a first table appears early.
+    /// </summary>
     private const int FirstLook = 16;
 
+    /// <summary>The maximum number of timed runs per candidate in <see cref="Estimate"/>.</summary>
     private const int TrialRounds = 20;
 
     private readonly PlanStudy _study;
     private readonly TimeProvider _clock;
     private readonly CancellationToken _cancellation;
     private readonly ImmutableArray<PlanCandidate> _candidates;
+
+    /// <summary>The indexes in <see cref="_candidates"/> of the candidates that are not left out.</summary>
+    /// <remarks>The search, the forecast and the runs identify a candidate by its position k in this array.</remarks>
     private readonly int[] _tried;
     private readonly PlanBudget _budget;
     private readonly PlanForecast _forecast;
+
+    /// <summary>The part of the budget that is reserved for the sensitivity analysis.</summary>
     private readonly int _reserved;
 
     public PlanSession(PlanStudy study, TimeProvider clock, CancellationToken cancellation)
     {
-        (_study, _clock, _cancellation, _candidates) = (study, clock, cancellation, study.Candidates());
+        _study = study;
+        _clock = clock;
+        _cancellation = cancellation;
+        _candidates = study.Candidates();
         _tried = [.. Enumerable.Range(0, _candidates.Length).Where(k => _candidates[k].Verdict != PlanVerdict.LeftOut)];
-        _budget = new(study.Scenario.Settings.Plan.Runs);
+        _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
         _reserved = Math.Min(PlanSensitivity.ExpectedRuns(study.Scenario), _budget.Runs / 4);
-        _forecast = new(study.Targets, [.. _tried.Select(k => study.Points[k].Work)], _budget.Runs - _reserved);
+        _forecast = new PlanForecast(
+            study.Targets, [.. _tried.Select(k => study.Points[k].Work)], _budget.Runs - _reserved);
     }
 
-    /// <summary>What is known before any run.</summary>
+    /// <summary>The state before any run.</summary>
     public PlanState Beforehand => new(_candidates, 0);
 
     /// <summary>Times a few runs, which are not kept, and predicts the work on each candidate.</summary>
-    /// <param name="enough">After this time and two rounds of runs, no further round begins; zero for no run at all.</param>
+    /// <param name="enough">The time after which no round of runs starts, once two are done; zero for no runs.</param>
     public ImmutableArray<(PlanCandidate Candidate, int Runs, double Seconds)> Estimate(TimeSpan enough)
     {
         var start = _clock.GetTimestamp();
@@ -64,22 +81,31 @@ internal sealed class PlanSession
             for (var k = 0; k < Math.Min(FirstLook, _tried.Length); k++)
             {
                 var key = _candidates[_tried[k]].Key.At(round);
-                var (factory, began, used) = (_study.Factories[_tried[k]], _clock.GetTimestamp(), Environment.CpuUsage.TotalTime);
-                if (PlanRuns.Attempt(key, () => _study.Make(factory, key, _cancellation)) is { CensoredBecause: null } run)
+                var factory = _study.Factories[_tried[k]];
+                var began = _clock.GetTimestamp();
+                var cpuBefore = Environment.CpuUsage.TotalTime;
+                if (PlanRuns.Attempt(key, () => _study.Make(factory, key, _cancellation))
+                    is { CensoredBecause: null } run)
                 {
-                    // Other programs inflate the wall time, and the compiler's threads the processor time.
-                    _forecast.AddTime(k, new[] { _clock.GetElapsedTime(began), Environment.CpuUsage.TotalTime - used }.Min().TotalSeconds);
+                    // Other programs inflate the wall time, and the JIT compiler's threads inflate the processor time.
+                    var wallSeconds = _clock.GetElapsedTime(began).TotalSeconds;
+                    var cpuSeconds = (Environment.CpuUsage.TotalTime - cpuBefore).TotalSeconds;
+                    _forecast.AddTime(k, Math.Min(wallSeconds, cpuSeconds));
                     _forecast.Add(k, PlanSample.Of(run));
                 }
             }
         }
 
         return _tried.Length == 0 ? []
-            : [.. _forecast.Runs(_reserved).Select((runs, k) => (_candidates[_tried[k]], runs, runs * _forecast.SecondsPerRun(k)))];
+            :
+            [
+                .. _forecast.Runs(_reserved)
+                    .Select((runs, k) => (_candidates[_tried[k]], runs, runs * _forecast.SecondsPerRun(k))),
+            ];
     }
 
     /// <summary>Finds the answer, or the best one so far when it is cancelled or out of runs.</summary>
-    /// <param name="onRun">Called after each run with ways to get the state and the seconds left.</param>
+    /// <param name="onRun">Called after each run with functions that compute the state and the seconds left.</param>
     public PlanState Run(ResultFolder folder, int threads, Action<Func<PlanState>, Func<double>> onRun)
     {
         if (_tried.Length == 0)
@@ -87,46 +113,54 @@ internal sealed class PlanSession
             return Beforehand;
         }
 
-        var runs = new PlanRuns([.. _tried.Select(k => _candidates[k].Key)], (k, key) => Timed(k, key, threads), folder, threads, _budget);
+        var runs = new PlanRuns(
+            [.. _tried.Select(k => _candidates[k].Key)], (k, key) => RunTimed(k, key, threads), folder, threads,
+            _budget);
         PlanSearch? search = null;
-        search = new(
+        search = new PlanSearch(
             _tried.Length, [.. _study.Targets.Select(target => target.Demand)],
-            (k, first) => Watched(k, first).Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
+            (k, first) => RunAndRecord(k, first)
+                .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
             _budget.Runs - _reserved);
-        Fill(FirstLook, 1);
+        EnsureRuns(candidates: FirstLook, minimum: 1);
         search.Run();
-        Fill(_tried.Length, PlanForecast.RunsToShow);
-        var state = WithVariations(State(runs, search), (one, variation) => Varied(one, variation, folder, threads).Select(Reported));
+        EnsureRuns(candidates: _tried.Length, minimum: PlanForecast.RunsToShow);
+        var state = WithVariations(
+            Snapshot(runs, search),
+            (one, variation) => RunVariation(one, variation, folder, threads).Select(ReportProgress));
         return state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
 
-        void Fill(int candidates, int least)
+        void EnsureRuns(int candidates, int minimum)
         {
-            foreach (var k in Enumerable.Range(0, _tried.Length).Take(candidates).Where(k => runs.Used(k).Count < least))
+            foreach (var k in Enumerable.Range(0, _tried.Length).Take(candidates)
+                .Where(k => runs.Used(k).Count < minimum))
+                // Enumerating the sequence executes the runs.
             {
-                _ = Watched(k, 0).Take(least).Count();
+                _ = RunAndRecord(k, 0).Take(minimum).Count();
             }
         }
 
-        IEnumerable<PlanSample> Watched(int k, int first) => runs.From(k, first).Select(run =>
+        IEnumerable<PlanSample> RunAndRecord(int k, int first) => runs.From(k, first).Select(run =>
         {
             _forecast.Add(k, run);
-            return Reported(run);
+            return ReportProgress(run);
         });
 
-        PlanSample Reported(PlanSample run)
+        PlanSample ReportProgress(PlanSample run)
         {
-            onRun(() => State(runs, search!), () => SecondsLeft(runs));
+            onRun(() => Snapshot(runs, search!), () => EstimateSecondsLeft(runs));
             return run;
         }
     }
 
-    private double SecondsLeft(PlanRuns runs)
+    private double EstimateSecondsLeft(PlanRuns runs)
     {
         var varied = _budget.Used - Enumerable.Range(0, _tried.Length).Sum(k => runs.Used(k).Count);
         return _forecast.Runs(Math.Max(1, _reserved - varied))
             .Select((total, k) => Math.Max(0, total - runs.Used(k).Count) * _forecast.SecondsPerRun(k)).Sum();
     }
 
+    /// <summary>Adds the sensitivity analysis, if the plan answers an operator's question.</summary>
     private PlanState WithVariations(PlanState state, Func<PlanCandidate, PlanVariation, IEnumerable<PlanSample>> runs)
     {
         PlanCandidate[] ran = [.. state.Candidates.Where(one => one.Samples.Count > 0)];
@@ -137,15 +171,22 @@ internal sealed class PlanSession
 
         var chosen = state.Best ?? ran.MinBy(one => _study.Targets[0].Measure(one.Samples))!;
         var trial = new PlanSensitivity(_study.Scenario, _study.Targets[0], chosen, runs);
-        return state with { Varied = chosen, Outage = state.Best is null ? null : trial.Outage(), Assumptions = trial.Assumptions(ran) };
+        return state with
+        {
+            Varied = chosen,
+            Outage = state.Best is null ? null : trial.Outage(),
+            Assumptions = trial.Assumptions(ran),
+        };
     }
 
-    private IEnumerable<PlanSample> Varied(PlanCandidate candidate, PlanVariation variation, ResultFolder folder, int threads) =>
+    private IEnumerable<PlanSample> RunVariation(
+        PlanCandidate candidate, PlanVariation variation, ResultFolder folder, int threads) =>
         !_budget.IsCancelled && _study.Varied(candidate, variation) is var (first, factory)
-            ? new PlanRuns([first], (_, key) => _study.Make(factory, key, _cancellation), folder, threads, _budget).From(0, 0)
+            ? new PlanRuns([first], (_, key) => _study.Make(factory, key, _cancellation), folder, threads, _budget)
+                .From(0, 0)
             : [];
 
-    private ReplicationResult Timed(int k, RunKey key, int threads)
+    private ReplicationResult RunTimed(int k, RunKey key, int threads)
     {
         var start = _clock.GetTimestamp();
         var result = _study.Make(_study.Factories[_tried[k]], key, _cancellation);
@@ -157,7 +198,7 @@ internal sealed class PlanSession
         return result;
     }
 
-    private PlanState State(PlanRuns runs, PlanSearch search)
+    private PlanState Snapshot(PlanRuns runs, PlanSearch search)
     {
         var candidates = _candidates.ToBuilder();
         foreach (var (k, place) in _tried.Index())
@@ -168,13 +209,17 @@ internal sealed class PlanSession
                 Samples = samples,
                 Trial = search.Trials.ElementAtOrDefault(k),
                 HasFailed = runs.HasFailed(k),
-                LooksGood = samples.Count > 0 && _study.Targets.All(target => samples.Average(target.Score) >= target.Least),
+                LooksGood =
+                    samples.Count > 0 && _study.Targets.All(target => samples.Average(target.Score) >= target.Least),
             };
-            candidates[place] = k == search.Best ? one with { Verdict = PlanVerdict.Answer }
-                : one.Trial?.Meets == false ? one.RefusedFor(_study.Targets[one.Trial.Worst].Reason)
-                : one with { Verdict = search.Best < k ? PlanVerdict.Dearer : PlanVerdict.Open };
+            candidates[place] = one switch
+            {
+                _ when k == search.Best => one with { Verdict = PlanVerdict.Answer },
+                { Trial: { Meets: false } trial } => one.RefusedFor(_study.Targets[trial.Worst].Reason),
+                _ => one with { Verdict = search.Best < k ? PlanVerdict.Dearer : PlanVerdict.Open },
+            };
         }
 
-        return new(candidates.ToImmutable(), _budget.Used);
+        return new PlanState(candidates.ToImmutable(), _budget.Used);
     }
 }

@@ -6,52 +6,60 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>The question of a section <c>plan</c>: which is the cheapest configuration that meets all targets?</summary>
+/// <summary>The validated <c>plan</c> section of a scenario: the candidate configurations and the targets.</summary>
+/// <remarks>
+/// A plan looks for the cheapest candidate that meets all targets. A chain is captured when it has more Byzantine
+/// members than it tolerates.
+/// </remarks>
 internal sealed class PlanStudy
 {
-    /// <summary>Members of the smallest committee that tolerates a Byzantine one.</summary>
+    /// <summary>The size of the smallest committee that tolerates one Byzantine member.</summary>
     private const int SafeCommittee = 4;
 
     /// <summary>
-    /// A candidate that is asked for so many times what its chains can carry needs no run: a quantile allows some slow episodes,
-    /// but not that half of them never come.
+    /// The ratio of required to possible throughput above which a candidate is left out without a run.
     /// </summary>
+    /// <remarks>A quantile target allows some slow episodes, but not that half of them never finish.</remarks>
     private const double HopelessLoad = 2;
 
-    private readonly PlanSettings _asked;
+    private readonly PlanSettings _settings;
     private readonly Func<IReadOnlyList<PlannedRun>, Preparation> _prepare;
     private readonly ImmutableArray<(string Key, double Each)> _prices;
-    private readonly double? _capture;
 
-    /// <param name="calendar">Makes the event calendar of each run.</param>
-    /// <param name="programs">Train where the scenario names a program; null where no run is executed.</param>
+    /// <summary>The maximum probability of a captured chain; null if no target limits it.</summary>
+    private readonly double? _maxCapture;
+
+    /// <param name="calendar">Creates the event calendar of each run.</param>
+    /// <param name="programs">The user's training programs; null if no run will be executed.</param>
     /// <exception cref="InputException">
     /// Nothing varies, nothing is asked for, a text is not understood, or a candidate cannot be built.
     /// </exception>
-    public PlanStudy(ResolvedScenario scenario, Func<IEventCalendar>? calendar = null, LearningPrograms? programs = null)
+    public PlanStudy(
+        ResolvedScenario scenario, Func<IEventCalendar>? calendar = null, LearningPrograms? programs = null)
     {
-        (Scenario, _asked) = (scenario, scenario.Settings.Plan);
-        Axes = [.. _asked.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
-        _prices = [.. _asked.Prices.Select(Price)];
-        var captures = _asked.Targets.Select(PlanTarget.Capture).OfType<double>().ToArray();
-        _capture = captures.Length > 0 ? captures.Min() : null;
-        Targets = [.. _asked.Targets.Where(text => PlanTarget.Capture(text) is null).Select(Target)];
+        Scenario = scenario;
+        _settings = scenario.Settings.Plan;
+        Axes = [.. _settings.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
+        _prices = [.. _settings.Prices.Select(ParsePrice)];
+        var captures = _settings.Targets.Select(PlanTarget.Capture).OfType<double>().ToArray();
+        _maxCapture = captures.Length > 0 ? captures.Min() : null;
+        Targets = [.. _settings.Targets.Where(text => PlanTarget.Capture(text) is null).Select(ParseTarget)];
         if (Axes.IsEmpty || Targets.IsEmpty)
         {
             throw Axes.IsEmpty
-                ? Wrong("plan.vary", "nothing varies", "key=a,b,c; or ask with --devices, --sites and --deadline")
-                : Wrong("plan.targets", "nothing is asked of a run", PlanTarget.Forms);
+                ? CreateError("plan.vary", "nothing varies", "key=a,b,c; or ask with --devices, --sites and --deadline")
+                : CreateError("plan.targets", "nothing is asked of a run", PlanTarget.Forms);
         }
 
-        if (_capture is not null && scenario.Settings.World.Load.Tasks == 0)
+        if (_maxCapture is not null && scenario.Settings.World.Load.Tasks == 0)
         {
-            throw Wrong("plan.targets", "capture is about chains that tasks share, and load.tasks is 0");
+            throw CreateError("plan.targets", "capture is about chains that tasks share, and load.tasks is 0");
         }
 
-        // Sorting keeps the order of what costs the same.
+        // The sort is stable, so candidates with equal prices keep their order.
         Points =
         [
-            .. new Study(scenario, Axes, 1).Runs().OrderBy(PriceOf)
+            .. new Study(scenario, Axes, 1).Runs().OrderBy(ComputePrice)
                 .Select(run => run with { Key = run.Key with { Configuration = scenario.Configuration } }),
         ];
         Points = programs?.Introduce(Points) ?? Points;
@@ -62,25 +70,26 @@ internal sealed class PlanStudy
 
     public ResolvedScenario Scenario { get; }
 
-    /// <summary>Build the runs of each candidate.</summary>
+    /// <summary>The run factory of each candidate, in the order of <see cref="Points"/>.</summary>
     public ImmutableArray<RunFactory> Factories { get; }
 
-    /// <summary>What varies.</summary>
+    /// <summary>The varied settings and their values.</summary>
     public ImmutableArray<Axis> Axes { get; }
 
     /// <summary>A run of each candidate, the cheapest first.</summary>
     public ImmutableArray<PlannedRun> Points { get; }
 
-    /// <summary>What runs are asked for.</summary>
+    /// <summary>The targets that are evaluated on runs, that is, all except the capture probability.</summary>
     public ImmutableArray<PlanTarget> Targets { get; }
 
-    /// <summary>What a reader of the question may not expect.</summary>
+    /// <summary>Notes on properties of the scenario that the user may not expect.</summary>
     public IEnumerable<string> Remarks
     {
         get
         {
             var world = Scenario.Settings.World;
-            if (world is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation } && Axes.Any(axis => axis.Key == "gmuc.shards"))
+            if (world is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation }
+                && Axes.Any(axis => axis.Key == "gmuc.shards"))
             {
                 yield return "Each shard has a learning task of its own here, so more shards are more work; "
                     + "load.tasks gives all candidates the same tasks.";
@@ -88,7 +97,8 @@ internal sealed class PlanStudy
 
             if (world is { Load.Tasks: > 0, BackboneFile: null, Backbone.Port: PortSharing.Pair })
             {
-                yield return "Each MEC node has a port for every other one here, which overstates what a chain carries; "
+                yield return "Each MEC node has a port for every other one here, which overstates what a "
+                    + "chain carries; "
                     + "backbone.port=shared gives it one.";
             }
 
@@ -99,42 +109,47 @@ internal sealed class PlanStudy
         }
     }
 
-    /// <summary>The images with which devices train; none when nothing is learned.</summary>
+    /// <summary>The training data sets; empty for timing-only runs.</summary>
     public IReadOnlyList<DataSource> Data { get; }
 
-    /// <summary>All candidates before any run, the cheapest first.</summary>
-    public ImmutableArray<PlanCandidate> Candidates() => [.. Points.Select(Candidate)];
+    /// <summary>Creates all candidates in their state before any run, the cheapest first.</summary>
+    public ImmutableArray<PlanCandidate> Candidates() => [.. Points.Select(CreateCandidate)];
 
-    public ResolvedScenario ScenarioOf(PlanCandidate candidate) => Points.First(point => point.Key == candidate.Key).Scenario;
+    public ResolvedScenario ScenarioOf(PlanCandidate candidate) =>
+        Points.First(point => point.Key == candidate.Key).Scenario;
 
-    /// <summary>Makes one run.</summary>
+    /// <summary>Executes one run.</summary>
     public ReplicationResult Make(RunFactory factory, RunKey key, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
         try
         {
             return PlanSample.Make(
-                key, factory.Create(key.Replication), [.. Targets.Select(one => one.Shown).OfType<Metric<LoadReport>>()], cancellation);
+                key, factory.Create(key.Replication),
+                [.. Targets.Select(one => one.Shown).OfType<Metric<LoadReport>>()], cancellation);
         }
         catch (Exception) when (cancellation.IsCancellationRequested)
         {
-            // Programs that train end with the plan, which is no failure of their run.
+            // Cancellation also ends the training programs, which must not count as a failed run.
             throw new OperationCanceledException(cancellation);
         }
     }
 
-    /// <summary>The first run of a changed candidate and what builds it; null where the change leaves the allowed range.</summary>
+    /// <summary>
+    /// Prepares a changed candidate: its first run key and its run factory. Returns null if the change is invalid.
+    /// </summary>
     public (RunKey First, RunFactory Factory)? Varied(PlanCandidate candidate, PlanVariation variation)
     {
-        var key = candidate.Key;
-        key = new(key.Scenario, key.Scheme, [.. key.Swept, new(PlanVariation.Column, variation.Name)], 0, key.Seed)
+        var original = candidate.Key;
+        SweptValue[] swept = [.. original.Swept, new SweptValue(PlanVariation.Column, variation.Name)];
+        var key = new RunKey(original.Scenario, original.Scheme, swept, 0, original.Seed)
         {
-            Configuration = key.Configuration,
+            Configuration = original.Configuration,
         };
         try
         {
             return ScenarioOf(candidate).With(variation.Changes).Scenario is { } changed
-                ? (key, _prepare([new(key, changed, WorkEstimate.Of(changed))]).Factories[changed])
+                ? (key, _prepare([new PlannedRun(key, changed, WorkEstimate.Of(changed))]).Factories[changed])
                 : null;
         }
         catch (InputException)
@@ -143,12 +158,14 @@ internal sealed class PlanStudy
         }
     }
 
-    /// <summary>A candidate that is open, or left out because its chains are not safe.</summary>
-    private PlanCandidate Candidate(PlannedRun point, int k)
+    /// <summary>
+    /// Creates a candidate. It is left out if its chains are unsafe or far too slow, and open otherwise.
+    /// </summary>
+    private PlanCandidate CreateCandidate(PlannedRun point, int k)
     {
         var tasks = point.Scenario.Settings.World.Load.Tasks;
         var asked = Targets.Max(target => target.EpisodesPerSecond(tasks));
-        var candidate = new PlanCandidate(point.Key, PriceOf(point), asked)
+        var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
             Safety = ChainSafety.Of(point.Scenario, []),
@@ -165,17 +182,23 @@ internal sealed class PlanStudy
         }
 
         var bounds = shared.Bounds();
-        var most = bounds.Sum(same => same.Chains * same.Bound.BlocksPerSecond * Math.Min(same.Bound.PartsPerBlock, tasks));
-        var safety = ChainSafety.Of(point.Scenario, [.. bounds.SelectMany(same => Enumerable.Repeat(same.Members, same.Chains))]);
-        var reason = shared.SmallestChain < SafeCommittee ? $"unsafe-committee: less than {SafeCommittee} members"
-            : _capture is { } allowed && !(shared.CaptureProbabilityOf(_asked.ByzantineMecNodes) <= allowed)
-                ? "unsafe-committee: capture probability"
-            : safety?.Outages < _asked.Outages ? "unsafe-committee: the outages could stop a shard"
-            : most == 0 ? $"{PlanCandidate.Impossible}: its chains reach no decision; raise consensus.view-timeout"
-            : asked > HopelessLoad * most
-                ? FormattableString.Invariant(
-                    $"{PlanCandidate.Overloaded}: its chains carry at most {most:G2} episodes/s, {asked:G2} are asked")
-            : string.Empty;
+        var capacity = bounds.Sum(
+            same => same.Chains * same.Bound.BlocksPerSecond * Math.Min(same.Bound.PartsPerBlock, tasks));
+        var safety = ChainSafety.Of(
+            point.Scenario, [.. bounds.SelectMany(same => Enumerable.Repeat(same.Members, same.Chains))]);
+        var isCaptureTooLikely =
+            _maxCapture is { } allowed && !(shared.CaptureProbabilityOf(_settings.ByzantineMecNodes) <= allowed);
+        var reason = shared.SmallestChain switch
+        {
+            < SafeCommittee => $"unsafe-committee: less than {SafeCommittee} members",
+            _ when isCaptureTooLikely => "unsafe-committee: capture probability",
+            _ when safety?.Outages < _settings.Outages => "unsafe-committee: the outages could stop a shard",
+            _ when capacity == 0 =>
+                $"{PlanCandidate.Impossible}: its chains reach no decision; raise consensus.view-timeout",
+            _ when asked > HopelessLoad * capacity => FormattableString.Invariant(
+                $"{PlanCandidate.Overloaded}: its chains carry at most {capacity:G2} episodes/s, {asked:G2} are asked"),
+            _ => string.Empty,
+        };
         return candidate with
         {
             Verdict = reason.Length > 0 ? PlanVerdict.LeftOut : PlanVerdict.Open,
@@ -186,9 +209,11 @@ internal sealed class PlanStudy
         };
     }
 
-    private double PriceOf(PlannedRun point) => _prices.Sum(price => price.Each * point.Scenario[price.Key].Value.Number);
+    private double ComputePrice(PlannedRun point) =>
+        _prices.Sum(price => price.Each * point.Scenario[price.Key].Value.Number);
 
-    private (string Key, double Each) Price(string text)
+    /// <summary>Parses <c>key=price</c>, where the key has a numeric value and the price is not negative.</summary>
+    private (string Key, double Each) ParsePrice(string text)
     {
         string[] parts = [.. text.Split('=').Select(part => part.Trim())];
         return parts is [var written, var each]
@@ -196,16 +221,21 @@ internal sealed class PlanStudy
             && ScenarioKeys.All[index].Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole
             && NumberText.Objection(each) is null && CsvNumbers.TryParse(each) is >= 0 and var price
                 ? (key, price)
-                : throw Wrong("plan.prices", $"found '{text}'", "key=price, such as network.mec-nodes=1, with a key that has a number");
+                : throw CreateError(
+                    "plan.prices", $"found '{text}'",
+                    "key=price, such as network.mec-nodes=1, with a key that has a number");
     }
 
-    private PlanTarget Target(string text) =>
-        PlanTarget.Parse(text, Scenario.Settings.TimeUnit.TotalSeconds) is not { } target
-            ? throw Wrong("plan.targets", $"found '{text}'", PlanTarget.Forms)
-            : target.Reason == PlanTarget.TooInaccurate && !Scenario.Trains
-                ? throw Wrong("plan.targets", $"found '{text}', but nothing is learned (learning.mode is timing-only)")
-                : target;
+    private PlanTarget ParseTarget(string text)
+    {
+        var target = PlanTarget.Parse(text, Scenario.Settings.TimeUnit.TotalSeconds)
+            ?? throw CreateError("plan.targets", $"found '{text}'", PlanTarget.Forms);
+        return target.Reason == PlanTarget.TooInaccurate && !Scenario.Trains
+            ? throw CreateError(
+                "plan.targets", $"found '{text}', but nothing is learned (learning.mode is timing-only)")
+            : target;
+    }
 
-    private InputException Wrong(string key, string problem, string? allowed = null) =>
+    private InputException CreateError(string key, string problem, string? allowed = null) =>
         new([new ScenarioDiagnostic(Severity.Error, Scenario[key].Origin, key, problem, allowed)]);
 }

@@ -4,41 +4,50 @@ using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>An operator's question with one thing changed.</summary>
-/// <param name="Name">Names its runs in the column <see cref="Column"/>.</param>
-/// <param name="Words">The change, as it follows "with".</param>
+/// <summary>One change to the scenario of an operator's question, for the sensitivity analysis of a plan.</summary>
+/// <param name="Name">The label of its runs in the column <see cref="Column"/>.</param>
+/// <param name="Words">The description of the change, worded to follow "with".</param>
 internal sealed record PlanVariation(string Name, string Words, params ImmutableArray<ScenarioOverride> Changes)
 {
     public const string Column = "variation";
 
-    /// <summary>The sites that may fail are down, others in each replication.</summary>
+    /// <summary>
+    /// Returns the variation in which <c>plan.outages</c> sites are down, drawn anew in each replication.
+    /// </summary>
     public static PlanVariation Outage(ResolvedScenario scenario)
     {
-        var (count, others) = (scenario.Settings.Plan.Outages, scenario["faults"].Value.Yaml.Trim()[1..^1]);
+        var count = scenario.Settings.Plan.Outages;
+        var others = scenario["faults"].Value.Yaml.Trim()[1..^1]; // The user's faults, without the list's brackets.
         return new(
             "outages", count == 1 ? "1 site down" : $"{count} sites down",
-            new ScenarioOverride("faults", $"[{others}{(others.Length > 0 ? ", " : "")}{{kind: mec-down, count: {count}}}]"));
+            new ScenarioOverride(
+                "faults", $"[{others}{(others.Length > 0 ? ", " : "")}{{kind: mec-down, count: {count}}}]"));
     }
 
-    /// <summary>Each assumption, wrong by about as much as deployments differ.</summary>
-    /// <param name="areWorse">True to find what endangers an answer, false to find what would give one.</param>
+    /// <summary>Returns one variation per assumption, changed by about as much as real deployments differ.</summary>
+    /// <param name="areWorse">True for changes that slow episodes down, false for changes that speed them up.</param>
     public static IEnumerable<PlanVariation> OfAssumptions(ResolvedScenario scenario, bool areWorse)
     {
         var world = scenario.Settings.World;
         double By(double factor) => areWorse ? factor : 1 / factor;
         ScenarioOverride Scaled(string key, double factor) =>
-            new(key, Invariant($"{scenario[key].Value.Number * By(factor):0.#########} {ScenarioKeys.Of(key).Dimension!.SiUnit}"));
+            new(key,
+                Invariant(
+                    $"{scenario[key].Value.Number * By(factor):0.#########} {ScenarioKeys.Of(key).Dimension!.SiUnit}"));
         PlanVariation Of(string name, string what, string key, double factor, double unit, string symbol)
         {
             var now = scenario[key].Value.Number / unit;
-            return new(name, Invariant($"{what} {now * By(factor):0.###} {symbol} instead of {now:0.###}"), Scaled(key, factor));
+            return new(
+                name, Invariant($"{what} {now * By(factor):0.###} {symbol} instead of {now:0.###}"),
+                Scaled(key, factor));
         }
 
         if (scenario.Settings.Plan.ModelSizeBits == 0)
         {
             var now = ScenarioWork.Parameters(world.Learning);
             yield return new(
-                "model-size", $"a model of {OperatorQuestion.Size(now * By(4))} instead of {OperatorQuestion.Size(now)}",
+                "model-size",
+                $"a model of {OperatorQuestion.Size(now * By(4))} instead of {OperatorQuestion.Size(now)}",
                 new ScenarioOverride("learning.parameters", Invariant($"{Math.Ceiling(now * By(4))}")));
         }
 
@@ -48,11 +57,14 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
             yield return delay with { Changes = delay.Changes.Add(Scaled("backbone.delay-deviation", 10)) };
         }
 
-        yield return Of("link-rate", world.BackboneFile is null ? "links of" : "unrated links of", "backbone.rate", 0.1, 1e6, "Mbit/s");
+        yield return Of("link-rate", world.BackboneFile is null
+            ? "links of"
+            : "unrated links of", "backbone.rate", 0.1, 1e6, "Mbit/s");
         yield return Of("uplink", "an uplink of", "radio.uplink-bandwidth", 0.25, 1e6, "MHz");
         yield return Of("processing", "votes processed in", "consensus.processing", 10, 1e-3, "ms");
         yield return new(
             "training", areWorse ? "10 times the training work" : "a tenth of the training work",
-            new ScenarioOverride("devices.cycles-per-operation", NumberText.Shortest(world.Devices.CyclesPerOperation * By(10))));
+            new ScenarioOverride(
+                "devices.cycles-per-operation", NumberText.Shortest(world.Devices.CyclesPerOperation * By(10))));
     }
 }

@@ -1,25 +1,31 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>A candidate on trial: it meets its targets when every bet is won, and misses them when one is lost.</summary>
-/// <param name="bets">One for each target.</param>
-/// <param name="level">Probability of a false verdict, at most.</param>
+/// <summary>The sequential test of one candidate against all targets of a plan.</summary>
+/// <remarks>
+/// The candidate passes when every mean score is shown to be high enough, and fails when one is too low.
+/// </remarks>
+/// <param name="bets">One sequential test of the mean score for each target.</param>
+/// <param name="level">The maximum probability of a false verdict.</param>
 internal sealed class Trial(ImmutableArray<Bet> bets, double level)
 {
     public ImmutableArray<Bet> Bets => bets;
 
     public int Runs => bets[0].Scores;
 
-    /// <summary>The verdict; null as long as there is none.</summary>
+    /// <summary>Whether the candidate meets all targets; null while this is undecided.</summary>
     public bool? Meets { get; private set; }
 
-    /// <summary>Whether there are no more runs, because one failed or the plan has stopped: there will be no verdict.</summary>
+    /// <summary>Whether the trial ended without a verdict, because a run failed or the plan stopped.</summary>
     public bool HasFailed { get; set; }
 
-    /// <summary>The target that is missed most clearly.</summary>
+    /// <summary>The index of the most clearly missed target.</summary>
     public int Worst => Enumerable.Range(0, bets.Length).MaxBy(target => bets[target].Below);
 
-    /// <param name="scores">What a run scores for each target.</param>
-    /// <param name="mayPass">False while the candidate misses a target on average, counting the runs before its trial.</param>
+    /// <summary>Adds one run and updates the verdict. A verdict, once reached, is final.</summary>
+    /// <param name="scores">The run's score for each target.</param>
+    /// <param name="mayPass">
+    /// False while the candidate misses a target on average, including runs before the trial.
+    /// </param>
     public void Add(ImmutableArray<double> scores, bool mayPass = true)
     {
         for (var target = 0; target < bets.Length; target++)
@@ -27,12 +33,24 @@ internal sealed class Trial(ImmutableArray<Bet> bets, double level)
             bets[target].Add(scores[target]);
         }
 
-        Meets ??= mayPass && bets.All(bet => bet.Above >= 1 / level) ? true
-            : bets.Any(bet => bet.Below >= bets.Length / level) ? false
-            : null;
+        if (Meets is not null)
+        {
+            return;
+        }
+
+        if (mayPass && bets.All(bet => bet.Above >= 1 / level))
+        {
+            Meets = true;
+        }
+        else if (bets.Any(bet => bet.Below >= bets.Length / level))
+        {
+            // Any one target can reject the candidate, so the error probability is split between the targets.
+            Meets = false;
+        }
     }
 
-    /// <summary>About how many more runs a verdict takes; infinite when it is too close to call.</summary>
+    /// <summary>Estimates the number of further runs until a verdict; infinite if it is too close to call.</summary>
+    /// <param name="isHopeful">Whether to shift each mean by one standard error in favour of a verdict.</param>
     public double RunsToGo(bool isHopeful = true)
     {
         var missed = bets.Where(bet => !bet.LooksMet).Select(bet => bet.Forecast(level, isHopeful)).ToArray();

@@ -7,7 +7,7 @@ using TwoLayerChainSim.Tests.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Calibration;
 
-/// <summary>The verb calibrate on the measured etcd cluster, and on rows whose constants are known.</summary>
+/// <summary>The command calibrate on the measured etcd cluster, and on rows whose constants are known.</summary>
 [Collection(InProcessCli.Collection)]
 public class CalibrateTests : ResultScratch
 {
@@ -16,7 +16,7 @@ public class CalibrateTests : ResultScratch
     private string Output => Path.Combine(Scratch, "out");
 
     [Fact]
-    public void The_page_leads_from_measurements_to_a_decision_and_finds_out_a_wrong_model()
+    public void The_documented_example_calibrates_and_detects_a_wrong_model()
     {
         var path = Path.Combine(SourceTree.Root, "docs", "calibrate.md");
         var results = new List<CliResult>();
@@ -25,7 +25,9 @@ public class CalibrateTests : ResultScratch
             results.Add(InProcessCli.RunReal([.. command.Groups[2].Value.Split(' ').Select(word =>
                 word.StartsWith("examples/", StringComparison.Ordinal) ? Path.Combine(SourceTree.Root, word)
                 : word.Replace("output/", Scratch + "/", StringComparison.Ordinal))]));
-            return command.Groups[1].Success ? $"$ twolayerchain {command.Groups[2]}\n{results[^1].Out.TrimEnd()}\n" : command.Value;
+            return command.Groups[1].Success
+                ? $"$ twolayerchain {command.Groups[2]}\n{results[^1].Out.TrimEnd()}\n"
+                : command.Value;
         });
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
         {
@@ -35,10 +37,15 @@ public class CalibrateTests : ResultScratch
         Assert.Equal(File.ReadAllText(path), page);
         Assert.Equal([0, 4, 0], results.Select(result => result.ExitCode));
         Says("The errors have a pattern", results[1]);
-        Assert.All(ResultFolderCheck.Problems($"{Scratch}/etcd"), problem => Assert.Matches("^inputs/.* is not described", problem));
-        Assert.Equal(9, ResultFolderCheck.Rows($"{Scratch}/etcd/calibration.csv").Count(row => Math.Abs(Number(row["error"])) < 0.05));
+        Assert.All(ResultFolderCheck.Problems($"{Scratch}/etcd"), problem =>
+            Assert.Matches("^inputs/.* is not described", problem));
+        Assert.Equal(
+            9,
+            ResultFolderCheck.Rows($"{Scratch}/etcd/calibration.csv")
+                .Count(row => Math.Abs(Number(row["error"])) < 0.05));
         var waits = ResultFolderCheck.Rows($"{Scratch}/leaders/summary.csv")
-            .Where(row => row["metric"] == "client_wait" && row["episode"] == "").Select(row => (int)Math.Round(1e3 * Number(row["mean"])));
+            .Where(row => row["metric"] == "client_wait" && row["episode"] == "")
+            .Select(row => (int)Math.Round(1e3 * Number(row["mean"])));
         Assert.Contains($"(ms) | {string.Join(" | ", waits)} |", page, StringComparison.Ordinal);
     }
 
@@ -60,7 +67,8 @@ public class CalibrateTests : ResultScratch
     public void Two_planted_constants_are_found_again()
     {
         InProcessCli.RunReal(
-            "run", Scenario, "--set", "consensus.processing=7 ms", "--set", "consensus.store=420 ms", "--output", $"{Scratch}/real");
+            "run", Scenario, "--set", "consensus.processing=7 ms", "--set", "consensus.store=420 ms", "--output",
+            $"{Scratch}/real");
         var rows = ResultFolderCheck.Rows($"{Scratch}/real/summary.csv")
             .Where(row => row["metric"] is "client_wait" or "delay" && row["episode"] == "1")
             .Select(row => $"{row["metric"]},{row["mean"]},s,yes\n");
@@ -72,7 +80,8 @@ public class CalibrateTests : ResultScratch
     }
 
     [Theory]
-    [InlineData("delay,3,s", "consensus.store stays at 100 ms: the fitted rows cannot tell it apart from consensus.processing")]
+    [InlineData(
+        "delay,3,s", "consensus.store stays at 100 ms: the fitted rows cannot tell it apart from consensus.processing")]
     [InlineData("client_wait,90,ms", "consensus.store stays at 100 ms: the fitted rows do not depend on it")]
     public void A_constant_that_the_rows_do_not_determine_is_named_and_kept(string row, string remark)
     {
@@ -81,10 +90,14 @@ public class CalibrateTests : ResultScratch
     }
 
     [Theory]
-    [InlineData("transactions.rate", "1 2 3 4 5", "90 95 110 150 300", "falls behind as transactions.rate grows. This suggests saturation")]
+    [InlineData(
+        "transactions.rate", "1 2 3 4 5", "90 95 110 150 300",
+        "falls behind as transactions.rate grows. This suggests saturation")]
     [InlineData("transactions.rate", "1 2 3 4 5", "90 120 70 115 75", "no pattern")]
-    [InlineData("consensus.client", "n1 n2 n3 n3 n4", "90 148 250 260 188", "only the rows with consensus.client = n3 miss")]
-    public void Held_out_rows_do_not_move_the_fit_and_their_pattern_is_named(string key, string cells, string times, string pattern)
+    [InlineData(
+        "consensus.client", "n1 n2 n3 n3 n4", "90 148 250 260 188", "only the rows with consensus.client = n3 miss")]
+    public void Held_out_rows_do_not_move_the_fit_and_their_pattern_is_named(
+        string key, string cells, string times, string pattern)
     {
         var rows = times.Split(' ').Select((time, i) => $"client_wait,{time},ms,{i == 0},{cells.Split(' ')[i]}\n");
         var result = Calibrate($"{Header},fit,{key}\n{string.Concat(rows)}");
@@ -104,7 +117,9 @@ public class CalibrateTests : ResultScratch
         Says("every second one was fitted", Calibrate(Rows, "--within", "5", "--threads", "3", "--force"));
 
         Assert.Equal(hashes, ResultFolderCheck.Hashes(Output));
-        Assert.Equal(["fitted", "held out", "fitted"], ResultFolderCheck.Rows($"{Output}/calibration.csv").Select(row => row["use"]));
+        Assert.Equal(
+            ["fitted", "held out", "fitted"],
+            ResultFolderCheck.Rows($"{Output}/calibration.csv").Select(row => row["use"]));
         Assert.Equal(4, Calibrate(Rows, "--within", "5", "--resume").ExitCode);
         Assert.Equal(2, Calibrate(Rows + "\r\nclient_wait;1;s;n4", "--within", "5", "--resume").ExitCode);
     }
@@ -135,7 +150,8 @@ public class CalibrateTests : ResultScratch
     private static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
 
     private static void Says(string text, CliResult result) => Assert.True(
-        Regex.Replace(result.Out + result.Error, @"\s+", " ").Contains(text, StringComparison.Ordinal), result.Out + result.Error);
+        Regex.Replace(result.Out + result.Error, @"\s+", " ").Contains(text, StringComparison.Ordinal),
+        result.Out + result.Error);
 
     private CliResult Calibrate(string rows, params string[] options)
     {

@@ -9,14 +9,14 @@ public class BetTests
 
     /// <summary>Computed independently.</summary>
     [Fact]
-    public void The_interval_ends_where_a_bet_is_won()
+    public void The_interval_matches_the_reference_values()
     {
         Assert.Equal(0.95, Bet.Interval([.. Enumerable.Repeat(1.0, 85)]).Low, 0.001);
         Assert.Equal(0.05, Bet.Interval([.. Enumerable.Repeat(0.0, 85)]).High, 0.001);
     }
 
     [Fact]
-    public void Both_gamblers_have_what_they_should()
+    public void Both_wealths_match_the_reference_values()
     {
         var bet = new Bet(0.95, 0);
         (double Score, double Up)[] steps =
@@ -49,7 +49,7 @@ public class BetTests
     [InlineData(0.95, 0.99, 105)]
     [InlineData(0.95, 0.5, 2)]
     [InlineData(0.95, 0, 2)]
-    public void A_verdict_takes_so_many_equal_scores(double least, double score, int runs)
+    public void Constant_scores_give_a_verdict_after_the_expected_number_of_runs(double least, double score, int runs)
     {
         var trial = new Trial([new(least, 0)], 0.025);
         while (trial.Meets is null)
@@ -60,9 +60,9 @@ public class BetTests
         Assert.Equal((score >= least, runs), (trial.Meets, trial.Runs));
     }
 
-    /// <summary>The promise where it is hardest to keep: on the edge, with a look after each score.</summary>
+    /// <summary>The worst case: the true mean is at the limit, and the test is checked after each score.</summary>
     [Fact]
-    public void A_false_verdict_is_as_rare_as_promised()
+    public void The_false_verdict_rate_is_within_the_level()
     {
         const int series = 2000, length = 600;
         const double level = 0.05;

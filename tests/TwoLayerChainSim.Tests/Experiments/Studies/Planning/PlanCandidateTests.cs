@@ -4,27 +4,35 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 
 public class PlanCandidateTests
 {
-    /// <summary>Two episodes a second are done and three are asked: more than a station can do that is busy for 0.95 of the time.</summary>
+    /// <summary>
+    /// Two episodes a second are done and three are asked: more than a station can do that is busy for 0.95 of the
+    /// time.
+    /// </summary>
     [Theory]
     [InlineData(0.95, 0.5, 10, "overloaded")]
     [InlineData(0.95, 0, 10, "overloaded")]
     [InlineData(0.6, 0, 10, "impossible")]
     [InlineData(0.6, 0.5, 10, "too-slow")]
-    public void A_refused_candidate_says_what_would_not_help(double busy, double score, double limit, string reason) =>
-        Assert.Equal(reason, Refused(busy, score, limit).Reason);
+    public void A_rejected_candidate_gets_the_most_fundamental_reason(
+        double busy, double score, double limit, string reason) =>
+            Assert.Equal(reason, Refused(busy, score, limit).Reason);
 
     /// <summary>
-    /// An episode takes 9 s, of which it waits 2 s for chains: with 6 s asked no further chain helps, however busy they are.
+    /// An episode takes 9 s, of which it waits 2 s for chains: with 6 s asked no further chain helps, however busy they
+    /// are.
     /// </summary>
     [Theory]
     [InlineData(6, "impossible")]
     [InlineData(7.5, "overloaded")]
-    public void More_stations_are_no_advice_where_even_a_lone_episode_is_too_slow(double limit, string reason) =>
+    public void A_candidate_is_impossible_if_an_episode_without_waiting_is_too_slow(double limit, string reason) =>
         Assert.Equal(reason, Refused(busy: 1, score: 0, limit).Reason);
 
-    /// <summary>A station with room is not the cause, though the target asks for more episodes than were done.</summary>
+    /// <summary>
+    /// A station with room is not the cause, though the target asks for more episodes than were done.
+    /// </summary>
     [Fact]
-    public void A_station_with_room_is_not_overloaded() => Assert.Equal("too-slow", Refused(busy: 0.8, score: 0.5, limit: 10).Reason);
+    public void An_unsaturated_station_is_not_overloaded() =>
+        Assert.Equal("too-slow", Refused(busy: 0.8, score: 0.5, limit: 10).Reason);
 
     private static PlanCandidate Refused(double busy, double score, double limit)
     {

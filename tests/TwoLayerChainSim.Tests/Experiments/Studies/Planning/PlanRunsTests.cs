@@ -8,12 +8,15 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 public class PlanRunsTests
 {
     private static readonly ImmutableArray<RunKey> Candidates =
-        [.. Enumerable.Range(1, 2).Select(shards => new RunKey("plan", "two-layer", [new("gmuc.shards", $"{shards}")], 0, 7))];
+        [
+            .. Enumerable.Range(1, 2)
+                .Select(shards => new RunKey("plan", "two-layer", [new("gmuc.shards", $"{shards}")], 0, 7)),
+        ];
 
     private readonly MemoryStore _store = new();
 
     [Fact]
-    public void Runs_come_in_order_and_only_what_is_used_is_kept()
+    public void Runs_arrive_in_order_and_only_consumed_runs_are_stored()
     {
         using var folder = Open();
         var runs = new PlanRuns(Candidates, Make, folder, threads: 3);
@@ -24,7 +27,7 @@ public class PlanRunsTests
     }
 
     [Fact]
-    public void What_an_earlier_plan_kept_is_not_made_again()
+    public void Stored_runs_are_not_repeated()
     {
         using (var folder = Open())
         {
@@ -52,7 +55,9 @@ public class PlanRunsTests
         using var folder = Open();
         var runs = new PlanRuns(
             Candidates,
-            (candidate, key) => candidate == 0 && key.Replication == 2 ? throw new ArgumentException("no room") : Make(candidate, key),
+            (candidate, key) => candidate == 0 && key.Replication == 2
+                ? throw new ArgumentException("no room")
+                : Make(candidate, key),
             folder, threads: 2);
 
         Assert.Equal(2, runs.From(0, 0).Take(20).Count());

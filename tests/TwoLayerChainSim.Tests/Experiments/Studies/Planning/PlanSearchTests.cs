@@ -11,7 +11,7 @@ public class PlanSearchTests
 {
     private const int Budget = 20_000;
 
-    /// <summary>Nearer to what the answer or its neighbour does, "cannot tell" is right too.</summary>
+    /// <summary>The distance from the demand within which "cannot tell" is also correct.</summary>
     private const double NearTie = 0.02;
 
     public static TheoryData<string> Queues =>
@@ -21,17 +21,19 @@ public class PlanSearchTests
 
     [Theory]
     [MemberData(nameof(Queues))]
-    public void The_fewest_servers_are_found_or_named_among_those_that_are_open(string id)
+    public void The_minimum_number_of_servers_is_the_answer_or_an_open_candidate(string id)
     {
         var queue = Reference.EnumerateArray().Single(one => one.At("id").GetString() == id);
         var service = queue.At("mean_service_s").GetDouble();
         var load = queue.At("arrivals_per_s").GetDouble() * service;
 
-        Check(load, queue.At("target_s").GetDouble() / service, queue.At("quantile").GetDouble(), queue.At("servers").GetInt32());
+        Check(
+            load, queue.At("target_s").GetDouble() / service, queue.At("quantile").GetDouble(),
+            queue.At("servers").GetInt32());
     }
 
     [Fact]
-    public void Drawn_queues_are_planned_right()
+    public void Random_queues_get_the_correct_number_of_servers()
     {
         var draws = new RandomStreams(3, 0).Stream("plans");
         var certain = 0;
@@ -54,7 +56,7 @@ public class PlanSearchTests
     }
 
     [Fact]
-    public void Nothing_is_assumed_about_how_candidates_compare()
+    public void The_search_does_not_assume_monotone_candidates()
     {
         var search = Search([0.2, 1, 0.2, 0.2, 1, 1, 1]); // Bisection finds the fifth.
 
@@ -63,7 +65,7 @@ public class PlanSearchTests
     }
 
     [Fact]
-    public void It_says_that_nothing_meets_the_demand()
+    public void The_search_reports_that_no_candidate_meets_the_demand()
     {
         var search = Search([0.2, 0.5, 0.8]);
 
@@ -72,7 +74,7 @@ public class PlanSearchTests
     }
 
     [Fact]
-    public void It_says_what_it_cannot_tell()
+    public void An_inconclusive_candidate_stays_open()
     {
         var search = Search([0.2, 0.9, 1]);
 

@@ -35,7 +35,8 @@ public class PlanTargetTests
     [InlineData("accuracy >= 1")]
     [InlineData("accuracy >= 0.9.1")]
     [InlineData("price <= 3")]
-    public void Other_texts_are_no_targets(string text) => Assert.Null(PlanTarget.Parse(text, timeUnitSeconds: 0.1));
+    public void Invalid_target_texts_are_rejected(string text) =>
+        Assert.Null(PlanTarget.Parse(text, timeUnitSeconds: 0.1));
 
     /// <summary>The score says so by a share, the measured number by a quantile or a mean.</summary>
     [Theory]
@@ -50,9 +51,11 @@ public class PlanTargetTests
             var run = Run with { Delays = [.. Enumerable.Range(1, episodes).Select(delay => (double)delay)] };
             for (var limit = Math.Max(1, (episodes / 2) - 2); limit <= episodes; limit++)
             {
-                var target = PlanTarget.Parse(string.Format(CultureInfo.InvariantCulture, text, 1000 * limit), timeUnitSeconds: 0.1)!;
+                var target = PlanTarget.Parse(
+                    string.Format(CultureInfo.InvariantCulture, text, 1000 * limit), timeUnitSeconds: 0.1)!;
                 Assert.True(
-                    target.Measure([run]) <= limit == target.Score(run) >= target.Least, $"{target.Text} with {episodes} episodes");
+                    target.Measure([run]) <= limit == target.Score(run) >= target.Least,
+                    $"{target.Text} with {episodes} episodes");
             }
         }
     }

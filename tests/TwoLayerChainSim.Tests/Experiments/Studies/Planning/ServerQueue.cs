@@ -10,7 +10,8 @@ internal sealed record ServerQueue(double Load, int Servers)
     private const int Customers = 200;
 
     /// <summary>
-    /// Probability that a customer is there for longer than some service times (Gross et al., Fundamentals of Queueing Theory).
+    /// Probability that a customer is there for longer than some service times (Gross et al., Fundamentals of Queueing
+    /// Theory).
     /// </summary>
     public double Later(double time)
     {
@@ -68,7 +69,7 @@ internal sealed record ServerQueue(double Load, int Servers)
         return blocked / (1 - (Load / Servers * (1 - blocked)));
     }
 
-    /// <summary>Draws how many are there in the long run.</summary>
+    /// <summary>Draws the number of customers from the stationary distribution.</summary>
     private int Present(RandomStream draws)
     {
         var waits = ErlangC();
