@@ -7,7 +7,9 @@ using TwoLayerChainSim.Model.Schemes;
 
 return await TwoLayerChain.RunAsync(args, PeerFl.Entry);
 
-/// <summary>No server and no chain: each MEC node sends the updates of its devices to all others, and all aggregate.</summary>
+/// <summary>
+/// No server and no chain: each MEC node sends the updates of its devices to all others, and all aggregate.
+/// </summary>
 sealed class PeerFl(SimulatedWorld world, FederatedTask task) : IScheme
 {
     public static SchemeEntry Entry { get; } = new("peer-fl", "MEC nodes that all aggregate", "me",

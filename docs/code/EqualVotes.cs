@@ -8,7 +8,8 @@ internal sealed class EqualVotes : IAggregationRule
     public ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate)
     {
         aggregate.Clear();
-        foreach (var update in updates)                              // by ascending device number: sums are the same every time
+        // by ascending device number: sums are the same every time
+        foreach (var update in updates)
         {
             for (var i = 0; i < aggregate.Length; i++)
             {
@@ -16,6 +17,7 @@ internal sealed class EqualVotes : IAggregationRule
             }
         }
 
-        return updates;                                              // those that had an influence: they are counted and paid
+        // those that had an influence: they are counted and paid
+        return updates;
     }
 }

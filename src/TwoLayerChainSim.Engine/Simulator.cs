@@ -86,7 +86,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
             await completion;
         }
 
-        Completion.NoteSecond(completions);
+        Completion.RecordRunnerUp(completions);
     }
 
     /// <summary>

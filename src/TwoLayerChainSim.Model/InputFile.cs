@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Model;
 internal static class InputFile
 {
     /// <summary>The content of a file.</summary>
-    /// <remarks>Browsers unpack downloads silently and keep the name, so the first two bytes tell what the file is.</remarks>
+    /// <remarks>
+    /// Browsers unpack downloads silently and keep the name, so the first two bytes tell what the file is.
+    /// </remarks>
     public static Stream Open(string path)
     {
         var file = File.OpenRead(path);
@@ -27,11 +29,14 @@ internal static class InputFile
         }
         catch (InvalidDataException exception)
         {
-            throw new IOException($"{path}: the gzip stream is damaged or cut off; copy or compress the file again", exception);
+            throw new IOException(
+                $"{path}: the gzip stream is damaged or cut off; copy or compress the file again", exception);
         }
     }
 
-    /// <summary>The text of a file: in the encoding that its first bytes name, else UTF-8 or, where it is none, that of Windows.</summary>
+    /// <summary>
+    /// The text of a file: in the encoding that its first bytes name, else UTF-8 or, where it is none, that of Windows.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be read, or is no text.</exception>
     public static string ReadText(string path) => Read(path, content =>
     {
@@ -45,7 +50,8 @@ internal static class InputFile
 
         try
         {
-            using var text = new StreamReader(new MemoryStream(bytes), new UTF8Encoding(false, throwOnInvalidBytes: true));
+            using var text =
+                new StreamReader(new MemoryStream(bytes), new UTF8Encoding(false, throwOnInvalidBytes: true));
             return text.ReadToEnd();
         }
         catch (DecoderFallbackException)

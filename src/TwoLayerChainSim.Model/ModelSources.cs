@@ -4,7 +4,8 @@ using System.Text;
 namespace TwoLayerChainSim.Model;
 
 /// <summary>
-/// What identifies the model in results. A commit does not: packages may be built without one, and sources may have been changed since.
+/// What identifies the model in results. A commit does not: packages may be built without one, and sources may have
+/// been changed since.
 /// </summary>
 public static partial class ModelSources
 {

@@ -20,8 +20,9 @@ public enum Marker
 }
 
 /// <summary>
-/// How a scheme or an incentive looks in every figure. Colours are those of Okabe and Ito that keep 3:1 contrast on white and
-/// stay apart for colour-blind readers; dash and marker differ for each scheme, so that the figure works in grey print.
+/// How a scheme or an incentive looks in every figure. Colours are those of Okabe and Ito that keep 3:1 contrast on
+/// white and stay apart for colour-blind readers; dash and marker differ for each scheme, so that the figure works in
+/// grey print.
 /// </summary>
 /// <param name="Dash">Lengths of dashes and gaps in points; empty for a solid line.</param>
 /// <param name="IsOpen">True when the marker is only outlined.</param>

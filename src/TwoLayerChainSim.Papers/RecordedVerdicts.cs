@@ -21,7 +21,7 @@ public sealed class RecordedVerdicts(string page)
         let recorded = Find(run, row.Claim, row.Finding)
         where recorded?.Verdict != row.Finding.Verdict
         select $"{run.Reproduction.Id}, {row.Claim.Source}, {row.Finding.Reading}: "
-            + $"{VerdictTables.Word(row.Finding.Verdict)} "
+            + $"{VerdictTables.GetName(row.Finding.Verdict)} "
             + $"is not the verdict on record ({row.Claim.Says}).";
 
     /// <summary>Returns the recorded finding for the same claim and reading, or null if there is none.</summary>

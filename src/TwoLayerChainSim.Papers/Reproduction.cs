@@ -47,7 +47,7 @@ public sealed record ReproductionSettings
     public string? Data { get; init; }
 
     /// <summary>Scenario overrides, each as <c>key=value</c>. Default: none.</summary>
-    internal ImmutableArray<string> Changes { get; init; } = [];
+    internal ImmutableArray<string> Overrides { get; init; } = [];
 
     /// <summary>A description of the training images for reports.</summary>
     internal string Images => Data is null ? "Generated digits" : $"Images of {new DirectoryInfo(Data).Name}";
@@ -82,7 +82,7 @@ public sealed record ReproductionRun(Reproduction Reproduction, ReproductionResu
         get
         {
             var counts = Findings.GroupBy(row => row.Finding.Verdict).OrderBy(group => group.Key)
-                .Select(group => $"{group.Count()} {VerdictTables.Word(group.Key)}");
+                .Select(group => $"{group.Count()} {VerdictTables.GetName(group.Key)}");
             var claims = Result.Claims.Count;
             var checks = Findings.Count();
             var readings = checks > claims ? $", checked under several readings ({checks} checks)" : "";

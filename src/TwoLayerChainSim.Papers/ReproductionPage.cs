@@ -53,7 +53,8 @@ public static class ReproductionPage
     /// <summary>
     /// Formats a verdict, prefixed with the reading (interpretation of the paper) under which it was reached.
     /// </summary>
-    internal static string Verdict(Finding finding) => $"{finding.Reading}: **{VerdictTables.Word(finding.Verdict)}**";
+    internal static string Verdict(Finding finding) =>
+        $"{finding.Reading}: **{VerdictTables.GetName(finding.Verdict)}**";
 
     private static string FormatNumbers(Finding finding) => finding.Found.Length == 0 ? "" : $" ({finding.Found})";
 

@@ -48,7 +48,7 @@ internal static class ReproductionReport
             .Add($"</header><main><p class=\"answer\">{VerdictTables.Headline(runs, record)}</p>");
         AddList(html, [.. missing, .. runs.SelectMany(record.Changes)]);
         html.Add($"<p>{new Markup(Legend)}</p>");
-        AddList(html, [.. Verdicts.Select(entry => $"{VerdictTables.Word(entry.Verdict)}: {entry.Meaning}")]);
+        AddList(html, [.. Verdicts.Select(entry => $"{VerdictTables.GetName(entry.Verdict)}: {entry.Meaning}")]);
         AddOverview(html, runs, record);
         foreach (var run in runs)
         {
@@ -83,7 +83,7 @@ internal static class ReproductionReport
         html.Add($"<div class=\"scroll\" tabindex=\"0\"><table>{caption}<tr><th>figure</th><th>record</th>");
         foreach (var (verdict, _) in Verdicts)
         {
-            html.Add($"<th>{VerdictTables.Word(verdict)}</th>");
+            html.Add($"<th>{VerdictTables.GetName(verdict)}</th>");
         }
 
         foreach (var run in runs)
@@ -111,7 +111,7 @@ internal static class ReproductionReport
             html.Add($"<tr><td>{finding.Reading}{mark}</td>");
             foreach (var shown in (Finding?[])[recorded, finding])
             {
-                var word = shown is null ? "not on record" : VerdictTables.Word(shown.Verdict);
+                var word = shown is null ? "not on record" : VerdictTables.GetName(shown.Verdict);
                 html.Add($"<td><strong class=\"verdict {shown?.Verdict}\">{word}</strong>{shown?.Found}</td>");
             }
 

@@ -23,7 +23,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
         if (settings.Data is not null)
         {
             // Fail on unreadable images before anything is written.
-            DataSource.Load(settings.Read("episodes: 1", "reproduce.yaml"));
+            DataSource.Load(settings.ReadScenario("episodes: 1", "reproduce.yaml"));
         }
 
         var name = reproductions.Count == 1 ? reproductions[0].Id.Replace('/', '-') : "reproduce";
@@ -34,7 +34,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var failures = new Salvage();
         var runs = Execute(reproductions, settings, experiment.Threads, failures, progress, cancellation);
         var points = OutcomeTables.Points([.. runs.SelectMany(run => run.Result.Figures)]);
-        var verdicts = VerdictTables.Exact(runs);
+        var verdicts = VerdictTables.CreateFullTable(runs);
         string[] changedVerdicts = [.. runs.SelectMany(RecordedVerdicts.OfThisVersion.Changes)];
 
         // With the whole catalogue, the console shows only one line per figure.
@@ -52,7 +52,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
                     + $"each claim.",
             ],
             Tables = [verdicts, points],
-            Digest = isBrief ? [] : [.. runs.Select(VerdictTables.Digest)],
+            Digest = isBrief ? [] : [.. runs.Select(VerdictTables.CreateDisplayTable)],
             Failure = FailedRuns.Summarise(leftOut, reproductions.Count),
             IsAsExpected = changedVerdicts.Length == 0,
         };
@@ -103,7 +103,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
                    from row in run.Findings
                    select new Verdict(
                        $"{run.Reproduction.Id}, {row.Claim.Source}, {row.Finding.Reading}: {row.Claim.Says}",
-                       VerdictTables.Word(row.Finding.Verdict), null, row.Finding.Found),
+                       VerdictTables.GetName(row.Finding.Verdict), null, row.Finding.Found),
             ],
             Notes =
             [

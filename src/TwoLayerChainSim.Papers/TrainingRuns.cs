@@ -24,11 +24,11 @@ internal static class TrainingRuns
     /// <param name="changes">
     /// Overrides, each as <c>key=value</c>, applied before those of the settings. The last value of a key wins.
     /// </param>
-    public static ResolvedScenario Read(
+    public static ResolvedScenario ReadScenario(
         this ReproductionSettings settings, string text, string file, params IEnumerable<string> changes)
     {
         string[] common = ["environment=feng2022", $"seed={settings.Seed}"];
-        var overrides = common.Concat(changes).Concat(settings.Changes)
+        var overrides = common.Concat(changes).Concat(settings.Overrides)
             .Select(change => change.Split('=', 2))
             .GroupBy(pair => pair[0], pair => pair[1])
             .Select(values => new ScenarioOverride(values.Key, values.Last()));
@@ -52,7 +52,7 @@ internal static class TrainingRuns
         this ReproductionSettings settings, string scenario, params IReadOnlyList<string[]> points)
     {
         ResolvedScenario[] scenarios =
-            [.. points.Select(changes => settings.Read(scenario, "reproduce.yaml", changes))];
+            [.. points.Select(changes => settings.ReadScenario(scenario, "reproduce.yaml", changes))];
         var images = DataSource.Load(scenarios[0]).Images;
         var replications = Math.Min(settings.Replications, MaxReplications);
         var runs = points.Select(_ => new EpisodeReport[replications][]).ToArray();
@@ -69,18 +69,18 @@ internal static class TrainingRuns
     }
 
     /// <summary>Returns a metric of the last episode of each replication.</summary>
-    public static double[] AtEnd(this EpisodeReport[][] runs, Func<EpisodeReport, double?> metric) =>
+    public static double[] GetFinalValues(this EpisodeReport[][] runs, Func<EpisodeReport, double?> metric) =>
         [.. runs.Select(run => metric(run[^1])!.Value)];
 
     /// <summary>
     /// Estimates the mean of <paramref name="values"/> minus <paramref name="others"/>, paired by replication.
     /// </summary>
-    public static Estimate Less(this double[] values, double[] others) =>
+    public static Estimate PairedDifference(this double[] values, double[] others) =>
         Estimate.OfMean([.. values.Zip(others, (value, other) => value - other)]);
 
     /// <summary>Creates a figure of the test accuracy by round.</summary>
     /// <param name="runs">The name and the replications of each curve; at most 5 curves.</param>
-    public static Figure AccuracyByRound(
+    public static Figure PlotAccuracyByRound(
         string id, string title, string description, params IEnumerable<(string Name, EpisodeReport[][] Runs)> runs)
     {
         // The curves cycle through the three line styles.

@@ -9,10 +9,10 @@ namespace TwoLayerChainSim.Papers;
 internal static class VerdictTables
 {
     /// <summary>Returns a verdict's display name, e.g. <c>trend only</c>.</summary>
-    public static string Word(ClaimVerdict verdict) => KeyChoice.Word(verdict.ToString()).Replace('-', ' ');
+    public static string GetName(ClaimVerdict verdict) => KeyChoice.Word(verdict.ToString()).Replace('-', ' ');
 
     /// <summary>Creates the machine-readable table with one row per verdict.</summary>
-    public static ResultTable Exact(IEnumerable<ReproductionRun> runs) =>
+    public static ResultTable CreateFullTable(IEnumerable<ReproductionRun> runs) =>
         ResultTable.Of<(string Id, Claim Claim, Finding Finding)>(
             "verdicts",
             "verdicts about the claims",
@@ -24,7 +24,7 @@ internal static class VerdictTables
                 new("statistic", "string", "by what it is judged", row => row.Claim.Statistic),
                 new("reading", "string", "reading of the paper: its formulas as published, exact play, ...", row =>
                     row.Finding.Reading),
-                new("verdict", "string", "what became of the claim, in words", row => Word(row.Finding.Verdict)),
+                new("verdict", "string", "what became of the claim, in words", row => GetName(row.Finding.Verdict)),
                 new("found", "string", "the value of the statistic; intervals are 95 %", row => row.Finding.Found),
             ],
             from run in runs
@@ -56,7 +56,7 @@ internal static class VerdictTables
     }
 
     /// <summary>Creates the display table of one figure, in which each claim appears only in its first row.</summary>
-    public static ResultTable Digest(ReproductionRun run) => new(
+    public static ResultTable CreateDisplayTable(ReproductionRun run) => new(
         run.Reproduction.Id, $"{run.Reproduction.Id}: {run.Reproduction.Title}",
         ["source", "claim, judged by", "reading", "verdict", "found"],
         [
@@ -65,6 +65,6 @@ internal static class VerdictTables
                let isFirst = finding == claim.Findings[0]
                select ImmutableArray.Create<ResultCell>(
                    isFirst ? claim.Source : "", isFirst ? $"{claim.Says}; {claim.Statistic}" : "", finding.Reading,
-                   Word(finding.Verdict), finding.Found),
+                   GetName(finding.Verdict), finding.Found),
         ]);
 }

@@ -122,7 +122,7 @@ internal sealed class CampaignReport(int failuresMax)
 internal static class CampaignTables
 {
     /// <summary>Returns the number of scenarios by protocol and verdict.</summary>
-    public static ResultTable Verdicts(CampaignReport report) => ResultTable.Of(
+    public static ResultTable BuildVerdictTable(CampaignReport report) => ResultTable.Of(
         "verdicts",
         "",
         [
@@ -134,7 +134,7 @@ internal static class CampaignTables
         report.Verdicts);
 
     /// <summary>Returns the number of scenarios that hit each probe, and the index of the first one.</summary>
-    public static ResultTable Probes(CampaignReport report) => ResultTable.Of(
+    public static ResultTable BuildProbeTable(CampaignReport report) => ResultTable.Of(
         "probes",
         "",
         [
@@ -145,7 +145,7 @@ internal static class CampaignTables
         report.Probes);
 
     /// <summary>Returns the failures that were kept.</summary>
-    public static ResultTable Failures(CampaignReport report) => ResultTable.Of(
+    public static ResultTable BuildFailureTable(CampaignReport report) => ResultTable.Of(
         "failures",
         "",
         [

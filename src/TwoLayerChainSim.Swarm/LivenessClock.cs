@@ -58,7 +58,7 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
     {
         var partitionEnds = record.Partitions.Where(partition => partition.StopUs != PartitionEpisode.Never)
             .Select(partition => partition.StopUs);
-        var recoveries = record.Faults.Where(fault => fault is { IsByzantine: false, IsDownForGood: false })
+        var recoveries = record.Faults.Where(fault => fault is { IsByzantine: false, IsPermanentCrash: false })
             .Select(fault => fault.StopUs);
         var permanentPartitionStarts = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never)
             .Select(partition => partition.StartUs);

@@ -214,7 +214,7 @@ internal sealed class RecordField(PropertyInfo property)
         // The only string field is the protocol.
         _ when type == typeof(string) => SwarmGenerator.AllProtocols.ToDictionary(name => name, object (name) => name),
         _ when type == typeof(MisbehaviourEntry) =>
-            ReplicaTrouble.Kinds.ToDictionary(kind => kind.Name, object (kind) => kind),
+            ReplicaFaultRecord.Kinds.ToDictionary(kind => kind.Name, object (kind) => kind),
         _ => null,
     };
 

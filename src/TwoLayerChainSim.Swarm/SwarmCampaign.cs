@@ -37,7 +37,7 @@ internal sealed record CampaignOptions
     /// <summary>
     /// A protocol that replaces those of the catalogue, e.g. one with a planted bug; null (the default) for none.
     /// </summary>
-    public CommitteeProtocol? Instead { get; init; }
+    public CommitteeProtocol? ProtocolOverride { get; init; }
 
     /// <summary>Maximum number of failures to keep; all are counted. Default 10.</summary>
     public int FailuresMax { get; init; } = 10;
@@ -52,7 +52,7 @@ internal sealed class SwarmCampaign(CampaignOptions options)
     private readonly SwarmGenerator _generator = new(options.Protocols);
 
     /// <summary>Generates the scenario with the given number.</summary>
-    public SwarmRecord Record(long number) => _generator.Draw(StableHash.Combine(options.Seed, (ulong)number));
+    public SwarmRecord GenerateRecord(long number) => _generator.Draw(StableHash.Combine(options.Seed, (ulong)number));
 
     /// <summary>Runs the campaign. After a cancellation, the report covers the completed scenarios.</summary>
     public CampaignReport Run(IProgress<long>? progress = null, CancellationToken stop = default)
@@ -82,8 +82,8 @@ internal sealed class SwarmCampaign(CampaignOptions options)
     /// <summary>Runs a scenario and, at the configured interval, checks that a second run is identical.</summary>
     private SwarmResult RunScenario(long number, out SwarmRecord record)
     {
-        record = Record(number);
-        var runOptions = new SwarmRunOptions { Instead = options.Instead };
+        record = GenerateRecord(number);
+        var runOptions = new SwarmRunOptions { ProtocolOverride = options.ProtocolOverride };
         var result = SwarmRunner.Run(record, runOptions);
         if (options.RepeatOneIn == 0 || number % options.RepeatOneIn != 0)
         {

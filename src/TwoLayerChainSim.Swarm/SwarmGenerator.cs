@@ -29,7 +29,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 
     /// <summary>All replica faults except the crash.</summary>
     private static readonly MisbehaviourEntry[] ByzantineKinds =
-        [.. ReplicaTrouble.Kinds.Where(kind => kind != CrashedReplica.Entry)];
+        [.. ReplicaFaultRecord.Kinds.Where(kind => kind != CrashedReplica.Entry)];
 
     /// <summary>The protocols of the catalogue that decide by a committee.</summary>
     public static IReadOnlyList<string> AllProtocols { get; } =
@@ -41,7 +41,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         var name = draws.OneOf(protocols);
         var replicas = draws.OneOf(draws.IsRare(LargeOneIn) ? LargeSizes : Sizes);
         var meanDelay = draws.LogUniform(1_000, 1_000_000);
-        var maxDelay = meanDelay * draws.Whole(1, 8);
+        var maxDelay = meanDelay * draws.NextInt(1, 8);
         var horizon = meanDelay * (draws.LogUniform(1, 300) - 1);
         var record = new SwarmRecord
         {
@@ -49,7 +49,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
             Protocol = name,
             Replicas = replicas,
             Heights = Math.Min(draws.OneOf(HeightCounts), Math.Max(1, MaxWork / (replicas * replicas))),
-            FirstLeader = draws.Whole(0, replicas - 1),
+            FirstLeader = draws.NextInt(0, replicas - 1),
             Delay = draws.OneOf(Enum.GetValues<DelayShape>()),
             MeanDelayUs = meanDelay,
             MaxDelayUs = maxDelay,
@@ -59,49 +59,51 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         record = WithTopology(record, draws);
         record = WithNetworkFaults(record, draws, horizon);
         record = WithReplicaFaults(record, draws, horizon);
-        return draws.IsOn() ? record with { CheckpointInterval = draws.Whole(0, MaxCheckpointInterval) } : record;
+        return draws.IsOn() ? record with { CheckpointInterval = draws.NextInt(0, MaxCheckpointInterval) } : record;
     }
 
     private static SwarmRecord WithTopology(SwarmRecord record, SwarmDraws draws)
     {
-        var slow = draws.IsOn() ? draws.Whole(0, record.Replicas - 1) : -1;
-        var split = draws.IsOn() ? draws.Whole(0, record.Replicas - 1) : 0;
+        var slow = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : -1;
+        var split = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : 0;
         return record with
         {
             SlowReplica = slow,
-            SlowFactor = slow < 0 ? 1 : draws.Whole(2, 8),
+            SlowFactor = slow < 0 ? 1 : draws.NextInt(2, 8),
             ClusterSplit = split,
-            ClusterDelayUs = split == 0 ? 0 : record.MeanDelayUs * draws.Whole(1, 8),
-            BackFactor = draws.IsOn() ? draws.Whole(2, 4) : 1,
+            ClusterDelayUs = split == 0 ? 0 : record.MeanDelayUs * draws.NextInt(1, 8),
+            BackFactor = draws.IsOn() ? draws.NextInt(2, 4) : 1,
         };
     }
 
     private static SwarmRecord WithNetworkFaults(SwarmRecord record, SwarmDraws draws, long horizon) => record with
     {
         HealUs = horizon,
-        LossPermille = draws.IsOn() ? draws.Whole(0, 300) : 0,
-        DuplicatePermille = draws.IsOn() ? draws.Whole(0, 500) : 0,
-        HoldPermille = draws.IsOn() ? draws.Whole(0, 200) : 0,
-        HoldMaxUs = record.MeanDelayUs * draws.Whole(1, 40),
+        LossPermille = draws.IsOn() ? draws.NextInt(0, 300) : 0,
+        DuplicatePermille = draws.IsOn() ? draws.NextInt(0, 500) : 0,
+        HoldPermille = draws.IsOn() ? draws.NextInt(0, 200) : 0,
+        HoldMaxUs = record.MeanDelayUs * draws.NextInt(1, 40),
         Partitions = draws.IsOn() && record.Replicas > 1 ? DrawPartitions(record, draws, horizon) : [],
     };
 
     private static ImmutableArray<PartitionEpisode> DrawPartitions(SwarmRecord record, SwarmDraws draws, long horizon)
     {
         var episodes = ImmutableArray.CreateBuilder<PartitionEpisode>();
-        for (var left = draws.Whole(1, 6); left > 0; left--)
+        for (var left = draws.NextInt(1, 6); left > 0; left--)
         {
-            var start = draws.Long(0, horizon);
-            var side = draws.IsOn() ? 1UL << draws.Whole(0, record.Replicas - 1) : draws.Bits(record.Replicas);
-            episodes.Add(new PartitionEpisode(start, StopUs: draws.Long(start, horizon), IsOneWay: draws.IsOn(), side));
+            var start = draws.NextLong(0, horizon);
+            var side = draws.IsOn() ? 1UL << draws.NextInt(0, record.Replicas - 1) : draws.NextBitSet(record.Replicas);
+            episodes.Add(
+                new PartitionEpisode(start, StopUs: draws.NextLong(start, horizon), IsOneWay: draws.IsOn(), side));
         }
 
         if (draws.IsRare())
         {
             // One permanent partition.
-            var start = draws.IsOn() ? 0 : draws.Long(0, horizon);
+            var start = draws.IsOn() ? 0 : draws.NextLong(0, horizon);
             episodes.Add(
-                new PartitionEpisode(start, PartitionEpisode.Never, IsOneWay: false, draws.Bits(record.Replicas)));
+                new PartitionEpisode(
+                    start, PartitionEpisode.Never, IsOneWay: false, draws.NextBitSet(record.Replicas)));
         }
 
         return episodes.DrainToImmutable();
@@ -111,29 +113,29 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     {
         var entry = ConsensusCatalog.Find(record.Protocol);
         var tolerated = entry.Committee!.Faults(record.Replicas);
-        var order = draws.Order(record.Replicas);
+        var order = draws.NextPermutation(record.Replicas);
 
         // Fault counts usually stay within the protocol's bound and rarely exceed it. One replica is always spared.
         var maxFaulty = record.Replicas - 1;
         var byzantineTolerated = entry.FaultModel == FaultModel.Byzantine ? tolerated : 0;
         var byzantine =
-            draws.IsRare() ? draws.Whole(byzantineTolerated + 1, maxFaulty) : draws.Whole(0, byzantineTolerated);
+            draws.IsRare() ? draws.NextInt(byzantineTolerated + 1, maxFaulty) : draws.NextInt(0, byzantineTolerated);
         byzantine = Math.Min(byzantine, maxFaulty);
         var crashed = 0;
         if (draws.IsRare())
         {
-            crashed = draws.Whole(0, maxFaulty - byzantine);
+            crashed = draws.NextInt(0, maxFaulty - byzantine);
         }
         else if (draws.IsOn())
         {
-            crashed = draws.Whole(0, Math.Max(0, tolerated - byzantine));
+            crashed = draws.NextInt(0, Math.Max(0, tolerated - byzantine));
         }
 
-        var recovering = draws.IsOn() ? draws.Whole(0, maxFaulty - byzantine - crashed) : 0;
+        var recovering = draws.IsOn() ? draws.NextInt(0, maxFaulty - byzantine - crashed) : 0;
 
         // In half of the records, all Byzantine replicas have the same fault.
         var sharedFault = draws.IsOn() ? DrawByzantineFault(0, record, draws, horizon) : null;
-        var faults = ImmutableArray.CreateBuilder<ReplicaTrouble>();
+        var faults = ImmutableArray.CreateBuilder<ReplicaFaultRecord>();
         foreach (var replica in order.Take(byzantine))
         {
             faults.Add(sharedFault is null
@@ -154,7 +156,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         return record with { Faults = faults.DrainToImmutable() };
     }
 
-    private static ReplicaTrouble DrawByzantineFault(int replica, SwarmRecord record, SwarmDraws draws, long horizon)
+    private static ReplicaFaultRecord DrawByzantineFault(
+        int replica, SwarmRecord record, SwarmDraws draws, long horizon)
     {
         var kind = draws.OneOf(ByzantineKinds);
         if (kind == Amnesia.Entry)
@@ -162,33 +165,33 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
             return DrawOutage(replica, kind, draws, horizon);
         }
 
-        return new ReplicaTrouble(replica, kind)
+        return new ReplicaFaultRecord(replica, kind)
         {
-            DelayUs = kind.Needs.Contains("delay") ? draws.Long(1, record.BaseTimeoutUs * 2) : 0,
-            Variant = kind.Takes.Contains("variant") ? draws.Whole(0, 7) : 0,
+            DelayUs = kind.Needs.Contains("delay") ? draws.NextLong(1, record.BaseTimeoutUs * 2) : 0,
+            Variant = kind.Takes.Contains("variant") ? draws.NextInt(0, 7) : 0,
         };
     }
 
-    private static ReplicaTrouble DrawPermanentCrash(int replica, SwarmDraws draws, long horizon)
+    private static ReplicaFaultRecord DrawPermanentCrash(int replica, SwarmDraws draws, long horizon)
     {
-        var crash = new ReplicaTrouble(replica, CrashedReplica.Entry);
-        return draws.Whole(0, 3) switch
+        var crash = new ReplicaFaultRecord(replica, CrashedReplica.Entry);
+        return draws.NextInt(0, 3) switch
         {
             0 => crash,
-            1 => crash with { StartUs = draws.Long(1, horizon + 1) },
-            2 => crash with { AfterInputs = draws.Whole(1, 40) },
-            _ => crash with { AfterOutputs = draws.Whole(1, 40) },
+            1 => crash with { StartUs = draws.NextLong(1, horizon + 1) },
+            2 => crash with { AfterInputs = draws.NextInt(1, 40) },
+            _ => crash with { AfterOutputs = draws.NextInt(1, 40) },
         };
     }
 
-    private static ReplicaTrouble DrawOutage(int replica, MisbehaviourEntry kind, SwarmDraws draws, long horizon)
+    private static ReplicaFaultRecord DrawOutage(int replica, MisbehaviourEntry kind, SwarmDraws draws, long horizon)
     {
-        var start = draws.Long(0, horizon);
-        return new ReplicaTrouble(replica, kind)
+        var start = draws.NextLong(0, horizon);
+        return new ReplicaFaultRecord(replica, kind)
         {
             StartUs = start,
-            StopUs = draws.Long(start, horizon),
-            AfterInputs = draws.IsOn() ? draws.Whole(1, 40) : 0,
+            StopUs = draws.NextLong(start, horizon),
+            AfterInputs = draws.IsOn() ? draws.NextInt(1, 40) : 0,
         };
     }
 }
@@ -209,10 +212,10 @@ internal sealed class SwarmDraws(RandomStream stream)
     public T OneOf<T>(IReadOnlyList<T> items) => items[stream.NextInt(items.Count)];
 
     /// <summary>Draws an integer from an inclusive range; <paramref name="low"/> if the range is empty.</summary>
-    public int Whole(int low, int high) => (int)Long(low, high);
+    public int NextInt(int low, int high) => (int)NextLong(low, high);
 
     /// <summary>Draws an integer from an inclusive range; <paramref name="low"/> if the range is empty.</summary>
-    public long Long(long low, long high) =>
+    public long NextLong(long low, long high) =>
         TryDrawBound(low, high) ?? low + (long)(stream.NextDouble() * (high - low + 1));
 
     /// <summary>Draws a log-uniform integer from an inclusive range. A lower bound below 1 counts as 1.</summary>
@@ -223,10 +226,10 @@ internal sealed class SwarmDraws(RandomStream stream)
     }
 
     /// <summary>Draws a subset of the indices below <paramref name="count"/> as a bit set.</summary>
-    public ulong Bits(int count) => stream.NextUInt64() >> (64 - count);
+    public ulong NextBitSet(int count) => stream.NextUInt64() >> (64 - count);
 
     /// <summary>Draws a permutation of the indices below <paramref name="count"/>.</summary>
-    public int[] Order(int count)
+    public int[] NextPermutation(int count)
     {
         int[] order = [.. Enumerable.Range(0, count)];
         stream.Shuffle<int>(order);

@@ -26,7 +26,7 @@ internal sealed class SwarmMonitor(
     private readonly int[] _decidedViews = new int[record.Heights];
 
     /// <summary>Each replica's crash fault; null if it has none.</summary>
-    private readonly ReplicaTrouble?[] _outages = [.. Enumerable.Range(0, record.Replicas).Select(
+    private readonly ReplicaFaultRecord?[] _outages = [.. Enumerable.Range(0, record.Replicas).Select(
         replica => record.Faults.FirstOrDefault(fault => fault.Replica == replica && !fault.IsByzantine))];
     private readonly int[] _outputs = new int[record.Replicas];
     private ConsensusMessage _lastSent;
@@ -48,7 +48,8 @@ internal sealed class SwarmMonitor(
     public int Decisions { get; private set; }
 
     /// <summary>Number of messages in flight, including duplicates made by the network.</summary>
-    public long UnderWay => checkers.SentCount + network.Copies - checkers.DeliveredCount - checkers.DroppedCount;
+    public long MessagesInFlight =>
+        checkers.SentCount + network.Copies - checkers.DeliveredCount - checkers.DroppedCount;
 
     public void Sent(SimTime now, int receiver, in ConsensusMessage message)
     {
@@ -67,7 +68,7 @@ internal sealed class SwarmMonitor(
         _lastArrivals[receiver] = (now, message.Kind);
         if (network.Copies > 0 && IsCorrect(receiver) && message.Kind.Vote() is not null)
         {
-            probes.Note(SwarmProbe.DuplicateVote, !_votes.Add((receiver, message.Signature)));
+            probes.Record(SwarmProbe.DuplicateVote, !_votes.Add((receiver, message.Signature)));
         }
     }
 
@@ -83,7 +84,7 @@ internal sealed class SwarmMonitor(
         checkers.TimerExpired(now, replica);
         story?.TimerExpired(now, replica);
         _lastTimers[replica] = now;
-        probes.Note(
+        probes.Record(
             SwarmProbe.RestartWithPendingTimer,
             _outages[replica] is { StopUs: < PartitionEpisode.Never, AfterInputs: 0 } outage
             && outage.ToSpec().Window.Contains(now));
@@ -101,7 +102,7 @@ internal sealed class SwarmMonitor(
         if (IsCorrect(replica))
         {
             Decisions++;
-            clock.Restart(now, UnderWay);
+            clock.Restart(now, MessagesInFlight);
             ProbeDecision(now, replica, decision);
         }
     }
@@ -127,7 +128,7 @@ internal sealed class SwarmMonitor(
         var sender = message.From;
         var isLastOutput = _outages[sender] is { AfterOutputs: > 0 } crash && ++_outputs[sender] == crash.AfterOutputs;
         var lastReceiver = record.Replicas - (sender == record.Replicas - 1 ? 2 : 1);
-        probes.Note(SwarmProbe.CrashBetweenOutputs, isLastOutput && message == _lastSent && receiver < lastReceiver);
+        probes.Record(SwarmProbe.CrashBetweenOutputs, isLastOutput && message == _lastSent && receiver < lastReceiver);
         _lastSent = message;
     }
 
@@ -136,7 +137,7 @@ internal sealed class SwarmMonitor(
         if (!IsCorrect(message.From))
         {
             var key = (message.From, message.Kind, message.Height, message.View);
-            probes.Note(
+            probes.Record(
                 SwarmProbe.Equivocation,
                 message.Kind is not (MessageKind.Decision or MessageKind.Echo or MessageKind.Relay)
                 && !_firstValues.TryAdd(key, message.Value) && _firstValues[key] != message.Value);
@@ -150,12 +151,12 @@ internal sealed class SwarmMonitor(
         }
         else if (message.Kind == MessageKind.Fetch && _lastArrivals[message.From] is { Kind: MessageKind.Checkpoint })
         {
-            probes.Note(SwarmProbe.CatchUpByCheckpoint);
+            probes.Record(SwarmProbe.CatchUpByCheckpoint);
         }
         else
         {
             // A proposal body other than a plain Proposal can carry the justification from an earlier view.
-            probes.Note(
+            probes.Record(
                 SwarmProbe.PreparedValueCarried,
                 message.Body is IProposalBody and not Proposal
                     && _prepared.TryGetValue(message.Height, out var prepared)
@@ -166,7 +167,7 @@ internal sealed class SwarmMonitor(
     private void ProbeViewChange(SimTime now, in ConsensusMessage message)
     {
         var (at, kind) = _lastArrivals[message.From];
-        probes.Note(
+        probes.Record(
             SwarmProbe.ProposalRefused,
             at == now && _lastTimers[message.From] != now && kind is MessageKind.PrePrepare or MessageKind.NewView);
 
@@ -176,8 +177,8 @@ internal sealed class SwarmMonitor(
             return;
         }
 
-        probes.Note(SwarmProbe.PreparedValueReported);
-        probes.Note(
+        probes.Record(SwarmProbe.PreparedValueReported);
+        probes.Record(
             SwarmProbe.DivergentPreparedValues,
             !_prepared.TryAdd(message.Height, message.Value) && _prepared[message.Height] != message.Value);
     }
@@ -187,9 +188,9 @@ internal sealed class SwarmMonitor(
         var height = decision.Height;
         _decidedViews[height] = decision.View;
         var previousView = height > 0 ? _decidedViews[height - 1] : 0;
-        probes.Note(SwarmProbe.TwoBadLeaders, decision.View >= previousView + 2);
-        probes.Note(SwarmProbe.DecisionInLateView, decision.View >= 3);
-        probes.Note(
+        probes.Record(SwarmProbe.TwoBadLeaders, decision.View >= previousView + 2);
+        probes.Record(SwarmProbe.DecisionInLateView, decision.View >= 3);
+        probes.Record(
             SwarmProbe.DecisionLearnedByCatchUp,
             _lastArrivals[replica] is { Kind: MessageKind.Decision } last && last.At == now);
     }

@@ -62,7 +62,7 @@ internal sealed class SwarmProbes
     /// <summary>The probes hit so far, as a bit set indexed by <see cref="SwarmProbe"/>.</summary>
     public ulong Hit { get; private set; }
 
-    public void Note(SwarmProbe probe, bool isHit = true) => Hit |= isHit ? 1UL << (int)probe : 0;
+    public void Record(SwarmProbe probe, bool isHit = true) => Hit |= isHit ? 1UL << (int)probe : 0;
 
     public static bool Contains(ulong hit, SwarmProbe probe) => (hit >> (int)probe & 1) != 0;
 }

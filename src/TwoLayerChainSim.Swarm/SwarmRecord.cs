@@ -118,7 +118,7 @@ internal sealed record SwarmRecord
     public ImmutableArray<PartitionEpisode> Partitions { get; init; } = [];
 
     /// <summary>The replica faults, at most one per replica. Default none.</summary>
-    public ImmutableArray<ReplicaTrouble> Faults { get; init; } = [];
+    public ImmutableArray<ReplicaFaultRecord> Faults { get; init; } = [];
 
     /// <summary>Longest delay of a message that is not held back, in µs, all factors included.</summary>
     public long LongestDelayUs => (MaxDelayUs * SlowFactor * BackFactor) + ClusterDelayUs;
@@ -162,7 +162,7 @@ internal sealed record MessageDecision(
 internal static class SwarmRecordRules
 {
     /// <summary>Returns a message for each rule that the record violates.</summary>
-    public static IEnumerable<string> Problems(SwarmRecord record) =>
+    public static IEnumerable<string> FindProblems(SwarmRecord record) =>
         EvaluateRules(record, record.Replicas).Where(rule => rule.IsBroken).Select(rule => rule.Problem);
 
     private static (bool IsBroken, string Problem)[] EvaluateRules(SwarmRecord record, int n)
@@ -184,7 +184,7 @@ internal static class SwarmRecordRules
                 "two faults of one replica"),
             (record.Faults.Count(fault => fault.IsByzantine) >= n, "at least one replica must be correct"),
             (record.Faults.Any(fault =>
-                fault is { IsByzantine: false, IsDownForGood: false } && fault.StopUs < fault.StartUs),
+                fault is { IsByzantine: false, IsPermanentCrash: false } && fault.StopUs < fault.StartUs),
                 "an outage that ends before it begins"),
             (record.Decisions.Any(decision => decision.From >= n || decision.To >= n),
                 $"a message between replicas that do not exist; {replicas}"),

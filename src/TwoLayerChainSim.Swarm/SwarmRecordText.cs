@@ -23,8 +23,8 @@ internal static class SwarmRecordText
     private static readonly RecordFields<PartitionEpisode> Partitions =
         new(new PartitionEpisode(StartUs: 0, StopUs: 0, IsOneWay: false, Side: 0));
 
-    private static readonly RecordFields<ReplicaTrouble> Faults =
-        new(new ReplicaTrouble(Replica: 0, CrashedReplica.Entry));
+    private static readonly RecordFields<ReplicaFaultRecord> Faults =
+        new(new ReplicaFaultRecord(Replica: 0, CrashedReplica.Entry));
 
     private static readonly RecordFields<MessageDecision> Decisions =
         new(new MessageDecision(From: 0, To: 0, Number: 0, MessageFate.Pass));
@@ -86,7 +86,7 @@ internal static class SwarmRecordText
                 break;
         }
 
-        foreach (var problem in diagnostics.HasErrors ? [] : SwarmRecordRules.Problems(record))
+        foreach (var problem in diagnostics.HasErrors ? [] : SwarmRecordRules.FindProblems(record))
         {
             diagnostics.Error(new(source), "", problem);
         }
@@ -97,7 +97,7 @@ internal static class SwarmRecordText
     /// <summary>
     /// Converts the older format, which stored the delay of a permanently late replica in <c>stop-us</c>.
     /// </summary>
-    private static ReplicaTrouble UpgradeLegacyDelay(ReplicaTrouble fault) =>
+    private static ReplicaFaultRecord UpgradeLegacyDelay(ReplicaFaultRecord fault) =>
         fault.Kind.Needs.Contains("delay") && fault is { DelayUs: 0, StopUs: < PartitionEpisode.Never }
             ? fault with { DelayUs = fault.StopUs, StopUs = PartitionEpisode.Never }
             : fault;

@@ -81,7 +81,7 @@ internal sealed record SwarmResult
 /// <param name="Awaited">The bit set of the replicas that must decide.</param>
 internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustStall, ulong Awaited)
 {
-    public static SwarmExpectation Of(SwarmRecord record, FaultModel model, CommitteeProtocol protocol)
+    public static SwarmExpectation Derive(SwarmRecord record, FaultModel model, CommitteeProtocol protocol)
     {
         // All sets of replicas are bit sets.
         var all = ulong.MaxValue >> (64 - record.Replicas);
@@ -92,7 +92,7 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
         {
             var bit = 1UL << fault.Replica;
             byzantine |= fault.IsByzantine ? bit : 0;
-            crashed |= fault.IsDownForGood ? bit : 0;
+            crashed |= fault.IsPermanentCrash ? bit : 0;
             silent |= IsSilentFromTheStart(fault) ? bit : 0;
         }
 
@@ -120,7 +120,7 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
         static int Count(ulong replicas) => BitOperations.PopCount(replicas);
     }
 
-    private static bool IsSilentFromTheStart(ReplicaTrouble fault) =>
+    private static bool IsSilentFromTheStart(ReplicaFaultRecord fault) =>
         fault is { StartUs: 0, StopUs: PartitionEpisode.Never, AfterInputs: 0, AfterOutputs: 0 }
-        && (fault.IsDownForGood || fault.Kind == SilentReplica.Entry);
+        && (fault.IsPermanentCrash || fault.Kind == SilentReplica.Entry);
 }

@@ -16,13 +16,13 @@ internal sealed class SwarmValue
 
     private SwarmValue(Digest digest) => _digest = digest;
 
-    public static Proposal Of(int replica, int height) => FromSeed(((ulong)replica << 32) | (uint)height);
+    public static Proposal CreateProposal(int replica, int height) => FromSeed(((ulong)replica << 32) | (uint)height);
 
     /// <summary>Returns a different valid proposal, for an equivocating leader.</summary>
-    public static Proposal Another(Proposal proposal) => FromSeed(proposal.Value.Prefix);
+    public static Proposal CreateAlternative(Proposal proposal) => FromSeed(proposal.Value.Prefix);
 
     /// <summary>Returns true if a proposal's content matches its digest.</summary>
-    public static bool IsSound(Proposal proposal) =>
+    public static bool IsValid(Proposal proposal) =>
         proposal.Content is SwarmValue value && value._digest == proposal.Value;
 
     private static Proposal FromSeed(ulong seed)
@@ -42,7 +42,7 @@ internal sealed class SwarmValue
 /// <summary>An application that proposes the replica's own values and accepts every valid proposal.</summary>
 internal sealed class SwarmApplication(int replica) : IReplicaApplication
 {
-    public Proposal Propose(int height) => SwarmValue.Of(replica, height);
+    public Proposal Propose(int height) => SwarmValue.CreateProposal(replica, height);
 
-    public bool IsValid(int height, Proposal proposal) => SwarmValue.IsSound(proposal);
+    public bool IsValid(int height, Proposal proposal) => SwarmValue.IsValid(proposal);
 }

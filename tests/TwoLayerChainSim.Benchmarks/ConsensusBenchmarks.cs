@@ -7,9 +7,9 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Benchmarks;
 
 /// <summary>
-/// PBFT decisions over N(2t, 1.1t) on one core. Times and allocations are for one message: 1000 / ns is millions of messages
-/// a second. With one height a run is mostly set-up of its replicas; with 20 the set-up is spread and only what is
-/// allocated for a decision remains.
+/// PBFT decisions over N(2t, 1.1t) on one core. Times and allocations are for one message: 1000 / ns is millions of
+/// messages a second. With one height a run is mostly set-up of its replicas; with 20 the set-up is spread and only
+/// what is allocated for a decision remains.
 /// </summary>
 [MemoryDiagnoser]
 public class ConsensusBenchmarks

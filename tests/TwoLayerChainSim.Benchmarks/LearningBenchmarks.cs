@@ -5,8 +5,8 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Benchmarks;
 
 /// <summary>
-/// Learning on one core. A mean divides to samples a second: one operation is one sample, so 5 us are 200,000 samples/s, which is the
-/// bar for training the MLP 784-32-10 with batches of 32.
+/// Learning on one core. A mean divides to samples a second: one operation is one sample, so 5 us are 200,000
+/// samples/s, which is the bar for training the MLP 784-32-10 with batches of 32.
 /// </summary>
 [MemoryDiagnoser]
 public class LearningBenchmarks

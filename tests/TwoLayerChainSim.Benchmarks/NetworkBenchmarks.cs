@@ -17,7 +17,8 @@ public class NetworkBenchmarks
     public long BusyMinute()
     {
         var shareHz = 20e6 / Senders;
-        return new Uplink(Senders, (long)(62 * ShannonRate.RayleighMeanBitsPerSecond(shareHz, 30e6 / shareHz))).Run(Senders);
+        return new Uplink(Senders, (long)(62 * ShannonRate.RayleighMeanBitsPerSecond(shareHz, 30e6 / shareHz)))
+            .Run(Senders);
     }
 
     /// <summary>100,000 votes of 512 bytes, every sender always busy.</summary>

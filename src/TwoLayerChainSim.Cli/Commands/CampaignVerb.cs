@@ -69,7 +69,7 @@ internal sealed class CampaignVerb(Interruption interruption) : IVerb
     {
         var record = SwarmRecordText.ReadFile(file, out var remarks);
         ScenarioSource.Explain(remarks);
-        var result = SwarmRunner.Run(record, new() { Story = new SwarmStory(Console.Out) });
+        var result = SwarmRunner.Run(record, new() { Observer = new EventLogWriter(Console.Out) });
         foreach (var violation in result.Violations)
         {
             Console.Out.WriteLine(violation);
@@ -106,7 +106,7 @@ internal sealed class CampaignVerb(Interruption interruption) : IVerb
 
     private static void Print(CampaignReport report, TimeSpan elapsed, string format)
     {
-        ResultTable[] tables = [CampaignTables.Verdicts(report), CampaignTables.Probes(report), CampaignTables.Failures(report)];
+        ResultTable[] tables = [CampaignTables.BuildVerdictTable(report), CampaignTables.BuildProbeTable(report), CampaignTables.BuildFailureTable(report)];
         TableWriter.Write(
             format,
             new JsonObject

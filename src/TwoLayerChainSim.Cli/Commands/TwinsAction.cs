@@ -26,7 +26,7 @@ internal static class TwinsAction
             TwinsReport report;
             using (var reporter = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
             {
-                var total = (TwinsSpace.Schedules(Views).Count + every - 1) / every;
+                var total = (TwinsSpace.EnumerateSchedules(Views).Count + every - 1) / every;
                 report = new TwinsCampaign(ConsensusCatalog.FindCommittee(protocol)).Run(
                     Views, every, SharedOptions.Settings(parsed).Threads,
                     new CountedProgress(reporter, total, $"schedules of {protocol}"), interruption.Token);

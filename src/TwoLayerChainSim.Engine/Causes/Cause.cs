@@ -80,7 +80,7 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     /// <summary>
     /// If the step waited for the last of several activities: the second to last, and how much earlier it ended.
     /// </summary>
-    internal (Cause Cause, SimDuration Earlier)? Next
+    internal (Cause Cause, SimDuration Earlier)? RunnerUp
     {
         get => _annotation?.Next;
         set => (_annotation ??= new()).Next = value;
@@ -92,7 +92,7 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     /// <summary>
     /// Labels the step and merges it with a predecessor of the same label, so a busy period needs only one step.
     /// </summary>
-    internal void Name(Cause cause, SimDuration shared)
+    internal void SetLabel(Cause cause, SimDuration shared)
     {
         Cause = cause;
         Shared = shared;

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Engine;
 public sealed record ResourceChange(Cause Resource, double Factor, SimTime From = default)
 {
     /// <summary>Returns true if the change applies to a resource at a given time.</summary>
-    internal bool Concerns(Cause resource, SimTime now)
+    internal bool AppliesTo(Cause resource, SimTime now)
     {
         var numbersMatch =
             Resource.Who == Cause.Any || (Resource.Who == resource.Who && Resource.Whom == resource.Whom);
@@ -132,7 +132,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
     /// <summary>
     /// Records the runner-up: the second to last of several activities that the current step waited for.
     /// </summary>
-    public void Second(Cause cause, SimTime at) => Current.Next = (cause, Now - at);
+    public void Second(Cause cause, SimTime at) => Current.RunnerUp = (cause, Now - at);
 
     /// <summary>
     /// Records the runner-up among the awaited activities, given the labels and end times of at least two.
@@ -149,7 +149,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         var factor = 1.0;
         foreach (var change in changes)
         {
-            factor *= change.Concerns(cause.Resource, Now) ? change.Factor : 1;
+            factor *= change.AppliesTo(cause.Resource, Now) ? change.Factor : 1;
         }
 
         return factor;
@@ -174,7 +174,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
             Named?.Invoke(step, cause);
         }
 
-        step.Name(cause, shared);
+        step.SetLabel(cause, shared);
         return step;
     }
 }

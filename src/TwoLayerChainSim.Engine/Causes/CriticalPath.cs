@@ -35,7 +35,7 @@ public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
             }
 
             // Steps without duration pass their runner-up and remark on to the preceding segment.
-            runnerUp ??= step.Next;
+            runnerUp ??= step.RunnerUp;
             note = note.What is null ? step.Note : note;
             var time = step.At - SimTime.Max(start, step.Before.At);
             if (time == SimDuration.Zero)

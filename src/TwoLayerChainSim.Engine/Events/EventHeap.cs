@@ -21,7 +21,7 @@ internal sealed class EventHeap
 
     public int Count { get; private set; }
 
-    public ref readonly EventKey Least => ref _keys[0];
+    public ref readonly EventKey Minimum => ref _keys[0];
 
     public ReadOnlySpan<EventKey> Keys => _keys.AsSpan(0, Count);
 

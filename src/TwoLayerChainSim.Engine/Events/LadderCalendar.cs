@@ -76,7 +76,7 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         }
 
         FillHeap();
-        at = new SimTime(_near.Least.Time);
+        at = new SimTime(_near.Minimum.Time);
         return true;
     }
 

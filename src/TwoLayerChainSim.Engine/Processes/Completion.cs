@@ -34,7 +34,7 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
     /// <summary>
     /// Tells the cause recorder, if there is one, which of the awaited signals completed second to last.
     /// </summary>
-    internal static void NoteSecond(IReadOnlyList<Completion> completions)
+    internal static void RecordRunnerUp(IReadOnlyList<Completion> completions)
     {
         if (completions.Count > 1)
         {

@@ -55,7 +55,7 @@ public sealed class VoteSigner
         var secrets = new ulong[nodes.Count];
         for (var i = 0; i < secrets.Length; i++)
         {
-            secrets[i] = keys.Secret(nodes[i]).Prefix;
+            secrets[i] = keys.GetSecret(nodes[i]).Prefix;
         }
 
         return [.. Enumerable.Range(0, secrets.Length).Select(replica => new VoteSigner(secrets, replica))];

@@ -18,7 +18,7 @@ public sealed record IncentiveReport(
     /// <summary>Selection rate and income of the malicious devices; null if there are none.</summary>
     public GroupEarnings? Malicious { get; init; }
 
-    internal static IncentiveReport Of(
+    internal static IncentiveReport Create(
         IReadOnlyList<DeviceTerms> terms, IReadOnlyList<Payment> payments, int late, IReadOnlyList<double> trainingHz)
     {
         var firstWithReason = terms.FirstOrDefault(device => device.Reason.Length > 0);

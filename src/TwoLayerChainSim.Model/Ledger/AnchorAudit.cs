@@ -18,7 +18,7 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
     /// <summary>
     /// Checks and records the anchors of a newly appended upper block. Returns the first violation, or null.
     /// </summary>
-    public string? Problem(Block block)
+    public string? Check(Block block)
     {
         foreach (var anchor in block.Transactions.Where(entry => entry.Kind == TransactionKind.RelayedBlock))
         {

@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Model.Ledger;
 public sealed record BlockHeader(
     string Chain, long Height, Digest Previous, Digest MerkleRoot, int Proposer, SimTime Time)
 {
-    internal const int LongestChainName = 64;
+    internal const int MaxChainNameLength = 64;
 
     /// <summary>The encoded size without the name: name length, height, two digests, proposer and time.</summary>
     private const int FixedBytes = 1 + sizeof(long) + Digest.Bytes + Digest.Bytes + sizeof(int) + sizeof(long);
@@ -35,7 +35,7 @@ public sealed record BlockHeader(
     internal void CopyTo(Span<byte> destination)
     {
         Require.That(
-            Chain.Length is > 0 and <= LongestChainName, $"chain name '{Chain}' has {Chain.Length} characters");
+            Chain.Length is > 0 and <= MaxChainNameLength, $"chain name '{Chain}' has {Chain.Length} characters");
         destination[0] = (byte)Chain.Length;
         var rest = destination[(1 + Encoding.ASCII.GetBytes(Chain, destination[1..]))..];
         BinaryPrimitives.WriteInt64BigEndian(rest, Height);
@@ -63,7 +63,8 @@ public sealed record Block(
         string chain, Block? previous, int proposer, SimTime time, ImmutableArray<Transaction> transactions)
     {
         var (height, previousDigest) = GetLinkAfter(previous);
-        var header = new BlockHeader(chain, height, previousDigest, MerkleTree.Root(transactions), proposer, time);
+        var header =
+            new BlockHeader(chain, height, previousDigest, MerkleTree.ComputeRoot(transactions), proposer, time);
         return new Block(header, transactions);
     }
 
@@ -91,7 +92,7 @@ public sealed record Block(
             return "the block is older than the previous one";
         }
 
-        return Header.MerkleRoot == MerkleTree.Root(Transactions)
+        return Header.MerkleRoot == MerkleTree.ComputeRoot(Transactions)
             ? null
             : "the Merkle root does not match the transactions";
     }

@@ -11,14 +11,14 @@ internal static class CommitAudit
     /// <param name="relayed">
     /// The entries submitted for this block, including rejected updates, whose rejection is recorded.
     /// </param>
-    public static string? Problem(
+    public static string? Check(
         Block block, Committee? committee, KeyRing keys, IReadOnlyCollection<RelayedEntry> relayed) =>
-            CertificateProblem(block, committee, keys) ?? CheckMerkleProof(block) ?? CheckEntries(block, relayed);
+            CheckCertificate(block, committee, keys) ?? CheckMerkleProof(block) ?? CheckEntries(block, relayed);
 
     /// <summary>
     /// Returns the reason why a block's certificate is invalid, missing or unexpected; otherwise null.
     /// </summary>
-    public static string? CertificateProblem(Block block, Committee? committee, KeyRing keys) =>
+    public static string? CheckCertificate(Block block, Committee? committee, KeyRing keys) =>
         (committee, block.Certificate) switch
         {
             (null, null) => null,
@@ -40,7 +40,7 @@ internal static class CommitAudit
 
         var index = (int)(block.Header.Height % block.Transactions.Length);
         var proof = MerkleTree.Prove(block.Transactions, index);
-        return proof.Verifies(block.Transactions[index], block.Header.MerkleRoot)
+        return proof.Verify(block.Transactions[index], block.Header.MerkleRoot)
             ? null
             : $"the Merkle proof of entry {index} does not lead to the root";
     }

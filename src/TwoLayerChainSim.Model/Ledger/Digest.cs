@@ -52,7 +52,7 @@ public readonly record struct Digest
     /// Computes the digest of a parameter vector with XxHash128, padded with zeros. It is faster than SHA-256, and no
     /// simulated attacker searches for collisions.
     /// </summary>
-    internal static Digest OfParameters(ReadOnlySpan<float> parameters)
+    internal static Digest HashParameters(ReadOnlySpan<float> parameters)
     {
         var hash = XxHash128.HashToUInt128(MemoryMarshal.AsBytes(parameters));
         return new Digest((ulong)(hash >> 64), (ulong)(hash & ulong.MaxValue), 0, 0);

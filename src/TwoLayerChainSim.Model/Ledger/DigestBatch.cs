@@ -39,7 +39,7 @@ internal static class DigestBatch
     /// <summary>Computes the digest of each of a number of messages.</summary>
     /// <param name="bytes">Length of each message in bytes.</param>
     /// <param name="write">Writes the message with a given index; may be called on any thread.</param>
-    public static Digest[] Of(int messages, int bytes, SpanAction<byte, int> write)
+    public static Digest[] Compute(int messages, int bytes, SpanAction<byte, int> write)
     {
         var digests = new Digest[messages];
         ParallelLoop.For(

@@ -19,15 +19,16 @@ public sealed class KeyRing(ulong seed)
     public Signature Sign(int node, in Digest content)
     {
         Span<byte> bytes = stackalloc byte[2 * Digest.Bytes];
-        WriteSignatureInput(Secret(node), content, bytes);
+        WriteSignatureInput(GetSecret(node), content, bytes);
         return new Signature(Digest.Of(bytes));
     }
 
     /// <summary>Signs one content as each of the nodes, in a batch, and returns the signature values.</summary>
     public Digest[] SignAll(ImmutableArray<int> nodes, Digest content)
     {
-        var secrets = DigestBatch.Of(nodes.Length, SecretInputBytes, (bytes, i) => WriteSecretInput(nodes[i], bytes));
-        return DigestBatch.Of(
+        var secrets =
+            DigestBatch.Compute(nodes.Length, SecretInputBytes, (bytes, i) => WriteSecretInput(nodes[i], bytes));
+        return DigestBatch.Compute(
             nodes.Length, 2 * Digest.Bytes, (bytes, i) => WriteSignatureInput(secrets[i], content, bytes));
     }
 
@@ -37,7 +38,7 @@ public sealed class KeyRing(ulong seed)
     public bool Verifies(int node, in Digest content, in Signature signature) => Sign(node, content) == signature;
 
     /// <summary>Returns the secret of a node, for components that sign in its name.</summary>
-    internal Digest Secret(int node)
+    internal Digest GetSecret(int node)
     {
         Span<byte> bytes = stackalloc byte[SecretInputBytes];
         WriteSecretInput(node, bytes);

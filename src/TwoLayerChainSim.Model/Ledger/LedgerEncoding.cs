@@ -113,7 +113,7 @@ internal static class LedgerEncoding
         public BlockHeader ReadHeader()
         {
             var nameLength = Take(1) is [var first] ? first : (byte)0;
-            IsValid &= nameLength is > 0 and <= BlockHeader.LongestChainName;
+            IsValid &= nameLength is > 0 and <= BlockHeader.MaxChainNameLength;
             var name = Encoding.ASCII.GetString(Take(nameLength));
             return new BlockHeader(
                 Chain: name,

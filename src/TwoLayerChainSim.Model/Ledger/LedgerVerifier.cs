@@ -47,6 +47,6 @@ internal sealed class LedgerVerifier(string chain, KeyRing keys, Func<BlockHeade
     private string? CheckBlock(ReadOnlySpan<byte> bytes, Block block, in Digest storedDigest, Block? previous) =>
         (block.Header.ComputeDigest() == storedDigest ? null : "the header does not match its digest")
         ?? block.LinkProblem(chain, previous)
-        ?? CommitAudit.CertificateProblem(block, committeeOf(block.Header), keys)
+        ?? CommitAudit.CheckCertificate(block, committeeOf(block.Header), keys)
         ?? (bytes.SequenceEqual(LedgerEncoding.Encode(block)) ? null : "the encoding is not canonical");
 }

@@ -14,7 +14,7 @@ internal static class MerkleTree
     private const int SubtreeLeaves = 1024;
 
     /// <summary>Computes the root digest; for no transactions, the digest of empty input.</summary>
-    public static Digest Root(ImmutableArray<Transaction> transactions) =>
+    public static Digest ComputeRoot(ImmutableArray<Transaction> transactions) =>
         transactions.IsEmpty ? Digest.Of([]) : ReduceToRoot(HashSubtrees(transactions));
 
     /// <summary>Creates the proof that the transaction at <paramref name="index"/> is in the list.</summary>
@@ -26,14 +26,14 @@ internal static class MerkleTree
         return new MerkleProof(index, transactions.Length, siblings.ToImmutable());
     }
 
-    internal static Digest Leaf(in Transaction transaction)
+    internal static Digest HashLeaf(in Transaction transaction)
     {
         Span<byte> bytes = stackalloc byte[LeafBytes];
         WriteLeaf(transaction, bytes);
         return Digest.Of(bytes);
     }
 
-    internal static Digest Node(in Digest left, in Digest right)
+    internal static Digest HashNode(in Digest left, in Digest right)
     {
         Span<byte> bytes = stackalloc byte[NodeBytes];
         WriteNode(left, right, bytes);
@@ -49,7 +49,7 @@ internal static class MerkleTree
     private static Digest[] HashLeaves(ImmutableArray<Transaction> transactions, int subtree)
     {
         var first = subtree * SubtreeLeaves;
-        return DigestBatch.Of(
+        return DigestBatch.Compute(
             Math.Min(SubtreeLeaves, transactions.Length - first), LeafBytes,
             (bytes, i) => WriteLeaf(transactions[first + i], bytes));
     }
@@ -75,7 +75,7 @@ internal static class MerkleTree
     /// <summary>Computes the next level towards the root.</summary>
     private static Digest[] HashNextLevel(Digest[] level)
     {
-        var nodes = DigestBatch.Of(
+        var nodes = DigestBatch.Compute(
             level.Length / 2, NodeBytes, (bytes, i) => WriteNode(level[2 * i], level[(2 * i) + 1], bytes));
         return level.Length % 2 == 0 ? nodes : [.. nodes, level[^1]];
     }
@@ -103,14 +103,14 @@ internal sealed record MerkleProof(int Index, int Count, ImmutableArray<Digest> 
     /// <summary>
     /// Returns true if the proof leads from the transaction at <see cref="Index"/> to <paramref name="root"/>.
     /// </summary>
-    public bool Verifies(in Transaction transaction, in Digest root)
+    public bool Verify(in Transaction transaction, in Digest root)
     {
         if (Index < 0 || Index >= Count)
         {
             return false;
         }
 
-        var hash = MerkleTree.Leaf(transaction);
+        var hash = MerkleTree.HashLeaf(transaction);
         var position = Index;
         var used = 0;
         for (var count = Count; count > 1; count = (count + 1) / 2, position /= 2)
@@ -127,7 +127,7 @@ internal sealed record MerkleProof(int Index, int Count, ImmutableArray<Digest> 
             }
 
             var sibling = Siblings[used++];
-            hash = position % 2 == 0 ? MerkleTree.Node(hash, sibling) : MerkleTree.Node(sibling, hash);
+            hash = position % 2 == 0 ? MerkleTree.HashNode(hash, sibling) : MerkleTree.HashNode(sibling, hash);
         }
 
         return used == Siblings.Length && hash == root;

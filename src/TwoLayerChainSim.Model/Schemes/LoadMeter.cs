@@ -25,7 +25,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     public LoadReport? Report { get; private set; }
 
     /// <summary>Records an episode that has just ended.</summary>
-    public void Ended(Episode episode)
+    public void RecordEpisode(Episode episode)
     {
         if (Report is not null)
         {
@@ -69,7 +69,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             Updates = _updates,
             Parts = _parts,
             CrossingBits = _crossingBits,
-            Chains = start is null ? end.Chains : end.Chains.Since(start.Chains),
+            Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),
             Busy = [.. utilisationsByKind.Select(utilisations => utilisations.DefaultIfEmpty().Max())],
             ChainsAtWork = utilisationsByKind[(int)StationKind.Chain].Sum(),
             CaptureProbabilities = [.. Enumerable.Range(1, MaxByzantineNodes).Select(nodes.CaptureProbabilityOf)],
@@ -88,7 +88,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             [.. nodes.Stores.Select(store => store.TimeServed)],
             [.. nodes.Chains.Select(chain => chain.BusyTime)],
         ],
-        nodes.Chains.Aggregate(default(ChainUse), (sum, chain) => sum.And(chain.Use)));
+        nodes.Chains.Aggregate(default(ChainUse), (sum, chain) => sum.Add(chain.Use)));
 
     /// <summary>
     /// A snapshot of the counters: each resource's busy time, by kind and number, and the chains' usage.

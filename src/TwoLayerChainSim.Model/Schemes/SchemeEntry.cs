@@ -70,8 +70,9 @@ public sealed record CommitteeOf(ChainLayers Layer, string Consensus, params Imm
 
     /// <summary>Describes the usual case of one committee per task, formed by the MEC nodes of its shard.</summary>
     /// <param name="consensus">The scenario key that names its protocol.</param>
-    internal static CommitteeOf OfShards(string consensus) => new(ChainLayers.Global, consensus, FaultTarget.MecNodes)
-    {
-        Sizes = plan => (plan.World.Tasks, plan.World.ChainSize),
-    };
+    internal static CommitteeOf CreateForShards(string consensus) =>
+        new(ChainLayers.Global, consensus, FaultTarget.MecNodes)
+        {
+            Sizes = plan => (plan.World.Tasks, plan.World.ChainSize),
+        };
 }

@@ -37,9 +37,9 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     /// <summary>
     /// Parses a heading. Bracketed text at its end is always a unit; a last word only if it is a known unit.
     /// </summary>
-    public static ColumnHeading Of(string cell)
+    public static ColumnHeading Parse(string cell)
     {
-        cell = WithPlainSpaces(cell);
+        cell = NormaliseSpaces(cell);
         var match = Parts().Match(cell);
         var heading =
             new ColumnHeading(match.Groups["name"].Value, match.Groups["unit"].Value.Trim().ToLowerInvariant());
@@ -51,7 +51,7 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     /// <summary>
     /// Normalises non-breaking spaces and trims invisible characters, as in text pasted from a web page.
     /// </summary>
-    public static string WithPlainSpaces(string cell) => Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim();
+    public static string NormaliseSpaces(string cell) => Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim();
 
     /// <summary>
     /// Matches "name (unit)", "name [in unit]", "name in unit", "name_unit", "name/unit" or a bare unit.

@@ -46,13 +46,13 @@ internal sealed class FashionMnist() : Reproduction(
                     "label flipping, IID",
                     "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
                     "accuracy minus that of FedAvg, paired, with 95 % interval",
-                    CompareWithFedAvg(iid, (rule, fedAvg) => rule.Less(fedAvg))),
+                    CompareWithFedAvg(iid, (rule, fedAvg) => rule.PairedDifference(fedAvg))),
                 new Claim(
                     "label flipping, α = 0.1",
                     "With strongly skewed data FedAvg is more accurate than robust rules, though 1 of 10 clients "
                         + "flips labels",
                     "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
-                    CompareWithFedAvg(skewed, (rule, fedAvg) => fedAvg.Less(rule))),
+                    CompareWithFedAvg(skewed, (rule, fedAvg) => fedAvg.PairedDifference(rule))),
             ],
             // Notes on the modelling choices, shown with the results.
             $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds "
@@ -72,7 +72,7 @@ internal sealed class FashionMnist() : Reproduction(
         ]);
 
     private static Figure PlotAccuracy(string id, string where, EpisodeReport[][][] runs) =>
-        TrainingRuns.AccuracyByRound(
+        TrainingRuns.PlotAccuracyByRound(
             $"attacks-fashion-mnist-{id}", $"Accuracy by rule of aggregation, {where}",
             $"Test accuracy against the round for FedAvg and robust rules: {where}.", Rules.Zip(runs));
 

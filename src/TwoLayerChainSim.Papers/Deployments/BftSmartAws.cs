@@ -30,25 +30,25 @@ internal sealed class BftSmartAws() : Reproduction(
         var network = LatencyMatrix.Aws.Between(Regions, Regions.Length, LinkBitsPerSecond);
         var deployment = new Deployment("pbft", Regions.Length, network);
         double SimulateLeaderMs(double processingMicroseconds) =>
-            (deployment with { Processing =
+            (deployment with { ProcessingMicroseconds =
                 processingMicroseconds }).Decide(settings.Streams(0)).Leader!.Value.TotalSeconds * 1e3;
         double SimulateClientMs(double processingMicroseconds, string region) =>
-            (deployment with { Processing = processingMicroseconds })
+            (deployment with { ProcessingMicroseconds = processingMicroseconds })
                 .Decide(settings.Streams(0), Regions.IndexOf(region)).Client!.Value.TotalSeconds * 1e3;
 
         var fittedProcessing = Deployment.Fit(SimulateLeaderMs, MeasuredLeaderMs, most: 1e4);
         var otherPredictions = Regions.Except(Clients.Select(client => client.Region))
             .Select(region => $"{region} {Judge.Text(SimulateClientMs(fittedProcessing, region))} ms");
-        return MeasuredTime.Result(
+        return MeasuredTime.CreateResult(
             Id, "Delphi-BFT/tool",
             [
                 new MeasuredTime(
                     "leader", "The leader, in us-west-2, decides after its proposal", MeasuredLeaderMs,
-                    (MeasuredTime.Plain, SimulateLeaderMs(0))),
+                    (MeasuredTime.LinksOnly, SimulateLeaderMs(0))),
                 .. Clients.Select(client => new MeasuredTime(
                     client.Region, $"A client in {client.Region} has its third reply after its request",
                     client.Measured,
-                    (MeasuredTime.Plain, SimulateClientMs(processingMicroseconds: 0, client.Region)),
+                    (MeasuredTime.LinksOnly, SimulateClientMs(processingMicroseconds: 0, client.Region)),
                     (MeasuredTime.Predicted, SimulateClientMs(fittedProcessing, client.Region)))),
             ],
             // Notes on the modelling choices, shown with the results.

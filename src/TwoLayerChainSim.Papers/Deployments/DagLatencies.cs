@@ -39,7 +39,7 @@ internal sealed class DagLatencies() : Reproduction(
         {
             List<(string, double)> simulated =
             [
-                (MeasuredTime.Plain, row.Testbed.MedianLatencyMs(settings.Streams(0))),
+                (MeasuredTime.LinksOnly, row.Testbed.MedianLatencyMs(settings.Streams(0))),
                 (Timed, SimulateWithTimers(row.Testbed, extraMs: 0)),
             ];
 
@@ -54,7 +54,7 @@ internal sealed class DagLatencies() : Reproduction(
                 $"{row.Protocol} {nodes}", $"{row.Protocol}, {nodes} nodes", row.MeasuredMs, simulated);
         }
 
-        return MeasuredTime.Result(
+        return MeasuredTime.CreateResult(
             Id, "iotaledger/starfish",
             [.. Rows.Select(Compare)],
             // Notes on the modelling choices, shown with the results.

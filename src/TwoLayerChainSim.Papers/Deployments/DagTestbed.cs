@@ -80,7 +80,7 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
                 _simulator, new CommitteeOptions { ProcessingTime = SimDuration.Zero, ViewsMax = CountedRounds },
                 new CommitteeWiring(members, new DelayTransport(this), new KeyRing(1))
                 {
-                    Protocol = DagReplica.Protocol(testbed.Rules, _ => 0) with { Create = CreateNode },
+                    Protocol = DagReplica.CreateProtocol(testbed.Rules, _ => 0) with { Create = CreateNode },
                 });
             _simulator.Run();
             Require.That(
@@ -132,13 +132,13 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
             var acknowledgements = new Dictionary<Vertex, int>();
 
             // Only protocols that do not certify their blocks (one echo suffices) poll for commits.
-            var isPolled = testbed.HasTimers && rules.Echoes == 1;
+            var isPolled = testbed.HasTimers && rules.RequiredEchoes == 1;
             return new DagNode(
                 rules, context, application, height: 0, CountedRounds + (2 * MarginRounds), RecordCommit);
 
             void RecordCommit(Vertex leader)
             {
-                var past = leader.Past(seen);
+                var past = leader.CollectAncestry(seen);
                 var ordered = testbed.NeedsAcknowledgements
                     ? past.SelectMany(vertex => vertex.Parents).Where(AcknowledgeAndCheckQuorum)
                     : past;

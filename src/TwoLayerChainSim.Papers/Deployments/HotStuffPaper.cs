@@ -36,7 +36,7 @@ internal sealed class HotStuffPaper() : Reproduction(
         {
             var deployment = new Deployment(ConsensusCatalog.HotStuff, replicas, CreateNetwork(replicas, hop))
             {
-                Processing = processing,
+                ProcessingMicroseconds = processing,
                 BlockBits = TransactionsPerBlock * DigestBits,
                 Port = PortSharing.Shared,
             };
@@ -53,7 +53,7 @@ internal sealed class HotStuffPaper() : Reproduction(
 
         MeasuredTime Compare(string network, double hop, (int Replicas, double Latency, double Rate) row)
         {
-            List<(string, double)> simulated = [(MeasuredTime.Plain, SimulateMs(row.Replicas, hop, processing: 0))];
+            List<(string, double)> simulated = [(MeasuredTime.LinksOnly, SimulateMs(row.Replicas, hop, processing: 0))];
             if (row != first && row != last)
             {
                 simulated.Add((MeasuredTime.Predicted, SimulateMs(row.Replicas, hop, fit) + constant));
@@ -66,7 +66,7 @@ internal sealed class HotStuffPaper() : Reproduction(
         int[] otherSizes = [8, 32, 64];
         var others =
             otherSizes.Select(replicas => $"{replicas} {Judge.Text(SimulateMs(replicas, 10, fit) + constant)} ms");
-        return MeasuredTime.Result(
+        return MeasuredTime.CreateResult(
             Id, "PODC 2019",
             [
                 .. DelayedRows.Select(row => Compare("10 ms", hop: 10, row)),

@@ -38,7 +38,7 @@ internal sealed class HotStuffRust() : Reproduction(
             var deployment = new Deployment(
                 row.Protocol, row.Replicas, LatencyMatrix.Aws.Between(Regions, row.Replicas, rateBitsPerSecond: 10e9))
             {
-                Processing = processing,
+                ProcessingMicroseconds = processing,
                 Order = SiteRule.Random,
                 Port = PortSharing.Shared,
                 Transactions = new() { Rate = rate },
@@ -52,7 +52,7 @@ internal sealed class HotStuffRust() : Reproduction(
         {
             List<(string, double)> simulated =
             [
-                (MeasuredTime.Plain, SimulateMs(row, processing: 0)),
+                (MeasuredTime.LinksOnly, SimulateMs(row, processing: 0)),
                 ("links and transactions", SimulateMs(row, processing: 0, row.Rate)),
             ];
             if (row != Rows[0])
@@ -66,7 +66,7 @@ internal sealed class HotStuffRust() : Reproduction(
                 simulated);
         }
 
-        return MeasuredTime.Result(
+        return MeasuredTime.CreateResult(
             Id, "asonnino/hotstuff",
             [.. Rows.Select(Compare)],
             // Notes on the modelling choices, shown with the results.

@@ -4,15 +4,15 @@ namespace TwoLayerChainSim.Papers.Deployments;
 
 /// <summary>A time measured on a real deployment, together with its simulated counterparts.</summary>
 /// <param name="Name">A short label for the figure.</param>
-/// <param name="What">A description of the measured time, worded as the beginning of a sentence.</param>
+/// <param name="Description">A description of the measured time, worded as the beginning of a sentence.</param>
 /// <param name="Milliseconds">The measured time.</param>
 /// <param name="Simulated">The simulated time under each reading, that is, each variant of the simulation.</param>
 internal sealed record MeasuredTime(
-    string Name, string What, double Milliseconds,
+    string Name, string Description, double Milliseconds,
     params IReadOnlyList<(string Reading, double Milliseconds)> Simulated)
 {
     /// <summary>The name of the reading with link delays only, in which nothing is fitted.</summary>
-    public const string Plain = "links alone";
+    public const string LinksOnly = "links alone";
 
     /// <summary>The name of the reading with constants that were fitted to other measurements.</summary>
     public const string Predicted = "links and processing";
@@ -23,7 +23,7 @@ internal sealed record MeasuredTime(
     /// <param name="id">The identifier of the reproduction.</param>
     /// <param name="source">The source of the measurements.</param>
     /// <param name="choices">Notes on the modelling choices.</param>
-    public static ReproductionResult Result(
+    public static ReproductionResult CreateResult(
         string id, string source, IReadOnlyList<MeasuredTime> times, params IReadOnlyList<string> choices)
     {
         var readings = times.SelectMany(time => time.Simulated).Select(simulated => simulated.Reading).Distinct();
@@ -45,7 +45,8 @@ internal sealed record MeasuredTime(
         return new ReproductionResult(
             [figure],
             [.. times.Select(time => new Claim(
-                source, $"{time.What}: {Judge.Text(time.Milliseconds, 5)} ms", "simulated time, within 5 % of it",
+                source, $"{time.Description}: {Judge.Text(time.Milliseconds, 5)} ms",
+                "simulated time, within 5 % of it",
                 [.. time.Simulated.Select(
                     simulated => Judge.Measured(simulated.Reading, simulated.Milliseconds, time.Milliseconds))]))],
             choices);

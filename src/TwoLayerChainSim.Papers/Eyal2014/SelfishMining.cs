@@ -23,7 +23,7 @@ internal sealed class SelfishMining(
         / (1 - (alpha * (1 + ((2 - alpha) * alpha))));
 
     /// <inheritdoc/>
-    protected override void Found(MinedBlock block)
+    protected override void OnBlockFound(MinedBlock block)
     {
         if (block.Miner != attacker)
         {
@@ -40,18 +40,18 @@ internal sealed class SelfishMining(
     }
 
     /// <inheritdoc/>
-    protected override void Received(MinedBlock block, int receiver)
+    protected override void OnBlockReceived(MinedBlock block, int receiver)
     {
         if (receiver == attacker)
         {
             // If its lead has shrunk to one block or less, the attacker publishes everything. Otherwise it publishes up
             // to the honest height.
-            var privateHeight = TipOf(attacker).Height;
+            var privateHeight = GetTip(attacker).Height;
             _honestHeight = Math.Max(_honestHeight, block.Height);
             PublishUpTo(block.Height >= privateHeight - 1 ? privateHeight : block.Height);
         }
 
-        base.Received(block, receiver);
+        base.OnBlockReceived(block, receiver);
     }
 
     /// <inheritdoc/>

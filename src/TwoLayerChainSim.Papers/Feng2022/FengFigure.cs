@@ -22,25 +22,27 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
     /// Scenario overrides for comparing delays as the paper does. Nobody misbehaves, FLchain sends the decided model
     /// even to nodes that could compute it, and BlockFL sends a copy of each vote to every device.
     /// </summary>
-    protected static readonly ImmutableArray<string> PaperTerms =
+    protected static readonly ImmutableArray<string> PaperOverrides =
         ["attacks.malicious-fraction=0", "flchain.transfer=separate", "consensus.relay=each"];
 
     /// <summary>Scenario overrides for comparing delays without those redundant transfers.</summary>
-    protected static readonly ImmutableArray<string> EqualTerms =
+    protected static readonly ImmutableArray<string> NoRedundancyOverrides =
         ["attacks.malicious-fraction=0", "flchain.transfer=block", "consensus.relay=once"];
 
     /// <summary>Returns the number of replications for runs that train models, at least 5, as text.</summary>
-    protected static string Trainings(ReproductionSettings settings) => Format(Math.Max(5, settings.Replications / 20));
+    protected static string CountTrainingRuns(ReproductionSettings settings) =>
+        Format(Math.Max(5, settings.Replications / 20));
 
     /// <summary>Returns the number of replications for runs that only measure delay, at least 30, as text.</summary>
-    protected static string Timings(ReproductionSettings settings) => Format(Math.Max(30, settings.Replications / 4));
+    protected static string CountTimingRuns(ReproductionSettings settings) =>
+        Format(Math.Max(30, settings.Replications / 4));
 
     /// <summary>
     /// Reads a shipped scenario and applies overrides of the form <c>key=value</c>. Delay runs get one episode.
     /// </summary>
-    protected static ResolvedScenario Scenario(
+    protected static ResolvedScenario ReadScenario(
         string file, ReproductionSettings settings, params IEnumerable<string> changes) =>
-            settings.Read(new ShippedScenario(file).Text, file, ["compare.delay-episodes=1", .. changes]);
+            settings.ReadScenario(new ShippedScenario(file).Text, file, ["compare.delay-episodes=1", .. changes]);
 
     private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
 }
@@ -49,29 +51,29 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
 /// <param name="Name">The name of the reading, that is, the variant of the experiment.</param>
 /// <param name="Table">The metrics of all runs.</param>
 /// <param name="Rows">The selection of the table's rows that the figure shows.</param>
-internal sealed record SchemeNumbers(string Name, MetricTable Table, FigureRows Rows)
+internal sealed record SchemeResults(string Name, MetricTable Table, FigureRows Rows)
 {
     /// <summary>Estimates the value of one scheme minus that of another, paired by replication.</summary>
     /// <param name="x">The position on the figure's x axis.</param>
     /// <param name="comparisons">Number of simultaneous comparisons, for which the interval is widened.</param>
     public Estimate Difference(string scheme, string other, double x, int comparisons) =>
-        PairedComparison.Of(At(scheme, x), At(other, x), comparisons).Difference;
+        PairedComparison.Of(GetValues(scheme, x), GetValues(other, x), comparisons).Difference;
 
     /// <summary>Estimates how much more one scheme's value grows between two x positions than another's.</summary>
     public Estimate ExtraGrowth(string scheme, string other, double from, double to, int comparisons) =>
         PairedComparison.Of(Growth(scheme, from, to), Growth(other, from, to), comparisons).Difference;
 
     /// <summary>Returns a scheme's mean over the replications at an x position.</summary>
-    public double Mean(string scheme, double x) => At(scheme, x).Values.Average();
+    public double Mean(string scheme, double x) => GetValues(scheme, x).Values.Average();
 
     /// <summary>Returns a scheme's value in each replication at an x position.</summary>
-    public Dictionary<(ulong Seed, int Replication), double> At(string scheme, double x) =>
+    public Dictionary<(ulong Seed, int Replication), double> GetValues(string scheme, double x) =>
         SchemeComparisons.Values(Table, Rows, x, scheme);
 
     private Dictionary<(ulong Seed, int Replication), double> Growth(string scheme, double from, double to)
     {
-        var before = At(scheme, from);
-        return At(scheme, to).ToDictionary(run => run.Key, run => run.Value - before[run.Key]);
+        var before = GetValues(scheme, from);
+        return GetValues(scheme, to).ToDictionary(run => run.Key, run => run.Value - before[run.Key]);
     }
 }
 

@@ -27,11 +27,12 @@ internal sealed class Fig5a() : FengFigure(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var scenario = Scenario("topologies/feng2022.yaml", settings, $"replications={Trainings(settings)}");
+        var scenario =
+            ReadScenario("topologies/feng2022.yaml", settings, $"replications={CountTrainingRuns(settings)}");
         var (figures, withOwnChecks) = Measure(scenario, settings, suffix: "");
         var allChecking = scenario.With([new ScenarioOverride("aggregation.check", "reference")]).Scenario!;
         var (_, withSameCheck) = Measure(allChecking, settings, SameCheck);
-        SchemeNumbers[] numbers = [.. withOwnChecks, .. withSameCheck];
+        SchemeResults[] numbers = [.. withOwnChecks, .. withSameCheck];
         var lastEpisode = scenario.Settings.Episodes;
         return new ReproductionResult(
             figures,
@@ -80,7 +81,7 @@ internal sealed class Fig5a() : FengFigure(
     /// Runs all schemes without and with the malfunction; returns a figure and the values of each case.
     /// </summary>
     /// <param name="suffix">Text appended to the names of the two readings.</param>
-    private static (Figure[] Figures, SchemeNumbers[] Numbers) Measure(
+    private static (Figure[] Figures, SchemeResults[] Numbers) Measure(
         ResolvedScenario scenario, ReproductionSettings settings, string suffix)
     {
         var runs = Comparison.Accuracy(
@@ -96,6 +97,6 @@ internal sealed class Fig5a() : FengFigure(
             })];
         return (
             figures,
-            [.. figures.Zip(Readings, (figure, reading) => new SchemeNumbers(reading + suffix, table, figure.Rows!))]);
+            [.. figures.Zip(Readings, (figure, reading) => new SchemeResults(reading + suffix, table, figure.Rows!))]);
     }
 }

@@ -24,7 +24,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         const string Compared = "compare.delay-schemes=[two-layer, two-layer-capped, flchain, blockfl-bft]";
-        var (numbers, figures) = Measure(settings, "", [.. PaperTerms, Compared]);
+        var (numbers, figures) = Measure(settings, "", [.. PaperOverrides, Compared]);
         var devices = figures[0].Positions;
         var (few, many) = (devices[0], devices[^1]);
 
@@ -32,15 +32,15 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
         var (instant, _) = Measure(
             settings, ", sending takes no time",
             [
-                .. PaperTerms, "compare.delay-schemes=[two-layer, flchain, blockfl-bft]",
+                .. PaperOverrides, "compare.delay-schemes=[two-layer, flchain, blockfl-bft]",
                 $"compare.delay-devices=[{few}, {many}]",
                 "compare.stated-delays=false", "delays=stated", "radio.noise-density=-250 dBm/Hz",
             ]);
-        var (withoutRedundancy, _) = Measure(settings, ", nothing sent twice", [.. EqualTerms, Compared]);
-        SchemeNumbers[] readings = [.. numbers, .. instant, .. withoutRedundancy];
+        var (withoutRedundancy, _) = Measure(settings, ", nothing sent twice", [.. NoRedundancyOverrides, Compared]);
+        SchemeResults[] readings = [.. numbers, .. instant, .. withoutRedundancy];
         var byMecNodes = new[] { 3, 30 }.SelectMany(nodes => Measure(
             settings, $", {nodes} MEC nodes",
-            [.. PaperTerms, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"]).Numbers);
+            [.. PaperOverrides, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"]).Numbers);
         return new ReproductionResult(
             [.. figures.Select(figure => figure with { Id = $"feng2022-{figure.Id}" })],
             [
@@ -72,7 +72,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                     ]),
             ],
             // Notes on the modelling choices, shown with the results.
-            $"{Timings(settings)} replications. A task uses 3 of 12 MEC nodes unless stated otherwise; the paper "
+            $"{CountTimingRuns(settings)} replications. A task uses 3 of 12 MEC nodes unless stated "
+                + $"otherwise; the paper "
                 + $"gives no number.",
             "As the paper counts, FLchain sends the decided model once more to all MEC nodes, and BlockFL a copy of "
                 + "each vote to every device. Where nothing is sent twice, MEC nodes compute the model from its block, "
@@ -85,23 +86,24 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
     /// Runs the delay comparison with scenario overrides; returns the values and figure of each reading.
     /// </summary>
     /// <param name="suffix">Text appended to the names of the readings.</param>
-    private static (SchemeNumbers[] Numbers, Figure[] Figures) Measure(
+    private static (SchemeResults[] Numbers, Figure[] Figures) Measure(
         ReproductionSettings settings, string suffix, params string[] changes)
     {
-        var scenario = Scenario(
-            "topologies/feng2022.yaml", settings, [$"compare.delay-replications={Timings(settings)}", .. changes]);
+        var scenario = ReadScenario(
+            "topologies/feng2022.yaml", settings,
+            [$"compare.delay-replications={CountTimingRuns(settings)}", .. changes]);
         var table = RunBatch.Measure(scenario, Comparison.Delay(scenario).Runs(), settings.Threads);
         Figure[] figures = [.. ComparisonFigures.Delay(Summary.Of(table))];
         return (
             [.. figures.Zip(ComparisonFigures.DelayReadings, (figure, reading) =>
-                new SchemeNumbers(reading.Name + suffix, table, figure.Rows!))],
+                new SchemeResults(reading.Name + suffix, table, figure.Rows!))],
             figures);
     }
 
     /// <summary>Creates a claim that a difference is positive against every rival; the smallest one decides.</summary>
     private static Claim ClaimAgainstRivals(
-        SchemeNumbers[] readings, string says, string statistic,
-        Func<SchemeNumbers, string, Estimate> compare) => new Claim(
+        SchemeResults[] readings, string says, string statistic,
+        Func<SchemeResults, string, Estimate> compare) => new Claim(
             "Fig. 5b", says, $"{statistic}, paired, with 95 % interval",
             [.. readings.Select(reading =>
             {
@@ -110,7 +112,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                 return Judge.Positive(reading.Name, difference, $"against {Schemes.Label(rival)}");
             })]);
 
-    private static Finding CheckFlatness(SchemeNumbers reading, double few, double many)
+    private static Finding CheckFlatness(SchemeResults reading, double few, double many)
     {
         double Growth(string scheme) => reading.Mean(scheme, many) / reading.Mean(scheme, few);
         var twoLayer = Growth(Schemes.TwoLayer);
@@ -127,7 +129,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
     }
 
     /// <summary>Checks at which numbers of devices a scheme is significantly faster than FLchain.</summary>
-    private static Finding CheckFasterThanFlChain(SchemeNumbers reading, string scheme, double[] devices)
+    private static Finding CheckFasterThanFlChain(SchemeResults reading, string scheme, double[] devices)
     {
         var gains =
             devices.Select(x => (X: x, Gain: reading.Difference(Schemes.FlChain, scheme, x, devices.Length))).ToArray();

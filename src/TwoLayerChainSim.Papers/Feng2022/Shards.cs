@@ -35,8 +35,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var scenario = Scenario(
-            "topologies/shared-chains.yaml", settings, $"replications={Timings(settings)}", "episodes=2",
+        var scenario = ReadScenario(
+            "topologies/shared-chains.yaml", settings, $"replications={CountTimingRuns(settings)}", "episodes=2",
             "network.devices-per-mec=4", "gmuc.block-content=updates");
         Study CreateStudy(int nodes) => new(
             scenario,
@@ -87,7 +87,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                     [.. MecNodes.Select(CheckSafety)]),
             ],
             // Notes on the modelling choices, shown with the results.
-            $"{Timings(settings)} replications of an episode of each task after the first. Tasks share the MEC nodes: "
+            $"{CountTimingRuns(settings)} replications of an episode of each task after the first. Tasks share the "
+                + $"MEC nodes: "
                 + $"there is one for {Members} of them, with devices in 3 cells. A block repeats the updates, as the "
                 + "paper says.",
             "The figure divides the MEC nodes by area. From the knee on, no number of shards gains more than a tenth "

@@ -25,7 +25,7 @@ internal sealed record Adaptation(
     /// <param name="start">Initial cooperation probability.</param>
     /// <param name="rounds">Rounds, at least 40.</param>
     /// <param name="replications">Number of replications, at least 2.</param>
-    public static Adaptation Of(
+    public static Adaptation Simulate(
         Func<RandomStreams, PaymentContract> createContract, double start, int rounds, ulong seed, int replications)
     {
         var plays = Enumerable.Range(0, replications)
@@ -36,9 +36,9 @@ internal sealed record Adaptation(
             start,
             [
                 .. Enumerable.Range(0, WindowCount)
-                    .Select(window => ((window + 1.0) * width, PlayMeans.Of(plays, window * width, width))),
+                    .Select(window => ((window + 1.0) * width, PlayMeans.Compute(plays, window * width, width))),
             ],
-            PlayMeans.Of(plays, rounds - (rounds / 4), rounds / 4),
+            PlayMeans.Compute(plays, rounds - (rounds / 4), rounds / 4),
             Estimate.OfMean([.. plays.Select(play => (double)play.RoundsTo(CooperationThreshold))]));
     }
 
@@ -85,7 +85,7 @@ internal sealed record Adaptation(
 /// </summary>
 internal readonly record struct PlayMeans(Estimate Cooperation, Estimate Leader, Estimate Requestor)
 {
-    public static PlayMeans Of(IReadOnlyList<Adaptation.Play> plays, int from, int count)
+    public static PlayMeans Compute(IReadOnlyList<Adaptation.Play> plays, int from, int count)
     {
         Estimate Mean(Func<Adaptation.Play, double[]> series) =>
             Estimate.OfMean([.. plays.Select(play => series(play).AsSpan(from, count).ToArray().Average())]);

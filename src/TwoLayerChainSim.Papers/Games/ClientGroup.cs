@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Papers.Games;
 /// </summary>
 internal class ClientGroup
 {
-    public const int ClientsMost = 10_000;
+    public const int MaxClients = 10_000;
 
-    [Setting("Number of clients of this kind", "[P]", 1, ClientsMost)]
+    [Setting("Number of clients of this kind", "[P]", 1, MaxClients)]
     public int Count { get; init; } = 1;
 
     [Setting("Training work mu in GHz min (1 GHz min is 6e10 cycles)", "arXiv:2202.10938 (10)", 0, 1e9)]
@@ -25,7 +25,7 @@ internal class ClientGroup
     /// Expands all groups of a game file into single clients, each with its list item and its training work. Returns
     /// null after reporting errors.
     /// </summary>
-    public static (GameFile Item, double Training)[]? Of(GameFile file)
+    public static (GameFile Item, double Training)[]? Expand(GameFile file)
     {
         var clients = new List<(GameFile, double)>();
         foreach (var (index, item) in file.Clients.Index())
@@ -34,7 +34,7 @@ internal class ClientGroup
             var (low, high) = (group.TrainingGhzMin, group.TrainingToGhzMin);
             if (high != 0 && high < low)
             {
-                item.Refuse(
+                item.Reject(
                     FormattableString.Invariant($"0, or at least training-ghz-min = {low}"), "training-to-ghz-min");
             }
 
@@ -43,10 +43,10 @@ internal class ClientGroup
                 .Select(_ => (item, high == 0 ? low : low + ((high - low) * draws.NextDouble()))));
         }
 
-        if (clients.Count > ClientsMost)
+        if (clients.Count > MaxClients)
         {
             file.Diagnostics.Error(
-                file.Origin, "clients", $"found {clients.Count} clients", $"at most {ClientsMost} in sum");
+                file.Origin, "clients", $"found {clients.Count} clients", $"at most {MaxClients} in sum");
         }
 
         return file.Diagnostics.HasErrors ? null : [.. clients];
@@ -56,7 +56,7 @@ internal class ClientGroup
     /// Merges consecutive rows that differ only in the client number into one row with a range of numbers.
     /// </summary>
     /// <param name="table">A table whose first column is the number of the client.</param>
-    public static ResultTable Merged(ResultTable table)
+    public static ResultTable MergeEqualRows(ResultTable table)
     {
         var rows = ImmutableArray.CreateBuilder<ImmutableArray<ResultCell>>();
         for (var first = 0; first < table.Rows.Length;)

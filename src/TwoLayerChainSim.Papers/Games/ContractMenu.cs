@@ -37,14 +37,14 @@ internal sealed class ContractMenu() : Game(
     {
         if (Types > 1 && AccuracyHigh <= AccuracyLow)
         {
-            file.Refuse(FormattableString.Invariant($"greater than accuracy-low = {AccuracyLow}"), "accuracy-high");
+            file.Reject(FormattableString.Invariant($"greater than accuracy-low = {AccuracyLow}"), "accuracy-high");
             return null;
         }
 
         var options = Problem with { Types = ContractOptions.EvenTypes(Types, AccuracyLow, AccuracyHigh) };
         if (options.Objection is var (key, allowed))
         {
-            file.Refuse(allowed, key);
+            file.Reject(allowed, key);
             return null;
         }
 
@@ -62,7 +62,7 @@ internal sealed class ContractMenu() : Game(
                     : $"{violations.Count} conditions are violated, first {violations[0]}.",
             ],
             Table = CreateTable(contract),
-            Figures = [ContractFigure.Choices(contract, "choices"), PlotRewards(contract)],
+            Figures = [ContractFigure.PlotChoices(contract, "choices"), PlotRewards(contract)],
         };
     }
 

@@ -28,7 +28,7 @@ internal sealed class DataSubmission() : Game(
         var options = Mechanism with { PrivacyLeakage = PrivacyLeakage };
         if (options.LossPerValue <= 1)
         {
-            file.Refuse(
+            file.Reject(
                 "greater than 1: at eta xi <= 1 the device asks for the greatest value, not for v*(s)",
                 "loss-per-value");
             return null;
@@ -36,7 +36,7 @@ internal sealed class DataSubmission() : Game(
 
         if (options.ValueWeight == 0)
         {
-            file.Refuse("greater than 0: else no value is asked for", "value-weight");
+            file.Reject("greater than 0: else no value is asked for", "value-weight");
             return null;
         }
 

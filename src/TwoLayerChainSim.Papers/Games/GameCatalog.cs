@@ -17,7 +17,7 @@ internal static class GameCatalog
     public static ImmutableArray<ScenarioKey> Common { get; } = Keys(All[0], isCommon: true);
 
     /// <summary>Returns the keys that are specific to a game.</summary>
-    public static ImmutableArray<ScenarioKey> KeysOf(Game game) => Keys(game, isCommon: false);
+    public static ImmutableArray<ScenarioKey> GetKeys(Game game) => Keys(game, isCommon: false);
 
     private static ImmutableArray<ScenarioKey> Keys(Game game, bool isCommon) =>
     [

@@ -26,7 +26,7 @@ public static class GameDocument
         {
             text.Append($"\n### {game.Kind}\n\n{game.Description} ({game.Source}). Example: ")
                 .Append($"[{game.Kind}.yaml](../topologies/games/{game.Kind}.yaml).\n\n");
-            Append(text, GameCatalog.KeysOf(game));
+            Append(text, GameCatalog.GetKeys(game));
             if (game.NewClient() is { } client)
             {
                 text.Append("\nItems of its list `clients`:\n\n");

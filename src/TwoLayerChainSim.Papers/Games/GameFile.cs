@@ -6,12 +6,15 @@ namespace TwoLayerChainSim.Papers.Games;
 /// A parsed game file, or one item of its list <c>clients</c>, with the source position of each value for messages.
 /// </summary>
 /// <param name="Record">The <see cref="Papers.Games.Game"/> or <see cref="ClientGroup"/> that holds the values.</param>
-/// <param name="Around">The prefix of its keys in error messages, e.g. <c>clients[0].</c>; empty for the game.</param>
+/// <param name="KeyPrefix">
+/// The prefix of its keys in error messages, e.g. <c>clients[0].</c>; empty for the game.
+/// </param>
 /// <param name="Values">The value and source position of every key.</param>
 /// <param name="Origin">The source position of the game or list item itself.</param>
 /// <param name="Diagnostics">The list that collects errors.</param>
 internal sealed record GameFile(
-    object Record, string Around, ImmutableArray<ResolvedValue> Values, ValueOrigin Origin, DiagnosticList Diagnostics)
+    object Record, string KeyPrefix, ImmutableArray<ResolvedValue> Values, ValueOrigin Origin,
+    DiagnosticList Diagnostics)
 {
     public Game Game => (Game)Record;
 
@@ -23,13 +26,14 @@ internal sealed record GameFile(
     /// <param name="keys">
     /// The keys that may be at fault. The error names the first one that the file sets, or else the first one.
     /// </param>
-    public void Refuse(string allowed, params IReadOnlyList<string> keys)
+    public void Reject(string allowed, params IReadOnlyList<string> keys)
     {
         var values = keys.Select(key => Values.First(value => value.Key.Path == key)).ToArray();
         var (faultyKey, value, origin) =
             values.FirstOrDefault(value => value.Origin != ValueOrigin.Default) ?? values[0];
         Diagnostics.Error(
-            origin == ValueOrigin.Default ? Origin : origin, Around + faultyKey.Path, $"found '{value.Yaml}'", allowed);
+            origin == ValueOrigin.Default ? Origin : origin, KeyPrefix + faultyKey.Path, $"found '{value.Yaml}'",
+            allowed);
     }
 
     /// <summary>Returns YAML that lists every value, including the defaults, and describes the same game.</summary>

@@ -97,7 +97,7 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             return [];
         }
 
-        if (node is not ListNode { Items: { Length: > 0 and <= ClientGroup.ClientsMost } items })
+        if (node is not ListNode { Items: { Length: > 0 and <= ClientGroup.MaxClients } items })
         {
             var found = node is ListNode ? "an empty or too long list" : node.Quoted;
             diagnostics.Error(node.Origin, ClientList, $"found {found}", allowed);

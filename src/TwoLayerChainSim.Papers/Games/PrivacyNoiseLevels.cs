@@ -29,10 +29,10 @@ internal sealed class PrivacyNoiseLevels() : Game(
 
     public override GameResult? Play(GameFile file)
     {
-        var participationProbability = SampledGaussian.TakesPart(Rate, Releases);
+        var participationProbability = SampledGaussian.GetSamplingProbability(Rate, Releases);
         if (participationProbability <= Delta)
         {
-            file.Refuse(
+            file.Reject(
                 string.Create(
                     CultureInfo.InvariantCulture,
                     $"less than {participationProbability:G4}, with which a record takes part at all: "

@@ -29,7 +29,7 @@ internal sealed class ShapleyShares() : Game(
 
     public override GameResult? Play(GameFile file)
     {
-        if (ClientGroup.Of(file) is not { } clients)
+        if (ClientGroup.Expand(file) is not { } clients)
         {
             return null;
         }
@@ -42,7 +42,7 @@ internal sealed class ShapleyShares() : Game(
         {
             Findings = Summarise(game, shapley),
             Table = table,
-            Digest = ClientGroup.Merged(table),
+            Digest = ClientGroup.MergeEqualRows(table),
             Figures = [PlotShares(works, shapley)],
         };
     }

@@ -28,7 +28,7 @@ internal sealed class StackelbergRound() : Game(
 
     public override GameResult? Play(GameFile file)
     {
-        if (ClientGroup.Of(file) is not { } clients)
+        if (ClientGroup.Expand(file) is not { } clients)
         {
             return null;
         }
@@ -40,13 +40,13 @@ internal sealed class StackelbergRound() : Game(
         {
             if (problem is not null)
             {
-                file.Diagnostics.Error(item.Origin, item.Around.TrimEnd('.'), problem);
+                file.Diagnostics.Error(item.Origin, item.KeyPrefix.TrimEnd('.'), problem);
             }
         }
 
         if (Options.MiningBudget > Options.Budget)
         {
-            file.Refuse("at most the budget", "mining-budget", "budget");
+            file.Reject("at most the budget", "mining-budget", "budget");
         }
 
         if (file.Diagnostics.HasErrors)
@@ -59,7 +59,7 @@ internal sealed class StackelbergRound() : Game(
         if (outcome.Clients.All(client => client.Decision == ClientDecision.Abstains))
         {
             var shortestDeadline = outcome.Clients.Min(FindShortestDeadline);
-            file.Refuse(
+            file.Reject(
                 double.IsFinite(shortestDeadline)
                     ? $"at least {Judge.Text(shortestDeadline)} min, from when on the budget pays for some client"
                     : "none: the budget leaves no client a payment",
@@ -72,7 +72,7 @@ internal sealed class StackelbergRound() : Game(
         {
             Findings = Summarise(outcome),
             Table = table,
-            Digest = ClientGroup.Merged(ShortenReasons(table)),
+            Digest = ClientGroup.MergeEqualRows(ShortenReasons(table)),
             Figures = [PlotPayments(outcome)],
         };
     }

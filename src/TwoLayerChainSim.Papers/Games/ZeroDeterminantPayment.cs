@@ -48,14 +48,14 @@ internal sealed class ZeroDeterminantPayment() : Game(
     {
         foreach (var (section, order) in Payoffs.Objections)
         {
-            file.Refuse(
+            file.Reject(
                 order, [.. Setting.KeysOf(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
         }
 
         if (!file.Diagnostics.HasErrors && Leader == LeaderPolicy.ZeroDeterminant
             && ZeroDeterminant.Objection(Payoffs) is var (key, allowed))
         {
-            file.Refuse(allowed, key, key == "chi" ? "phi" : "chi");
+            file.Reject(allowed, key, key == "chi" ? "phi" : "chi");
         }
 
         if (file.Diagnostics.HasErrors)
@@ -65,7 +65,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
 
         var leader = Leader.Strategy(Payoffs, ZeroDeterminant);
         var start = new RequestorMix(Q1, Q2);
-        var plays = Adaptation.Of(
+        var plays = Adaptation.Simulate(
             streams => new PaymentContract(Payoffs, leader, Requestor, start, streams, Step), start.AfterCooperation,
             Rounds, Seed, Replications);
         var longRun = LongRunPayoffs.Of(Payoffs, leader, start);

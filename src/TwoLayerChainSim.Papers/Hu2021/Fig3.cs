@@ -38,10 +38,10 @@ internal sealed class Fig3() : Reproduction(
             [
                 .. CheckShapes(published, exact),
                 CheckLowLosses([.. lowLosses.Select(CreateGame)]),
-                SubmissionClaims.Optimum(settings),
-                SubmissionClaims.Truth(Setting, settings),
-                SubmissionClaims.Leakage(Setting),
-                SubmissionClaims.Commitment(Setting),
+                SubmissionClaims.CheckOptimum(settings),
+                SubmissionClaims.CheckTruthfulness(Setting, settings),
+                SubmissionClaims.CheckLeakage(Setting),
+                SubmissionClaims.CheckCommitment(Setting),
             ],
             // Notes on the modelling choices, shown with the results.
             "Only the product ηξ matters; it is swept on a logarithmic axis. Utilities are per period: U / T.");

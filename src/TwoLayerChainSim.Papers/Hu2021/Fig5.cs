@@ -49,15 +49,15 @@ internal sealed class Fig5() : Reproduction(
         var divisions = runs[(Amounts.Length - 1)..];
         string[] shares = [.. Amounts.Select(entry => FormattableString.Invariant($"data fraction {entry.Share}"))];
         string[] servers = [.. Divisions.Select(entry => $"{entry.Servers} servers")];
-        double[][] finalAccuracies = [.. amounts.Select(run => run.AtEnd(report => report.Accuracy))];
+        double[][] finalAccuracies = [.. amounts.Select(run => run.GetFinalValues(report => report.Accuracy))];
         double[][] rounds = RoundsToCommonAccuracy(divisions);
         return new ReproductionResult(
             [
-                TrainingRuns.AccuracyByRound(
+                TrainingRuns.PlotAccuracyByRound(
                     "hu2021-fig5-data", "Accuracy by the amount of data",
                     "Test accuracy against the round for three amounts of data.",
                     shares.Zip(amounts)),
-                TrainingRuns.AccuracyByRound(
+                TrainingRuns.PlotAccuracyByRound(
                     "hu2021-fig5-servers", "Accuracy by the number of edge servers",
                     "Test accuracy against the round when 35, 105 or 175 edge servers share the same data.",
                     servers.Zip(divisions)),
@@ -83,7 +83,10 @@ internal sealed class Fig5() : Reproduction(
     /// Checks that each configuration's values exceed those of the previous one, paired by replication.
     /// </summary>
     private static Finding[] CheckIncreases(string[] names, double[][] values) =>
-        [.. names.Skip(1).Select((name, i) => Judge.Positive(name, values[i + 1].Less(values[i]), "difference"))];
+        [
+            .. names.Skip(1)
+                .Select((name, i) => Judge.Positive(name, values[i + 1].PairedDifference(values[i]), "difference")),
+        ];
 
     /// <summary>
     /// Returns, per configuration and replication, the rounds needed to reach the lowest final accuracy of that

@@ -39,7 +39,7 @@ internal sealed class Fig7() : PaymentFigure(
                 CheckStableState(),
             ],
             // Notes on the modelling choices, shown with the results.
-            RuleIsOpen,
+            RuleNote,
             FormattableString.Invariant(
                 $"ZD with χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; {Rounds} rounds."));
     }

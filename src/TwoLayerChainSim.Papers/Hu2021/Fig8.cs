@@ -46,7 +46,7 @@ internal sealed class Fig8() : PaymentFigure(
                 CheckEnforcedLine(leader),
             ],
             // Notes on the modelling choices, shown with the results.
-            RuleIsOpen,
+            RuleNote,
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; "

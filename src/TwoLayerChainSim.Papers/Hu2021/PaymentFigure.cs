@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 internal abstract class PaymentFigure(string id, string title, string source) : Reproduction(id, title, source)
 {
     /// <summary>The note shown with every figure that depends on the requestor's rule.</summary>
-    protected const string RuleIsOpen =
+    protected const string RuleNote =
         "The paper gives no rule by which the requestor adapts; each claim is judged under three: it climbs its "
             + "long-run payoff, it cooperates more while it is ahead of the leader (our proposal), it climbs the "
             + "payoff of the round alone.";
@@ -42,7 +42,7 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     /// <summary>Simulates the game against a leader's strategy, for each rule and each initial probability.</summary>
     protected Reading<Adaptation>[] Play(PerOutcome leader, ReproductionSettings settings)
     {
-        Adaptation Simulate(RequestorPolicy policy, double start) => Adaptation.Of(
+        Adaptation Simulate(RequestorPolicy policy, double start) => Adaptation.Simulate(
             streams => new PaymentContract(Game, leader, policy, new RequestorMix(start, start), streams),
             start, Rounds, settings.Seed, settings.Replications);
         return

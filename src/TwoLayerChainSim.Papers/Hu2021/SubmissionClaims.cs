@@ -17,7 +17,7 @@ internal static class SubmissionClaims
     /// <summary>
     /// Checks, over random parameters, whether the published pair (s*, v*) is the optimum within the bounds.
     /// </summary>
-    public static Claim Optimum(ReproductionSettings settings)
+    public static Claim CheckOptimum(ReproductionSettings settings)
     {
         var share = EstimateShare(settings, options =>
         {
@@ -36,7 +36,7 @@ internal static class SubmissionClaims
     }
 
     /// <summary>Checks Theorem IV.1: the server cannot gain by making the offer that belongs to a false θ.</summary>
-    public static Claim Truth(DataSubmissionOptions options, ReproductionSettings settings)
+    public static Claim CheckTruthfulness(DataSubmissionOptions options, ReproductionSettings settings)
     {
         var exact = EstimateShare(settings, drawn =>
             ComputeLyingGain(drawn, reported => new SubmissionGame(reported).Solve().Profit) <= 1e-12);
@@ -58,7 +58,7 @@ internal static class SubmissionClaims
     }
 
     /// <summary>Checks whether a server that leaks more has a lower utility.</summary>
-    public static Claim Leakage(DataSubmissionOptions options)
+    public static Claim CheckLeakage(DataSubmissionOptions options)
     {
         var utilities = Enumerable.Range(0, GridSteps + 1)
             .Select(i => (double)i / GridSteps)
@@ -74,7 +74,7 @@ internal static class SubmissionClaims
     /// <summary>
     /// Checks whether v*(s) is the best rule for the device, which moves first and could commit to any rule.
     /// </summary>
-    public static Claim Commitment(DataSubmissionOptions options)
+    public static Claim CheckCommitment(DataSubmissionOptions options)
     {
         var game = new SubmissionGame(options);
         var outcome = game.Solve();

@@ -30,7 +30,7 @@ internal sealed class ContractFigure() : Reproduction(
         var ordered = CreateMenus("in order", Contract.Make);
         Menu[] all = [.. published, .. ordered];
         return new ReproductionResult(
-            [Choices(ordered[0].Contract, "kang2019-contract-choices"), PlotFrequencies(published, ordered)],
+            [PlotChoices(ordered[0].Contract, "kang2019-contract-choices"), PlotFrequencies(published, ordered)],
             [
                 new Claim(
                     "Eqs. (18), (19), Fig. 5",
@@ -65,7 +65,7 @@ internal sealed class ContractFigure() : Reproduction(
     }
 
     /// <summary>Creates Fig. 5: the utility that workers of selected types get from each item.</summary>
-    internal static Figure Choices(Contract contract, string id) => CurveChart.Of(
+    internal static Figure PlotChoices(Contract contract, string id) => CurveChart.Of(
         id,
         "Utility of workers by the item they choose",
         "Utility of workers of some types against the type for which the chosen item was made. Each is greatest at the "

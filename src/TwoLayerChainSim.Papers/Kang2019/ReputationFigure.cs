@@ -22,15 +22,15 @@ internal sealed class ReputationFigure() : Reproduction(
     /// <summary>
     /// The trial in which flippers misbehave temporarily. Default: in weeks 7 to 10, with all workers selected.
     /// </summary>
-    public ReputationTrialOptions Episode { get; init; } = ReputationTrialOptions.OnAndOff;
+    public ReputationTrialOptions TemporaryAttack { get; init; } = ReputationTrialOptions.OnAndOff;
 
     /// <summary>The trial in which flippers always misbehave. Default: the paper's setting.</summary>
-    public ReputationTrialOptions Steady { get; init; } = new() { Weeks = 10 };
+    public ReputationTrialOptions PermanentAttack { get; init; } = new() { Weeks = 10 };
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var trials = ReputationScheme.All.Select(scheme => RunTrials(Episode, scheme, settings)).ToArray();
-        var steady = RunTrials(Steady, ReputationScheme.MultiWeight, settings);
+        var trials = ReputationScheme.All.Select(scheme => RunTrials(TemporaryAttack, scheme, settings)).ToArray();
+        var steady = RunTrials(PermanentAttack, ReputationScheme.MultiWeight, settings);
         return new ReproductionResult(
             [
                 PlotReputations(trials),
@@ -89,8 +89,8 @@ internal sealed class ReputationFigure() : Reproduction(
         // The trials are in the order of ReputationScheme.All.
         var multiWeight = trials[0];
         var unweighted = trials[2];
-        var lastAttackWeek = Math.Min(Episode.FlipsUntil, Episode.Weeks);
-        var lastWeek = Episode.Weeks;
+        var lastAttackWeek = Math.Min(TemporaryAttack.FlipsUntil, TemporaryAttack.Weeks);
+        var lastWeek = TemporaryAttack.Weeks;
         return
         [
             Compare(
@@ -136,9 +136,9 @@ internal sealed class ReputationFigure() : Reproduction(
         ];
 
         Claim ClaimGap(string says, string what, string others, Func<ReputationWeek, double> gap) => new(
-            "Sec. VII", says, $"{what} in week {Steady.Weeks}, honest minus {others}, with 95 % interval",
+            "Sec. VII", says, $"{what} in week {PermanentAttack.Weeks}, honest minus {others}, with 95 % interval",
             Judge.Positive(
-                "threshold 0.5", Estimate.OfMean([.. steady.Select(trial => gap(trial[Steady.Weeks - 1]))]),
+                "threshold 0.5", Estimate.OfMean([.. steady.Select(trial => gap(trial[PermanentAttack.Weeks - 1]))]),
                 "difference"));
     }
 }

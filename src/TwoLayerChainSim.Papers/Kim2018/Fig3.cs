@@ -28,7 +28,7 @@ internal sealed class Fig3() : Reproduction(
         var exact = new Reading<double>(LiteralReading, rates, Setting.EpochSeconds);
         double[] simulatedRates = [0.04, 0.1, 0.2, 0.4, 0.6, 0.8, 1];
         var simulated =
-            simulatedRates.Select(rate => (rate, SimulatedEpochs.Seconds(Setting, rate, settings))).ToArray();
+            simulatedRates.Select(rate => (rate, SimulatedEpochs.EstimateSeconds(Setting, rate, settings))).ToArray();
         return new ReproductionResult(
             [
                 CurveChart.Of(
@@ -72,7 +72,7 @@ internal sealed class Fig3() : Reproduction(
     private Claim CheckFormulas(ReproductionSettings settings)
     {
         var rate = Setting.OptimalRateHz;
-        var simulated = SimulatedEpochs.Seconds(Setting, rate, settings);
+        var simulated = SimulatedEpochs.EstimateSeconds(Setting, rate, settings);
         return new Claim(
             "Eq. (9)", "The formula gives the mean time of an epoch", $"{Judge.AgreementInWords} at the best rate",
             Judge.Agrees("as published, Eq. (9)", simulated, Setting.AsPublished.EpochSeconds(rate)),

@@ -13,7 +13,7 @@ internal static class SimulatedEpochs
 
     /// <summary>Estimates the mean time of an epoch, in seconds.</summary>
     /// <param name="rateHz">Block generation rate of a miner, above 0.</param>
-    public static Estimate Seconds(BlockFlDelayModel model, double rateHz, ReproductionSettings settings) =>
+    public static Estimate EstimateSeconds(BlockFlDelayModel model, double rateHz, ReproductionSettings settings) =>
         Estimate.OfMean(settings.Replicate(streams => Run(model, rateHz, streams)));
 
     private static double Run(BlockFlDelayModel model, double rateHz, RandomStreams streams)

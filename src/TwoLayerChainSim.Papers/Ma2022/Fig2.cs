@@ -28,7 +28,10 @@ internal sealed class Fig2() : Reproduction(
             ])]);
             return new Reading<double[]>(
                 name,
-                [.. Levels.Zip(runs, (level, replications) => (level, replications.AtEnd(report => report.Accuracy)))]);
+                [
+                    .. Levels.Zip(
+                        runs, (level, replications) => (level, replications.GetFinalValues(report => report.Accuracy))),
+                ]);
         }
 
         Reading<double[]>[] readings =
@@ -58,10 +61,10 @@ internal sealed class Fig2() : Reproduction(
                     "accuracy with decaying minus that with constant noise, mean over ε, paired, with 95 % interval",
                     Judge.Positive(
                         "rule of the released code",
-                        AverageOverLevels(readings[1]).Less(AverageOverLevels(readings[0])), "difference")),
+                        AverageOverLevels(readings[1]).PairedDifference(AverageOverLevels(readings[0])), "difference")),
             ],
             // Notes on the modelling choices, shown with the results.
-            MaSetting.Choices(settings),
+            MaSetting.DescribeDeviations(settings),
             "Noise by the formula of the released code, sqrt(2 T ln(1/δ)) / ε with δ = 0.01, for updates of length 10 "
                 + "at most; the paper has none. For such ε the formula promises more privacy than it gives.");
     }

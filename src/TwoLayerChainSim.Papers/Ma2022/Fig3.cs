@@ -34,7 +34,7 @@ internal sealed class Fig3() : Reproduction(
                 CheckClosedForm(readings),
             ],
             // Notes on the modelling choices, shown with the results.
-            MaSetting.Choices(settings),
+            MaSetting.DescribeDeviations(settings),
             "T_sum = 200 and t_B = 2 as in the paper; each round trains as many epochs as fit; 20 samples per client, "
                 + "step 0.01, loss of the test set.");
     }
@@ -52,7 +52,7 @@ internal sealed class Fig3() : Reproduction(
         ])]);
         return new Reading<double[]>(
             FormattableString.Invariant($"ratio θ = {ratio}"),
-            [.. rounds.Zip(runs, (number, run) => ((double)number, run.AtEnd(report => report.Loss)))]);
+            [.. rounds.Zip(runs, (number, run) => ((double)number, run.GetFinalValues(report => report.Loss)))]);
     }
 
     /// <summary>Returns the maximum number of epochs per round with which the rounds fit into the total time.</summary>
@@ -82,7 +82,7 @@ internal sealed class Fig3() : Reproduction(
             {
                 var best = FindBest(reading);
                 var smallerGap = new[] { reading.Points[0], reading.Points[^1] }
-                    .Select(end => end.At.Less(best.At))
+                    .Select(end => end.At.PairedDifference(best.At))
                     .MinBy(gap => gap.Mean);
                 return Judge.Positive(
                     reading.Name, smallerGap, FormattableString.Invariant($"best at {best.X} rounds, difference"));
@@ -93,7 +93,8 @@ internal sealed class Fig3() : Reproduction(
         "Fig. 3", "The least loss depends on the ratio θ",
         "least loss at θ = 2 minus that at θ = 0.4, paired, with 95 % interval",
         Judge.Positive(
-            "best numbers of rounds", FindBest(readings[^1]).At.Less(FindBest(readings[0]).At), "difference"));
+            "best numbers of rounds", FindBest(readings[^1]).At.PairedDifference(FindBest(readings[0]).At),
+            "difference"));
 
     private static Claim CheckPrintedSplit(Reading<double[]> reading)
     {

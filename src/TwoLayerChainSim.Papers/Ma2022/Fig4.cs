@@ -18,11 +18,11 @@ internal sealed class Fig4() : Reproduction(
         // Three configurations, in the order of the names below.
         var runs = MaSetting.Run(settings, [], Lazy, [.. Lazy, "aggregation.check=watermark"]);
         string[] names = ["no lazy client", "lazy clients", "lazy clients, watermarks"];
-        double[][] finalAccuracies = [.. runs.Select(run => run.AtEnd(report => report.Accuracy))];
+        double[][] finalAccuracies = [.. runs.Select(run => run.GetFinalValues(report => report.Accuracy))];
         var (honest, lazy, watermarked) = (finalAccuracies[0], finalAccuracies[1], finalAccuracies[2]);
         return new ReproductionResult(
             [
-                TrainingRuns.AccuracyByRound(
+                TrainingRuns.PlotAccuracyByRound(
                     "ma2022-fig4", "Accuracy with lazy clients",
                     "Test accuracy against the round: without lazy clients, with 6 of 20 that copy, and when "
                         + "watermarks find them.",
@@ -30,9 +30,11 @@ internal sealed class Fig4() : Reproduction(
             ],
             [
                 ClaimPositive(
-                    "Lazy clients lower the accuracy", "without minus that with lazy clients", honest.Less(lazy)),
+                    "Lazy clients lower the accuracy", "without minus that with lazy clients",
+                    honest.PairedDifference(lazy)),
                 ClaimPositive(
-                    "Watermarks win accuracy back", "with minus that without watermarks", watermarked.Less(lazy)),
+                    "Watermarks win accuracy back", "with minus that without watermarks",
+                    watermarked.PairedDifference(lazy)),
                 new Claim(
                     "Fig. 4", "30 % lazy clients cost 20 % of the accuracy",
                     "the share that is lost, within 0.15 to 0.25",
@@ -41,7 +43,7 @@ internal sealed class Fig4() : Reproduction(
                         "data and models are others")),
             ],
             // Notes on the modelling choices, shown with the results.
-            MaSetting.Choices(settings));
+            MaSetting.DescribeDeviations(settings));
     }
 
     private static Claim ClaimPositive(string says, string statistic, Estimate difference) => new(

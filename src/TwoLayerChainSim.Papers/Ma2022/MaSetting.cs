@@ -25,7 +25,7 @@ internal static class MaSetting
         """;
 
     /// <summary>Returns the note on how the scenario differs from the paper's.</summary>
-    public static string Choices(ReproductionSettings settings) =>
+    public static string DescribeDeviations(ReproductionSettings settings) =>
         $"{settings.Images} instead of Fashion-MNIST and CIFAR-10; 20 clients with 4 classes each; at most 5 "
             + $"replications.";
 

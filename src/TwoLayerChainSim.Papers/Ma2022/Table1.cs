@@ -77,7 +77,7 @@ internal sealed class Table1() : Reproduction(
                     ]),
             ],
             // Notes on the modelling choices, shown with the results.
-            MaSetting.Choices(settings),
+            MaSetting.DescribeDeviations(settings),
             "Each pair of updates is tested; the printed test sums over all watermarks.");
     }
 

@@ -33,7 +33,8 @@ internal sealed class Eq3() : Reproduction(
     {
         // The time of a round by the block generation rate.
         double[] rates = [0.04, 0.1, 0.2, 0.3, 0.4, 0.6, 0.8, 1];
-        var rounds = rates.Select(rate => (rate, Time: SimulatedEpochs.Seconds(Setting, rate, settings))).ToArray();
+        var rounds =
+            rates.Select(rate => (rate, Time: SimulatedEpochs.EstimateSeconds(Setting, rate, settings))).ToArray();
         var published = new Reading<double>(Finding.AsPublished, rates, rate => PredictRound(rate, propagation: 0));
         var withPropagation =
             new Reading<double>(WithPropagation, rates, rate => PredictRound(rate, Setting.BlockTransferSeconds));
@@ -44,7 +45,7 @@ internal sealed class Eq3() : Reproduction(
         var races = miners
             .Select(count =>
                 (Miners: (double)count, Time: new UpdateQueue(ArrivalsHz, BlocksHz, count, BlockSize: 1)
-                    .Seconds(settings)))
+                    .EstimateSeconds(settings)))
             .ToArray();
         var queues = miners
             .Select(count =>
@@ -57,7 +58,7 @@ internal sealed class Eq3() : Reproduction(
         var blocks =
             sizes.Select(size =>
                 (Size: (double)size, Time: new UpdateQueue(ArrivalsHz: 2, BlocksHz: 0.2, Miners: 1, size)
-                    .Seconds(settings))).ToArray();
+                    .EstimateSeconds(settings))).ToArray();
         return new ReproductionResult(
             [
                 PlotTimes(

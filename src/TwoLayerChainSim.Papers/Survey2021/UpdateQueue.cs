@@ -15,7 +15,7 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
     private const int MeasuredUpdates = 500;
 
     /// <summary>Estimates the mean time in seconds from the arrival of an update until its block is mined.</summary>
-    public Estimate Seconds(ReproductionSettings settings) => Estimate.OfMean(settings.Replicate(Run));
+    public Estimate EstimateSeconds(ReproductionSettings settings) => Estimate.OfMean(settings.Replicate(Run));
 
     private double Run(RandomStreams streams)
     {

@@ -26,7 +26,7 @@ internal sealed class Fig2() : Reproduction(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         int[] numbers = [.. Enumerable.Range(1, Setting.Clients / NumberStep).Select(i => i * NumberStep)];
-        var pairs = numbers.Select(number => StrategyPairs.Of(Setting, number, settings)).ToArray();
+        var pairs = numbers.Select(number => StrategyPairs.Compute(Setting, number, settings)).ToArray();
         return new ReproductionResult(
             [PlotUtilities(numbers, pairs, isOwner: false), PlotUtilities(numbers, pairs, isOwner: true)],
             [

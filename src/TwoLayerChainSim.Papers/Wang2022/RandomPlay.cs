@@ -17,7 +17,7 @@ internal static class RandomPlay
     /// <summary>
     /// Draws a client's frequencies until both tasks fit the deadline; optionally caps the payments at the bounds.
     /// </summary>
-    public static ClientReply Client(
+    public static ClientReply DrawReply(
         ClientWork work, Prices prices, PaymentBounds bounds, bool isCapped, RandomStream draws)
     {
         for (var draw = 0; draw < MaxDraws; draw++)
@@ -46,7 +46,7 @@ internal static class RandomPlay
     /// <summary>
     /// Draws prices until a client with the given rule accepts them; returns the prices and the reply.
     /// </summary>
-    public static (Prices Prices, ClientReply Reply) Owner(
+    public static (Prices Prices, ClientReply Reply) DrawPrices(
         ClientWork work, Prices maxPrices, PaymentBounds bounds, ClientRule client, RandomStream draws)
     {
         for (var draw = 0; draw < MaxDraws; draw++)

@@ -29,7 +29,7 @@ internal sealed record StrategyPairs(
     PairUtility RandomOwner, PairUtility ExactAgainstRandom, PairUtility BothRandom)
 {
     /// <summary>Computes the utilities of all pairs.</summary>
-    public static StrategyPairs Of(WangSetting setting, int clients, ReproductionSettings settings)
+    public static StrategyPairs Compute(WangSetting setting, int clients, ReproductionSettings settings)
     {
         var work = setting.Client;
         var bounds = setting.EqualBounds(clients);
@@ -48,21 +48,21 @@ internal sealed record StrategyPairs(
             EstimateUtilities(setting, work, clients, settings, streamName, play);
 
         ClientReply AgainstRandom(ClientRule strategy, RandomStream draws) =>
-            RandomPlay.Owner(work, published, bounds, strategy, draws).Reply;
+            RandomPlay.DrawPrices(work, published, bounds, strategy, draws).Reply;
         return new StrategyPairs(
             Published: PlayOnce(ClientRule.Published, published),
             ExactClient: PlayOnce(ClientRule.Capped, published),
             Exact: PlayOnce(ClientRule.Exact, exact),
             RandomClient: PlayRandomly(
-                "random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: true, draws)),
+                "random-client", draws => RandomPlay.DrawReply(work, published, bounds, isCapped: true, draws)),
             RandomClientUncapped: PlayRandomly(
-                "random-client", draws => RandomPlay.Client(work, published, bounds, isCapped: false, draws)),
+                "random-client", draws => RandomPlay.DrawReply(work, published, bounds, isCapped: false, draws)),
             RandomOwner: PlayRandomly("random-owner", draws => AgainstRandom(ClientRule.Published, draws)),
             ExactAgainstRandom: PlayRandomly("random-owner", draws => AgainstRandom(ClientRule.Capped, draws)),
             BothRandom: PlayRandomly("both-random", draws =>
             {
-                var prices = RandomPlay.Owner(work, published, bounds, ClientRule.Published, draws).Prices;
-                return RandomPlay.Client(work, prices, bounds, isCapped: true, draws);
+                var prices = RandomPlay.DrawPrices(work, published, bounds, ClientRule.Published, draws).Prices;
+                return RandomPlay.DrawReply(work, prices, bounds, isCapped: true, draws);
             }));
     }
 

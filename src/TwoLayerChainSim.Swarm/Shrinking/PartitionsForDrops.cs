@@ -21,7 +21,7 @@ internal static class PartitionsForDrops
     /// <summary>
     /// Returns the candidate records, ordered so that the partition that replaces the most drops comes first.
     /// </summary>
-    public static IEnumerable<SwarmRecord> Of(SwarmRecord record, SendTimes times) =>
+    public static IEnumerable<SwarmRecord> GenerateCandidates(SwarmRecord record, SendTimes times) =>
         from cut in FindPartitions(record, times).OrderByDescending(cut => cut.Lost.Count)
         select record with
         {
@@ -35,7 +35,7 @@ internal static class PartitionsForDrops
     {
         var drops = record.Decisions
             .Where(decision => decision.Fate == MessageFate.Drop)
-            .Select(decision => (Decision: decision, At: times.Of(decision)))
+            .Select(decision => (Decision: decision, At: times.GetSendTimeUs(decision)))
             .Where(drop => drop.At is not null)
             .ToList();
         foreach (var (side, isOneWay) in EnumerateSides(record.Replicas))
@@ -86,7 +86,7 @@ internal sealed class SendTimes(int replicas) : ICommitteeObserver
     /// <summary>
     /// Returns the send time in µs of the message that a decision concerns; null if it was never sent.
     /// </summary>
-    public long? Of(MessageDecision decision) =>
+    public long? GetSendTimeUs(MessageDecision decision) =>
         _times.TryGetValue((decision.From, decision.To, decision.Number), out var time) ? time : null;
 
     public void Sent(SimTime now, int receiver, in ConsensusMessage message)

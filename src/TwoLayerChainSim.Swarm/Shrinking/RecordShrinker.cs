@@ -38,7 +38,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
     private SwarmResult Run(SwarmRecord record, bool keepsFates, ICommitteeObserver? observer = null)
     {
         var options = optionsOf?.Invoke(record) ?? new SwarmRunOptions();
-        return SwarmRunner.Run(record, options with { KeepFates = keepsFates, Story = observer });
+        return SwarmRunner.Run(record, options with { KeepFates = keepsFates, Observer = observer });
     }
 
     private sealed class Search(RecordShrinker shrinker, SwarmRecord record, SwarmResult result)
@@ -62,12 +62,12 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             do
             {
                 before = Best;
-                ApplyGreedily(SmallerRecords.Of);
+                ApplyGreedily(SmallerRecords.GenerateCandidates);
                 Minimise(Best.Partitions, (best, items) => best with { Partitions = items });
                 Minimise(Best.Faults, (best, items) => best with { Faults = items });
                 Minimise(Best.Decisions, (best, items) => best with { Decisions = items });
                 ApplyGreedily(ReplaceDropsWithPartitions);
-                ApplyGreedily(PlainerRecords.Of);
+                ApplyGreedily(SimplerRecords.GenerateCandidates);
             }
             while (Best != before && !IsBudgetSpent);
         }
@@ -83,7 +83,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
         /// <summary>Runs a candidate, and keeps it as the best record if it fails with the same signature.</summary>
         private bool TryAccept(SwarmRecord candidate)
         {
-            if (IsBudgetSpent || candidate == Best || SwarmRecordRules.Problems(candidate).Any())
+            if (IsBudgetSpent || candidate == Best || SwarmRecordRules.FindProblems(candidate).Any())
             {
                 return false;
             }
@@ -111,7 +111,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             var times = new SendTimes(record.Replicas);
             shrinker.Run(record, keepsFates: false, times);
             Runs++;
-            return PartitionsForDrops.Of(record, times);
+            return PartitionsForDrops.GenerateCandidates(record, times);
         }
 
         /// <summary>

@@ -15,13 +15,13 @@ internal static class ReproFile
     /// <param name="campaign">The campaign's output folder.</param>
     public static string Write(string campaign, ShrunkRecord shrunk, SwarmRunOptions? options = null)
     {
-        var path = Path.Combine(campaign, Folder, NameOf(shrunk));
+        var path = Path.Combine(campaign, Folder, GetFileName(shrunk));
         Directory.CreateDirectory(Path.Combine(campaign, Folder));
-        File.WriteAllText(path, Text(shrunk, options));
+        File.WriteAllText(path, CreateText(shrunk, options));
         return path;
     }
 
-    public static string NameOf(ShrunkRecord shrunk)
+    public static string GetFileName(ShrunkRecord shrunk)
     {
         var hash = StableHash.Of(SwarmRecordText.Write(shrunk.Record)) >> 32;
         var checker = shrunk.Result.Signature.Split(':')[0].ToLowerInvariant();
@@ -29,10 +29,10 @@ internal static class ReproFile
     }
 
     /// <summary>Runs the record again to get its event log, and returns the content of the file.</summary>
-    public static string Text(ShrunkRecord shrunk, SwarmRunOptions? options = null)
+    public static string CreateText(ShrunkRecord shrunk, SwarmRunOptions? options = null)
     {
-        var story = new ShortStory();
-        SwarmRunner.Run(shrunk.Record, (options ?? new SwarmRunOptions()) with { Story = story });
+        var story = new ShortEventLog();
+        SwarmRunner.Run(shrunk.Record, (options ?? new SwarmRunOptions()) with { Observer = story });
         var remark = $"{shrunk.Result.Signature} {shrunk.Result.Reason}".TrimEnd() + '\n'
             + string.Concat(shrunk.Result.Violations.Take(1).Select(violation => $"{violation.Details}\n"))
             + "run it again with: twolayerchain campaign replay FILE\n"

@@ -17,7 +17,7 @@ internal static class SmallerRecords
     private const ulong SeedsToTry = 16;
 
     /// <summary>Returns the candidates, smallest first.</summary>
-    public static IEnumerable<SwarmRecord> Of(SwarmRecord record)
+    public static IEnumerable<SwarmRecord> GenerateCandidates(SwarmRecord record)
     {
         for (var heights = 1; heights < record.Heights; heights++)
         {
@@ -29,7 +29,7 @@ internal static class SmallerRecords
             foreach (var kept in EnumerateSubsets(record.Replicas, size))
             {
                 // Renumbered links get other random draws, so other seeds are tried too.
-                var smaller = Keeping(record, kept);
+                var smaller = KeepReplicas(record, kept);
                 yield return smaller;
                 for (var seed = 0UL; seed < SeedsToTry; seed++)
                 {
@@ -40,13 +40,13 @@ internal static class SmallerRecords
 
         for (var removed = 0; removed < record.Replicas && record.Replicas > 1; removed++)
         {
-            yield return Keeping(
+            yield return KeepReplicas(
                 record, [.. Enumerable.Range(0, record.Replicas).Where(replica => replica != removed)]);
         }
     }
 
     /// <summary>Returns the record restricted to the given replicas, renumbered from 0.</summary>
-    public static SwarmRecord Keeping(SwarmRecord record, int[] kept)
+    public static SwarmRecord KeepReplicas(SwarmRecord record, int[] kept)
     {
         // A removed replica gets the index -1.
         int Renumber(int replica) => Array.IndexOf(kept, replica);
@@ -100,7 +100,7 @@ internal static class SmallerRecords
 /// <summary>
 /// A shrinking step that generates simpler records: default delays, no random faults, and small round numbers.
 /// </summary>
-internal static class PlainerRecords
+internal static class SimplerRecords
 {
     private static readonly SwarmRecord Defaults = new();
 
@@ -134,7 +134,7 @@ internal static class PlainerRecords
     ];
 
     /// <summary>Returns the candidates, with the largest simplifications first.</summary>
-    public static IEnumerable<SwarmRecord> Of(SwarmRecord record)
+    public static IEnumerable<SwarmRecord> GenerateCandidates(SwarmRecord record)
     {
         var steps = Steps.Select(step => step(record));
         var seeds = Enumerable.Range(0, 4).Where(seed => (ulong)seed < record.Seed)
@@ -160,9 +160,9 @@ internal static class PlainerRecords
             .Max();
 
     /// <summary>Returns simpler faults: silence or a permanent crash first, then smaller parameters.</summary>
-    private static IEnumerable<ReplicaTrouble> Simplify(ReplicaTrouble fault) =>
-        new ReplicaTrouble[] { new(fault.Replica, SilentReplica.Entry), new(fault.Replica, CrashedReplica.Entry) }
-            .Where(_ => fault.Kind != SilentReplica.Entry && !fault.IsDownForGood)
+    private static IEnumerable<ReplicaFaultRecord> Simplify(ReplicaFaultRecord fault) =>
+        new ReplicaFaultRecord[] { new(fault.Replica, SilentReplica.Entry), new(fault.Replica, CrashedReplica.Entry) }
+            .Where(_ => fault.Kind != SilentReplica.Entry && !fault.IsPermanentCrash)
             .Concat(Enumerable.Range(0, fault.Variant).Select(variant => fault with { Variant = variant }))
             .Concat(RoundDown(fault.AfterInputs).Select(inputs => fault with { AfterInputs = (int)inputs }))
             .Concat(RoundDown(fault.AfterOutputs).Select(outputs => fault with { AfterOutputs = (int)outputs }))

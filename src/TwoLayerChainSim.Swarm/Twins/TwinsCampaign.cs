@@ -27,7 +27,7 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
     public TwinsReport Run(
         int views, int every, int threads, IProgress<long>? progress = null, CancellationToken stop = default)
     {
-        ImmutableArray<int> schedules = [.. TwinsSpace.Schedules(views).Where((_, i) => i % every == 0)];
+        ImmutableArray<int> schedules = [.. TwinsSpace.EnumerateSchedules(views).Where((_, i) => i % every == 0)];
         var total =
             new TwinsReport(Schedules: 0, Events: 0, AllDecided: 0, SomeDecided: 0, Broken: 0, FirstBroken: null);
         var totalLock = new Lock();

@@ -31,7 +31,7 @@ internal static class TwinsSpace
     /// <summary>
     /// Returns one schedule per equivalence class: the lexicographically smallest by its configurations.
     /// </summary>
-    public static List<int> Schedules(int views)
+    public static List<int> EnumerateSchedules(int views)
     {
         var schedules = new List<int>();
         Extend(schedule: 0, view: 0, views, stabiliser: (1 << Renamings.Length) - 1, schedules);
@@ -39,11 +39,11 @@ internal static class TwinsSpace
     }
 
     /// <summary>Returns the configuration of a view in a schedule.</summary>
-    public static int ConfigurationOf(int schedule, int view) =>
+    public static int GetConfiguration(int schedule, int view) =>
         (schedule >> (BitsPerView * view)) & (Configurations - 1);
 
     /// <summary>Returns the identity that leads in a configuration.</summary>
-    public static int LeaderOf(int configuration) => configuration >> PartitionBits;
+    public static int GetLeader(int configuration) => configuration >> PartitionBits;
 
     /// <summary>Returns true if two nodes are in the same set of a configuration.</summary>
     public static bool AreTogether(int configuration, int node, int other) =>
@@ -114,7 +114,7 @@ internal static class TwinsSpace
 
         // Normalize so that node 0 is in set 0.
         sides = (sides & 1) == 0 ? sides : ~sides & ((1 << Nodes) - 1);
-        var leader = LeaderOf(configuration);
+        var leader = GetLeader(configuration);
         var renamedLeader = leader == 0 ? 0 : names[leader + 1] - 1;
         return (renamedLeader << PartitionBits) | (sides >> 1);
     }

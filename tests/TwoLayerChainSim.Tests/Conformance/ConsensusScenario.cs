@@ -107,7 +107,7 @@ internal sealed record ConsensusScenario(ulong Seed, int Replicas)
             5 => new WithholdingReplica(FaultWindow.Always),
             6 => new DelayedLeader(TestCommittee.Unit * stream.NextInt(60), FaultWindow.Always),
             7 => new DoubleVotingReplica(coalition, FaultWindow.Always),
-            _ => new EquivocatingReplica(coalition, WrongProposal.Spoil, FaultWindow.Always),
+            _ => new EquivocatingReplica(coalition, WrongProposal.Corrupt, FaultWindow.Always),
         };
     }
 

@@ -62,7 +62,7 @@ internal sealed class RaftCheckers(IReadOnlyList<Raft> replicas) : ICommitteeObs
     private void CheckLeader(Raft leader)
     {
         Demand(_leaders.TryAdd(leader.Term, leader) || _leaders[leader.Term] == leader, "election safety");
-        var log = leader.Log.From(1);
+        var log = leader.Log.GetEntriesFrom(1);
         if (_ledLogs.TryGetValue(leader, out var before) && before.Term == leader.Term)
         {
             Demand(log.Take(before.Log.Length).SequenceEqual(before.Log), "leader append-only");
@@ -78,7 +78,7 @@ internal sealed class RaftCheckers(IReadOnlyList<Raft> replicas) : ICommitteeObs
     private void CheckMatching(RaftLog one, RaftLog other)
     {
         var agreed = Math.Min(one.LastIndex, other.LastIndex);
-        while (agreed > 0 && one.TermAt(agreed) != other.TermAt(agreed))
+        while (agreed > 0 && one.GetTerm(agreed) != other.GetTerm(agreed))
         {
             agreed--;
         }

@@ -7,9 +7,12 @@ namespace TwoLayerChainSim.Tests.Engine;
 /// <summary>An M/M/c queue as a process model, with Little's law as its own check.</summary>
 internal static class QueueModel
 {
-    /// <summary>Simulates <paramref name="customers"/> customers and returns the mean time in the system after a warm-up.</summary>
+    /// <summary>
+    /// Simulates <paramref name="customers"/> customers and returns the mean time in the system after a warm-up.
+    /// </summary>
     public static QueueResult Run(
-        double arrivalRate, double serviceRate, int servers, int customers, RandomStreams streams, IEventCalendar? calendar = null)
+        double arrivalRate, double serviceRate, int servers, int customers, RandomStreams streams,
+        IEventCalendar? calendar = null)
     {
         var simulator = new Simulator(calendar);
         var station = new FifoServer(simulator, servers);

@@ -4,8 +4,8 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Engine;
 
 /// <summary>
-/// Goal: the engine's queues agree with queueing theory. Method: independent replications, mean time in the system against
-/// the Erlang C closed form, tolerance from the confidence interval of the replications.
+/// Goal: the engine's queues agree with queueing theory. Method: independent replications, mean time in the system
+/// against the Erlang C closed form, tolerance from the confidence interval of the replications.
 /// </summary>
 public class QueueTests
 {

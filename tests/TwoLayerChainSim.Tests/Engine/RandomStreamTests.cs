@@ -10,7 +10,8 @@ public class RandomStreamTests
     {
         var a = new RandomStreams(5, 2).Stream("placement", 3, 4);
         var b = new RandomStreams(5, 2).Stream("placement", 3, 4);
-        Assert.Equal(Enumerable.Range(0, 50).Select(_ => a.NextUInt64()), Enumerable.Range(0, 50).Select(_ => b.NextUInt64()));
+        Assert.Equal(
+            Enumerable.Range(0, 50).Select(_ => a.NextUInt64()), Enumerable.Range(0, 50).Select(_ => b.NextUInt64()));
     }
 
     [Fact]

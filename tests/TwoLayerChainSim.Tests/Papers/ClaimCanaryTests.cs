@@ -100,13 +100,13 @@ public class ClaimCanaryTests
     {
         var few = new TwoLayerChainSim.Papers.Kang2019.ReputationFigure
         {
-            Episode = ReputationTrialOptions.OnAndOff with { Weeks = 2 },
-            Steady = new() { Weeks = 3 },
+            TemporaryAttack = ReputationTrialOptions.OnAndOff with { Weeks = 2 },
+            PermanentAttack = new() { Weeks = 3 },
         };
         var harmless = new TwoLayerChainSim.Papers.Kang2019.ReputationFigure
         {
-            Episode = few.Episode,
-            Steady = few.Steady with { FlipProbability = few.Steady.HonestRejection },
+            TemporaryAttack = few.TemporaryAttack,
+            PermanentAttack = few.PermanentAttack with { FlipProbability = few.PermanentAttack.HonestRejection },
         };
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(few, "that flip labels are no longer", "threshold 0.5"));
         Assert.NotEqual(ClaimVerdict.Reproduced, Verdict(harmless, "that flip labels are no longer", "threshold 0.5"));
@@ -149,7 +149,7 @@ public class ClaimCanaryTests
 
     private static ClaimVerdict Verdict(
         Reproduction reproduction, string says, string reading, params string[] changes) => reproduction
-        .Run(Few with { Changes = [.. changes] }).Claims
+        .Run(Few with { Overrides = [.. changes] }).Claims
         .First(claim => claim.Says.Contains(says, StringComparison.Ordinal)).Findings
         .First(finding => finding.Reading == reading).Verdict;
 }

@@ -14,8 +14,8 @@ public class FengClaimTests
     public void Sharding_and_near_devices_make_the_two_layer_scheme_faster_than_FLchain()
     {
         const string says = "faster than FLchain", reading = "as Feng et al. count time";
-        var usual = new Fig5b().Run(new() { Changes = [.. Small] }).Claims;
-        var far = new Fig5b().Run(new() { Changes = [.. Small, "d2d.delay-mean=4 t"] }).Claims;
+        var usual = new Fig5b().Run(new() { Overrides = [.. Small] }).Claims;
+        var far = new Fig5b().Run(new() { Overrides = [.. Small, "d2d.delay-mean=4 t"] }).Claims;
 
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(usual, says, reading));
         Assert.NotEqual(ClaimVerdict.Reproduced, Verdict(usual, says, $"{reading}, 3 MEC nodes"));
@@ -32,8 +32,8 @@ public class FengClaimTests
             "learning.test-samples=500",
             "learning.samples-per-device=40", "learning.validation-samples=40",
         ];
-        var cheated = new Fig5a().Run(new() { Changes = [.. small, "attacks.malicious-fraction=0.3"] }).Claims;
-        var honest = new Fig5a().Run(new() { Changes = [.. small, "attacks.malicious-fraction=0"] }).Claims;
+        var cheated = new Fig5a().Run(new() { Overrides = [.. small, "attacks.malicious-fraction=0.3"] }).Claims;
+        var honest = new Fig5a().Run(new() { Overrides = [.. small, "attacks.malicious-fraction=0"] }).Claims;
 
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(cheated, says, reading));
         Assert.NotEqual(ClaimVerdict.Reproduced, Verdict(honest, says, reading));
@@ -43,7 +43,7 @@ public class FengClaimTests
     public void A_chain_for_each_task_is_faster_only_where_there_are_several()
     {
         const string says = "more efficient than one chain", reading = "with all delays";
-        var claims = new Shards { MecNodes = [4, 16] }.Run(new() { Changes = ["replications=3"] }).Claims;
+        var claims = new Shards { MecNodes = [4, 16] }.Run(new() { Overrides = ["replications=3"] }).Claims;
 
         Assert.Equal(ClaimVerdict.Reproduced, Verdict(claims, says, $"{reading}, 16 MEC nodes"));
         Assert.NotEqual(ClaimVerdict.Reproduced, Verdict(claims, says, $"{reading}, 4 MEC nodes"));

@@ -22,7 +22,7 @@ public sealed class RecordedVerdictsTests : IDisposable
         var run = new ReproductionRun(one, one.Run(new()));
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, ReproductionPage.FileName));
         var count = run.Result.Claims.SelectMany(claim => claim.Findings)
-            .Count(finding => VerdictTables.Word(finding.Verdict) == verdict);
+            .Count(finding => VerdictTables.GetName(finding.Verdict) == verdict);
 
         Assert.Empty(new RecordedVerdicts(page).Changes(run));
         Assert.NotEqual(0, count);

@@ -106,7 +106,8 @@ public class ReproductionReferenceTests
         var least = new ReproductionSettings
         {
             Replications = 2,
-            Changes = ["episodes=2", "replications=2", "compare.delay-devices=[2, 10]", "compare.delay-replications=2"],
+            Overrides =
+                ["episodes=2", "replications=2", "compare.delay-devices=[2, 10]", "compare.delay-replications=2"],
         };
         Assert.All(ReproductionCatalog.All.Where(one => one.RunsScenarios), one => AssertIsWhole(one.Run(least)));
     }

@@ -3,8 +3,8 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>
-/// Every attack harms whom nothing defends, in each of three worlds, and the mechanisms of the two-layer scheme stop it. These are
-/// facts about mechanisms on a small problem, not the accuracies of the paper.
+/// Every attack harms whom nothing defends, in each of three worlds, and the mechanisms of the two-layer scheme stop
+/// it. These are facts about mechanisms on a small problem, not the accuracies of the paper.
 /// </summary>
 public class AttackHarmTests
 {
@@ -36,7 +36,8 @@ public class AttackHarmTests
             var honest = Loss(scheme, seed);
             foreach (var (malfunction, strength) in new[] { ("gaussian", 30), ("absolute", 10), ("sign-reversal", 3) })
             {
-                var attacked = Loss(scheme, seed, [.. Malfunction(malfunction), $"attacks.malfunction-strength={strength}"]);
+                var attacked =
+                    Loss(scheme, seed, [.. Malfunction(malfunction), $"attacks.malfunction-strength={strength}"]);
                 Assert.True(attacked > honest + 0.05, $"world {seed}, {malfunction}: loss {attacked} against {honest}");
             }
         }
@@ -90,16 +91,21 @@ public class AttackHarmTests
             var open = Run(scheme, seed, "attacks.malicious-fraction=0.4");
             var guarded = Run(scheme, seed, "attacks.malicious-fraction=0.4", "aggregation.check=reference");
             Assert.Equal((1, 0), (open.Last.Counts.HonestUsed, open.Last.Counts.MaliciousKeptOut));
-            Assert.True(guarded.Last.Counts.HonestUsed > 0.8, $"world {seed}: {guarded.Last.Counts.HonestUsed} of the honest");
-            Assert.True(guarded.Last.Counts.MaliciousKeptOut >= 0.5, $"world {seed}: {guarded.Last.Counts.MaliciousKeptOut} kept out");
-            Assert.True(guarded.Last.Accuracy > open.Last.Accuracy + 0.1, $"world {seed}: {guarded.Last.Accuracy}, {open.Last.Accuracy}");
+            Assert.True(
+                guarded.Last.Counts.HonestUsed > 0.8, $"world {seed}: {guarded.Last.Counts.HonestUsed} of the honest");
+            Assert.True(
+                guarded.Last.Counts.MaliciousKeptOut >= 0.5,
+                $"world {seed}: {guarded.Last.Counts.MaliciousKeptOut} kept out");
+            Assert.True(guarded.Last.Accuracy > open.Last.Accuracy
+                + 0.1, $"world {seed}: {guarded.Last.Accuracy}, {open.Last.Accuracy}");
         }
     }
 
     [Fact]
     public void Honest_devices_with_skewed_data_pass_the_reference_check_and_not_RONI()
     {
-        string[] skewed = ["learning.partition=label-shards", "learning.shards-per-device=2", "attacks.malicious-fraction=0"];
+        string[] skewed =
+            ["learning.partition=label-shards", "learning.shards-per-device=2", "attacks.malicious-fraction=0"];
         foreach (var seed in Worlds)
         {
             int Selected(string check) =>
@@ -112,11 +118,14 @@ public class AttackHarmTests
 
     private static int[] Worlds => [1, 2, 3];
 
-    private static string[] Malfunction(string kind) => ["attacks.malfunctioning-mec-nodes=1", $"attacks.malfunction={kind}"];
+    private static string[] Malfunction(string kind) =>
+        ["attacks.malfunctioning-mec-nodes=1", $"attacks.malfunction={kind}"];
 
-    private static double Accuracy(string scheme, int seed, params string[] settings) => Run(scheme, seed, settings).Last.Accuracy!.Value;
+    private static double Accuracy(string scheme, int seed, params string[] settings) =>
+        Run(scheme, seed, settings).Last.Accuracy!.Value;
 
-    private static double Loss(string scheme, int seed, params string[] settings) => Run(scheme, seed, settings).Last.Loss!.Value;
+    private static double Loss(string scheme, int seed, params string[] settings) =>
+        Run(scheme, seed, settings).Last.Loss!.Value;
 
     private static FinishedRun Run(string scheme, int seed, params string[] settings) =>
         SchemeRuns.Run(scheme, [.. Learning, .. settings, $"seed={seed}"]);

@@ -5,8 +5,8 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>
-/// What is said about causes must be true: a critical path sums to the delay, recording it changes nothing, and what is slower
-/// on it makes the episode longer by exactly that.
+/// What is said about causes must be true: a critical path sums to the delay, recording it changes nothing, and what is
+/// slower on it makes the episode longer by exactly that.
 /// </summary>
 public class CriticalPathTests
 {
@@ -55,7 +55,8 @@ public class CriticalPathTests
         var first = RecordedRun.Of(scenario, 0).Episodes;
         var processors = new Cause("the processor of device {0}");
 
-        var second = RecordedRun.Of(scenario, 0, new ResourceChange(processors, 1000, first[1].Report.EndedAt)).Episodes;
+        var second =
+            RecordedRun.Of(scenario, 0, new ResourceChange(processors, 1000, first[1].Report.EndedAt)).Episodes;
 
         Assert.Equal(first[..2].Select(episode => episode.Report), second[..2].Select(episode => episode.Report));
         Assert.True(second[2].Report.Delay.Total > first[2].Report.Delay.Total);
@@ -87,7 +88,8 @@ public class CriticalPathTests
         var recorded = RecordedRun.Of(scenario, 0);
         Assert.Equal(plain.Reports, recorded.Episodes.Select(episode => episode.Report));
         Assert.All(recorded.Episodes, episode => Assert.Equal(episode.Report.Delay.Total, episode.Path?.Total));
-        var segments = recorded.Episodes.SelectMany(episode => episode.Path!.Segments).ToLookup(segment => segment.Cause.What is null);
+        var segments = recorded.Episodes.SelectMany(episode => episode.Path!.Segments)
+            .ToLookup(segment => segment.Cause.What is null);
         var (unnamed, named) = (segments[true].Sum(Seconds), segments[false].Sum(Seconds));
         Assert.True(unnamed < 0.01 * named, $"{unnamed} s without a name");
     }

@@ -12,14 +12,16 @@ public class MovementRelationTests
     /// <summary>Cells so small, and training so long, that most devices change their cell while they train.</summary>
     private static readonly string[] Fast =
     [
-        "network.cell-radius=100 m", "network.placement=uniform", "network.min-distance=10 m", "devices.cycles-per-operation=10000",
+        "network.cell-radius=100 m", "network.placement=uniform", "network.min-distance=10 m",
+        "devices.cycles-per-operation=10000",
         "movement.model=random-waypoint", "movement.speed=20 m/s", "episodes=4",
     ];
 
     public static TheoryData<string> Schemes => SchemeRuns.Schemes;
 
     /// <summary>Schemes in which devices train.</summary>
-    public static TheoryData<string> SchemesOfDevices => [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing")];
+    public static TheoryData<string> SchemesOfDevices =>
+        [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing")];
 
     [Theory]
     [MemberData(nameof(Schemes))]
@@ -29,7 +31,8 @@ public class MovementRelationTests
         {
             Assert.Equal(
                 SchemeRuns.Run(scheme).Reports,
-                SchemeRuns.Run(scheme, $"movement.model={model}", "movement.speed=0 m/s", "movement.handover=drop").Reports);
+                SchemeRuns.Run(
+                    scheme, $"movement.model={model}", "movement.speed=0 m/s", "movement.handover=drop").Reports);
         }
     }
 
@@ -41,8 +44,9 @@ public class MovementRelationTests
         var places = runs.Select(run => string.Join(' ', (
             from device in run.World.Topology.Devices
             from second in (int[])[0, 100, 7, 33]
-            select run.World.DevicePositions.At(device.Id, SimTime.Zero + SimDuration.FromSeconds(second))).Select(place =>
-                place.ToString())));
+            select run.World.DevicePositions.At(device.Id, SimTime.Zero
+                + SimDuration.FromSeconds(second))).Select(place =>
+                    place.ToString())));
         Assert.Single(places.Distinct());
     }
 
@@ -51,18 +55,21 @@ public class MovementRelationTests
     public void An_update_is_handed_over_or_counted_as_lost(string scheme)
     {
         var forwarded = SchemeRuns.Run(scheme, Fast);
-        Assert.All(forwarded.Reports, report => Assert.Equal((12, 0), (report.Counts.Aggregated, report.Handovers!.UpdatesLost)));
+        Assert.All(forwarded.Reports, report =>
+            Assert.Equal((12, 0), (report.Counts.Aggregated, report.Handovers!.UpdatesLost)));
         var dropped = SchemeRuns.Run(scheme, [.. Fast, "movement.handover=drop"]);
         Assert.True(dropped.Reports.Sum(report => report.Handovers!.UpdatesLost) > 3);
         Assert.All(dropped.Reports.Where(report => report.Counts.Forks == 0), report =>
             Assert.Equal(report.Counts.Selected, report.Counts.Aggregated + report.Handovers!.UpdatesLost));
-        Assert.All(forwarded.Verdicts.Concat(dropped.Verdicts), verdict => Assert.NotEqual(VerdictKind.Diverged, verdict.Kind));
+        Assert.All(forwarded.Verdicts.Concat(dropped.Verdicts), verdict =>
+            Assert.NotEqual(VerdictKind.Diverged, verdict.Kind));
     }
 
     [Fact]
     public void A_forwarded_update_crosses_the_backbone()
     {
-        var (forwarded, dropped) = (SchemeRuns.Run("flchain", Fast), SchemeRuns.Run("flchain", [.. Fast, "movement.handover=drop"]));
+        var (forwarded, dropped) =
+            (SchemeRuns.Run("flchain", Fast), SchemeRuns.Run("flchain", [.. Fast, "movement.handover=drop"]));
         Assert.True(forwarded.First.Effort.BackboneBits > dropped.First.Effort.BackboneBits);
         Assert.True(forwarded.First.Delay.Upload > dropped.First.Delay.Upload);
     }
@@ -70,8 +77,9 @@ public class MovementRelationTests
     [Fact]
     public void D2d_links_break_when_devices_go_apart()
     {
-        double? Share(string speed) => SchemeRuns.Run("two-layer", [.. Fast, $"movement.speed={speed}"]).Reports.Average(
-            report => Measurement.Of([report]).Single(row => row.Metric.Name == "d2d_share").Value);
+        double? Share(string speed) =>
+            SchemeRuns.Run("two-layer", [.. Fast, $"movement.speed={speed}"]).Reports.Average(
+                report => Measurement.Of([report]).Single(row => row.Metric.Name == "d2d_share").Value);
         Assert.True(Share("0.01 m/s") > 2 * Share("40 m/s"));
     }
 
@@ -82,7 +90,8 @@ public class MovementRelationTests
         // Among these episodes are some without any device.
         foreach (var churn in (double[])[0.3, 0.9])
         {
-            var run = SchemeRuns.Run(scheme, [.. Fast, FormattableString.Invariant($"movement.churn={churn}"), "episodes=8"]);
+            var run =
+                SchemeRuns.Run(scheme, [.. Fast, FormattableString.Invariant($"movement.churn={churn}"), "episodes=8"]);
             var selected = run.Reports.Select(report => report.Counts.Selected).ToArray();
             Assert.Equal(8, selected.Length);
             Assert.True(scheme == "crowdsensing" || selected.Distinct().Count() > 2, string.Join(' ', selected));

@@ -7,10 +7,12 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>A run that remembers causes, with the critical path of each episode.</summary>
-internal sealed record RecordedRun(ImmutableArray<(EpisodeReport Report, CriticalPath? Path)> Episodes, SimulatedWorld World)
+internal sealed record RecordedRun(
+    ImmutableArray<(EpisodeReport Report, CriticalPath? Path)> Episodes, SimulatedWorld World)
 {
     /// <param name="changes">Resources that are slower or faster than the scenario says.</param>
-    public static RecordedRun Of(ResolvedScenario scenario, int replication, params ImmutableArray<ResourceChange> changes)
+    public static RecordedRun Of(
+        ResolvedScenario scenario, int replication, params ImmutableArray<ResourceChange> changes)
     {
         var recorder = new CauseRecorder(new LadderCalendar(), changes);
         var run = new RunFactory(scenario, data: null, () => recorder).Create(replication);

@@ -9,11 +9,17 @@ namespace TwoLayerChainSim.Tests.Simulation;
 /// <remarks>MEC nodes and devices keep their names, which name their streams.</remarks>
 public class RelabelRelationTests
 {
-    /// <summary>Crowdsensing is left out: the number of the task names the draws of its requestor in the payment game.</summary>
-    public static TheoryData<string> SchemesOfShards => [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing")];
+    /// <summary>
+    /// Crowdsensing is left out: the number of the task names the draws of its requestor in the payment game.
+    /// </summary>
+    public static TheoryData<string> SchemesOfShards =>
+        [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing")];
 
-    /// <summary>BlockFL by votes is left out: its relays serve the copies of a message in the order in which devices are listed.</summary>
-    public static TheoryData<string> SchemesOfCells => [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "blockfl-bft")];
+    /// <summary>
+    /// BlockFL by votes is left out: its relays serve the copies of a message in the order in which devices are listed.
+    /// </summary>
+    public static TheoryData<string> SchemesOfCells =>
+        [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "blockfl-bft")];
 
     [Theory]
     [MemberData(nameof(SchemesOfShards))]
@@ -22,11 +28,13 @@ public class RelabelRelationTests
         foreach (var settings in RandomScenario.Some(20))
         {
             string[] sharded = [.. settings, "network.mec-nodes=6", "gmuc.shards=3", "gmuc.strategy=isolation"];
-            var (before, after) = (Run(scheme, sharded, task => task.Index), Run(scheme, sharded, task => 2 - task.Index));
+            var (before, after) =
+                (Run(scheme, sharded, task => task.Index), Run(scheme, sharded, task => 2 - task.Index));
             for (var shard = 0; shard < 3; shard++)
             {
                 RandomScenario.AssertSame(
-                    [.. before.Of(shard)], [.. after.Of(2 - shard).Select(report => report with { Task = shard })], scheme, sharded);
+                    [.. before.Of(shard)], [.. after.Of(2 - shard).Select(report => report with { Task = shard })],
+                    scheme, sharded);
             }
         }
     }
@@ -39,11 +47,13 @@ public class RelabelRelationTests
         foreach (var settings in RandomScenario.Some(20))
         {
             string[] sharded = [.. settings, "network.mec-nodes=6", "gmuc.shards=3", "gmuc.strategy=cooperation"];
-            var (before, after) = (Run(scheme, sharded, task => task.Index), Run(scheme, sharded, task => (task.Index + 1) % 3));
+            var (before, after) =
+                (Run(scheme, sharded, task => task.Index), Run(scheme, sharded, task => (task.Index + 1) % 3));
             for (var shard = 0; shard < 3; shard++)
             {
                 RandomScenario.AssertSame(
-                    [.. before.Of(shard)], [.. after.Of((shard + 1) % 3).Select(report => report with { Task = shard })], scheme, sharded);
+                    [.. before.Of(shard)],
+                    [.. after.Of((shard + 1) % 3).Select(report => report with { Task = shard })], scheme, sharded);
             }
         }
     }
@@ -54,8 +64,10 @@ public class RelabelRelationTests
     {
         foreach (var settings in RandomScenario.Some(20))
         {
-            // Those that lead in one of the two episodes stay in their places. Without processing time draws are in order of places.
-            string[] five = [.. settings, "network.mec-nodes=5", "consensus.processing=0.05 t", RandomScenario.WorkingNodes];
+            // Those that lead in one of the two episodes stay in their places. Without processing time draws are in
+            // order of places.
+            string[] five =
+                [.. settings, "network.mec-nodes=5", "consensus.processing=0.05 t", RandomScenario.WorkingNodes];
             var before = Run(scheme, five, task => task.Index);
             var after = Run(scheme, five, task => task.Index, cells => [.. cells[..3], cells[4], cells[3]]);
             RandomScenario.AssertSame(
@@ -73,15 +85,19 @@ public class RelabelRelationTests
         Incentive = report.Incentive with { MeanTrainingHz = 0 },
     };
 
-    /// <summary>The run whose shards have other numbers, by which they are also listed, and other orders of their cells.</summary>
+    /// <summary>
+    /// The run whose shards have other numbers, by which they are also listed, and other orders of their cells.
+    /// </summary>
     private static FinishedRun Run(
         string scheme, string[] settings, Func<FederatedTask, int> number,
         Func<ImmutableArray<int>, ImmutableArray<int>>? order = null)
     {
         var (whole, entry, options) = (
-            SchemeRuns.Compose(scheme, settings), SchemeCatalog.Find(scheme), SchemeRuns.Scenario(settings).Settings.Schemes);
+            SchemeRuns.Compose(scheme, settings), SchemeCatalog.Find(scheme),
+            SchemeRuns.Scenario(settings).Settings.Schemes);
         var tasks = whole.Tasks
-            .Select(one => one.Task with { Index = number(one.Task), Cells = order?.Invoke(one.Task.Cells) ?? one.Task.Cells })
+            .Select(one =>
+                one.Task with { Index = number(one.Task), Cells = order?.Invoke(one.Task.Cells) ?? one.Task.Cells })
             .OrderBy(task => task.Index).ToImmutableArray();
         return SchemeRuns.Execute(new(
             whole.World, [.. tasks.Zip(entry.Create(new(whole.World, tasks, options)))], whole.Episodes));

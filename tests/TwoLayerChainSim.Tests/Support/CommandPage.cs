@@ -15,9 +15,12 @@ internal static class CommandPage
         var text = File.ReadAllText(path);
         var command = text.Split('\n').First(line => line.StartsWith("dotnet run ", StringComparison.Ordinal));
         var arguments = command[(command.IndexOf(" -- ", StringComparison.Ordinal) + 4)..].Split(' ')
-            .Select(word => word.StartsWith("topologies/", StringComparison.Ordinal) ? Path.Combine(SourceTree.Root, word) : word);
+            .Select(word => word.StartsWith("topologies/", StringComparison.Ordinal)
+                ? Path.Combine(SourceTree.Root, word)
+                : word);
 
-        var expected = GeneratedSection.Replace(text, $"```text\n{InProcessCli.RunReal([.. arguments, .. options]).Out}```\n\n")!;
+        var expected =
+            GeneratedSection.Replace(text, $"```text\n{InProcessCli.RunReal([.. arguments, .. options]).Out}```\n\n")!;
 
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
         {

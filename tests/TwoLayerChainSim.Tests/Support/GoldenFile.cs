@@ -3,8 +3,8 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Support;
 
 /// <summary>
-/// Expected texts that a person can review, in tests/TwoLayerChainSim.Tests/Golden. They change only on purpose: with the
-/// environment variable UPDATE_GOLDEN=1 the tests write them anew; the reason belongs in the commit message.
+/// Expected texts that a person can review, in tests/TwoLayerChainSim.Tests/Golden. They change only on purpose: with
+/// the environment variable UPDATE_GOLDEN=1 the tests write them anew; the reason belongs in the commit message.
 /// </summary>
 internal static class GoldenFile
 {

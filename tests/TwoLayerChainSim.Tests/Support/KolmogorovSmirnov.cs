@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Tests.Support;
 
-/// <summary>Kolmogorov-Smirnov distances (signed: positive when the sample lies to the left) and their p-values.</summary>
+/// <summary>
+/// Kolmogorov-Smirnov distances (signed: positive when the sample lies to the left) and their p-values.
+/// </summary>
 internal static class KolmogorovSmirnov
 {
     public static double Distance(IEnumerable<double> sample, Func<double, double> cdf)

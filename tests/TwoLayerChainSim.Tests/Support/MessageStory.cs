@@ -36,7 +36,8 @@ internal sealed class MessageStory(SimDuration unit) : ICommitteeObserver
     public void TimerExpired(SimTime now, int replica) => Line(now, $"replica {replica} loses patience");
 
     public void Committed(SimTime now, int replica, Decision decision) => Line(
-        now, $"replica {replica} DECIDES {Short(decision.Proposal)} at height {decision.Height} in view {decision.View}");
+        now,
+        $"replica {replica} DECIDES {Short(decision.Proposal)} at height {decision.Height} in view {decision.View}");
 
     private static string Describe(in ConsensusMessage message)
     {

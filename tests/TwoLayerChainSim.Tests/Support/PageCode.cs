@@ -11,7 +11,9 @@ internal static class PageCode
 {
     public static string[] Blocks(string page) =>
     [
-        .. Regex.Matches(File.ReadAllText(Path.Combine(SourceTree.Root, "docs", page)), "```csharp\n(.*?)```", RegexOptions.Singleline)
+        .. Regex.Matches(
+            File.ReadAllText(Path.Combine(SourceTree.Root, "docs", page)), "```csharp\n(.*?)```",
+            RegexOptions.Singleline)
             .Select(match => match.Groups[1].Value),
     ];
 

@@ -12,7 +12,9 @@ internal static class ReferenceData
 
     /// <summary>A vector in single precision; "NaN" and "Infinity" are strings.</summary>
     public static float[] Floats(JsonElement vector) => [.. vector.EnumerateArray().Select(value =>
-        value.ValueKind == JsonValueKind.String ? float.Parse(value.GetString()!, CultureInfo.InvariantCulture) : value.GetSingle())];
+        value.ValueKind == JsonValueKind.String
+            ? float.Parse(value.GetString()!, CultureInfo.InvariantCulture)
+            : value.GetSingle())];
 
     /// <summary>The element at a path of keys.</summary>
     public static JsonElement At(this JsonElement element, params string[] path) =>

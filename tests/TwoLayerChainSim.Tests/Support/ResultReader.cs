@@ -16,7 +16,8 @@ internal static class ResultReader
         var path = Path.Combine(folder, Manifest.FileName);
         if (store.KindOf(path) != EntryKind.File)
         {
-            throw new ResultFolderException($"{folder} has no {Manifest.FileName}: the run was not finished", isBadInput: true);
+            throw new ResultFolderException(
+                $"{folder} has no {Manifest.FileName}: the run was not finished", isBadInput: true);
         }
 
         Manifest manifest;
@@ -32,7 +33,8 @@ internal static class ResultReader
         var wrong = manifest.Files.Select(file => Problem(folder, file, store)).OfType<string>().ToArray();
         return wrong.Length == 0
             ? manifest
-            : throw new ResultFolderException($"{folder} is not as it was written: {string.Join("; ", wrong)}", isBadInput: true);
+            : throw new ResultFolderException(
+                $"{folder} is not as it was written: {string.Join("; ", wrong)}", isBadInput: true);
     }
 
     private static string? Problem(string folder, WrittenFile file, IResultStore store)

@@ -2,7 +2,9 @@ using TwoLayerChainSim.Engine;
 
 namespace TwoLayerChainSim.Tests.Support;
 
-/// <summary>Follows a piecewise constant quantity, e.g. a queue length, and integrates it exactly over simulated time.</summary>
+/// <summary>
+/// Follows a piecewise constant quantity, e.g. a queue length, and integrates it exactly over simulated time.
+/// </summary>
 /// <param name="simulator">The run.</param>
 /// <param name="initial">Value at the start.</param>
 public sealed class TimeWeightedMonitor(Simulator simulator, double initial = 0)

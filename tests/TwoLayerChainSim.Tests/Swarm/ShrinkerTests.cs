@@ -39,7 +39,7 @@ public class ShrinkerTests
     public void Shrinking_stops_at_its_budget()
     {
         var record = new SwarmRecord { Replicas = 31, Heights = 4, LossPermille = 100, HealUs = 1_000_000 };
-        var shrunk = new RecordShrinker(_ => new() { Instead = Hasty }, runsMax: 10).Shrink(record);
+        var shrunk = new RecordShrinker(_ => new() { ProtocolOverride = Hasty }, runsMax: 10).Shrink(record);
         Assert.InRange(shrunk.Runs, 2, 11);
     }
 
@@ -53,8 +53,8 @@ public class ShrinkerTests
             Decisions = [.. Enumerable.Range(0, 3).Select(to => new MessageDecision(3, to, 0, MessageFate.Drop))],
         };
         var times = new SendTimes(record.Replicas);
-        SwarmRunner.Run(record, new() { Story = times });
-        var plainest = PartitionsForDrops.Of(record, times).First();
+        SwarmRunner.Run(record, new() { Observer = times });
+        var plainest = PartitionsForDrops.GenerateCandidates(record, times).First();
         Assert.Empty(plainest.Decisions);
         Assert.Equal([100_000, 100_001], plainest.Partitions.SelectMany(cut => new[] { cut.StartUs, cut.StopUs }));
         Assert.All(Enumerable.Range(0, 3), to => Assert.True(plainest.Partitions[0].Cuts(3, to)));
@@ -63,7 +63,7 @@ public class ShrinkerTests
     [Fact]
     public void A_shrunk_record_is_written_with_its_event_log()
     {
-        var options = new SwarmRunOptions { Instead = Hasty };
+        var options = new SwarmRunOptions { ProtocolOverride = Hasty };
         var shrunk = new RecordShrinker(_ => options).Shrink(new() { Replicas = 31, Heights = 4 });
         var folder = Directory.CreateTempSubdirectory().FullName;
         var path = ReproFile.Write(folder, shrunk, options);
@@ -77,9 +77,9 @@ public class ShrinkerTests
     [Fact]
     public void A_long_event_log_is_cut_in_the_middle_and_keeps_its_decisions()
     {
-        var story = new ShortStory();
-        SwarmRunner.Run(new() { Replicas = 7, Heights = 3 }, new() { Story = story });
-        Assert.Equal(ShortStory.LinesMax, story.Lines.Count);
+        var story = new ShortEventLog();
+        SwarmRunner.Run(new() { Replicas = 7, Heights = 3 }, new() { Observer = story });
+        Assert.Equal(ShortEventLog.LinesMax, story.Lines.Count);
         Assert.Equal(20, story.Lines.Count(line => line.Contains("DECIDES", StringComparison.Ordinal)));
     }
 }

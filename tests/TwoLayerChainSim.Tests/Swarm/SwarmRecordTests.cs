@@ -70,5 +70,5 @@ public class SwarmRecordTests
 
     [Fact]
     public void Every_generated_record_is_consistent() => Assert.All(
-        Enumerable.Range(0, 5000), seed => Assert.Empty(SwarmRecordRules.Problems(Generator.Draw((ulong)seed))));
+        Enumerable.Range(0, 5000), seed => Assert.Empty(SwarmRecordRules.FindProblems(Generator.Draw((ulong)seed))));
 }

@@ -50,7 +50,7 @@ public class SwarmRunnerTests
         seed =>
             SwarmRunner.Run(new() { Seed = (ulong)seed, Faults = [new(0, TwinReplica.Entry) { Variant = 1 }] }, new()
             {
-                Instead = Pbft with { Quorum = n => 2 * BftQuorum.Faults(n) },
+                ProtocolOverride = Pbft with { Quorum = n => 2 * BftQuorum.Faults(n) },
             }) is { Verdict: SwarmVerdict.Violation,
                 Signature: "prepared: a correct replica votes to commit what no quorum has prepared" });
 
@@ -65,7 +65,7 @@ public class SwarmRunnerTests
         };
         Assert.Equal(
             (SwarmVerdict.SafeLive, SwarmVerdict.NotLive),
-            (SwarmRunner.Run(record).Verdict, SwarmRunner.Run(record, new() { Instead = planted }).Verdict));
+            (SwarmRunner.Run(record).Verdict, SwarmRunner.Run(record, new() { ProtocolOverride = planted }).Verdict));
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public class SwarmRunnerTests
         {
             Create = (settings, context, application) => new Pbft(settings, new Broken(context), application),
         };
-        var result = SwarmRunner.Run(new(), new() { Instead = planted });
+        var result = SwarmRunner.Run(new(), new() { ProtocolOverride = planted });
         Assert.Equal((SwarmVerdict.Crash, "InvalidOperationException: planted"), (result.Verdict, result.Reason));
     }
 
@@ -84,7 +84,7 @@ public class SwarmRunnerTests
     {
         var planted = Pbft with { Create = (settings, context, application) => new Echo(context) };
         var record = new SwarmRecord { MeanDelayUs = 0 };
-        Assert.Equal(SwarmVerdict.Limit, SwarmRunner.Run(record, new() { Instead = planted }).Verdict);
+        Assert.Equal(SwarmVerdict.Limit, SwarmRunner.Run(record, new() { ProtocolOverride = planted }).Verdict);
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public class SwarmRunnerTests
                 application),
         };
         CampaignOptions options =
-            new() { Scenarios = 20, RepeatOneIn = 1, Threads = 1, Instead = planted, Protocols = ["pbft"] };
+            new() { Scenarios = 20, RepeatOneIn = 1, Threads = 1, ProtocolOverride = planted, Protocols = ["pbft"] };
         var report = new SwarmCampaign(options).Run();
         Assert.Contains(
             report.Failures, failure => failure.Result.Signature == "determinism: two runs of one record differ");

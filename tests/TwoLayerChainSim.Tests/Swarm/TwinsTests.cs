@@ -23,12 +23,12 @@ public class TwinsTests
         long[] unchanged = [4 * 16, 2 * 8, 1 * 4, 4 * 8, 2 * 4, 1 * 2];
         long[] renamings = [1, 3, 2, 1, 3, 2];
         var classes = unchanged.Zip(renamings).Sum(pair => pair.Second * Power(pair.First, views)) / 12;
-        Assert.Equal(classes, TwinsSpace.Schedules(views).Count);
+        Assert.Equal(classes, TwinsSpace.EnumerateSchedules(views).Count);
     }
 
     [Fact]
     public void The_whole_space_of_four_views_has_1502936_schedules() =>
-        Assert.Equal(1_502_936, TwinsSpace.Schedules(4).Distinct().Count());
+        Assert.Equal(1_502_936, TwinsSpace.EnumerateSchedules(4).Distinct().Count());
 
     [Theory]
     [InlineData("pbft")]

@@ -7,14 +7,15 @@ namespace TwoLayerChainSim.Tests.Zoo;
 /// </summary>
 internal sealed class DecidesByTwo(BugParts parts) : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
 {
-    protected override CertifiedBlock? DecidedBy(CertifiedBlock certified) =>
+    protected override CertifiedBlock? GetDecidedBlock(CertifiedBlock certified) =>
         certified.Block.Parent is { } parent && parent.Block.View == certified.Block.View ? parent : null;
 }
 
 /// <summary>Locks the grandparent of a certified block instead of its parent (chained HotStuff).</summary>
 internal sealed class LocksTooDeep(BugParts parts) : ChainedHotStuff(parts.Settings, parts.Context, parts.Application)
 {
-    protected override ChainBlock? LockedBy(CertifiedBlock certified) => certified.Block.Parent?.Block.Parent?.Block;
+    protected override ChainBlock? GetLockedBlock(CertifiedBlock certified) =>
+        certified.Block.Parent?.Block.Parent?.Block;
 }
 
 /// <summary>Votes for a block even if it forks below the locked block (chained HotStuff).</summary>
@@ -41,7 +42,7 @@ internal sealed class ExtendsAnOlderBlock(BugParts parts)
 
     private readonly ulong _depth = 1 + (parts.Record.Seed % DepthMax);
 
-    protected override CertifiedBlock? BlockToExtend(CertifiedBlock? highest)
+    protected override CertifiedBlock? ChooseBlockToExtend(CertifiedBlock? highest)
     {
         for (var depth = 0UL; depth < _depth; depth++)
         {

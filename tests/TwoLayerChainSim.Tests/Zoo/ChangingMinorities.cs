@@ -22,9 +22,9 @@ internal static class ChangingMinorities
         var (start, lone) = (0L, 0);
         for (var window = 1; window <= Windows; window++)
         {
-            var stop = start + (window < Windows ? draws.Long(Hop, 10 * Timeout) : 100 * Timeout);
+            var stop = start + (window < Windows ? draws.NextLong(Hop, 10 * Timeout) : 100 * Timeout);
             partitions.Add(new(start, stop, IsOneWay: false, 1UL << lone));
-            (start, lone) = (stop, (lone + draws.Whole(1, Replicas - 1)) % Replicas);
+            (start, lone) = (stop, (lone + draws.NextInt(1, Replicas - 1)) % Replicas);
         }
 
         return new()

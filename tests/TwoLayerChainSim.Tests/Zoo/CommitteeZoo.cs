@@ -74,7 +74,7 @@ internal static class CommitteeZoo
         var record = new SwarmRecord { Faults = [new(0, SilentReplica.Entry)] };
         var options = new SwarmRunOptions
         {
-            Instead = isPlanted ? pbft with
+            ProtocolOverride = isPlanted ? pbft with
             {
                 Create = (settings, context, application) =>
                     new RemembersOtherRuns(new(record, settings, context, application)),

@@ -41,12 +41,12 @@ internal static class ConsensusZoo
         {
             Direct = record => LoneDecisions.In(
                 record, windows: 1,
-                new ReplicaTrouble(1, MutantReplica.Entry) { Variant = 4 + (int)(record.Seed % 4) }),
+                new ReplicaFaultRecord(1, MutantReplica.Entry) { Variant = 4 + (int)(record.Seed % 4) }),
         },
         PlantedBug.Inside("the lock is ignored (safeNode)", Agreement, parts => new IgnoresLock(parts)) with
         {
             Protocol = "hotstuff",
-            Direct = record => LoneDecisions.In(record, windows: 1, new ReplicaTrouble(1, LateReplica.Entry)),
+            Direct = record => LoneDecisions.In(record, windows: 1, new ReplicaFaultRecord(1, LateReplica.Entry)),
             Liar = parts => new ProposesFreely(parts),
         },
         PlantedBug.Behind(

@@ -48,11 +48,11 @@ internal static class DagZoo
 
     private sealed class SkipsTheUndecided(ReplicaSettings settings) : Mysticeti(settings)
     {
-        protected override Vertex? CommittedThrough(Vertex anchor, int round) => null;
+        protected override Vertex? DecideIndirectly(Vertex anchor, int round) => null;
     }
 
     private sealed class IgnoresEarlierLeaders(ReplicaSettings settings) : Sailfish(settings, 1)
     {
-        protected override Vertex CommittedThrough(Vertex anchor, int fromRound) => anchor;
+        protected override Vertex DecideIndirectly(Vertex anchor, int fromRound) => anchor;
     }
 }

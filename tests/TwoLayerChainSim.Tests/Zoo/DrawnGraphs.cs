@@ -28,7 +28,7 @@ internal static class DrawnGraphs
         {
             var (whole, seen) = (rules(Settings), new HashSet<Vertex>());
             var one = Order(whole, Draw(new RandomStreams(2022, graph).Stream("graph"), isCertified));
-            var past = whole.Graph.Round(Rounds - 1).SelectMany(last => last.Past(seen));
+            var past = whole.Graph.GetBlocks(Rounds - 1).SelectMany(last => last.CollectAncestry(seen));
             var other = Order(rules(Settings), past.Select(vertex => vertex.Block));
             if (one.Zip(other).Any(pair => pair.First != pair.Second))
             {
@@ -48,9 +48,9 @@ internal static class DrawnGraphs
         {
             rules.Graph.Add(block, default);
             Assert.NotNull(rules.Graph.AdmitNext());
-            while (rules.NextLeader(next, Rounds - 1) is { } leader)
+            while (rules.FindNextCommittedLeader(next, Rounds - 1) is { } leader)
             {
-                order.AddRange(leader.Past(seen).Select(vertex => vertex.Block.Id));
+                order.AddRange(leader.CollectAncestry(seen).Select(vertex => vertex.Block.Id));
                 next = leader.Round + 1;
             }
         }
@@ -76,7 +76,7 @@ internal static class DrawnGraphs
                         .Select(own =>
                             own.ElementAt(round >= UnrulyRounds || isSlowForAll ? 0 : draws.NextInt(own.Count())))
                         .ToLookup(block => block is LeaderBlock, block => block.Id);
-                var ballot = DagBlock.Ballot(Signers[author], 0, round, parents[true].FirstOrDefault());
+                var ballot = DagBlock.CreateBallot(Signers[author], 0, round, parents[true].FirstOrDefault());
                 var value = Digest.Of([(byte)copy]);
                 blocks.Add(leads
                     ? new LeaderBlock(ballot, [.. parents[false]], new(value, 0), isRepeated: false, noVotes: null)

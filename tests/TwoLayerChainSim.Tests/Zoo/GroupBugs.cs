@@ -17,7 +17,7 @@ internal sealed class TrustsTheCommittee(BugParts parts)
             ? parts.BuildWith(parts.Context)
             : new TrustsTheCommittee(parts);
 
-    protected override Decision? Proved(in ConsensusMessage message)
+    protected override Decision? VerifyDecision(in ConsensusMessage message)
     {
         if (message.Body is not Decision decision || decision.Height != _height)
         {
@@ -35,7 +35,7 @@ internal sealed class TakesTheFirstInstance(BugParts parts)
 {
     private int _height;
 
-    protected override bool Counts(int instance, Decision decision)
+    protected override bool IsDecisive(int instance, Decision decision)
     {
         var isFirst = decision.Height == _height;
         _height += isFirst ? 1 : 0;
@@ -55,7 +55,7 @@ internal sealed class MixesInstances(BugParts parts) : PlantedReplica(parts)
 /// <summary>Ignores the prepared value in a later round, both as leader and as backup (IBFT).</summary>
 internal sealed class DropsPreparedInRounds(BugParts parts) : Ibft(parts.Settings, parts.Context, parts.Application)
 {
-    protected override PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) => null;
+    protected override PreparedValue? FindRequiredValue(ImmutableArray<ViewChange> viewChanges) => null;
 }
 
 /// <summary>Includes the decision's view in the checkpoint digest, although it may differ between replicas.</summary>

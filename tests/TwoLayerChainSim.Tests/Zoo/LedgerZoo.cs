@@ -45,13 +45,13 @@ internal static class LedgerZoo
     private static string? MerklePath(bool isPlanted)
     {
         var entries = Entries();
-        var root = MerkleTree.Root(entries);
+        var root = MerkleTree.ComputeRoot(entries);
         for (var place = 0; place < entries.Length; place++)
         {
             var proof = MerkleTree.Prove(entries, place);
             for (var other = 0; other < entries.Length; other++)
             {
-                var holds = isPlanted ? proof.Index < proof.Count : proof.Verifies(entries[other], root);
+                var holds = isPlanted ? proof.Index < proof.Count : proof.Verify(entries[other], root);
                 if (holds != (place == other))
                 {
                     return "a proof holds for its own entry only";
@@ -68,12 +68,12 @@ internal static class LedgerZoo
         var changed = block.Transactions.SetItem(0, block.Transactions[0] with { PayloadBits = 7 });
         return Named(
             "CommitAudit",
-            CommitAudit.Problem(isPlanted ? block with { Transactions = changed } : block, Four, Keys, Relayed));
+            CommitAudit.Check(isPlanted ? block with { Transactions = changed } : block, Four, Keys, Relayed));
     }
 
     private static string? Audit(ImmutableArray<Transaction> entries, int signers) => Named(
         "CommitAudit",
-        CommitAudit.Problem(
+        CommitAudit.Check(
             Certified(Block.Propose(Chain, null, 0, SimTime.Zero, entries), signers), Four, Keys, Relayed));
 
     /// <summary>Encodes two blocks without checking their link or their certificates.</summary>
@@ -94,7 +94,7 @@ internal static class LedgerZoo
         local.Append(Block.Propose(Chain, null, 0, SimTime.Zero, []));
         var anchor = new Transaction(TransactionKind.RelayedBlock, 4, 1, local.Head!.Header.ComputeDigest());
         ImmutableArray<Transaction> anchors = isPlanted ? [anchor, anchor] : [anchor];
-        return Named("AnchorAudit", audit.Problem(Block.Propose("gmuc", null, 0, SimTime.Zero, anchors)));
+        return Named("AnchorAudit", audit.Check(Block.Propose("gmuc", null, 0, SimTime.Zero, anchors)));
     }
 
     private static string? Reputation(bool isPlanted)

@@ -17,14 +17,14 @@ internal static class LoneDecisions
     /// <param name="record">The record that supplies the seed and the protocol.</param>
     /// <param name="windows">Number of windows; the second one is in view 1.</param>
     /// <param name="liars">Faulty replicas.</param>
-    public static SwarmRecord In(SwarmRecord record, int windows, params ReplicaTrouble[] liars)
+    public static SwarmRecord In(SwarmRecord record, int windows, params ReplicaFaultRecord[] liars)
     {
         var draws = new SwarmDraws(new(record.Seed));
         return new()
         {
             Seed = record.Seed,
             Protocol = record.Protocol,
-            LossPermille = draws.IsOn() ? draws.Whole(0, 200) : 0,
+            LossPermille = draws.IsOn() ? draws.NextInt(0, 200) : 0,
             HealUs = 4 * Timeout,
             BaseTimeoutUs = Timeout,
             Faults = [.. liars],
@@ -34,11 +34,11 @@ internal static class LoneDecisions
 
     private static IEnumerable<PartitionEpisode> Window(SwarmDraws draws, int view)
     {
-        var lone = draws.Whole(0, Replicas - 1);
-        var start = (view * Timeout) + draws.Long(0, 10 * Hop);
-        var stop = start + draws.Long(Hop / 2, 3 * Hop);
+        var lone = draws.NextInt(0, Replicas - 1);
+        var start = (view * Timeout) + draws.NextLong(0, 10 * Hop);
+        var stop = start + draws.NextLong(Hop / 2, 3 * Hop);
         yield return new(start, stop, true, 1UL << lone);
-        yield return new(stop, Math.Max(stop, (view + 1) * Timeout * draws.Whole(1, 4)), draws.IsOn(), 1UL << lone);
+        yield return new(stop, Math.Max(stop, (view + 1) * Timeout * draws.NextInt(1, 4)), draws.IsOn(), 1UL << lone);
         foreach (var other in Enumerable.Range(0, Replicas).Where(replica => replica != lone))
         {
             yield return new(start, stop, true, (1UL << lone) | (1UL << other));

@@ -44,11 +44,11 @@ internal static class MiningZoo
         }
 
         chain.Start([.. Enumerable.Repeat(SimTime.Zero, Miners)]);
-        ImmutableArray<MinedBlock> before = [.. Enumerable.Range(0, Miners).Select(chain.TipOf)];
+        ImmutableArray<MinedBlock> before = [.. Enumerable.Range(0, Miners).Select(chain.GetTip)];
         for (var step = 1; step <= 600; step++)
         {
             simulator.Run(SimTime.Zero + SimDuration.FromSeconds(step * 0.05));
-            ImmutableArray<MinedBlock> after = [.. Enumerable.Range(0, Miners).Select(chain.TipOf)];
+            ImmutableArray<MinedBlock> after = [.. Enumerable.Range(0, Miners).Select(chain.GetTip)];
             if (before.Zip(after).Any(pair => pair.First != pair.Second && pair.Second.Height <= pair.First.Height))
             {
                 return "a miner goes over to a chain that is no longer";
@@ -72,7 +72,7 @@ internal static class MiningZoo
 
     private sealed class LooksAtTheParentOnly(Simulator simulator, PowMiners miners) : LongestChain(simulator, miners)
     {
-        protected override ImmutableArray<int> Unrecorded(MinedBlock parent, IReadOnlySet<int> pool) =>
+        protected override ImmutableArray<int> GetUnrecordedItems(MinedBlock parent, IReadOnlySet<int> pool) =>
             [.. pool.Except(parent.Items).Order()];
     }
 
@@ -80,7 +80,7 @@ internal static class MiningZoo
     {
         private readonly HashSet<int> _taken = [];
 
-        protected override ImmutableArray<int> Unrecorded(MinedBlock parent, IReadOnlySet<int> pool) =>
+        protected override ImmutableArray<int> GetUnrecordedItems(MinedBlock parent, IReadOnlySet<int> pool) =>
             [.. pool.Where(_taken.Add).Order()];
     }
 }

@@ -56,11 +56,11 @@ internal sealed record PlantedBug(string Name, string Where, string Signature)
     public SwarmResult Run(SwarmRecord record) => SwarmRunner.Run(record, With(record));
 
     /// <summary>Returns the options that put the bug into the run of a record.</summary>
-    public SwarmRunOptions With(SwarmRecord record) => new() { Instead = WithLiars(record, Plant(record)) };
+    public SwarmRunOptions With(SwarmRecord record) => new() { ProtocolOverride = WithLiars(record, Plant(record)) };
 
     /// <summary>Runs a record without the bug.</summary>
     public SwarmResult RunCorrect(SwarmRecord record) => SwarmRunner.Run(
-        record, new() { Instead = WithLiars(record, ConsensusCatalog.FindCommittee(record.Protocol)) });
+        record, new() { ProtocolOverride = WithLiars(record, ConsensusCatalog.FindCommittee(record.Protocol)) });
 
     /// <summary>
     /// Finds the first scenario in which the bug causes its expected violation. Without the bug, all scenarios up to

@@ -112,7 +112,7 @@ internal static class ProtocolZoo
         PlantedBug.Inside(name, signature, create) with
         {
             Protocol = "hotstuff-chained",
-            Direct = record => LoneDecisions.In(record, windows: 1, new ReplicaTrouble(1, LateReplica.Entry)),
+            Direct = record => LoneDecisions.In(record, windows: 1, new ReplicaFaultRecord(1, LateReplica.Entry)),
             Liar = parts => new ExtendsAnOlderBlock(parts),
         };
 

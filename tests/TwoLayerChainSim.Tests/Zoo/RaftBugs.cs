@@ -60,13 +60,13 @@ internal sealed class AcknowledgesWhatDoesNotFit(BugParts parts) : PlantedReplic
 
     public override void Send(int receiver, in ConsensusMessage message) => base.Send(
         receiver,
-        message.Body is AppendReply { Fits: false } && _entries.Body is AppendEntries body
+        message.Body is AppendReply { Success: false } && _entries.Body is AppendEntries body
             && _entries.View == message.View
             ? _entries with
             {
                 Kind = MessageKind.AppendReply,
                 Signature = Sign(Settings.Index, VotePhase.Commit, _entries.Height, _entries.View, _entries.Value),
-                Body = new AppendReply(body.PreviousIndex + body.Entries.Length, Fits: true, LagsBehind: false),
+                Body = new AppendReply(body.PreviousIndex + body.Entries.Length, Success: true, LagsBehind: false),
             }
             : message);
 }

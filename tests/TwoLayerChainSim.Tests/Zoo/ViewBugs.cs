@@ -8,13 +8,13 @@ namespace TwoLayerChainSim.Tests.Zoo;
 /// <summary>Planted bug: ignores the prepared value in a new view, both as leader and as backup.</summary>
 internal sealed class DropsPreparedValue(BugParts parts) : Pbft(parts.Settings, parts.Context, parts.Application)
 {
-    protected override PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) => null;
+    protected override PreparedValue? FindRequiredValue(ImmutableArray<ViewChange> viewChanges) => null;
 }
 
 /// <summary>A new view keeps the value that was prepared in the lowest view instead of the highest one.</summary>
 internal sealed class KeepsOldestPrepared(BugParts parts) : Pbft(parts.Settings, parts.Context, parts.Application)
 {
-    protected override PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) =>
+    protected override PreparedValue? FindRequiredValue(ImmutableArray<ViewChange> viewChanges) =>
         viewChanges.Select(change => change.Prepared).MinBy(prepared => prepared?.Certificate.View ?? int.MaxValue);
 }
 

@@ -57,7 +57,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
     {
         var bug = InProtocols.Single(candidate => candidate.ToString() == name);
         var shrunk = hunts.Shrunk(bug);
-        var read = SwarmRecordText.Read(ReproFile.Text(shrunk, bug.With(shrunk.Record)), "repro.yaml");
+        var read = SwarmRecordText.Read(ReproFile.CreateText(shrunk, bug.With(shrunk.Record)), "repro.yaml");
         Assert.Equal(
             (shrunk.Result.Signature, shrunk.Result.TraceHash), (bug.Run(read).Signature, bug.Run(read).TraceHash));
     }

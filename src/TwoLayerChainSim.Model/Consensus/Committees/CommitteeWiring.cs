@@ -74,5 +74,5 @@ public sealed record CommitteeMember(int Node, IReplicaApplication Application, 
     /// A function that starts the validation of a height's proposal on its first call and returns the completion time.
     /// Null (the default) if validation takes no time.
     /// </summary>
-    internal Func<int, SimTime>? CheckedAt { get; init; }
+    internal Func<int, SimTime>? StartValidation { get; init; }
 }

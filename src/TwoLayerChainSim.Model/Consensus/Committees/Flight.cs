@@ -36,7 +36,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     public ref readonly ConsensusMessage Message => ref _message;
 
     /// <summary>Starts a transmission of the message at the current time.</summary>
-    public void Board(in ConsensusMessage message, int receivers)
+    public void Begin(in ConsensusMessage message, int receivers)
     {
         Require.That(_pendingDeliveries == 0, "a flight was reused before it had arrived");
         _message = message;
@@ -49,7 +49,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     }
 
     /// <summary>Stores the verdict of a network fault for one receiver. It takes effect at the arrival.</summary>
-    public void Judge(int receiver, MessageVerdict verdict)
+    public void SetVerdict(int receiver, MessageVerdict verdict)
     {
         _hasVerdicts = true;
         _verdicts ??= new MessageVerdict[host.Replicas + 1];
@@ -67,7 +67,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     }
 
     /// <summary>Schedules the first arrival, after the transport has accepted the transmission.</summary>
-    public void Depart()
+    public void ScheduleArrivals()
     {
         _isPreparing = false;
         _arrivals.AsSpan(0, _arrivalCount).Sort();
@@ -85,7 +85,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         }
         else if ((token & VerdictAppliedFlag) != 0)
         {
-            simulator.Causes?.Ended(new Cause("a fault held a message of {n0} back", host.NodeOf(_message.From)));
+            simulator.Causes?.Ended(new Cause("a fault held a message of {n0} back", host.GetNode(_message.From)));
         }
 
         Arrive(token);
@@ -102,7 +102,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     }
 
     private Cause CreateTravelCause(int receiver) =>
-        ReplicaCauses.Travel(host.NodeOf(_message.From), host.NodeOf(receiver));
+        ReplicaCauses.Travel(host.GetNode(_message.From), host.GetNode(receiver));
 
     private void Arrive(long token)
     {

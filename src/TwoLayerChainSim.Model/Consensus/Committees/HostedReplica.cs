@@ -42,7 +42,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
     }
 
     /// <summary>The processing time per message, which a what-if run of the causal trace may change.</summary>
-    private SimDuration ServiceTime => _causes?.Changed(_processingTime) ?? _processingTime;
+    private SimDuration ServiceTime => _causes?.AdjustProcessingTime(_processingTime) ?? _processingTime;
 
     public void Start() => _protocol.Start();
 
@@ -123,7 +123,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
 
     private void Receive(Flight flight)
     {
-        var validationTime = _host.TimeToCheck(_index, flight.Message);
+        var validationTime = _host.StartValidation(_index, flight.Message);
         if (validationTime > SimDuration.Zero)
         {
             ReceiveAfter(validationTime, flight);
@@ -131,7 +131,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         }
 
         var message = flight.Take();
-        _causes?.Received(message.Kind, _host.NodeOf(message.From));
+        _causes?.Received(message.Kind, _host.GetNode(message.From));
         _host.Observer?.Delivered(_simulator.Now, _index, message);
         if (!_host.IsFinished)
         {

@@ -23,7 +23,7 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
         new("a message travelled from {n0} to {n1}", from, to, "the way from {n0} to {n1}");
 
     /// <summary>Returns the processing time per message, changed if this is a what-if run that varies it.</summary>
-    public SimDuration Changed(SimDuration processingTime) => causes.Changed(_processing, processingTime);
+    public SimDuration AdjustProcessingTime(SimDuration processingTime) => causes.Changed(_processing, processingTime);
 
     public void Processed() => causes.Ended(_processing);
 

@@ -15,7 +15,9 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     private readonly HashSet<Digest> _supportingDigests = [wanted];
     private SimTime? _proposed;
 
-    /// <summary>Indices of the replicas blamed for a failed run. Empty until <see cref="Close"/> is called.</summary>
+    /// <summary>
+    /// Indices of the replicas blamed for a failed run. Empty until <see cref="AssignBlame"/> is called.
+    /// </summary>
     public ImmutableArray<int> Blamed { get; private set; } = [];
 
     /// <inheritdoc/>
@@ -44,7 +46,8 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     /// </remarks>
     /// <param name="voters">Indices of the voting replicas.</param>
     /// <param name="latestProposal">The latest proposal time that left the voters enough time to vote.</param>
-    public void Close(CommitteeProtocol protocol, ImmutableArray<int> voters, int firstLeader, SimTime latestProposal)
+    public void AssignBlame(
+        CommitteeProtocol protocol, ImmutableArray<int> voters, int firstLeader, SimTime latestProposal)
     {
         var hasSeenAllVotes = protocol.VotesGoToAll && _proposed <= latestProposal;
         Blamed = voters.Contains(member) ? [.. voters.Where(voter => voter != member && IsToBlame(voter))] : [];

@@ -133,7 +133,7 @@ public sealed record CommitteeScene(
     /// The function that gives an equivocating leader a second, equally valid proposal. The default gives a proposal
     /// that no replica accepts.
     /// </summary>
-    public Func<Proposal, Proposal> Variant { get; init; } = WrongProposal.Spoil;
+    public Func<Proposal, Proposal> Variant { get; init; } = WrongProposal.Corrupt;
 
     /// <summary>
     /// The predicate, by node number, for nodes that tamper or malfunction in this episode. Default: none.

@@ -61,7 +61,7 @@ public sealed record MisbehaviourEntry(
     /// <summary>Creates the entry of a network fault that treats each message independently.</summary>
     /// <param name="needs">Names of the required parameters.</param>
     /// <param name="judge">Returns the verdict for a message, given the random stream of its link.</param>
-    internal static MisbehaviourEntry OfLinks(
+    internal static MisbehaviourEntry CreateLinkFault(
         string name, string meaning, ImmutableArray<string> needs,
         Func<FaultSpec, RandomStream, MessageVerdict> judge) =>
         new(name, meaning, "[P] unreliable channels of the asynchronous model")

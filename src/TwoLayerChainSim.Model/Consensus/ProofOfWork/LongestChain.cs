@@ -28,7 +28,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     /// <summary>The last block of the main chain: the longest chain or, on a tie, the one completed first.</summary>
     public MinedBlock Tip { get; private set; } = Genesis;
 
-    public MinedBlock TipOf(int miner) => _tips[miner];
+    public MinedBlock GetTip(int miner) => _tips[miner];
 
     /// <summary>
     /// Counts the blocks mined so far: those on the main chain, the stale ones that all miners have received, and the
@@ -83,7 +83,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     {
         if (token < _tips.Length)
         {
-            simulator.Causes?.Ended(PowRace.Mined((int)token));
+            simulator.Causes?.Ended(PowRace.CreateMiningCause((int)token));
             MineBlock((int)token);
         }
         else
@@ -101,10 +101,10 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     }
 
     /// <summary>Handles a newly mined block. An honest miner sends it to the others.</summary>
-    protected virtual void Found(MinedBlock block) => Send(block);
+    protected virtual void OnBlockFound(MinedBlock block) => Send(block);
 
     /// <summary>Handles the arrival of another miner's block.</summary>
-    protected virtual void Received(MinedBlock block, int receiver)
+    protected virtual void OnBlockReceived(MinedBlock block, int receiver)
     {
         if (IsBetter(block, _tips[receiver]))
         {
@@ -131,7 +131,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     protected virtual bool IsBetter(MinedBlock block, MinedBlock tip) => block.Height > tip.Height;
 
     /// <summary>Returns the pool's items that the parent's chain has not recorded, ascending.</summary>
-    protected virtual ImmutableArray<int> Unrecorded(MinedBlock parent, IReadOnlySet<int> pool)
+    protected virtual ImmutableArray<int> GetUnrecordedItems(MinedBlock parent, IReadOnlySet<int> pool)
     {
         if (pool.Count == 0)
         {
@@ -150,11 +150,11 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         }
 
         var parent = _tips[miner];
-        var block = new MinedBlock(parent, miner, simulator.Now, Unrecorded(parent, _pool));
+        var block = new MinedBlock(parent, miner, simulator.Now, GetUnrecordedItems(parent, _pool));
         _blocks.Add(block);
         _tips[miner] = block;
         Tip = block.Height > Tip.Height ? block : Tip;
-        Found(block);
+        OnBlockFound(block);
         ScheduleNextBlock(miner, simulator.Now);
     }
 
@@ -163,7 +163,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         var (block, receiver) = _deliveries[slot];
         _deliveries.Remove(slot);
         block.Holders++;
-        Received(block, receiver);
+        OnBlockReceived(block, receiver);
     }
 
     private void ScheduleNextBlock(int miner, SimTime from)
@@ -190,7 +190,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         return isConfirmed && _blocks.All(CannotReplaceFirst) ? first : null;
 
         bool CannotReplaceFirst(MinedBlock block) =>
-            block.IsGivenUp || block.Holders == _tips.Length || GetFirstAncestor(block) == first;
+            block.IsAbandoned || block.Holders == _tips.Length || GetFirstAncestor(block) == first;
     }
 
     private static MinedBlock GetFirstAncestor(MinedBlock block)
@@ -225,7 +225,7 @@ internal sealed class MinedBlock(MinedBlock? parent, int miner, SimTime found, I
     public int Holders { get; internal set; } = 1;
 
     /// <summary>True if the block was withheld and will never be sent.</summary>
-    public bool IsGivenUp { get; internal set; }
+    public bool IsAbandoned { get; internal set; }
 
     /// <summary>Returns this block and its ancestors, newest first, without the genesis block.</summary>
     public IEnumerable<MinedBlock> Chain()

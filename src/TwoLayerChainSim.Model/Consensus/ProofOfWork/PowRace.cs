@@ -29,7 +29,7 @@ internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int>
 internal sealed class PowRace(Simulator simulator, PowMiners miners)
 {
     /// <summary>Returns the causal-trace entry for the time that a miner needs to find a block.</summary>
-    public static Cause Mined(int miner) => new("miner {0} found a block", miner, With: "miner {0}");
+    public static Cause CreateMiningCause(int miner) => new("miner {0} found a block", miner, With: "miner {0}");
 
     /// <summary>Runs one race, given each miner's start time. Several races may run concurrently.</summary>
     public async Task<PowAttempt> Run(IReadOnlyList<SimTime> ready)
@@ -75,7 +75,7 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
         {
             if (token == Won)
             {
-                simulator.Causes?.Ended(Mined(_winner));
+                simulator.Causes?.Ended(CreateMiningCause(_winner));
                 Propagate();
             }
             else if (token == Received)
@@ -85,7 +85,7 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
             }
             else
             {
-                simulator.Causes?.Ended(Mined((int)token));
+                simulator.Causes?.Ended(CreateMiningCause((int)token));
                 _forks.Add((int)token);
             }
 

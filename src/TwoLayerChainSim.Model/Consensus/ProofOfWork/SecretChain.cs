@@ -16,7 +16,7 @@ internal sealed class SecretChain(Simulator simulator, PowMiners miners, int att
     private readonly List<MinedBlock> _withheld = [];
 
     /// <inheritdoc/>
-    protected override void Found(MinedBlock block)
+    protected override void OnBlockFound(MinedBlock block)
     {
         if (block.Miner == attacker && block.Height <= confirmations)
         {
@@ -34,17 +34,17 @@ internal sealed class SecretChain(Simulator simulator, PowMiners miners, int att
     }
 
     /// <inheritdoc/>
-    protected override void Received(MinedBlock block, int receiver)
+    protected override void OnBlockReceived(MinedBlock block, int receiver)
     {
         if (receiver == attacker && block.Height <= confirmations)
         {
             return;
         }
 
-        base.Received(block, receiver);
-        if (receiver == attacker && TipOf(attacker) == block)
+        base.OnBlockReceived(block, receiver);
+        if (receiver == attacker && GetTip(attacker) == block)
         {
-            _withheld.ForEach(own => own.IsGivenUp = true);
+            _withheld.ForEach(own => own.IsAbandoned = true);
             _withheld.Clear();
         }
     }

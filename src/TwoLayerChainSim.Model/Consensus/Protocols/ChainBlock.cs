@@ -65,7 +65,7 @@ internal sealed record CertifiedBlock(ChainBlock Block, VoteCertificate Certific
     public long SizeBits => Block.SizeBits + Certificate.SizeBits;
 
     /// <summary>Returns true if the certificate is valid and belongs to this block.</summary>
-    public bool IsProved(ReplicaSettings settings) =>
+    public bool IsValid(ReplicaSettings settings) =>
         Certificate.Phase == VotePhase.Prepare && Certificate.Height == Block.Height && Certificate.View == Block.View
         && Certificate.Value == Block.Vote && Certificate.IsValid(settings.Quorum, settings.Signer);
 }

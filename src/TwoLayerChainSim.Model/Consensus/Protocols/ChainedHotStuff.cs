@@ -84,7 +84,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             case MessageKind.ViewChange:
                 OnViewChange(message);
                 break;
-            case MessageKind.Decision when message.Body is CertifiedBlock proof && proof.IsProved(_settings):
+            case MessageKind.Decision when message.Body is CertifiedBlock proof && proof.IsValid(_settings):
                 ProcessCertificate(proof);
                 break;
             case MessageKind.Request when !_hasRequest:
@@ -127,7 +127,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         }
 
         var isExtension =
-            block.Parent is null || (block.IsAbove(block.Parent.Block) && block.Parent.IsProved(_settings));
+            block.Parent is null || (block.IsAbove(block.Parent.Block) && block.Parent.IsValid(_settings));
         if (isExtension && block.Parent is not null)
         {
             // The parent's certificate is valid even if the block itself is rejected.
@@ -166,13 +166,13 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         locked is null || (block.Parent is not null && !locked.IsAbove(block.Parent.Block));
 
     /// <summary>Returns the block that a certificate locks (algorithm 3): the parent of the certified block.</summary>
-    protected virtual ChainBlock? LockedBy(CertifiedBlock certified) => certified.Block.Parent?.Block;
+    protected virtual ChainBlock? GetLockedBlock(CertifiedBlock certified) => certified.Block.Parent?.Block;
 
     /// <summary>
     /// Returns the block that a certificate decides (algorithm 3): the grandparent of the certified block if all three
     /// are in one view; otherwise null.
     /// </summary>
-    protected virtual CertifiedBlock? DecidedBy(CertifiedBlock certified) =>
+    protected virtual CertifiedBlock? GetDecidedBlock(CertifiedBlock certified) =>
         certified.Block.Parent?.Block.Parent is { } grandparent && grandparent.Block.View == certified.Block.View
             ? grandparent
             : null;
@@ -240,7 +240,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             _highest = certified;
         }
 
-        if (LockedBy(certified) is { } locked && locked.IsAbove(_locked))
+        if (GetLockedBlock(certified) is { } locked && locked.IsAbove(_locked))
         {
             _locked = locked;
         }
@@ -248,7 +248,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         // Search the ancestors too: the deciding certificates may precede views that failed.
         for (var tip = certified; tip is not null && tip.Block.View >= _startView; tip = tip.Block.Parent)
         {
-            if (DecidedBy(tip) is { } decided)
+            if (GetDecidedBlock(tip) is { } decided)
             {
                 _startView = tip.Block.View;
                 Decide(decided, tip);

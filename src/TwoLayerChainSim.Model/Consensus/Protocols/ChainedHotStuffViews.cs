@@ -22,7 +22,7 @@ internal partial class ChainedHotStuff
     private bool _sawQuorumOfViewChanges;
 
     /// <summary>Returns the block that the leader of a new view extends.</summary>
-    protected virtual CertifiedBlock? BlockToExtend(CertifiedBlock? highest) => highest;
+    protected virtual CertifiedBlock? ChooseBlockToExtend(CertifiedBlock? highest) => highest;
 
     private void AbandonView() => MoveTo(_view + 1);
 
@@ -45,7 +45,7 @@ internal partial class ChainedHotStuff
 
     private void OnViewChange(in ConsensusMessage message)
     {
-        if (message.Body is CertifiedBlock highest && highest.IsProved(_settings))
+        if (message.Body is CertifiedBlock highest && highest.IsValid(_settings))
         {
             ProcessCertificate(highest);
         }
@@ -99,7 +99,7 @@ internal partial class ChainedHotStuff
         if (!_isOpen && _settings.LeaderOf(_view) == _settings.Index && HasQuorum())
         {
             _isOpen = true;
-            Propose(BlockToExtend(_highest));
+            Propose(ChooseBlockToExtend(_highest));
         }
     }
 

@@ -46,7 +46,7 @@ internal class DecisionFollower : IConsensusProtocol
     }
 
     /// <summary>Returns the next decision if the message proves it; otherwise null.</summary>
-    protected virtual Decision? Proved(in ConsensusMessage message) => _decisions.Proved(message);
+    protected virtual Decision? VerifyDecision(in ConsensusMessage message) => _decisions.Proved(message);
 
     private void Handle(in ConsensusMessage message)
     {
@@ -58,7 +58,7 @@ internal class DecisionFollower : IConsensusProtocol
         {
             _deferred.Add(message);
         }
-        else if (!_decisions.IsDone && Proved(message) is { } decision)
+        else if (!_decisions.IsDone && VerifyDecision(message) is { } decision)
         {
             _decisions.Add(decision);
             _deferred.MarkDue();

@@ -34,7 +34,7 @@ internal class Pbft : ViewReplica
     /// Returns the value that a new view must propose because it may be decided: the one prepared in the highest view.
     /// Returns null if the leader may propose any value. Leader and backups apply the same rule.
     /// </summary>
-    protected virtual PreparedValue? ValueToKeep(ImmutableArray<ViewChange> viewChanges) =>
+    protected virtual PreparedValue? FindRequiredValue(ImmutableArray<ViewChange> viewChanges) =>
         ViewChange.Highest(viewChanges);
 
     protected override bool RepeatsViewChange => true;
@@ -74,7 +74,7 @@ internal class Pbft : ViewReplica
 
     protected override void OpenView(ImmutableArray<ViewChange> viewChanges)
     {
-        var proposal = ValueToKeep(viewChanges)?.Proposal ?? Application.Propose(Height);
+        var proposal = FindRequiredValue(viewChanges)?.Proposal ?? Application.Propose(Height);
         var signature = SignVote(VotePhase.Prepare, proposal.Value);
         var newView = new NewView(Height, View, viewChanges, proposal);
         Context.Broadcast(new ConsensusMessage(MessageKind.NewView, Height, View, proposal.Value, signature, newView));
@@ -149,7 +149,7 @@ internal class Pbft : ViewReplica
         var isWellFormed = newView.Height == message.Height && newView.View == message.View
             && newView.Proposal.Value == message.Value && IsSigned(VotePhase.Prepare, message)
             && newView.HasQuorum(Settings);
-        return isWellFormed && (ValueToKeep(newView.ViewChanges) is { } prepared
+        return isWellFormed && (FindRequiredValue(newView.ViewChanges) is { } prepared
             ? prepared.Proposal.Value == newView.Proposal.Value
             : Application.IsValid(Height, newView.Proposal));
     }

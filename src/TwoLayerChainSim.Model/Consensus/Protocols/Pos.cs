@@ -23,7 +23,7 @@ internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IRe
     /// Returns the proposer of a view, identically at all replicas. A hash of seed, height and view selects a point in
     /// the cumulative stakes, which start with the first leader's.
     /// </summary>
-    public static int Proposer(ReplicaSettings settings, int height, int view)
+    public static int DrawProposer(ReplicaSettings settings, int height, int view)
     {
         var hash = StableHash.Combine(StableHash.Combine(settings.Seed, (ulong)height), (ulong)view);
         var share = StableHash.ToUniform(hash);
@@ -49,5 +49,5 @@ internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IRe
 
     /// <summary>Returns the drawn proposer, unless the settings list the leaders, which then rotate.</summary>
     protected override int LeaderOf(int view) =>
-        Settings.Leaders.IsEmpty ? Proposer(Settings, Height, view) : base.LeaderOf(view);
+        Settings.Leaders.IsEmpty ? DrawProposer(Settings, Height, view) : base.LeaderOf(view);
 }

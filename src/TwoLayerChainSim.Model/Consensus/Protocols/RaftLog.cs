@@ -16,26 +16,26 @@ internal sealed class RaftLog
     /// <summary>Index of the last entry; 0 for an empty log.</summary>
     public int LastIndex => _entries.Count;
 
-    public int LastTerm => TermAt(LastIndex);
+    public int LastTerm => GetTerm(LastIndex);
 
     /// <summary>The entry at an index from 1 to <see cref="LastIndex"/>.</summary>
     public LogEntry this[int index] => _entries[index - 1];
 
     /// <summary>Returns the term of the entry at an index from 0 to <see cref="LastIndex"/>.</summary>
-    public int TermAt(int index) => index == 0 ? NoTerm : this[index].Term;
+    public int GetTerm(int index) => index == 0 ? NoTerm : this[index].Term;
 
     /// <summary>
     /// Returns true if the entry at the index has the given term. By Raft's log matching property, all earlier entries
     /// then match too.
     /// </summary>
-    public bool Matches(int index, int term) => index >= 0 && index <= LastIndex && TermAt(index) == term;
+    public bool Matches(int index, int term) => index >= 0 && index <= LastIndex && GetTerm(index) == term;
 
     /// <summary>Returns the index of the value for a height; 0 if there is none.</summary>
     public int IndexOf(int height) =>
         1 + _entries.FindLastIndex(entry => entry.Height == height && entry.Proposal is not null);
 
     /// <summary>Returns the entries from an index on.</summary>
-    public ImmutableArray<LogEntry> From(int index) => [.. _entries.Skip(index - 1)];
+    public ImmutableArray<LogEntry> GetEntriesFrom(int index) => [.. _entries.Skip(index - 1)];
 
     public void Add(LogEntry entry) => _entries.Add(entry);
 
@@ -90,9 +90,9 @@ internal sealed record AppendEntries(
 
 /// <summary>A follower's reply to <see cref="AppendEntries"/>.</summary>
 /// <param name="Index">On success, the index up to which the logs match; otherwise the index to retry from.</param>
-/// <param name="Fits">True if the entry before those sent is in the follower's log.</param>
+/// <param name="Success">True if the entry before those sent is in the follower's log.</param>
 /// <param name="LagsBehind">Whether the follower lacks decisions that the leader has.</param>
-internal sealed record AppendReply(int Index, bool Fits, bool LagsBehind) : IMessageBody
+internal sealed record AppendReply(int Index, bool Success, bool LagsBehind) : IMessageBody
 {
     public long SizeBits => 0;
 }

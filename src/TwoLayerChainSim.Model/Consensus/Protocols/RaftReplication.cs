@@ -153,7 +153,8 @@ internal partial class Raft
         var pending = FindPendingValue(_log.LastIndex);
         return new ConsensusMessage(
             MessageKind.AppendEntries, Height, Term, pending?.Value ?? default, pending is null ? 0 : SignVote(pending),
-            new AppendEntries(previous, _log.TermAt(previous), _log.From(previous + 1), _decisions.Last, isHeartbeat));
+            new AppendEntries(
+                previous, _log.GetTerm(previous), _log.GetEntriesFrom(previous + 1), _decisions.Last, isHeartbeat));
     }
 
     private void OnAppendReply(in ConsensusMessage message, AppendReply reply)
@@ -165,7 +166,7 @@ internal partial class Raft
         }
 
         var index = Math.Clamp(reply.Index, 0, _log.LastIndex);
-        if (!reply.Fits)
+        if (!reply.Success)
         {
             ProbeFrom(message.From, index);
             return;

@@ -91,7 +91,7 @@ internal class RedundantBft : IConsensusProtocol
     /// <summary>
     /// Returns true if an instance's ordering is the replica's decision, which holds only for the master.
     /// </summary>
-    protected virtual bool Counts(int instance, Decision decision) => instance == 0;
+    protected virtual bool IsDecisive(int instance, Decision decision) => instance == 0;
 
     private void OnPropagate(in ConsensusMessage message)
     {
@@ -128,7 +128,7 @@ internal class RedundantBft : IConsensusProtocol
     private void OnOrdered(int instance, Decision decision)
     {
         _ordered[instance] = decision.Height + 1;
-        if (Counts(instance, decision))
+        if (IsDecisive(instance, decision))
         {
             _context.Commit(decision);
             _context.CancelTimer(ThroughputTimer);

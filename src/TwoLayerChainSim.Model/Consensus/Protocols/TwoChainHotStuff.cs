@@ -14,9 +14,9 @@ internal sealed class TwoChainHotStuff(
     : ChainedHotStuff(settings, context, application)
 {
     /// <inheritdoc/>
-    protected override ChainBlock? LockedBy(CertifiedBlock certified) => certified.Block;
+    protected override ChainBlock? GetLockedBlock(CertifiedBlock certified) => certified.Block;
 
     /// <inheritdoc/>
-    protected override CertifiedBlock? DecidedBy(CertifiedBlock certified) =>
+    protected override CertifiedBlock? GetDecidedBlock(CertifiedBlock certified) =>
         certified.Block.Parent is { } parent && parent.Block.View == certified.Block.View ? parent : null;
 }

@@ -108,9 +108,9 @@ internal sealed class ViewChangeLog(int replicas)
     public void Clear() => Array.Clear(_latest);
 
     /// <summary>Returns the latest view that a replica has announced; -1 if there is none.</summary>
-    public int ViewOf(int replica) => _latest[replica]?.View ?? -1;
+    public int GetLatestView(int replica) => _latest[replica]?.View ?? -1;
 
-    public ViewChange? Of(int replica) => _latest[replica];
+    public ViewChange? GetLatest(int replica) => _latest[replica];
 
     /// <summary>Counts the replicas whose latest view change is for <paramref name="view"/>.</summary>
     public int Count(int view)
@@ -137,14 +137,14 @@ internal sealed class ViewChangeLog(int replicas)
     }
 
     /// <summary>Returns the view changes for <paramref name="view"/>, ascending by sender.</summary>
-    public ImmutableArray<ViewChange> For(int view) =>
+    public ImmutableArray<ViewChange> GetByView(int view) =>
         [.. _latest.Where(change => change?.View == view).Select(change => change!)];
 
     /// <summary>
     /// Returns the lowest announced view above <paramref name="view"/> once more than <paramref name="faults"/>
     /// replicas, and thus a correct one, are above it; otherwise null (Castro and Liskov, OSDI 1999, section 4.5.2).
     /// </summary>
-    public int? ViewToJoin(int view, int faults)
+    public int? FindViewToJoin(int view, int faults)
     {
         var count = 0;
         var lowestView = int.MaxValue;

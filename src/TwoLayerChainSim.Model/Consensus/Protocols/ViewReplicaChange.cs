@@ -53,7 +53,7 @@ public abstract partial class ViewReplica
 
         _hasRepeatedViewChange = true;
         Context.SetTimer(ViewTimer, Settings.Timeout(View - StartView + 1));
-        Context.Broadcast(ToMessage(_viewChanges.Of(Settings.Index)!));
+        Context.Broadcast(ToMessage(_viewChanges.GetLatest(Settings.Index)!));
     }
 
     private void OnViewChange(in ConsensusMessage message)
@@ -64,7 +64,7 @@ public abstract partial class ViewReplica
             return;
         }
 
-        if (_viewChanges.ViewToJoin(View, Settings.Faults) is { } view)
+        if (_viewChanges.FindViewToJoin(View, Settings.Faults) is { } view)
         {
             MoveTo(view, tellAll: true);
             return;
@@ -83,7 +83,7 @@ public abstract partial class ViewReplica
     {
         if (!IsOpen && IsLeader && _viewChanges.Count(View) >= Settings.Quorum)
         {
-            var changes = _viewChanges.For(View);
+            var changes = _viewChanges.GetByView(View);
             EnterView(View);
             OpenView(changes);
         }
@@ -94,7 +94,7 @@ public abstract partial class ViewReplica
     {
         for (var replica = 0; replica < Settings.Replicas; replica++)
         {
-            if (replica != Settings.Index && _viewChanges.ViewOf(replica) > decision.View)
+            if (replica != Settings.Index && _viewChanges.GetLatestView(replica) > decision.View)
             {
                 Context.Send(replica, DecisionLog.Message(decision));
             }

@@ -31,7 +31,7 @@ internal sealed class Autoencoder
     public IReadOnlyList<AutoencoderLayer> Layers => _layers;
 
     /// <summary>Trains the network with the given number of full-batch gradient steps.</summary>
-    public void Learn(IReadOnlyList<double[]> points, int steps)
+    public void Train(IReadOnlyList<double[]> points, int steps)
     {
         for (var step = 1; step <= steps; step++)
         {
@@ -44,7 +44,7 @@ internal sealed class Autoencoder
     }
 
     /// <summary>Returns the two-number code of a point.</summary>
-    public double[] Code(double[] point) => _layers[1].Forward(_layers[0].Forward(point));
+    public double[] Encode(double[] point) => _layers[1].Forward(_layers[0].Forward(point));
 
     /// <summary>Adds the gradient of the mean squared reconstruction error to the gradients of the layers.</summary>
     public void AddGradient(IReadOnlyList<double[]> points)

@@ -59,8 +59,8 @@ public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<doubl
     private static IReadOnlyList<double[]> Encode(IReadOnlyList<double[]> scores, RandomStream stream)
     {
         var network = new Autoencoder(scores[0].Length, stream);
-        network.Learn(scores, LearningSteps);
-        return [.. scores.Select(network.Code)];
+        network.Train(scores, LearningSteps);
+        return [.. scores.Select(network.Encode)];
     }
 }
 

@@ -17,10 +17,10 @@ public static class KMeans
     public static Clusters Of(IReadOnlyList<double[]> points, int clusters, int restarts, RandomStream stream)
     {
         Require.That(points.Count > 0 && clusters > 0 && restarts > 0, $"{clusters} clusters of {points.Count} points");
-        var best = Improve(points, SeedCentres(points, clusters, stream));
+        var best = RunLloyd(points, SeedCentres(points, clusters, stream));
         for (var restart = 1; restart < restarts; restart++)
         {
-            var next = Improve(points, SeedCentres(points, clusters, stream));
+            var next = RunLloyd(points, SeedCentres(points, clusters, stream));
             best = next.SquaredDistances < best.SquaredDistances ? next : best;
         }
 
@@ -95,7 +95,7 @@ public static class KMeans
 
     /// <summary>Runs Lloyd's algorithm until no point changes its cluster.</summary>
     /// <param name="centres">The initial centres, at most one per distinct point; updated in place.</param>
-    internal static Clusters Improve(IReadOnlyList<double[]> points, List<double[]> centres)
+    internal static Clusters RunLloyd(IReadOnlyList<double[]> points, List<double[]> centres)
     {
         var members = new int[points.Count];
         Array.Fill(members, -1);

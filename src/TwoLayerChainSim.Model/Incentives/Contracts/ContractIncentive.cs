@@ -47,7 +47,8 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         }
 
         var types =
-            DeviceTypes.Of(_records.Features(jobs), options.Clustering, streams.Stream("device-types", task, episode));
+            DeviceTypes.Of(
+                _records.GetFeatures(jobs), options.Clustering, streams.Stream("device-types", task, episode));
         var contract = types.Shares.Count > 0
             ? Contract.Make(options.ProblemFor(types.Shares, types.TypeOf.Count(type => type is not null)))
             : null;

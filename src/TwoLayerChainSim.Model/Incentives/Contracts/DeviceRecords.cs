@@ -49,7 +49,7 @@ internal sealed class DeviceRecords(int rounds)
     /// Returns the clustering features of each candidate. A device without history gets neutral values and is assumed
     /// to be on time.
     /// </summary>
-    public IReadOnlyList<DeviceFeatures> Features(IReadOnlyList<DeviceJob> jobs)
+    public IReadOnlyList<DeviceFeatures> GetFeatures(IReadOnlyList<DeviceJob> jobs)
     {
         var meanCycles = jobs.Average(job => job.TrainingCycles);
         return [.. jobs.Select(job =>

@@ -44,7 +44,7 @@ public sealed class ReputationTrial
         var reputation = new double[Groups];
         foreach (var (publisher, worker) in SelectPairs())
         {
-            var group = GroupOf(worker);
+            var group = GetGroup(worker);
             var (accepted, rejected) = SimulateTasks(publisher, worker, week);
             if (publisher < HonestPublishers)
             {
@@ -61,7 +61,7 @@ public sealed class ReputationTrial
 
         foreach (var (publisher, worker) in Pairs(HonestPublishers))
         {
-            reputation[(int)GroupOf(worker)] += _book.Reputation(publisher, worker);
+            reputation[(int)GetGroup(worker)] += _book.Reputation(publisher, worker);
         }
 
         return new ReputationWeek(
@@ -70,7 +70,7 @@ public sealed class ReputationTrial
 
         GroupWeek Summarise(WorkerGroup group)
         {
-            var workers = Enumerable.Range(0, Workers).Count(worker => GroupOf(worker) == group);
+            var workers = Enumerable.Range(0, Workers).Count(worker => GetGroup(worker) == group);
             var pairs = (double)workers * HonestPublishers;
             return new GroupWeek(
                 reputation[(int)group] / pairs, selected[(int)group] / pairs, (double)paid[(int)group] / workers);
@@ -94,7 +94,7 @@ public sealed class ReputationTrial
     {
         var draws = _streams.Stream("reputation-tasks", ((long)publisher * Workers) + worker, week);
         var tasks = _options.TasksMin + draws.NextInt(_options.TasksMax - _options.TasksMin + 1);
-        var rejection = _options.Rejection(GroupOf(worker), week);
+        var rejection = _options.GetRejectionProbability(GetGroup(worker), week);
         var rejected = 0;
         for (var task = 0; task < tasks; task++)
         {

@@ -69,7 +69,7 @@ public sealed record ReputationTrialOptions
     /// Returns the group of a worker: honest workers have the lowest numbers, label flippers the highest.
     /// </summary>
     /// <param name="worker">Number of the worker, from 0.</param>
-    internal static WorkerGroup GroupOf(int worker) => worker switch
+    internal static WorkerGroup GetGroup(int worker) => worker switch
     {
         >= Workers - LabelFlippers => WorkerGroup.LabelFlipper,
         >= Workers - LabelFlippers - LowQualityWorkers => WorkerGroup.LowQuality,
@@ -78,7 +78,7 @@ public sealed record ReputationTrialOptions
 
     /// <summary>Returns the probability that an update of a worker of this group is rejected.</summary>
     /// <param name="week">Week, from 1.</param>
-    internal double Rejection(WorkerGroup group, int week) => group switch
+    internal double GetRejectionProbability(WorkerGroup group, int week) => group switch
     {
         WorkerGroup.LowQuality => LowQualityRejection,
         WorkerGroup.LabelFlipper when week >= FlipsFrom && week <= FlipsUntil => FlipProbability,

@@ -60,7 +60,7 @@ public readonly record struct ClientReply(
     /// <summary>Sum of the payments for training and mining.</summary>
     public double Payment => TrainingPaid + MiningPaid;
 
-    internal static ClientReply NoPart(ReplyKind kind) => new(kind, 0, 0, 0, 0, 0, 0, 0);
+    internal static ClientReply Decline(ReplyKind kind) => new(kind, 0, 0, 0, 0, 0, 0, 0);
 
     /// <summary>Creates a reply in which each task is paid its price times its duration.</summary>
     internal static ClientReply Uncapped(

@@ -52,10 +52,10 @@ public static class ClientStrategy
     private static ClientReply MaximiseUtility(
         ClientWork work, Prices prices, double shortestTraining, double shortestMining)
     {
-        var (kind, training, mining) = DeadlineSplit.Best(
+        var (kind, training, mining) = DeadlineSplit.FindBest(
             work, shortestTraining, shortestMining, _ => prices.TrainingPerMinute - prices.MiningPerMinute);
         return kind == ReplyKind.OutOfTime
-            ? ClientReply.NoPart(kind)
+            ? ClientReply.Decline(kind)
             : ClientReply.Uncapped(kind, work, prices, training, mining);
     }
 
@@ -67,7 +67,7 @@ public static class ClientStrategy
     {
         var reply = MaximiseUtility(
             work, prices, work.TrainingGhzMinutes / work.FrequencyMaxGhz, work.MiningGhzMinutes / work.FrequencyMaxGhz);
-        return IsLoss(reply.Utility, reply.Payment) ? ClientReply.NoPart(ReplyKind.AtALoss) : reply;
+        return IsLoss(reply.Utility, reply.Payment) ? ClientReply.Decline(ReplyKind.AtALoss) : reply;
     }
 
     /// <summary>
@@ -77,7 +77,7 @@ public static class ClientStrategy
     private static ClientReply ReplyToCappedPayments(ClientWork work, Prices prices, PaymentBounds bounds)
     {
         // A capped payment covers the cost only if both the uncapped payment and the bound do.
-        var (kind, training, mining) = DeadlineSplit.Best(
+        var (kind, training, mining) = DeadlineSplit.FindBest(
             work,
             Math.Max(
                 work.ShortestPaidMinutes(work.TrainingGhzMinutes, prices.TrainingPerMinute),
@@ -87,7 +87,7 @@ public static class ClientStrategy
                 work.ShortestAffordableMinutes(work.MiningGhzMinutes, bounds.Mining)),
             PaymentSlope);
         return kind == ReplyKind.OutOfTime
-            ? ClientReply.NoPart(kind)
+            ? ClientReply.Decline(kind)
             : ClientReply.Paid(
                 kind, work, training, mining, Math.Min(prices.TrainingPerMinute * training, bounds.Training),
                 Math.Min(prices.MiningPerMinute * mining, bounds.Mining));
@@ -114,7 +114,7 @@ public static class ClientStrategy
         var mining = work.DeadlineMinutes - training;
         if (mining < 0 || (mining == 0 && work.MiningGhzMinutes > 0))
         {
-            return ClientReply.NoPart(ReplyKind.OutOfTime);
+            return ClientReply.Decline(ReplyKind.OutOfTime);
         }
 
         var reply = ClientReply.Uncapped(ReplyKind.ShortestTraining, work, prices, training, mining);

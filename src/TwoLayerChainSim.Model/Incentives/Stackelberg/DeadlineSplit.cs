@@ -18,7 +18,7 @@ internal static class DeadlineSplit
     /// <param name="paymentSlope">
     /// Derivative of the total payment with respect to the training time; must be non-increasing.
     /// </param>
-    public static (ReplyKind Kind, double TrainingMinutes, double MiningMinutes) Best(
+    public static (ReplyKind Kind, double TrainingMinutes, double MiningMinutes) FindBest(
         ClientWork work, double shortestTraining, double shortestMining, Func<double, double> paymentSlope)
     {
         var deadline = work.DeadlineMinutes;

@@ -54,7 +54,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     {
         var quote = options.Leader.Quote(work, bounds, options.Margin, _largestGhzMinutes);
         var reply =
-            quote is { } prices ? options.Client.Reply(work, prices, bounds) : ClientReply.NoPart(ReplyKind.OutOfTime);
+            quote is { } prices ? options.Client.Reply(work, prices, bounds) : ClientReply.Decline(ReplyKind.OutOfTime);
         if (reply.TakesPart)
         {
             return new ClientOutcome(ClientDecision.AsQuoted, Reason: "", work, bounds, quote, reply);
@@ -69,7 +69,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
         return OfferOptimum(ClientDecision.Requoted, why, work, bounds)
             ?? new ClientOutcome(
                 ClientDecision.Abstains, $"{why}; {LeaderOptimum.WhyNone(work, bounds)}", work, bounds, quote,
-                ClientReply.NoPart(reply.Kind));
+                ClientReply.Decline(reply.Kind));
     }
 
     /// <summary>

@@ -23,8 +23,9 @@ public sealed class CentredClipping : IAggregationRule
                 [.. updates.Select(update => update with { Delta = Difference(update, centre) })];
             double[] norms =
                 [.. offsets.Select(update => Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span)))];
-            WeightedSum.Of(
-                offsets, [.. NormClipping.Factors(norms).Select(factor => factor / offsets.Length)], meanOffset);
+            WeightedSum.Compute(
+                offsets, [.. NormClipping.ComputeClippingFactors(norms).Select(factor => factor / offsets.Length)],
+                meanOffset);
             TensorPrimitives.Add(aggregate, meanOffset, aggregate);
         }
 

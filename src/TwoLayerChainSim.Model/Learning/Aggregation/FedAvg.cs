@@ -10,13 +10,13 @@ public sealed class FedAvg : IAggregationRule
     /// <inheritdoc/>
     public ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate)
     {
-        WeightedSum.Of(updates, Shares(updates), aggregate);
+        WeightedSum.Compute(updates, NormaliseWeights(updates), aggregate);
         return updates;
     }
 
     /// <summary>Returns each update's weight divided by the total weight.</summary>
     /// <param name="updates">At least one, each with a positive weight.</param>
-    internal static double[] Shares(ImmutableArray<ModelUpdate> updates)
+    internal static double[] NormaliseWeights(ImmutableArray<ModelUpdate> updates)
     {
         var total = 0.0;
         foreach (var update in updates)

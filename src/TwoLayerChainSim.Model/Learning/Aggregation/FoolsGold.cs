@@ -27,20 +27,20 @@ public sealed class FoolsGold : IAggregationRule
             TensorPrimitives.Add(history, update.Delta.Span, history);
         }
 
-        var weights = Weights([.. updates.Select(update => _histories[update.Device])]);
+        var weights = ComputeWeights([.. updates.Select(update => _histories[update.Device])]);
         ImmutableArray<ModelUpdate> weighted = [.. updates
             .Select((update, i) => update with { Weight = update.Weight * weights[i] })
             .Where(update => update.Weight > 0)];
         if (!weighted.IsEmpty)
         {
-            WeightedSum.Of(weighted, FedAvg.Shares(weighted), aggregate);
+            WeightedSum.Compute(weighted, FedAvg.NormaliseWeights(weighted), aggregate);
         }
 
         return weighted;
     }
 
     /// <summary>Computes each device's weight in [0, 1] from the sum of its updates so far.</summary>
-    internal static double[] Weights(IReadOnlyList<float[]> histories)
+    internal static double[] ComputeWeights(IReadOnlyList<float[]> histories)
     {
         double[] norms = [.. histories.Select(history => Math.Sqrt(PortableMath.Dot(history, history)))];
 

@@ -23,18 +23,18 @@ public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) :
     {
         var n = updates.Length;
         var f = malicious(n);
-        var scores = Scores(updates, f);
+        var scores = ComputeScores(updates, f);
         // Equal scores go to the lower device number: sorting is stable.
         ImmutableArray<ModelUpdate> best =
             [.. Enumerable.Range(0, n).OrderBy(i => scores[i]).Take(chosen(n, f)).Order().Select(i => updates[i])];
-        WeightedSum.Of(best, [.. best.Select(_ => 1.0 / best.Length)], aggregate);
+        WeightedSum.Compute(best, [.. best.Select(_ => 1.0 / best.Length)], aggregate);
         return best;
     }
 
     /// <summary>
     /// Returns each update's sum of squared distances to its n - f - 2 nearest neighbours (at least one).
     /// </summary>
-    internal static double[] Scores(ImmutableArray<ModelUpdate> updates, int malicious)
+    internal static double[] ComputeScores(ImmutableArray<ModelUpdate> updates, int malicious)
     {
         var n = updates.Length;
         var distances = new double[n, n];

@@ -11,8 +11,9 @@ public sealed class NormClipping : IAggregationRule
     {
         double[] norms =
             [.. updates.Select(update => Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span)))];
-        var factors = Factors(norms);
-        WeightedSum.Of(updates, [.. FedAvg.Shares(updates).Zip(factors, (share, factor) => share * factor)], aggregate);
+        var factors = ComputeClippingFactors(norms);
+        WeightedSum.Compute(
+            updates, [.. FedAvg.NormaliseWeights(updates).Zip(factors, (share, factor) => share * factor)], aggregate);
         return updates;
     }
 
@@ -20,7 +21,7 @@ public sealed class NormClipping : IAggregationRule
     /// Returns the factor that clips each vector to the median norm; 1 for vectors that are not longer.
     /// </summary>
     /// <param name="norms">The norms of the vectors, at least one.</param>
-    internal static double[] Factors(double[] norms)
+    internal static double[] ComputeClippingFactors(double[] norms)
     {
         double[] sorted = [.. norms.Order()];
         var median = 0.5 * (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]);

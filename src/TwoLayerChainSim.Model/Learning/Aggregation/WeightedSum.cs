@@ -11,7 +11,7 @@ internal static class WeightedSum
 
     /// <summary>Writes Σ factor × update to <paramref name="sum"/>.</summary>
     /// <param name="updates">The updates, in the order in which they are summed.</param>
-    public static void Of(ImmutableArray<ModelUpdate> updates, double[] factors, Span<float> sum)
+    public static void Compute(ImmutableArray<ModelUpdate> updates, double[] factors, Span<float> sum)
     {
         Span<double> sums = stackalloc double[BlockSize];
         for (var start = 0; start < sum.Length; start += BlockSize)

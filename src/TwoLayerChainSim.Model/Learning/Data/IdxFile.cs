@@ -15,7 +15,7 @@ namespace TwoLayerChainSim.Model.Learning;
 internal sealed class IdxFile
 {
     /// <summary>Largest content that is accepted: 1 GiB, twenty times MNIST.</summary>
-    public const long LargestContent = 1L << 30;
+    public const long MaximumContentBytes = 1L << 30;
 
     /// <summary>Largest expansion of a gzip file whose content is larger than <see cref="SmallContent"/>.</summary>
     private const int MaximumExpansion = 100;
@@ -86,7 +86,7 @@ internal sealed class IdxFile
     });
 
     /// <summary>Creates an exception whose message begins with this file's path.</summary>
-    public DataFormatException Wrong(string what) => CreateException(_path, what);
+    public DataFormatException CreateError(string what) => CreateException(_path, what);
 
     private string Declaration => $"the header declares {string.Join(" x ", Sizes)} values";
 
@@ -113,11 +113,11 @@ internal sealed class IdxFile
         {
             var offset = 4 + 4 * i;
             var size = BinaryPrimitives.ReadUInt32BigEndian(header[offset..]);
-            if (size == 0 || size > LargestContent || (product *= size) > LargestContent)
+            if (size == 0 || size > MaximumContentBytes || (product *= size) > MaximumContentBytes)
             {
                 throw CreateException(
                     path, $"offset {offset}, size of dimension {i + 1}: found {size}, expected at least 1 and at most "
-                        + $"{LargestContent} values in all");
+                        + $"{MaximumContentBytes} values in all");
             }
 
             sizes[i] = (int)size;

@@ -50,14 +50,14 @@ public static class IdxReader
         var columns = imageFile.Sizes[2];
         if ((long)rows * columns > MaximumPixels)
         {
-            throw imageFile.Wrong(
+            throw imageFile.CreateError(
                 $"offset 8, size of an image: found {rows} x {columns}, expected at most {MaximumPixels} pixels");
         }
 
         var labelFile = IdxFile.Open(folder.Find(set, "labels", "idx1-ubyte"), dimensions: 1);
         if (labelFile.Sizes[0] != imageFile.Sizes[0])
         {
-            throw labelFile.Wrong(
+            throw labelFile.CreateError(
                 $"offset 4, number of labels: found {labelFile.Sizes[0]}, expected {imageFile.Sizes[0]}, "
                     + $"one per image");
         }
@@ -67,7 +67,7 @@ public static class IdxReader
         {
             if (labels[i] >= classCount)
             {
-                throw labelFile.Wrong(
+                throw labelFile.CreateError(
                     $"offset {8 + i}, label of image {i}: found {labels[i]}, expected 0..{classCount - 1}");
             }
         }

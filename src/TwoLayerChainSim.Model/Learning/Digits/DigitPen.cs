@@ -19,7 +19,7 @@ internal sealed class DigitPen(int size)
     /// <param name="points">Points on the canvas, at least two.</param>
     /// <param name="startRadius">Half the width of the line at its start, in pixels.</param>
     /// <param name="endRadius">Half the width of the line at its end, in pixels.</param>
-    public void Curve(ReadOnlySpan<Vector2> points, float startRadius, float endRadius)
+    public void DrawCurve(ReadOnlySpan<Vector2> points, float startRadius, float endRadius)
     {
         var from = points[0];
         var steps = (points.Length - 1) * CurveSteps;

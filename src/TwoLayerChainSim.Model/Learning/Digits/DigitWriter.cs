@@ -55,7 +55,7 @@ internal sealed class DigitWriter(int size)
                 stroke[i] + new Vector2(stream.NextSigned(LargestJitter), stream.NextSigned(LargestJitter)));
         }
 
-        _pen.Curve(
+        _pen.DrawCurve(
             points,
             radius * (1 + stream.NextSigned(PenVariation)),
             radius * (1 + stream.NextSigned(PenVariation)));
@@ -66,6 +66,6 @@ internal sealed class DigitWriter(int size)
     {
         var start = new Vector2(stream.NextBetween(3, size - 3), stream.NextBetween(3, size - 3));
         var end = start + new Vector2(stream.NextSigned(5), stream.NextSigned(5));
-        _pen.Curve([start, end], radius * 0.7f, radius * 0.7f);
+        _pen.DrawCurve([start, end], radius * 0.7f, radius * 0.7f);
     }
 }

@@ -60,7 +60,7 @@ public sealed partial record DirichletPartition : IDataPartitioner
         for (var label = 0; label < classes.Length; label++)
         {
             var shape = Alpha * classes.Length * classes[label].Count / poolSize;
-            logarithms[label] = shape > 0 ? GammaLaw.LogSample(shape, stream) : double.NegativeInfinity;
+            logarithms[label] = shape > 0 ? GammaDistribution.LogSample(shape, stream) : double.NegativeInfinity;
         }
 
         var largest = logarithms.Max();

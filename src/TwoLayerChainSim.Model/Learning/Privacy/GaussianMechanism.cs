@@ -42,8 +42,8 @@ public static class GaussianMechanism
         {
             var loss = epsilon + LogOf1Plus((rate - 1) * Math.Exp(-epsilon)) - Math.Log(rate);
             var threshold = (noise * noise * loss) + 0.5;
-            return (rate * Normal((1 - threshold) / noise))
-                + ((1 - rate) * Normal(-threshold / noise))
+            return (rate * NormalCdf((1 - threshold) / noise))
+                + ((1 - rate) * NormalCdf(-threshold / noise))
                 - ExpTimesCdf(epsilon, -threshold / noise);
         }
 
@@ -54,7 +54,7 @@ public static class GaussianMechanism
         }
 
         var addThreshold = (noise * noise * Math.Log(odds)) + 0.5;
-        return Normal(addThreshold / noise)
+        return NormalCdf(addThreshold / noise)
             - ((1 - rate) * ExpTimesCdf(epsilon, addThreshold / noise)) - (rate * ExpTimesCdf(
                 epsilon, (addThreshold - 1) / noise));
     }
@@ -69,14 +69,14 @@ public static class GaussianMechanism
             return double.PositiveInfinity;
         }
 
-        return Delta(0, noise) <= delta ? 0 : Smallest(epsilon => Delta(epsilon, noise) <= delta);
+        return Delta(0, noise) <= delta ? 0 : FindSmallest(epsilon => Delta(epsilon, noise) <= delta);
     }
 
     /// <summary>
     /// Returns the minimum noise for (<paramref name="epsilon"/>, <paramref name="delta"/>)-differential privacy.
     /// </summary>
     /// <param name="delta">In (0, 1).</param>
-    public static double Noise(double epsilon, double delta) => Smallest(noise => Delta(epsilon, noise) <= delta);
+    public static double Noise(double epsilon, double delta) => FindSmallest(noise => Delta(epsilon, noise) <= delta);
 
     /// <summary>
     /// Returns the classical noise sqrt(2 ln(1.25 / delta)) / epsilon. It is proved only for epsilon below 1 and is too
@@ -88,7 +88,7 @@ public static class GaussianMechanism
     /// <summary>
     /// Finds by bisection, to 14 digits, the smallest positive number that satisfies a monotone condition.
     /// </summary>
-    internal static double Smallest(Func<double, bool> isEnough)
+    internal static double FindSmallest(Func<double, bool> isEnough)
     {
         var (low, high) = (0.0, 1e-3);
         while (!isEnough(high) && high < SearchLimit)
@@ -106,7 +106,7 @@ public static class GaussianMechanism
     }
 
     /// <summary>Returns the standard normal cumulative distribution function (CDF).</summary>
-    internal static double Normal(double x) => 0.5 * SpecialFunctions.Erfc(-x / Constants.Sqrt2);
+    internal static double NormalCdf(double x) => 0.5 * SpecialFunctions.Erfc(-x / Constants.Sqrt2);
 
     /// <summary>Returns ln(1 + x), accurate even for small x (Kahan).</summary>
     internal static double LogOf1Plus(double x) => 1 + x is var sum && sum == 1 ? x : Math.Log(sum) * (x / (sum - 1));
@@ -117,7 +117,7 @@ public static class GaussianMechanism
         const double FarTail = -30;
         if (x > FarTail)
         {
-            return Math.Exp(epsilon + Math.Log(Normal(x)));
+            return Math.Exp(epsilon + Math.Log(NormalCdf(x)));
         }
 
         // Asymptotic expansion of the normal tail.

@@ -118,7 +118,7 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     {
         var noise = mechanism.Noise;
         var power = Power(tilt);
-        var (from, to) = mechanism.Range(power);
+        var (from, to) = mechanism.GetIntegrationRange(power);
         var weights = new double[Points];
         var sum = 0.0;
         var logMoment = mechanism.LogMoment(power);

@@ -50,7 +50,8 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     public double Epsilon(int releases, double delta, Accountant accountant) => accountant switch
     {
         Accountant.Exact when Rate == 1 => GaussianMechanism.Epsilon(Noise / Math.Sqrt(releases), delta),
-        Accountant.Exact => TakesPart(Rate, releases) <= delta ? 0 : PrivacyLoss.Epsilon(this, releases, delta),
+        Accountant.Exact =>
+            GetSamplingProbability(Rate, releases) <= delta ? 0 : PrivacyLoss.Epsilon(this, releases, delta),
         Accountant.Renyi => RenyiEpsilon(releases, delta).Epsilon,
         _ => GaussianMechanism.Epsilon(1 / CentralLimit(releases), delta),
     };
@@ -63,7 +64,7 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     /// <param name="delta">In (0, 1).</param>
     public static double NoiseFor(double epsilon, double rate, int releases, double delta, Accountant accountant)
     {
-        if (accountant == Accountant.Exact && TakesPart(rate, releases) <= delta)
+        if (accountant == Accountant.Exact && GetSamplingProbability(rate, releases) <= delta)
         {
             return 0;
         }
@@ -137,7 +138,7 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
 
         // The poles nearest to the real axis are pi times the variance away from it.
         var step = Math.Min(Noise < SmallNoise ? double.PositiveInfinity : 0.25 * variance, 0.35 * Noise);
-        var (from, to) = Range(power);
+        var (from, to) = GetIntegrationRange(power);
         var largest = double.NegativeInfinity;
         var excess = 0.0;
         var exponents = new double[(int)((to - from) / step)];
@@ -170,7 +171,7 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     }
 
     /// <summary>Returns the range of noise values that contribute to <see cref="LogMoment"/>.</summary>
-    internal (double From, double To) Range(double power)
+    internal (double From, double To) GetIntegrationRange(double power)
     {
         // A negative power shifts the mass towards small ratios, but no further than where the ratio flattens at 1 - q.
         var flat = (Noise * Noise * (Math.Log((1 - Rate) / Rate) - 40)) + 0.5;
@@ -178,7 +179,7 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     }
 
     /// <summary>Returns the probability that a record is sampled in at least one release.</summary>
-    internal static double TakesPart(double rate, int releases) =>
+    internal static double GetSamplingProbability(double rate, int releases) =>
         rate == 1 ? 1 : -ExpMinus1(releases * GaussianMechanism.LogOf1Plus(-rate));
 
     /// <summary>Returns e^x - 1, accurate even for small x (Kahan).</summary>

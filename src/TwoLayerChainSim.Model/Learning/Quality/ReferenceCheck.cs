@@ -20,13 +20,13 @@ public sealed class ReferenceCheck(double threshold, double normBound)
     /// <returns>True for each update that passes.</returns>
     public bool[] Judge(IReadOnlyList<ModelUpdate> updates, ModelUpdate reference)
     {
-        var copies = Copies(updates);
-        return [.. updates.Select((update, i) => !copies[i] && Follows(update, reference))];
+        var copies = FindCopies(updates);
+        return [.. updates.Select((update, i) => !copies[i] && AgreesWithReference(update, reference))];
     }
 
     /// <summary>Returns false if an update is zero, not finite, too long, or points away from the reference.</summary>
     /// <param name="update">The update; its weight is the number of samples.</param>
-    internal bool Follows(ModelUpdate update, ModelUpdate reference)
+    internal bool AgreesWithReference(ModelUpdate update, ModelUpdate reference)
     {
         var norm = Norm(update);
         var referenceNorm = Norm(reference);
@@ -44,7 +44,7 @@ public sealed class ReferenceCheck(double threshold, double normBound)
 
     /// <summary>Returns, for each update, whether it copies one that arrived earlier.</summary>
     /// <param name="updates">The updates in the order of their arrival.</param>
-    internal static bool[] Copies(IReadOnlyList<ModelUpdate> updates)
+    internal static bool[] FindCopies(IReadOnlyList<ModelUpdate> updates)
     {
         double[] norms = [.. updates.Select(Norm)];
         return [.. Enumerable.Range(0, updates.Count).Select(i => Enumerable.Range(0, i).Any(j => AreAlike(i, j)))];

@@ -84,7 +84,7 @@ public static class Watermark
     {
         var power = Math.Pow(10, -snrDb / 10);
         var half = Math.Sqrt(length * power) / 2;
-        return (GaussianMechanism.Normal(half), GaussianMechanism.Normal(-half / Math.Sqrt(1 + power)));
+        return (GaussianMechanism.NormalCdf(half), GaussianMechanism.NormalCdf(-half / Math.Sqrt(1 + power)));
     }
 
     /// <summary>Returns the dot product of an update with a device's sequence.</summary>

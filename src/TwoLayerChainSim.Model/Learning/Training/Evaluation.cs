@@ -30,7 +30,7 @@ public sealed class Evaluation(IModel model)
             samples[label]++;
         }
 
-        return EvaluationResult.Of(sum, data.Count) with
+        return EvaluationResult.FromScore(sum, data.Count) with
         {
             Recall = new ClassShares(
                 [.. correct.Zip(samples, (found, all) => all == 0 ? double.NaN : (double)found / all)]),
@@ -56,7 +56,7 @@ public sealed class Evaluation(IModel model)
             sum = Add(sum, _workspace.Score(parameters, inputs, _labels.AsSpan(0, batch.Length)));
         }
 
-        return EvaluationResult.Of(sum, indices.Length);
+        return EvaluationResult.FromScore(sum, indices.Length);
     }
 
     private static BatchScore Add(BatchScore left, BatchScore right) =>
@@ -76,7 +76,7 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
     /// <summary>True if the trainer found that an attack has made the model diverge.</summary>
     internal bool HasDiverged { get; init; }
 
-    internal static EvaluationResult Of(BatchScore score, int count)
+    internal static EvaluationResult FromScore(BatchScore score, int count)
     {
         Engine.Require.That(count >= 1, "an evaluation needs at least one image");
         return new EvaluationResult((double)score.Correct / count, score.LossSum / count);

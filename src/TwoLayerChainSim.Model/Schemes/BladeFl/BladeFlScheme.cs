@@ -87,7 +87,7 @@ public sealed class BladeFlScheme : IScheme
             _contract.Refund(selected);
         }
 
-        if (await _chain.Record(episode, block, _chain.Relayed(pool)) is not null)
+        if (await _chain.AppendMined(episode, block, _chain.ListSubmitted(pool)) is not null)
         {
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
@@ -127,7 +127,8 @@ public sealed class BladeFlScheme : IScheme
     {
         var node = _world.NodeOfDevice(miner);
         var modelEntry = new Transaction(TransactionKind.Aggregate, node, episode.ModelBits, model.Digest);
-        return _chain.Propose(node, _chain.Updates(updates, episode), [modelEntry], _contract.TakeNewEntries());
+        return _chain.Propose(
+            node, _chain.CreateUpdateEntries(updates, episode), [modelEntry], _contract.TakeNewEntries());
     }
 
     /// <summary>Lets the clients train and gossip. Completes when every client has every update.</summary>
@@ -203,7 +204,7 @@ public sealed class BladeFlScheme : IScheme
     /// </summary>
     private double GetHashPower(Episode episode, int client)
     {
-        var isLazy = episode.Attacks.Waits(client) is not null;
+        var isLazy = episode.Attacks.GetCopyWait(client) is not null;
         var savedTime = isLazy ? episode.Participation.TrainingTime(client) : SimDuration.Zero;
         return episode.Participation.ConsensusHz(client)
             * (1 + (savedTime.TotalSeconds / _options.BlockTime.TotalSeconds));

@@ -102,7 +102,7 @@ internal sealed class TaskContract
         var problem = _audit.Problem(_books);
         Require.That(problem is null, $"the books of task {_task.Index} are wrong: {problem}");
         ImmutableArray<Transaction> entries =
-            [.. _books.Journal.Skip(_recorded).Select((entry, i) => _world.EntryOf(entry, _recorded + i))];
+            [.. _books.Journal.Skip(_recorded).Select((entry, i) => _world.CreatePaymentEntry(entry, _recorded + i))];
         _recorded = _books.Journal.Count;
         return entries;
     }

@@ -88,7 +88,7 @@ public sealed class BlockFlBft : IScheme
             && (isNetworkDown || _world.CellOf(device) != CellularNetwork.Nowhere))];
         if (devices.IsEmpty)
         {
-            _chain.Lose(episode, relayed: []);
+            _chain.RecordLoss(episode, relayed: []);
             return null;
         }
 
@@ -98,13 +98,13 @@ public sealed class BlockFlBft : IScheme
         if (isNetworkDown)
         {
             await _world.Simulator.Delay(options.LongestWait, EpisodeCauses.NobodyConnected);
-            _chain.Lose(episode, relayed: []);
+            _chain.RecordLoss(episode, relayed: []);
             return null;
         }
 
         // A coalition of malicious devices proposes a block with only their updates. If it wins, the chain is captured.
         LocalUpdate[] malicious = [.. updates.Where(update => _world.IsMalicious[update.Device])];
-        var block = await _chain.Decide(episode, new Ballot
+        var block = await _chain.Decide(episode, new DecisionRequest
         {
             Layer = ChainLayers.Global,
             Options = options,
@@ -117,7 +117,7 @@ public sealed class BlockFlBft : IScheme
                 ? new OneCopyTransport(_world, devices, episode.Traffic)
                 : new RelayTransport(_world, devices, episode.Traffic),
             Poisoned = _ => Propose(episode, devices[leader], malicious),
-            Relayed = _chain.Relayed(updates),
+            Relayed = _chain.ListSubmitted(updates),
         });
         if (block is null)
         {
@@ -131,7 +131,7 @@ public sealed class BlockFlBft : IScheme
 
     private Proposal Propose(Episode episode, int leaderDevice, LocalUpdate[] updates)
     {
-        var block = _chain.Propose(_world.NodeOfDevice(leaderDevice), _chain.Updates(updates, episode));
+        var block = _chain.Propose(_world.NodeOfDevice(leaderDevice), _chain.CreateUpdateEntries(updates, episode));
         return block.ToProposal(_world.Options.Chain.BlockHeaderBits + ((long)updates.Length * Transaction.RecordBits));
     }
 

@@ -60,9 +60,10 @@ public sealed class BlockFlPow : IScheme
         }
 
         var block = outcome.Winner is { } winner
-            ? _chain.Propose(SimulatedWorld.NodeOfMec(_task.Cells[winner]), _chain.Updates(collected, episode))
+            ? _chain.Propose(
+                SimulatedWorld.NodeOfMec(_task.Cells[winner]), _chain.CreateUpdateEntries(collected, episode))
             : null;
-        if (await _chain.Record(episode, block, _chain.Relayed(collected)) is not null)
+        if (await _chain.AppendMined(episode, block, _chain.ListSubmitted(collected)) is not null)
         {
             // Every device aggregates the updates of the block locally (Kim et al. 2020, step 7).
             var aggregate = episode.Aggregate(Model, collected);

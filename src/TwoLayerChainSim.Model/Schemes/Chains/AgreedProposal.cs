@@ -42,7 +42,7 @@ internal static class BlockProposals
     /// Returns the block with a later time stamp. It is equally valid but has another digest, so a Byzantine leader can
     /// use it to equivocate.
     /// </summary>
-    public static Proposal Variant(Proposal proposal)
+    public static Proposal CreateVariant(Proposal proposal)
     {
         if (proposal.Content is not Block block)
         {

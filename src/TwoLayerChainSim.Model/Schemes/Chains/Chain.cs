@@ -8,13 +8,13 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>
 /// The input for one consensus decision on a chain's next block: the committee, its protocol and its links.
 /// </summary>
-internal sealed record Ballot
+internal sealed record DecisionRequest
 {
     /// <summary>The layer of the chain, by which faults are targeted. A scheme's only chain counts as global.</summary>
     public required ChainLayers Layer { get; init; }
 
     /// <summary>The block's entry in a window of concurrent blocks; null if blocks are decided one at a time.</summary>
-    public BlockInFlight? Place { get; init; }
+    public BlockInFlight? InFlight { get; init; }
 
     /// <summary>The pipeline of a chained protocol; null if the block gets a consensus run of its own.</summary>
     public BlockPipeline? Pipeline { get; init; }
@@ -32,7 +32,7 @@ internal sealed record Ballot
     public required ICommitteeTransport Transport { get; init; }
 
     /// <summary>A transport that is faster to simulate, used if no member or link has a fault. Optional.</summary>
-    public ICommitteeTransport? PlainLinks { get; init; }
+    public ICommitteeTransport? FaultlessTransport { get; init; }
 
     /// <summary>The client that requested the block and waits for replies. Optional.</summary>
     public ChainClient? Client { get; init; }
@@ -84,7 +84,7 @@ internal class Chain(SimulatedWorld world, string name)
     /// The block with its certificate. Null if the committee reached no decision, or if the block is orphaned because
     /// its parent did not make it onto the chain.
     /// </returns>
-    public async Task<Block?> Decide(Episode episode, Ballot ballot)
+    public async Task<Block?> Decide(Episode episode, DecisionRequest ballot)
     {
         if (world.Checkers.AreUsed)
         {
@@ -99,7 +99,7 @@ internal class Chain(SimulatedWorld world, string name)
         if (outcome.Status != ConsensusStatus.Decided)
         {
             // An orphaned block is proposed again, so it does not count as lost.
-            var isOrphaned = ballot.Place is { } undecided && !await undecided.WaitForTurn();
+            var isOrphaned = ballot.InFlight is { } undecided && !await undecided.WaitForTurn();
             return isOrphaned ? null : RecordFailure(episode, ballot, wiring, run, outcome);
         }
 
@@ -113,7 +113,7 @@ internal class Chain(SimulatedWorld world, string name)
 
         // Store the block, and append it after all earlier ones.
         await episode.Store(ballot.StoredAt);
-        if (ballot.Place is { } decided && !await decided.WaitForTurn())
+        if (ballot.InFlight is { } decided && !await decided.WaitForTurn())
         {
             return null;
         }
@@ -124,27 +124,28 @@ internal class Chain(SimulatedWorld world, string name)
     }
 
     /// <summary>Makes each member check the block's entries once, and extends the timeouts for that.</summary>
-    private Ballot AddEntryChecks(Ballot ballot)
+    private DecisionRequest AddEntryChecks(DecisionRequest ballot)
     {
         CommitteeMember[] members = [.. ballot.Members];
         var block = (Block)members[0].Application.Propose(height: 0).Content!;
         double CountWork(CommitteeMember member) => block.Transactions.Length * member.ProcessingFactor;
 
         var slowestCheck = members.Max(
-            member => world.Checkers.Backlog(member.Node) + world.Checkers.TimeFor(CountWork(member)));
+            member => world.Checkers.Backlog(member.Node) + world.Checkers.GetCheckTime(CountWork(member)));
         var checkedAt = new SimTime?[members.Length];
         return ballot with
         {
             Members = members.Select((member, i) => member with
             {
-                CheckedAt = _ => checkedAt[i] ??= world.Checkers.Check(member.Node, CountWork(member)),
+                StartValidation = _ => checkedAt[i] ??= world.Checkers.Check(member.Node, CountWork(member)),
             }),
-            Options = world.Options.Chain.Extended(ballot.Options, slowestCheck * 2),
+            Options = world.Options.Chain.ExtendTimeouts(ballot.Options, slowestCheck * 2),
         };
     }
 
     /// <summary>Returns the committee and its links with the faults that are active during this decision.</summary>
-    private CommitteeWiring ApplyFaults(Episode episode, Ballot ballot, ImmutableArray<CommitteeMember> members)
+    private CommitteeWiring ApplyFaults(
+        Episode episode, DecisionRequest ballot, ImmutableArray<CommitteeMember> members)
     {
         var now = world.Simulator.Now;
         var scene = new CommitteeScene(
@@ -152,19 +153,19 @@ internal class Chain(SimulatedWorld world, string name)
         {
             FirstLeader = ballot.Options.FirstLeader,
             Misbehaves = node => Misbehaves(episode, node),
-            Variant = BlockProposals.Variant,
+            Variant = BlockProposals.CreateVariant,
             Poisoned = strength => new AgreedProposal(ballot.Poisoned(strength)),
         };
         var wiring = world.Faults.Apply(
             new CommitteeWiring(members, ballot.Transport, world.Keys) { Observer = ballot.Votes }, scene);
         var isFaultless = wiring.Rules.Count == 0
             && wiring.Members.All(member => member.Fault is null && member.IsAwaited);
-        return isFaultless ? wiring with { Transport = ballot.PlainLinks ?? ballot.Transport } : wiring;
+        return isFaultless ? wiring with { Transport = ballot.FaultlessTransport ?? ballot.Transport } : wiring;
     }
 
     /// <param name="originalMembers">The members before faults were applied.</param>
     private Task<BlockOutcome> RunConsensus(
-        Ballot ballot, CommitteeWiring wiring, ImmutableArray<CommitteeMember> originalMembers)
+        DecisionRequest ballot, CommitteeWiring wiring, ImmutableArray<CommitteeMember> originalMembers)
     {
         if (ballot.Pipeline is null)
         {
@@ -176,7 +177,7 @@ internal class Chain(SimulatedWorld world, string name)
     }
 
     /// <summary>Adds a decision's messages, energy, traffic and view changes to the episode.</summary>
-    private void CountCosts(Episode episode, Ballot ballot, CommitteeWiring wiring, ConsensusOutcome outcome)
+    private void CountCosts(Episode episode, DecisionRequest ballot, CommitteeWiring wiring, ConsensusOutcome outcome)
     {
         episode.Traffic.AddMessages(ballot.Layer, outcome.Messages);
 
@@ -198,18 +199,18 @@ internal class Chain(SimulatedWorld world, string name)
 
     /// <summary>Records a failed decision and lets the vote record name the culprits. Always returns null.</summary>
     private Block? RecordFailure(
-        Episode episode, Ballot ballot, CommitteeWiring wiring, CommitteeRun run, ConsensusOutcome outcome)
+        Episode episode, DecisionRequest ballot, CommitteeWiring wiring, CommitteeRun run, ConsensusOutcome outcome)
     {
         var hasMaliciousVoters = world.Options.Attacks.MaliciousVotes
             && wiring.Members.Any(member => episode.Attacks.Strikes(member.Node - world.Options.MecNodes));
 
         // A decision takes at most half the first timeout. Nobody is blamed for not voting on a later proposal.
-        ballot.Votes?.Close(
+        ballot.Votes?.AssignBlame(
             ConsensusCatalog.FindCommittee(ballot.Options.Protocol),
             run.Voters,
             ballot.Options.FirstLeader,
             latestProposal: world.Simulator.Now - ballot.Options.BaseTimeout.Scale(0.5));
-        return Lose(episode, ballot.Relayed, outcome, isOutvoted: hasMaliciousVoters);
+        return RecordLoss(episode, ballot.Relayed, outcome, isOutvoted: hasMaliciousVoters);
     }
 
     private bool Misbehaves(Episode episode, int node) => node < world.Options.MecNodes
@@ -220,12 +221,12 @@ internal class Chain(SimulatedWorld world, string name)
     /// <param name="block">The block, or null if the miners gave up.</param>
     /// <param name="relayed">The entries submitted for this block.</param>
     /// <returns>The appended block, or null if there is none.</returns>
-    public async Task<Block?> Record(Episode episode, Block? block, ImmutableArray<RelayedEntry> relayed)
+    public async Task<Block?> AppendMined(Episode episode, Block? block, ImmutableArray<RelayedEntry> relayed)
     {
         if (block is null)
         {
             _audit.KeptForking = episode.Counts.Forks > 0 && world.Options.Chain.ForkPolicy == ForkPolicy.Restart;
-            return Lose(episode, relayed);
+            return RecordLoss(episode, relayed);
         }
 
         await episode.Store();
@@ -237,7 +238,7 @@ internal class Chain(SimulatedWorld world, string name)
     /// <param name="outcome">The outcome of the consensus; null if no committee ran.</param>
     /// <param name="isOutvoted">True if malicious devices had a vote.</param>
     /// <returns>Always null, so that callers can return it in place of the block.</returns>
-    public Block? Lose(
+    public Block? RecordLoss(
         Episode episode, ImmutableArray<RelayedEntry> relayed, ConsensusOutcome? outcome = null,
         bool isOutvoted = false)
     {
@@ -246,8 +247,10 @@ internal class Chain(SimulatedWorld world, string name)
         return null;
     }
 
-    /// <summary>Lists updates as submitted entries for the audit, in the order of <see cref="Updates"/>.</summary>
-    public ImmutableArray<RelayedEntry> Relayed(IEnumerable<LocalUpdate> updates) =>
+    /// <summary>
+    /// Lists updates as submitted entries for the audit, in the order of <see cref="CreateUpdateEntries"/>.
+    /// </summary>
+    public ImmutableArray<RelayedEntry> ListSubmitted(IEnumerable<LocalUpdate> updates) =>
         [
             .. updates.OrderBy(update => update.Device)
                 .Select(update => new RelayedEntry(GetSenderNode(update), update.Digest)),
@@ -258,7 +261,7 @@ internal class Chain(SimulatedWorld world, string name)
         lists is [var only] ? only : [.. lists.SelectMany(list => list)];
 
     /// <summary>Creates a block entry for each update, ordered by device.</summary>
-    public ImmutableArray<Transaction> Updates(IEnumerable<LocalUpdate> updates, Episode episode) =>
+    public ImmutableArray<Transaction> CreateUpdateEntries(IEnumerable<LocalUpdate> updates, Episode episode) =>
         [.. updates.OrderBy(update => update.Device).Select(update => new Transaction(
             TransactionKind.LocalUpdate, GetSenderNode(update), episode.SizeOf(update), update.Digest))];
 
@@ -272,7 +275,7 @@ internal class Chain(SimulatedWorld world, string name)
     {
         _blocks.Append(block);
         _committees.Add(committee);
-        var problem = CommitAudit.Problem(block, committee, world.Keys, relayed) ?? furtherCheck?.Invoke(block);
+        var problem = CommitAudit.Check(block, committee, world.Keys, relayed) ?? furtherCheck?.Invoke(block);
         _audit.Committed(world.Simulator.Now, block.Header.Height, problem);
         return block;
     }

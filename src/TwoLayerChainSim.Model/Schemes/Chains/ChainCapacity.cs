@@ -57,7 +57,7 @@ internal sealed class ChainCapacity(
         [
             ("the time of a decision", MeasureDecisionSeconds() / window),
             ("the turns of its leaders", handoverSeconds),
-            ("the checking of entries", world.Checkers.TimeFor(entries).TotalSeconds / _chain.Workers),
+            ("the checking of entries", world.Checkers.GetCheckTime(entries).TotalSeconds / _chain.Workers),
             ("the processors of its members", messagesPerMember * messageSeconds),
             ("the ports of its members", portSeconds),
             ("the stores of its members", world.Units(_chain.StoreUnits).TotalSeconds),

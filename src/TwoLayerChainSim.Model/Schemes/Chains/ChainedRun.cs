@@ -94,7 +94,7 @@ internal sealed class ChainedRun(
         var members = wiring.Members.Select((member, replica) => member with
         {
             Application = new Application(this, replica),
-            CheckedAt = height => FindMember(height, replica)?.CheckedAt?.Invoke(0) ?? simulator.Now,
+            StartValidation = height => FindMember(height, replica)?.StartValidation?.Invoke(0) ?? simulator.Now,
         });
 
         // The time limit (patience) applies to each block, not to the whole run.

@@ -87,7 +87,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     {
         var part = new ModelPart(episode, before, next, content, new Completion(World.Simulator))
         {
-            Since = World.Simulator.Now,
+            QueuedAt = World.Simulator.Now,
         };
         _waiting.Add(part);
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
@@ -116,8 +116,8 @@ internal sealed class ModelChain : Chain, ISharedChain
 
         // The first part's episode determines the faults and is charged with the block's messages.
         var (parts, sizeBits) = _waiting.Take();
-        var use = ChainUse.Of(parts.Select(part => part.Since), World.Simulator.Now);
-        Use = Use.And(use);
+        var use = ChainUse.CountBlock(parts.Select(part => part.QueuedAt), World.Simulator.Now);
+        Use = Use.Add(use);
         var inFlight = _blocksInFlight.Begin();
         var block = await Decide(parts[0].Episode, BeginTurn(parts, sizeBits, inFlight));
         var isOrphaned = !await inFlight.WaitForTurn();
@@ -136,7 +136,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         if (isOrphaned)
         {
             // The block's parent did not make it onto the chain, so its parts are proposed again.
-            Use = Use.Since(use);
+            Use = Use.Subtract(use);
             _waiting.PutBack(parts);
         }
         else
@@ -170,13 +170,13 @@ internal sealed class ModelChain : Chain, ISharedChain
         var first = 0;
         foreach (var part in parts)
         {
-            yield return (part, block.Transactions.Slice(first, part.Entries));
-            first += part.Entries;
+            yield return (part, block.Transactions.Slice(first, part.EntryCount));
+            first += part.EntryCount;
         }
     }
 
     /// <summary>Advances to the next turn and prepares the proposals and the committee for its block.</summary>
-    private Ballot BeginTurn(ImmutableArray<ModelPart> parts, long sizeBits, BlockInFlight inFlight)
+    private DecisionRequest BeginTurn(ImmutableArray<ModelPart> parts, long sizeBits, BlockInFlight inFlight)
     {
         var leader = Leader;
         var turn = _turn++;
@@ -194,17 +194,17 @@ internal sealed class ModelChain : Chain, ISharedChain
         // Extend the timeouts by the network backlog: a leader that queues behind other tasks' traffic is not faulty.
         var mayQueue = World.Shared is not null && _window != 1 && World.Options.Tasks != 1;
         var backlog = mayQueue ? _backboneNodes.Max(World.Backbone.Backlog) : SimDuration.Zero;
-        var options = World.Options.Chain.Extended(CreateOptions(turn, sizeBits), backlog);
-        return new Ballot
+        var options = World.Options.Chain.ExtendTimeouts(CreateOptions(turn, sizeBits), backlog);
+        return new DecisionRequest
         {
             Layer = ChainLayers.Global,
-            Place = inFlight,
+            InFlight = inFlight,
             Pipeline = _pipeline,
             FurtherCheck = block => AuditParts(block, parts),
             Options = options,
             Members = Nodes.Select(node => CreateMember(node) with { Processor = World.Shared?.Processors[node] }),
             Transport = _transport,
-            PlainLinks = CreatePlainLinks(turn, options),
+            FaultlessTransport = CreatePlainLinks(turn, options),
             Client = CreateClient(turn),
             Poisoned = strength => CreateProposal(
                 leader, part => part.RegisterAlternative(PoisonModel(part, strength), isPoisoned: true)),
@@ -301,7 +301,7 @@ internal sealed class ModelChain : Chain, ISharedChain
 
         // Register the permanent load, so that overloaded workers and links can be reported before the run.
         World.Checkers.Announce(Nodes);
-        var (interval, bits) = World.Options.Transactions.BatchesOf(_backboneNodes.Length);
+        var (interval, bits) = World.Options.Transactions.GetBatching(_backboneNodes.Length);
         foreach (var member in _backboneNodes)
         {
             foreach (var other in _backboneNodes.Where(other => other != member))

@@ -26,13 +26,13 @@ internal sealed record ModelPart(
     private readonly Dictionary<Digest, (GlobalModel Model, bool IsPoisoned)> _alternatives = [];
 
     /// <summary>The time at which the part joined the chain's queue.</summary>
-    public required SimTime Since { get; init; }
+    public required SimTime QueuedAt { get; init; }
 
     /// <summary>The recorded model, which is a wrong one if faulty nodes won; null without a decision.</summary>
     public GlobalModel? Decided { get; private set; }
 
     /// <summary>Number of entries that the part takes in a block, including the model's.</summary>
-    public int Entries => Content.Entries.Length + 1;
+    public int EntryCount => Content.Entries.Length + 1;
 
     /// <summary>Returns the part's entries for a block that records the given model.</summary>
     /// <param name="proposer">The ledger's node number of the proposer.</param>

@@ -16,7 +16,7 @@ public sealed class TransactionLoad(
     Func<bool> isOver)
     : BackboneTransport(backbone, nodes), IEventHandler
 {
-    private readonly (SimDuration Interval, long Bits) _batch = options.BatchesOf(nodes.Length);
+    private readonly (SimDuration Interval, long Bits) _batch = options.GetBatching(nodes.Length);
 
     /// <summary>For each member, the batches sent to it that it has not yet received and checked.</summary>
     private readonly HashSet<long>[] _pendingBatches = [.. nodes.Select(_ => new HashSet<long>())];

@@ -27,7 +27,7 @@ internal sealed class WaitingParts(WorldOptions options)
             return false;
         }
 
-        if (_parts[0].Since + BatchTime <= now)
+        if (_parts[0].QueuedAt + BatchTime <= now)
         {
             return true;
         }
@@ -49,7 +49,7 @@ internal sealed class WaitingParts(WorldOptions options)
     /// <summary>Puts the parts of an abandoned block back into the queue, in order of their arrival.</summary>
     public void PutBack(ImmutableArray<ModelPart> parts)
     {
-        var index = _parts.FindIndex(other => other.Since > parts[0].Since);
+        var index = _parts.FindIndex(other => other.QueuedAt > parts[0].QueuedAt);
         _parts.InsertRange(index < 0 ? _parts.Count : index, parts);
     }
 

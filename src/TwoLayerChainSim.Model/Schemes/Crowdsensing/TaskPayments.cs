@@ -124,7 +124,7 @@ internal sealed class TaskPayments
     }
 
     /// <summary>Returns the block's payment entries: the transfers since the last block, then the settlement.</summary>
-    public ImmutableArray<Transaction> Entries(RoundSettlement settlement)
+    public ImmutableArray<Transaction> CreateEntries(RoundSettlement settlement)
     {
         var entries = _books.Journal.Skip(_recorded).ToList();
         if (settlement.Bill.Total > Tokens.Zero)
@@ -133,7 +133,7 @@ internal sealed class TaskPayments
             entries.AddRange(settlement.Bill.Dues.Select(due => new LedgerEntry(Contract, due.Key, due.Value)));
         }
 
-        return [.. entries.Select((entry, i) => _world.EntryOf(entry, _recorded + i))];
+        return [.. entries.Select((entry, i) => _world.CreatePaymentEntry(entry, _recorded + i))];
     }
 
     /// <summary>Makes the transfers of a settlement whose block was decided.</summary>
@@ -152,9 +152,10 @@ internal sealed class TaskPayments
 
     /// <summary>Audits the accounts, and compares their new transfers with those in a newly decided block.</summary>
     /// <returns>A description of the first problem, or null if there is none.</returns>
-    public string? Problem(Block block)
+    public string? FindProblem(Block block)
     {
-        var due = _books.Journal.Skip(_recorded).Select((entry, i) => _world.EntryOf(entry, _recorded + i)).ToArray();
+        var due = _books.Journal.Skip(_recorded).Select((entry, i) => _world.CreatePaymentEntry(entry, _recorded + i))
+            .ToArray();
         _recorded = _books.Journal.Count;
         var recorded = block.Transactions.Where(entry => entry.Kind == TransactionKind.Payment);
         return _audit.Problem(_books)

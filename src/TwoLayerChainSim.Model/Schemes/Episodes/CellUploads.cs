@@ -43,7 +43,7 @@ internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray
     public void Begin(Simulator simulator)
     {
         _simulator = simulator;
-        _uplink = world.Cellular.UplinkApart(cell, simulator);
+        _uplink = world.Cellular.CreateSeparateUplink(cell, simulator);
         for (var i = 0; i < devices.Length; i++)
         {
             simulator.After(devices[i].Training, this, StepCount * (long)i);
@@ -62,7 +62,7 @@ internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray
         }
         else if (step == Transmitted && world.Options.Radio.Access is not null)
         {
-            _simulator!.After(world.Cellular.AccessDelay(device.Device), this, token + 1);
+            _simulator!.After(world.Cellular.DrawAccessDelay(device.Device), this, token + 1);
         }
         else
         {

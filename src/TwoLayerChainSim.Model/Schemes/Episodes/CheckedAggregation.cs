@@ -25,7 +25,7 @@ public static class CheckedAggregation
         var check = world.Options.Aggregation.Check;
         if (check == QualityCheck.None)
         {
-            return learning.Aggregate(model, updates).WithDevicesOf(updates);
+            return learning.Aggregate(model, updates).ExpandMeans(updates);
         }
 
         // Each validating MEC node sees its updates in order of arrival, which tells an original from its copy.
@@ -38,7 +38,7 @@ public static class CheckedAggregation
         }
 
         // A rejected mean of a cell counts against all devices behind it. The list of devices is sorted.
-        var devices = LocalUpdate.DevicesIn(updates.Where(update => rejectedSenders.Contains(update.Device)));
+        var devices = LocalUpdate.GetContributors(updates.Where(update => rejectedSenders.Contains(update.Device)));
         episode.Work = episode.Work with { Refused = devices };
         episode.Counts = episode.Counts with
         {
@@ -47,6 +47,6 @@ public static class CheckedAggregation
                 update => devices.BinarySearch(update.Device) >= 0 && world.IsMalicious[update.Device]),
         };
         LocalUpdate[] accepted = [.. updates.Where(update => !rejectedSenders.Contains(update.Device))];
-        return learning.Aggregate(model, accepted).WithDevicesOf(accepted);
+        return learning.Aggregate(model, accepted).ExpandMeans(accepted);
     }
 }

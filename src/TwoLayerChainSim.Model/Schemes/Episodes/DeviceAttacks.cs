@@ -19,7 +19,7 @@ internal sealed class DeviceAttacks(
 
     /// <summary>Determines the devices that strike: the malicious ones whose reputation is high enough.</summary>
     /// <param name="reputation">Returns a device's reputation; if null, every malicious device strikes.</param>
-    public void Decide(IEnumerable<int> devices, Func<int, double>? reputation)
+    public void ChooseAttackers(IEnumerable<int> devices, Func<int, double>? reputation)
     {
         foreach (var device in devices)
         {
@@ -37,7 +37,7 @@ internal sealed class DeviceAttacks(
     /// <summary>
     /// Returns how long a lazy device waits to hear the others' updates; null for a device that trains.
     /// </summary>
-    public SimDuration? Waits(int device) => _waits.TryGetValue(device, out var wait) ? wait : null;
+    public SimDuration? GetCopyWait(int device) => _waits.TryGetValue(device, out var wait) ? wait : null;
 
     /// <summary>Applies the update attack to the striking devices' updates. The attack may drop some.</summary>
     /// <param name="updates">The honestly computed updates.</param>

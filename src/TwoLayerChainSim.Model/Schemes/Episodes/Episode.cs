@@ -79,7 +79,7 @@ public sealed class Episode
     /// <summary>
     /// The devices that end this episode with a corrupt or outdated model; the next episode's <see cref="Held"/>.
     /// </summary>
-    internal Dictionary<int, GlobalModel> Given { get; } = [];
+    internal Dictionary<int, GlobalModel> HeldAfterwards { get; } = [];
 
     /// <summary>The devices whose updates have reached their MEC node, in order of arrival.</summary>
     internal List<int> Arrivals { get; } = [];
@@ -138,7 +138,7 @@ public sealed class Episode
         var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
         if (model.Parameters is not null || World.Options.Attacks.StrikesUntrained)
         {
-            Attacks.Decide(participants.Select(terms => terms.Device), reputation);
+            Attacks.ChooseAttackers(participants.Select(terms => terms.Device), reputation);
         }
 
         var malicious = participants.Count(terms => World.IsMalicious[terms.Device]);
@@ -166,7 +166,7 @@ public sealed class Episode
     {
         foreach (var device in devices)
         {
-            Given[device] = model;
+            HeldAfterwards[device] = model;
         }
     }
 
@@ -239,7 +239,7 @@ public sealed class Episode
     /// <returns>The duration and the label of the delay.</returns>
     internal (SimDuration Time, Cause Cause) BeginTraining(int device)
     {
-        if (Attacks.Waits(device) is { } wait)
+        if (Attacks.GetCopyWait(device) is { } wait)
         {
             return (wait, EpisodeCauses.Waited(device));
         }
@@ -251,7 +251,7 @@ public sealed class Episode
     /// <summary>Records that a device's training ends at a given time, which may lie in the future.</summary>
     internal void EndTraining(int device, SimTime at)
     {
-        Handovers.Trained(device, Participation.IsLate(device));
+        Handovers.EndTraining(device, Participation.IsLate(device));
         Clock.Finish(Stage.Train, at);
     }
 

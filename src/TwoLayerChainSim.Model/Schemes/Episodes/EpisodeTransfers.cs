@@ -28,7 +28,7 @@ public static class EpisodeTransfers
     public static async Task UploadAll(this Episode episode, int cell, ImmutableArray<int> devices, long sizeBits)
     {
         var world = episode.World;
-        if (world.HasCellsApart)
+        if (world.HasIndependentCells)
         {
             // Fast path: simulate the cell on a separate calendar, then wait until its last upload ends.
             episode.Traffic.UplinkBits += devices.Length * sizeBits;

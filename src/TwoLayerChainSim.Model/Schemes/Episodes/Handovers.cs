@@ -62,7 +62,7 @@ internal sealed class Handovers
     /// <summary>
     /// Reattaches a device that has finished training, and notes whether it still has an update to send.
     /// </summary>
-    public void Trained(int device, bool isLate)
+    public void EndTraining(int device, bool isLate)
     {
         var isLost = Reattach(device) && _world.Options.Movement.Handover == HandoverPolicy.Drop;
         if (isLate || isLost)

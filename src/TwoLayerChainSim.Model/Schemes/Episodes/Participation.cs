@@ -133,7 +133,7 @@ public sealed class Participation
         var transfers = _task.Incentive.Due(work)
             .Where(due => due.Amount != Tokens.Zero)
             .Select(due => new LedgerEntry(payer, due.Payee, due.Amount));
-        return [.. transfers.Select(transfer => _world.EntryOf(transfer, _episode))];
+        return [.. transfers.Select(transfer => _world.CreatePaymentEntry(transfer, _episode))];
     }
 
     /// <summary>Lets the incentive pay for the episode, and returns the report on terms and payments.</summary>
@@ -150,7 +150,7 @@ public sealed class Participation
         IReadOnlyList<Payment> payments = [.. _task.Incentive.Settle(completeWork), .. rewards];
         var frequenciesHz = _agreed.Where(terms => terms.TakesPart)
             .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
-        return IncentiveReport.Of(_agreed, payments, _late.Count, frequenciesHz) with
+        return IncentiveReport.Create(_agreed, payments, _late.Count, frequenciesHz) with
         {
             Honest = ComputeEarnings(isMalicious: false, payments),
             Malicious = ComputeEarnings(isMalicious: true, payments),

@@ -9,7 +9,7 @@ internal static class PaymentEntry
 {
     /// <summary>Creates the block entry of a payment. Its digest covers four fields of 8 bytes each.</summary>
     /// <param name="number">A serial number that distinguishes equal payments made at different times.</param>
-    public static Transaction EntryOf(this SimulatedWorld world, LedgerEntry payment, long number)
+    public static Transaction CreatePaymentEntry(this SimulatedWorld world, LedgerEntry payment, long number)
     {
         Span<byte> content = stackalloc byte[Transaction.RecordBits / 8];
         BinaryPrimitives.WriteInt64BigEndian(content, number);

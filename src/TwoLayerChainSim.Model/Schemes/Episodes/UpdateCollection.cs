@@ -49,7 +49,7 @@ public sealed class UpdateCollection : IEventHandler
             arrivals.Pending.Expect();
         }
 
-        if (uplinksAreIdle && world.HasCellsApart)
+        if (uplinksAreIdle && world.HasIndependentCells)
         {
             _cells = SimulateCellsSeparately();
         }

@@ -100,9 +100,9 @@ public abstract class FlChainChannel : IScheme
         var payments = episode.Participation.Payments(episode.Work with { Used = used });
         var payloadBits = collected.Sum(episode.SizeOf) + payments.Sum(payment => payment.PayloadBits);
         var content = new ModelBlock(
-            Entries: [.. _channel.Updates(collected, episode), .. payments],
+            Entries: [.. _channel.CreateUpdateEntries(collected, episode), .. payments],
             SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,
-            Relayed: _channel.Relayed(collected));
+            Relayed: _channel.ListSubmitted(collected));
         var decided = await _channel.Decide(episode, Model, next, content);
         if (decided is null)
         {

@@ -68,7 +68,7 @@ public interface ILearningTask
     /// </summary>
     /// <param name="updates">At least one update.</param>
     LocalUpdate Mean(int cell, IReadOnlyList<LocalUpdate> updates) =>
-        Join(LocalUpdate.NumberOfMean(cell), updates) with { MeanOf = LocalUpdate.DevicesIn(updates) };
+        Join(LocalUpdate.GetCellMeanId(cell), updates) with { MeanOf = LocalUpdate.GetContributors(updates) };
 
     /// <summary>Returns the next global model: the current one plus the aggregate of the updates.</summary>
     /// <param name="model">The global model from which the updates start.</param>
@@ -90,7 +90,7 @@ public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<i
 {
     /// <summary>Returns a copy in which each cell's mean in <see cref="Used"/> is replaced by its devices.</summary>
     /// <param name="updates">The input of the aggregation.</param>
-    internal AggregatedModel WithDevicesOf(IReadOnlyList<LocalUpdate> updates)
+    internal AggregatedModel ExpandMeans(IReadOnlyList<LocalUpdate> updates)
     {
         if (updates.All(update => update.MeanOf.IsDefault))
         {
@@ -98,7 +98,10 @@ public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<i
         }
 
         var senders = Used.ToHashSet();
-        return this with { Used = LocalUpdate.DevicesIn(updates.Where(update => senders.Contains(update.Device))) };
+        return this with
+        {
+            Used = LocalUpdate.GetContributors(updates.Where(update => senders.Contains(update.Device))),
+        };
     }
 }
 

@@ -41,7 +41,7 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     /// <summary>Selects a cell's devices by the reputations recorded on the global chain, highest first.</summary>
     /// <param name="probation">The schedule on which devices below the threshold get another chance.</param>
     /// <param name="episode">The number of the episode to select for.</param>
-    internal static CellSelection ByReputation(
+    internal static CellSelection SelectByReputation(
         int mec, IReadOnlyList<int> devices, ReputationBook book, TwoLayerOptions options, Probation probation,
         int episode)
     {

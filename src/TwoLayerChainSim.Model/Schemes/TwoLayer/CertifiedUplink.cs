@@ -14,7 +14,7 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
     /// <param name="isCaptured">True if malicious devices won the vote. They withhold only honest blocks.</param>
     public async Task SendBlock(LocalRound round, long sizeBits, bool isCaptured)
     {
-        var chainOptions = options.ForLocalChains(world.Options.Chain, world.DevicePositions.AreFixed);
+        var chainOptions = options.ApplyLocalTimeout(world.Options.Chain, world.DevicePositions.AreFixed);
         var timeout = world.Units(chainOptions.ViewTimeoutUnits);
         for (var turn = 0; turn < round.FullDevices.Length; turn++)
         {

@@ -15,7 +15,7 @@ internal interface ILocalChain
     /// Estimates the processor cycles that a device spends on validation and consensus in one episode; 0 for a device
     /// outside the committee.
     /// </summary>
-    double ExpectedCycles(int device, CellSelection selection, ILearningTask learning);
+    double EstimateCycles(int device, CellSelection selection, ILearningTask learning);
 
     /// <summary>Runs the cell's steps of an episode: train and share, validate, agree.</summary>
     /// <param name="model">The global model from which the updates start.</param>

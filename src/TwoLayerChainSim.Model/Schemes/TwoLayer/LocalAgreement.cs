@@ -40,13 +40,13 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         if (UsesProofOfWork)
         {
             var isMined = await Mine(round, proposal);
-            return (await chain.Record(round.Episode, isMined ? proposal : null, submitted), []);
+            return (await chain.AppendMined(round.Episode, isMined ? proposal : null, submitted), []);
         }
 
         var honest = ToProposal(proposal);
         var mecIndex = round.FullDevices.Length;
         var votes = options.VoteRecord && options.HasMecVotes ? new VoteRecord(mecIndex, honest.Value) : null;
-        var block = await chain.Decide(round.Episode, new Ballot
+        var block = await chain.Decide(round.Episode, new DecisionRequest
         {
             Layer = ChainLayers.Local,
             Options = CreateCommitteeOptions(round, honest.SizeBits),
@@ -70,7 +70,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var messages = protocol.MaxMessagesReceived(CountMembers(round.Selection));
         var slowdown = Math.Max(1, round.FullDevices.Max(round.Episode.Participation.ProcessingFactor));
         var load = new DecisionLoad(messages * slowdown, proposalBits, world.Options.D2d.ChannelBandwidthHz);
-        var chainOptions = options.ForLocalChains(world.Options.Chain, world.DevicePositions.AreFixed);
+        var chainOptions = options.ApplyLocalTimeout(world.Options.Chain, world.DevicePositions.AreFixed);
         return chainOptions.Committee(options.LocalConsensus, world.Options.TimeUnit, load) with
         {
             FirstLeader = round.LeaderIndex,
@@ -98,7 +98,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var votesWrongly = round.Episode.Forwarding[cell].Malfunctions && round.FullDevices.Length > 1;
         var node = SimulatedWorld.NodeOfMec(cell);
         var mec = votesWrongly
-            ? new CommitteeMember(node, new AgreedProposal(WrongProposal.Spoil(honest)), new MalfunctioningReplica())
+            ? new CommitteeMember(node, new AgreedProposal(WrongProposal.Corrupt(honest)), new MalfunctioningReplica())
             : new CommitteeMember(node, application);
         return [.. devices, mec with { Reputation = 1, Processor = world.Shared?.Processors[cell] }];
     }

@@ -174,7 +174,7 @@ public sealed record ChainOptions
     }
 
     /// <summary>Returns a copy with a longer first timeout and a correspondingly longer overall time limit.</summary>
-    internal CommitteeOptions Extended(CommitteeOptions options, SimDuration extra) =>
+    internal CommitteeOptions ExtendTimeouts(CommitteeOptions options, SimDuration extra) =>
         options with { BaseTimeout = options.BaseTimeout + extra, Patience = options.Patience + extra.Scale(Patience) };
 
     /// <summary>

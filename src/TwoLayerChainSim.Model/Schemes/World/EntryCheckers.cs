@@ -13,8 +13,8 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
     private readonly int[] _loadedChains = new int[options.MecNodes];
 
     /// <summary>The utilisation that background transactions alone cause at the busiest node's workers.</summary>
-    public double LastingShare =>
-        _loadedChains.Max() * options.Transactions.Rate * TimeFor(1).TotalSeconds / options.Chain.Workers;
+    public double BackgroundUtilisation =>
+        _loadedChains.Max() * options.Transactions.Rate * GetCheckTime(1).TotalSeconds / options.Chain.Workers;
 
     /// <summary>False if checking takes no time in this scenario.</summary>
     public bool AreUsed => options.Chain.EntryProcessingUnits > 0;
@@ -25,11 +25,12 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
             .Select(node => GetWorkers(node).TimeServed.Scale(1.0 / options.Chain.Workers));
 
     /// <summary>Returns the time that one worker needs for a number of entries.</summary>
-    public SimDuration TimeFor(double entries) => options.TimeUnit.Scale(options.Chain.EntryProcessingUnits * entries);
+    public SimDuration GetCheckTime(double entries) =>
+        options.TimeUnit.Scale(options.Chain.EntryProcessingUnits * entries);
 
     /// <summary>Queues a block or batch for checking at a node.</summary>
     /// <returns>The time at which the check will end.</returns>
-    public SimTime Check(int node, double entries) => GetWorkers(node).Enter(TimeFor(entries));
+    public SimTime Check(int node, double entries) => GetWorkers(node).Enter(GetCheckTime(entries));
 
     /// <summary>Registers a chain whose members check background transactions throughout the run.</summary>
     public void Announce(ImmutableArray<int> members)

@@ -41,7 +41,7 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
         ];
 
     /// <summary>True when no two chains have a node in common.</summary>
-    internal bool AreChainsApart => Array.TrueForAll(_memberships, chains => chains <= 1);
+    internal bool AreChainsDisjoint => Array.TrueForAll(_memberships, chains => chains <= 1);
 
     /// <summary>Returns the maximum number of chains that any of the given nodes belongs to.</summary>
     public int MostChainsOf(ImmutableArray<int> members) => members.Max(node => _memberships[node]);
@@ -62,7 +62,7 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
             return double.NaN;
         }
 
-        var sizes = AreChainsApart ? _chains.Select(chain => chain.Nodes.Length) : [SmallestChain];
+        var sizes = AreChainsDisjoint ? _chains.Select(chain => chain.Nodes.Length) : [SmallestChain];
         return HypergeometricLaw.SomeHasMore(nodes, byzantine, sizes.Select(size => (size, BftQuorum.Faults(size))));
     }
 
@@ -104,15 +104,15 @@ public sealed record ChainBound(double BlocksPerSecond, string Binding, int Part
 public readonly record struct ChainUse(long Blocks, long Parts, SimDuration Waited)
 {
     /// <summary>Adds two sets of counters.</summary>
-    internal ChainUse And(ChainUse other) => new(Blocks + other.Blocks, Parts + other.Parts, Waited + other.Waited);
+    internal ChainUse Add(ChainUse other) => new(Blocks + other.Blocks, Parts + other.Parts, Waited + other.Waited);
 
     /// <summary>Subtracts earlier counters from these.</summary>
-    internal ChainUse Since(ChainUse earlier) =>
+    internal ChainUse Subtract(ChainUse earlier) =>
         new(Blocks - earlier.Blocks, Parts - earlier.Parts, Waited - earlier.Waited);
 
     /// <summary>Returns the counters for one block that is proposed now.</summary>
     /// <param name="queuedAt">The time at which each of its parts joined the queue.</param>
-    internal static ChainUse Of(IEnumerable<SimTime> queuedAt, SimTime now) => new(
+    internal static ChainUse CountBlock(IEnumerable<SimTime> queuedAt, SimTime now) => new(
         Blocks: 1,
         Parts: queuedAt.Count(),
         Waited: queuedAt.Aggregate(SimDuration.Zero, (waited, start) => waited + (now - start)));

@@ -78,7 +78,7 @@ public sealed class SimulatedWorld
     /// True if the cells' uploads can be simulated independently: no device moves, no tasks share MEC nodes, and the
     /// causes of delays are not being traced.
     /// </summary>
-    internal bool HasCellsApart => Simulator.Causes is null && Shared is null && DevicePositions.AreFixed;
+    internal bool HasIndependentCells => Simulator.Causes is null && Shared is null && DevicePositions.AreFixed;
 
     /// <summary>The random streams of the replication.</summary>
     public RandomStreams Streams { get; }
@@ -106,7 +106,7 @@ public sealed class SimulatedWorld
     /// The utilisation that background transactions cause at the busiest node's checkers. Above 1 the node falls
     /// behind.
     /// </summary>
-    public double LastingCheckerShare => Checkers.LastingShare;
+    public double LastingCheckerShare => Checkers.BackgroundUtilisation;
 
     /// <summary>The workers that check block entries at each node.</summary>
     internal EntryCheckers Checkers { get; }
@@ -148,7 +148,7 @@ public sealed class SimulatedWorld
 
     /// <summary>Returns the cell of an update's device or, for a cell's mean update, that cell.</summary>
     internal int CellOf(LocalUpdate update) =>
-        update.MeanOf.IsDefault ? CellOf(update.Device) : LocalUpdate.NumberOfMean(update.Device);
+        update.MeanOf.IsDefault ? CellOf(update.Device) : LocalUpdate.GetCellMeanId(update.Device);
 
     /// <summary>Returns the devices attached to a cell, in order.</summary>
     public ImmutableArray<int> DevicesIn(int cell) => Cellular.DevicesOf(cell);
@@ -290,7 +290,7 @@ public sealed class SimulatedWorld
         }
 
         var sites = options.Sites.In(graph, options.MecNodes, streams);
-        var cells = SiteLayout.Cells(graph, sites, options.Placement.CellRadiusMetres);
+        var cells = SiteLayout.CreateCells(graph, sites, options.Placement.CellRadiusMetres);
         return Topology.Create(options.Placement, cells, devicesPerCell, graph, streams);
     }
 

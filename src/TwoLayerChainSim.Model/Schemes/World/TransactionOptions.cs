@@ -33,7 +33,7 @@ public sealed record TransactionOptions
 
     /// <summary>Returns the interval between one member's batches and the size of each.</summary>
     /// <param name="members">The number of members, which share the transactions equally.</param>
-    internal (SimDuration Interval, long Bits) BatchesOf(int members)
+    internal (SimDuration Interval, long Bits) GetBatching(int members)
     {
         var bitsPerSecond = Rate * SizeBits / members;
         var seconds = Math.Min(BatchTime.TotalSeconds, BatchSizeBits / bitsPerSecond);

@@ -132,7 +132,7 @@ internal sealed class LatencyCells
                     line, $"at most {MaximumCells} cells; keep only the places and columns that you need");
             }
 
-            rows.Add(new LatencyRow(line, Array.ConvertAll(cells, ColumnHeading.WithPlainSpaces)));
+            rows.Add(new LatencyRow(line, Array.ConvertAll(cells, ColumnHeading.NormaliseSpaces)));
         }
 
         rows.RemoveAll(row => row.Length == 0);

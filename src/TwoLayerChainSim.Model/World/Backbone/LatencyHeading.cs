@@ -14,7 +14,7 @@ internal sealed partial class LatencyHeading
     public LatencyHeading(string text)
     {
         _words = WordBoundary().Replace(text, " ").Trim().ToLowerInvariant();
-        var heading = ColumnHeading.Of(text);
+        var heading = ColumnHeading.Parse(text);
         _hasLengthUnit = heading.Metres is not null;
 
         // The min of rtt_min is a minimum, and a last word US is a country.

@@ -167,7 +167,7 @@ internal static class LatencySquare
     /// <summary>Returns the place above a column, and passes a unit in the same cell on to the scale.</summary>
     private static string ReadPlace(string cell, int line, HashSet<string> rowNames, LatencyScale scale)
     {
-        var heading = ColumnHeading.Of(cell);
+        var heading = ColumnHeading.Parse(cell);
         var endsWithUnit = heading.Seconds <= 1 && (rowNames.Contains(heading.Name) || heading.Unit == "ms");
         if (rowNames.Contains(cell) || !endsWithUnit)
         {

@@ -67,7 +67,7 @@ public sealed record MecSites(
                 ];
                 break;
             case SiteRule.Spread when SiteLayout.HasPositions(graph):
-                nodes = SiteLayout.ByRegion(graph);
+                nodes = SiteLayout.OrderByRegion(graph);
                 break;
             case SiteRule.Random:
                 streams.Stream("mec-sites").Shuffle<int>(nodes);

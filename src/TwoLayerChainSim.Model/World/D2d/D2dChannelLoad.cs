@@ -20,7 +20,7 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
 
     /// <summary>Labels each transmitter of a channel with the index of the first transmitter in its turn set.</summary>
     /// <param name="turns">Receives one label per element of <paramref name="members"/>.</param>
-    public static void Turns(D2dGroup group, ReadOnlySpan<int> members, Span<int> turns)
+    public static void AssignTurnSets(D2dGroup group, ReadOnlySpan<int> members, Span<int> turns)
     {
         for (var i = 0; i < members.Length; i++)
         {
@@ -62,7 +62,7 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
     {
         Span<int> turns = stackalloc int[members.Length];
         Span<double> seconds = stackalloc double[members.Length];
-        Turns(group, members, turns);
+        AssignTurnSets(group, members, turns);
         var isSingleTurnSet = !turns.ContainsAnyExcept(0);
         for (var i = 0; i < members.Length; i++)
         {

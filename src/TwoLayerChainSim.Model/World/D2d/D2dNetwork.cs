@@ -68,7 +68,7 @@ public sealed class D2dNetwork : IEventHandler
                 : new RadioChannel(
                     simulator,
                     channel,
-                    spectrum?.User(schedule.Channels[member]),
+                    spectrum?.CreateListener(schedule.Channels[member]),
                     sent: (sender, airtime) => _airtimes[sender] += airtime);
         }
 

@@ -28,7 +28,7 @@ public sealed class D2dSchedule
         {
             // labels[i] is the index in coChannel of the first member of i's turn set.
             var labels = new int[coChannel.Length];
-            D2dChannelLoad.Turns(group, coChannel, labels);
+            D2dChannelLoad.AssignTurnSets(group, coChannel, labels);
             SlowestSecondsPerBit = Math.Max(SlowestSecondsPerBit, load.SlowestSecondsPerBit(coChannel));
             for (var i = 0; i < coChannel.Length; i++)
             {

@@ -13,7 +13,7 @@ internal sealed class D2dSpectrum(int channels, double channelShare, RadioChanne
     /// Creates the listener for one user of a D2D channel. Distant users may occupy a channel simultaneously.
     /// </summary>
     /// <param name="channel">Number of the D2D channel.</param>
-    public IOccupancyListener User(int channel) => new Listener(this, channel);
+    public IOccupancyListener CreateListener(int channel) => new Listener(this, channel);
 
     private void Change(int channel, bool busy)
     {

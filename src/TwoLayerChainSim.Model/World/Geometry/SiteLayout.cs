@@ -26,7 +26,8 @@ public static class SiteLayout
     /// <summary>
     /// Creates a cell at each given node. Cells that share a position form a hexagonal grid around it.
     /// </summary>
-    internal static ImmutableArray<Cell> Cells(BackboneGraph graph, ImmutableArray<int> nodes, double cellRadiusMetres)
+    internal static ImmutableArray<Cell> CreateCells(
+        BackboneGraph graph, ImmutableArray<int> nodes, double cellRadiusMetres)
     {
         var positions = Project(graph);
         return
@@ -44,7 +45,7 @@ public static class SiteLayout
     /// <summary>
     /// Orders the nodes so that regions stay together, by recursively halving each region across its longer side.
     /// </summary>
-    internal static int[] ByRegion(BackboneGraph graph)
+    internal static int[] OrderByRegion(BackboneGraph graph)
     {
         var positions = Project(graph);
         return Bisect([.. graph.Places]);

@@ -40,12 +40,12 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         var attributes = new GraphMlAttributes(connected, errors);
         FileLink[] edges =
             [
-                .. DirectedEdges.Joined(
+                .. DirectedEdges.MergeOpposites(
                     [.. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes))], errors),
             ];
 
         // Read the node positions, then estimate or reject the missing ones.
-        var locations = nodes.Select(attributes.LocationOf).ToArray();
+        var locations = nodes.Select(attributes.ReadLocation).ToArray();
         var estimated = options.MissingPosition == MissingPosition.MedianOfNeighbours
             ? NeighbourPositions.Fill(locations, [.. edges.Select(edge => (edge.From, edge.To))])
             : 0;
@@ -61,7 +61,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         var graph = new BackboneGraph(
             [.. nodes.Select((node, number) => new BackboneNode(node.Id, locations[number])
             {
-                Label = attributes.LabelOf(node),
+                Label = attributes.ReadLabel(node),
                 IsSharedLine = attributes.IsSharedLine(node),
             })],
             Links(edges, locations, latencies, options));
@@ -121,9 +121,9 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         var direction = edge.IsDirected ? Math.Sign(target - source) : 0;
         return new FileLink(Math.Min(source, target), Math.Max(source, target), direction, edge.Line)
         {
-            Rate = attributes.RateOf(edge),
-            Latency = attributes.LatencyOf(edge),
-            Loss = attributes.LossOf(edge),
+            Rate = attributes.ReadRate(edge),
+            Latency = attributes.ReadLatency(edge),
+            Loss = attributes.ReadLoss(edge),
         };
     }
 

@@ -4,10 +4,10 @@ namespace TwoLayerChainSim.Model.World;
 /// A link as read from a network file: rate in bit/s, latency in seconds and loss probability, each null if not given.
 /// </summary>
 /// <param name="From">The end with the lower number.</param>
-/// <param name="Way">
+/// <param name="Direction">
 /// 1 if directed from the lower to the higher node number, -1 for the reverse, 0 if undirected.
 /// </param>
-internal sealed record FileLink(int From, int To, int Way, int Line)
+internal sealed record FileLink(int From, int To, int Direction, int Line)
 {
     public double? Rate { get; init; }
 
@@ -26,15 +26,15 @@ internal sealed record FileLink(int From, int To, int Way, int Line)
 internal static class DirectedEdges
 {
     /// <summary>Returns the links in file order, with each pair of opposite edges merged into one.</summary>
-    public static IEnumerable<FileLink> Joined(IReadOnlyList<FileLink> edges, GraphMlErrors errors)
+    public static IEnumerable<FileLink> MergeOpposites(IReadOnlyList<FileLink> edges, GraphMlErrors errors)
     {
         var partners = new Dictionary<FileLink, FileLink>(ReferenceEqualityComparer.Instance);
         var reverseEdges = new HashSet<FileLink>(ReferenceEqualityComparer.Instance);
-        foreach (var sameEnds in edges.Where(edge => edge.Way != 0).GroupBy(edge => (edge.From, edge.To)))
+        foreach (var sameEnds in edges.Where(edge => edge.Direction != 0).GroupBy(edge => (edge.From, edge.To)))
         {
             // Among parallel edges, pair those with the same speed.
             var byDirection =
-                sameEnds.OrderBy(edge => edge.Rate).ThenBy(edge => edge.Latency).ToLookup(edge => edge.Way);
+                sameEnds.OrderBy(edge => edge.Rate).ThenBy(edge => edge.Latency).ToLookup(edge => edge.Direction);
             foreach (var (there, back) in byDirection[1].Zip(byDirection[-1]))
             {
                 partners.Add(there, back);

@@ -42,7 +42,7 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
     /// networkx declares one key per value type. Cytoscape declares all keys for nodes, so keys of another domain are
     /// accepted too, but without their default value.
     /// </remarks>
-    internal GraphMlKey[] KeysIn(GraphMlDocument document) =>
+    internal GraphMlKey[] FindKeys(GraphMlDocument document) =>
     [
         .. from name in Names
            from key in document.Keys
@@ -59,9 +59,9 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors errors)
 {
     private readonly Dictionary<NetworkAttribute, GraphMlKey[]> _keys = NetworkAttribute.All.ToDictionary(
-        attribute => attribute, attribute => attribute.KeysIn(document));
+        attribute => attribute, attribute => attribute.FindKeys(document));
 
-    public string? LabelOf(GraphMlNode node) => Value(NetworkAttribute.Label, node.Data);
+    public string? ReadLabel(GraphMlNode node) => Value(NetworkAttribute.Label, node.Data);
 
     /// <summary>True for a node that stands for a line which several places share.</summary>
     public bool IsSharedLine(GraphMlNode node) =>
@@ -69,7 +69,7 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         && !(text is "0" || text.Equals("false", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Returns the position of a node; null if not given.</summary>
-    public GeoLocation? LocationOf(GraphMlNode node)
+    public GeoLocation? ReadLocation(GraphMlNode node)
     {
         var latitude = ReadNumber(NetworkAttribute.Latitude, node.Data, node.Line, -90, 90);
         var longitude = ReadNumber(NetworkAttribute.Longitude, node.Data, node.Line, -180, 180);
@@ -79,7 +79,7 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
     /// <summary>
     /// Returns an edge's rate in bit/s from LinkSpeedRaw, or else LinkSpeed with its unit; null if not given.
     /// </summary>
-    public double? RateOf(GraphMlEdge edge)
+    public double? ReadRate(GraphMlEdge edge)
     {
         if (ReadNumber(NetworkAttribute.SpeedRaw, edge.Data, edge.Line, 1e-3, 1e18) is { } raw)
         {
@@ -105,10 +105,10 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
     }
 
     /// <summary>Returns an edge's propagation delay in seconds; null if not given.</summary>
-    public double? LatencyOf(GraphMlEdge edge) => ReadNumber(NetworkAttribute.Latency, edge.Data, edge.Line, 0, 1e6);
+    public double? ReadLatency(GraphMlEdge edge) => ReadNumber(NetworkAttribute.Latency, edge.Data, edge.Line, 0, 1e6);
 
     /// <summary>Returns an edge's loss probability; null if not given.</summary>
-    public double? LossOf(GraphMlEdge edge) => ReadNumber(NetworkAttribute.Loss, edge.Data, edge.Line, 0, 1);
+    public double? ReadLoss(GraphMlEdge edge) => ReadNumber(NetworkAttribute.Loss, edge.Data, edge.Line, 0, 1);
 
     /// <summary>
     /// Returns a unit's value in bit/s; null for an unknown unit, including byte units with a capital B.

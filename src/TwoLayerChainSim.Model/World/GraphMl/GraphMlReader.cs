@@ -26,7 +26,7 @@ public sealed class GraphMlReader
     /// <exception cref="GraphMlException">The file is not valid GraphML.</exception>
     public static GraphMlDocument ReadFile(string path) => InputFile.Read(path, content =>
     {
-        using var text = GraphMlXml.Rewindable(content);
+        using var text = GraphMlXml.MakeSeekable(content);
         return Read(text, path);
     });
 

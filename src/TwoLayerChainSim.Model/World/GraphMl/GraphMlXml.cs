@@ -18,7 +18,7 @@ internal static class GraphMlXml
     private const string DoctypeError = "a document type definition (<!DOCTYPE ...>) is not read here; delete it";
 
     /// <summary>Returns a seekable stream with the content. A copy stops once it exceeds the size limit.</summary>
-    public static Stream Rewindable(Stream content)
+    public static Stream MakeSeekable(Stream content)
     {
         if (content.CanSeek)
         {

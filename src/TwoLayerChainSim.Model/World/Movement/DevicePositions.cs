@@ -62,7 +62,7 @@ public class DevicePositions
 
     /// <summary>Returns the position of a device at a time.</summary>
     public Position At(int device, SimTime time) =>
-        AreFixed ? _topology.Devices[device].Position : _tracks[device].At(time);
+        AreFixed ? _topology.Devices[device].Position : _tracks[device].GetPosition(time);
 
     /// <summary>Returns the current distance in metres from a device to a base station.</summary>
     /// <remarks>

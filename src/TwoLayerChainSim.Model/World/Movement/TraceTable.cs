@@ -70,7 +70,7 @@ internal static class TraceTable
             : paths;
 
         string? ReadCell(int index) =>
-            !csv.IsEmpty(index) && ColumnHeading.WithPlainSpaces(csv.GetString(index)) is { Length: > 0 } cell
+            !csv.IsEmpty(index) && ColumnHeading.NormaliseSpaces(csv.GetString(index)) is { Length: > 0 } cell
                 ? cell
                 : null;
 
@@ -96,7 +96,7 @@ internal static class TraceTable
         {
             var cells = csv.Current.ToArray();
             first = first.Length == 0 ? cells : first;
-            ColumnHeading[] headings = [.. cells.Select(ColumnHeading.Of)];
+            ColumnHeading[] headings = [.. cells.Select(ColumnHeading.Parse)];
             if (TraceColumns.Find(headings, FormatLocation(csv, fileName)) is { Length: > 0 } kinds)
             {
                 return (headings, kinds);

@@ -20,7 +20,7 @@ internal sealed class Track(IEnumerable<Waypoint> waypoints)
     private int _next;
 
     /// <summary>Returns the position at a time. Times may be queried in any order.</summary>
-    public Position At(SimTime time)
+    public Position GetPosition(SimTime time)
     {
         var seconds = time.TotalSeconds;
         while (_next > 0 && _known[_next - 1].Seconds > seconds)

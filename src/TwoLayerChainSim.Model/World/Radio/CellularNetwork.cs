@@ -115,7 +115,7 @@ public sealed class CellularNetwork
     public RadioChannel Uplink(int cell) => _uplinks[cell];
 
     /// <summary>Creates a copy of a cell's uplink on a separate simulator. Its airtime still counts here.</summary>
-    internal RadioChannel UplinkApart(int cell, Simulator simulator) =>
+    internal RadioChannel CreateSeparateUplink(int cell, Simulator simulator) =>
         new(simulator, CreateUplinkOptions(cell), sent: AddAirtime);
 
     /// <summary>Returns the total duration of a device's completed uplink transfers, in any cell.</summary>
@@ -231,13 +231,14 @@ public sealed class CellularNetwork
 
     private void AddAirtime(int device, SimDuration airtime) => _airtimes[device] += airtime;
 
-    private DelayAwaitable WaitForAccess(int device) => _simulator.Delay(AccessDelay(device), DescribeAccess(device));
+    private DelayAwaitable WaitForAccess(int device) =>
+        _simulator.Delay(DrawAccessDelay(device), DescribeAccess(device));
 
     private static Cause DescribeAccess(int device) =>
         new("a message passed the access network of device {0}", device, With: "the access network of device {0}");
 
     /// <summary>Draws the access delay of a device's next message; zero if none is configured.</summary>
-    internal SimDuration AccessDelay(int device) =>
+    internal SimDuration DrawAccessDelay(int device) =>
         _options.Access is { } delay
             ? delay.Sample(_accessStreams[device] ??= _createAccessStream(device))
             : SimDuration.Zero;
@@ -257,7 +258,7 @@ public sealed class CellularNetwork
     private sealed class AccessDelayHandler(CellularNetwork network, int device, IEventHandler done) : IEventHandler
     {
         public void Handle(long token) =>
-            network._simulator.After(network.AccessDelay(device), DescribeAccess(device), done, token);
+            network._simulator.After(network.DrawAccessDelay(device), DescribeAccess(device), done, token);
     }
 
     /// <summary>A handler that notifies the receiver for each device, after that device's access delay.</summary>
@@ -283,7 +284,7 @@ public sealed class CellularNetwork
             var causes = network._simulator.Causes;
             foreach (var device in devices)
             {
-                var delay = network.AccessDelay(device);
+                var delay = network.DrawAccessDelay(device);
 
                 // When causes are recorded, apply any what-if scaling and note the arrival as a possible cause.
                 delay = causes?.Changed(DescribeAccess(device), delay) ?? delay;

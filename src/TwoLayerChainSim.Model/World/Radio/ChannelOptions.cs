@@ -60,7 +60,7 @@ public sealed record ChannelOptions
     /// <param name="first">The first block.</param>
     public double Bits(RadioPath path, double shareHz, long first, long count)
     {
-        if (count >= FadingSum.LeastBlocks)
+        if (count >= FadingSum.MinimumBlocks)
         {
             // Draw the sum of a long run at once, from a stream keyed by the link and the run.
             var key = StableHash.Combine(StableHash.Combine(path.Links[0].Key, (ulong)first), (ulong)count);

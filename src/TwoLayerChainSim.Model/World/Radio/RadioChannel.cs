@@ -105,7 +105,7 @@ public sealed class RadioChannel(
         Require.That(transfer.SizeBits >= 0, $"transfer of {transfer.SizeBits} bit");
         var queue = options.Contention == Contention.Fifo ? 0 : transfer.Sender;
         // With FIFO contention all senders share queue 0; otherwise each has its own.
-        if (_waiting.Enqueue(queue, transfer with { Wanted = simulator.Causes?.Current }))
+        if (_waiting.Enqueue(queue, transfer with { RequestedBy = simulator.Causes?.Current }))
         {
             _woken.Add(queue);
             Wake();
@@ -145,8 +145,8 @@ public sealed class RadioChannel(
 
             var transfer = transmission.Transfer;
             sent?.Invoke(transfer.Sender, now - transmission.StartedAt);
-            transmission.Follows =
-                causes?.Ended(transmission.Follows!, transfer.Path.Name, transmission.DueToOthers(now));
+            transmission.CausedBy =
+                causes?.Ended(transmission.CausedBy!, transfer.Path.Name, transmission.GetContentionDelay(now));
             if (transfer.Done is IEventHandler handler)
             {
                 handler.Handle(transfer.Token);
@@ -181,11 +181,11 @@ public sealed class RadioChannel(
                     continue;
                 }
 
-                transmission = Begin(queue, transmission.Follows);
+                transmission = Begin(queue, transmission.CausedBy);
             }
             else if (transmission.InOutage && transmission.EventAt <= now)
             {
-                transmission.Draw(now);
+                transmission.TryStart(now);
             }
 
             if (kept != i)
@@ -216,10 +216,10 @@ public sealed class RadioChannel(
     {
         var transfer = _waiting.Dequeue(queue);
         var slowness = simulator.Causes?.Slowness(transfer.Path.Name) ?? 1;
-        var hadToWait = previousEnd is not null && transfer.Wanted!.At < simulator.Now;
+        var hadToWait = previousEnd is not null && transfer.RequestedBy!.At < simulator.Now;
         return new Transmission(queue, transfer, options, simulator.Now, slowness)
         {
-            Follows = hadToWait ? previousEnd : transfer.Wanted,
+            CausedBy = hadToWait ? previousEnd : transfer.RequestedBy,
         };
     }
 

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.World;
 internal readonly record struct Transfer(int Sender, RadioPath Path, long SizeBits, object Done, long Token)
 {
     /// <summary>The event that requested the transfer; null unless causes are recorded.</summary>
-    public CausalStep? Wanted { get; init; }
+    public CausalStep? RequestedBy { get; init; }
 }
 
 /// <summary>

@@ -32,13 +32,13 @@ internal struct Transmission
         Transfer = transfer;
         _options = options;
         _remainingBits = transfer.SizeBits * slowness;
-        Draw(now);
+        TryStart(now);
     }
 
     /// <summary>
     /// The event that allowed the transfer to start, later replaced by its end; null unless causes are recorded.
     /// </summary>
-    public CausalStep? Follows { get; set; }
+    public CausalStep? CausedBy { get; set; }
 
     public int Queue { get; }
 
@@ -63,7 +63,7 @@ internal struct Transmission
     /// <summary>
     /// Starts transmitting with the current block's gain or, if that is too low, waits one coherence time.
     /// </summary>
-    public void Draw(SimTime now)
+    public void TryStart(SimTime now)
     {
         _updatedAt = StartedAt = now;
         _gainBlock = _options.BlockAt(now);
@@ -75,7 +75,7 @@ internal struct Transmission
     /// <summary>Accounts for the bits sent so far, then continues with a new share and the current gain.</summary>
     public void Reschedule(double shareHz, SimTime now)
     {
-        _secondsAlone += Follows is null ? 0 : SecondsAlone(now);
+        _secondsAlone += CausedBy is null ? 0 : SecondsAlone(now);
         _remainingBits = Math.Max(0, _remainingBits - SentBits(now, _shareHz));
         _shareHz = shareHz;
         _updatedAt = now;
@@ -110,7 +110,7 @@ internal struct Transmission
     }
 
     /// <summary>Returns the part of the elapsed time that was caused by sharing the band.</summary>
-    public readonly SimDuration DueToOthers(SimTime now) =>
+    public readonly SimDuration GetContentionDelay(SimTime now) =>
         SimDuration.Max(SimDuration.Zero, now - StartedAt - SimDuration.FromSeconds(_secondsAlone + SecondsAlone(now)));
 
     /// <summary>

@@ -9,10 +9,10 @@ internal static class FadingSum
     /// <summary>
     /// Minimum number of blocks for which <see cref="Draw"/> is accurate. Shorter sums are computed block by block.
     /// </summary>
-    public const int LeastBlocks = 256;
+    public const int MinimumBlocks = 256;
 
     /// <summary>
-    /// An upper bound on the mean of <see cref="LeastBlocks"/> gains, exceeded with probability below e^−24 (Chernoff
+    /// An upper bound on the mean of <see cref="MinimumBlocks"/> gains, exceeded with probability below e^−24 (Chernoff
     /// bound).
     /// </summary>
     private const double LargestMeanGain = 1.5;
@@ -32,18 +32,18 @@ internal static class FadingSum
 
     /// <summary>
     /// Returns a number of blocks that almost certainly does not reach <paramref name="sum"/>; 0 if that number is
-    /// below <see cref="LeastBlocks"/>.
+    /// below <see cref="MinimumBlocks"/>.
     /// </summary>
     public static double BlocksBelow(double meanSnr, double sum)
     {
         // The logarithm is concave: no sum exceeds that of equal gains with the same mean.
         var blocks = Math.Floor(sum / Math.Log2(1 + (LargestMeanGain * meanSnr)));
-        return blocks < LeastBlocks ? 0 : blocks;
+        return blocks < MinimumBlocks ? 0 : blocks;
     }
 
     /// <summary>Draws the sum by the Cornish-Fisher expansion of its quantiles up to the skewness.</summary>
     /// <param name="stream">One normal number is drawn from it.</param>
-    /// <param name="blocks">Number of blocks, at least <see cref="LeastBlocks"/>.</param>
+    /// <param name="blocks">Number of blocks, at least <see cref="MinimumBlocks"/>.</param>
     public static double Draw(RandomStream stream, double meanSnr, long blocks)
     {
         var mean = Nodes.Sum(node => node.Weight * Math.Log2(1 + (meanSnr * node.Gain)));

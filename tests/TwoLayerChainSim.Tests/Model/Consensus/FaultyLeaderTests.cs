@@ -71,6 +71,6 @@ public class FaultyLeaderTests
         "crashed" => new CrashedReplica(SimDuration.Zero),
         "crashes after the proposal" => new CrashedReplica(TestCommittee.Unit),
         "wrong" => new WrongProposal(FaultWindow.Always),
-        _ => new EquivocatingReplica(new Coalition(), WrongProposal.Spoil, FaultWindow.Always),
+        _ => new EquivocatingReplica(new Coalition(), WrongProposal.Corrupt, FaultWindow.Always),
     };
 }

@@ -84,7 +84,7 @@ public class LongestChainTests
             var chain = Mine(seed, 2, 0.5, 3, 60);
             var ofOthers = chain.Blocks.Where(block => block.Parent!.Height > 0 && block.Parent.Miner != block.Miner);
             Assert.All(ofOthers, block => Assert.True((block.Found - block.Parent!.Found).TotalSeconds >= 3 - 1e-6));
-            Assert.All([0, 1], miner => Assert.Equal(chain.Tip.Height, chain.TipOf(miner).Height));
+            Assert.All([0, 1], miner => Assert.Equal(chain.Tip.Height, chain.GetTip(miner).Height));
         }
     }
 
@@ -130,7 +130,7 @@ public class LongestChainTests
             Assert.Equal(0, Assert.Single(block!.Items));
             Assert.Contains(block, chain.Tip.Chain());
             Assert.True(chain.Tip.Height > seed % 3);
-            Assert.All(Enumerable.Range(0, 5), miner => Assert.Contains(block, chain.TipOf(miner).Chain()));
+            Assert.All(Enumerable.Range(0, 5), miner => Assert.Contains(block, chain.GetTip(miner).Chain()));
             forked += chain.Count().Stale > 0 ? 1 : 0;
         }
 

@@ -42,7 +42,7 @@ public class PosTests
     {
         // Pairs of equal proposers at heights h and h+1: 10,000 times the sum of squared shares, 1/5; deviation 40.
         var settings = Settings(Equal, 0);
-        int[] proposers = [.. Enumerable.Range(0, Draws + 1).Select(height => Pos.Proposer(settings, height, 0))];
+        int[] proposers = [.. Enumerable.Range(0, Draws + 1).Select(height => Pos.DrawProposer(settings, height, 0))];
         var repeated = proposers.Zip(proposers.Skip(1)).Count(pair => pair.First == pair.Second);
         Assert.InRange(repeated, 2000 - 160, 2000 + 160);
     }
@@ -54,7 +54,8 @@ public class PosTests
         Assert.Equal(ConsensusStatus.Decided, run.Run.Outcome.Status);
         var settings = Settings(Unequal, 0) with { Seed = 7 };
         Assert.Equal(
-            Enumerable.Range(0, 50).Select(height => ((height, 0), Pos.Proposer(settings, height, 0))), run.Proposers);
+            Enumerable.Range(0, 50).Select(height => ((height, 0), Pos.DrawProposer(settings, height, 0))),
+            run.Proposers);
     }
 
     [Fact]
@@ -79,11 +80,11 @@ public class PosTests
     public void A_silent_proposer_is_replaced_by_the_next_one_that_is_drawn(ulong seed)
     {
         var settings = Settings(Unequal, 0) with { Seed = seed };
-        var silent = Pos.Proposer(settings, 0, 0);
-        var view = Enumerable.Range(1, 100).First(view => Pos.Proposer(settings, 0, view) != silent);
+        var silent = Pos.DrawProposer(settings, 0, 0);
+        var view = Enumerable.Range(1, 100).First(view => Pos.DrawProposer(settings, 0, view) != silent);
         var run = new StakedCommittee("pos", Unequal, seed: seed, silent: silent);
         Assert.Equal((ConsensusStatus.Decided, view), (run.Run.Outcome.Status, run.Run.Outcome.Decisions[0].View));
-        Assert.Equal(((0, view), Pos.Proposer(settings, 0, view)), run.Proposers.Last());
+        Assert.Equal(((0, view), Pos.DrawProposer(settings, 0, view)), run.Proposers.Last());
     }
 
     [Fact]
@@ -103,7 +104,7 @@ public class PosTests
         var (counts, settings) = (new int[5], Settings(stakes, firstLeader));
         for (var height = 0; height < Draws; height++)
         {
-            counts[Pos.Proposer(settings, height, view)]++;
+            counts[Pos.DrawProposer(settings, height, view)]++;
         }
 
         return counts;

@@ -22,7 +22,7 @@ public class ReplicaFaultTests
         ["delayed leader"] = window => new DelayedLeader(Seconds(1), window),
         ["withholding"] = window => new WithholdingReplica(window),
         ["double voting"] = window => new DoubleVotingReplica(new(), window),
-        ["equivocating"] = window => new EquivocatingReplica(new(), WrongProposal.Spoil, window),
+        ["equivocating"] = window => new EquivocatingReplica(new(), WrongProposal.Corrupt, window),
     };
 
     public static TheoryData<string, string> KindsAndProtocols()
@@ -75,7 +75,7 @@ public class ReplicaFaultTests
         var outcome = new TestCommittee(4)
         {
             ApplicationOf = i => new OwnValue(i),
-            FaultOf = i => i < 2 ? new EquivocatingReplica(coalition, WrongProposal.Spoil, FaultWindow.Always) : null,
+            FaultOf = i => i < 2 ? new EquivocatingReplica(coalition, WrongProposal.Corrupt, FaultWindow.Always) : null,
         }.Decide();
         Assert.Equal(ConsensusStatus.Diverged, outcome.Status);
     }
@@ -90,7 +90,7 @@ public class ReplicaFaultTests
             ApplicationOf = i => new OwnValue(i),
             FaultOf = i => i switch
             {
-                0 => new EquivocatingReplica(coalition, WrongProposal.Spoil, FaultWindow.Always),
+                0 => new EquivocatingReplica(coalition, WrongProposal.Corrupt, FaultWindow.Always),
                 1 => new DoubleVotingReplica(coalition, FaultWindow.Always),
                 _ => null,
             },

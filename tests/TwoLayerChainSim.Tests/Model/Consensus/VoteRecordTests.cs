@@ -32,7 +32,7 @@ public class VoteRecordTests
     {
         var (record, committee) = Committee(1, 3, 5);
         var run = committee.Run();
-        record.Close(ConsensusCatalog.FindCommittee("pbft"), run.Voters, 0, new(-1));
+        record.AssignBlame(ConsensusCatalog.FindCommittee("pbft"), run.Voters, 0, new(-1));
         Assert.Empty(record.Blamed);
     }
 
@@ -41,7 +41,7 @@ public class VoteRecordTests
     {
         var (record, committee) = Committee(1, 3, 5);
         committee.Run();
-        record.Close(ConsensusCatalog.FindCommittee("pbft"), [0, 1, 2, 3, 4, 5], 0, End);
+        record.AssignBlame(ConsensusCatalog.FindCommittee("pbft"), [0, 1, 2, 3, 4, 5], 0, End);
         Assert.Empty(record.Blamed);
     }
 
@@ -56,7 +56,7 @@ public class VoteRecordTests
         };
         committee = committee with { Options = committee.Options with { Patience = SimDuration.FromSeconds(0.4) } };
         var run = committee.Run();
-        record.Close(ConsensusCatalog.FindCommittee("pbft"), run.Voters, 0, new(-1));
+        record.AssignBlame(ConsensusCatalog.FindCommittee("pbft"), run.Voters, 0, new(-1));
         Assert.Equal([0], record.Blamed.ToArray());
     }
 
@@ -65,7 +65,7 @@ public class VoteRecordTests
         var (record, committee) = Committee(silent);
         var run = committee.Of(protocol).Run();
         Assert.Equal(ConsensusStatus.Stalled, run.Outcome.Status);
-        record.Close(ConsensusCatalog.FindCommittee(protocol), run.Voters, 0, End);
+        record.AssignBlame(ConsensusCatalog.FindCommittee(protocol), run.Voters, 0, End);
         return [.. record.Blamed];
     }
 
@@ -88,7 +88,7 @@ public class VoteRecordTests
         private readonly HonestApplication _wanted = new();
 
         public Proposal Propose(int height) =>
-            isOther ? WrongProposal.Spoil(_wanted.Propose(height)) : _wanted.Propose(height);
+            isOther ? WrongProposal.Corrupt(_wanted.Propose(height)) : _wanted.Propose(height);
 
         public bool IsValid(int height, Proposal proposal) => proposal.Value == Propose(height).Value;
     }

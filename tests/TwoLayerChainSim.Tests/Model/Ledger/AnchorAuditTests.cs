@@ -17,8 +17,8 @@ public class AnchorAuditTests
     [Fact]
     public void Blocks_anchored_one_after_the_other_pass()
     {
-        Assert.Null(_anchors.Problem(Anchoring(Grow())));
-        Assert.Null(_anchors.Problem(Anchoring(Grow())));
+        Assert.Null(_anchors.Check(Anchoring(Grow())));
+        Assert.Null(_anchors.Check(Anchoring(Grow())));
     }
 
     [Fact]
@@ -26,15 +26,15 @@ public class AnchorAuditTests
     {
         Grow();
         _anchors.ReportLost(4, 0);
-        Assert.Null(_anchors.Problem(Anchoring()));
-        Assert.Null(_anchors.Problem(Anchoring(Grow())));
+        Assert.Null(_anchors.Check(Anchoring()));
+        Assert.Null(_anchors.Check(Anchoring(Grow())));
     }
 
     [Fact]
     public void A_block_that_vanishes_is_found_at_the_next_commit()
     {
         Grow();
-        Assert.Equal("a block of lmuc-4 is neither anchored nor reported lost", _anchors.Problem(Anchoring()));
+        Assert.Equal("a block of lmuc-4 is neither anchored nor reported lost", _anchors.Check(Anchoring()));
     }
 
     [Fact]
@@ -42,15 +42,15 @@ public class AnchorAuditTests
     {
         Grow();
         Assert.Equal(
-            "a block of lmuc-4 before 1 is neither anchored nor reported lost", _anchors.Problem(Anchoring(Grow())));
+            "a block of lmuc-4 before 1 is neither anchored nor reported lost", _anchors.Check(Anchoring(Grow())));
     }
 
     [Fact]
     public void A_block_anchored_again_is_found()
     {
         var block = Grow();
-        Assert.Null(_anchors.Problem(Anchoring(block)));
-        Assert.Equal("block 0 of lmuc-4 is anchored again or out of order", _anchors.Problem(Anchoring(block)));
+        Assert.Null(_anchors.Check(Anchoring(block)));
+        Assert.Equal("block 0 of lmuc-4 is anchored again or out of order", _anchors.Check(Anchoring(block)));
     }
 
     [Fact]
@@ -58,20 +58,20 @@ public class AnchorAuditTests
     {
         var (first, second) = (Grow(), Grow());
         _anchors.ReportLost(4, 0);
-        Assert.Equal("block 0 of lmuc-4 is anchored again or out of order", _anchors.Problem(Anchoring(second, first)));
+        Assert.Equal("block 0 of lmuc-4 is anchored again or out of order", _anchors.Check(Anchoring(second, first)));
     }
 
     [Fact]
     public void An_anchor_that_matches_no_block_is_found()
     {
         Grow();
-        Assert.Equal("an anchor of node 4 is no block of lmuc-4", _anchors.Problem(Anchoring(Digest.Of([1]))));
+        Assert.Equal("an anchor of node 4 is no block of lmuc-4", _anchors.Check(Anchoring(Digest.Of([1]))));
     }
 
     [Fact]
     public void An_anchor_of_an_unknown_chain_is_found() => Assert.Equal(
         "node 5 anchors a block of no known chain",
-        new AnchorAudit(new Dictionary<int, Blockchain> { [3] = _local }).Problem(Anchoring(5, Grow())));
+        new AnchorAudit(new Dictionary<int, Blockchain> { [3] = _local }).Check(Anchoring(5, Grow())));
 
     private Digest Grow()
     {

@@ -60,9 +60,9 @@ public class CommitAuditTests
 
     [Fact]
     public void An_update_relayed_twice_is_found() =>
-        Assert.Equal("an entry was relayed twice", CommitAudit.Problem(Good, Four, Keys, [.. Relayed, Relayed[0]]));
+        Assert.Equal("an entry was relayed twice", CommitAudit.Check(Good, Four, Keys, [.. Relayed, Relayed[0]]));
 
-    private static string? Problem(Block block) => CommitAudit.Problem(block, Four, Keys, Relayed);
+    private static string? Problem(Block block) => CommitAudit.Check(block, Four, Keys, Relayed);
 
     private static ImmutableArray<Transaction> Entries() =>
         [.. Relayed.Select(entry => new Transaction(TransactionKind.LocalUpdate, entry.Sender, 100, entry.Digest))];

@@ -24,7 +24,7 @@ public class DigestTests
 
         Assert.Equal(
             content.Select(message => Digest.Of(message)),
-            DigestBatch.Of(messages, bytes, (message, i) => content[i].CopyTo(message)));
+            DigestBatch.Compute(messages, bytes, (message, i) => content[i].CopyTo(message)));
     }
 
     [Fact]

@@ -10,21 +10,21 @@ public class MerkleTreeTests
 {
     [Fact] // RFC 6962, section 2.1.
     public void The_root_of_an_empty_list_is_the_digest_of_empty_input() =>
-        Assert.Equal(Digest.Of([]), MerkleTree.Root([]));
+        Assert.Equal(Digest.Of([]), MerkleTree.ComputeRoot([]));
 
     [Fact] // RFC 6962, section 2.1: the tree over three leaves splits after the second.
     public void An_odd_leaf_moves_up_unchanged()
     {
         var list = Transactions(3);
-        var left = Hash(1, MerkleTree.Leaf(list[0]), MerkleTree.Leaf(list[1]));
-        Assert.Equal(Hash(1, left, MerkleTree.Leaf(list[2])), MerkleTree.Root(list));
+        var left = Hash(1, MerkleTree.HashLeaf(list[0]), MerkleTree.HashLeaf(list[1]));
+        Assert.Equal(Hash(1, left, MerkleTree.HashLeaf(list[2])), MerkleTree.ComputeRoot(list));
     }
 
     [Fact] // The flaw of duplicating the last leaf (CVE-2012-2459).
     public void Repeating_the_last_transaction_changes_the_root()
     {
         var list = Transactions(3);
-        Assert.NotEqual(MerkleTree.Root(list), MerkleTree.Root([.. list, list[2]]));
+        Assert.NotEqual(MerkleTree.ComputeRoot(list), MerkleTree.ComputeRoot([.. list, list[2]]));
     }
 
     [Fact]
@@ -33,8 +33,9 @@ public class MerkleTreeTests
         var list = Transactions(2);
         var entry = new byte[Transaction.EncodedBytes];
         list[0].CopyTo(entry);
-        Assert.Equal(Digest.Of([0, .. entry]), MerkleTree.Leaf(list[0]));
-        Assert.NotEqual(MerkleTree.Root(list), Hash(0, MerkleTree.Leaf(list[0]), MerkleTree.Leaf(list[1])));
+        Assert.Equal(Digest.Of([0, .. entry]), MerkleTree.HashLeaf(list[0]));
+        Assert.NotEqual(
+            MerkleTree.ComputeRoot(list), Hash(0, MerkleTree.HashLeaf(list[0]), MerkleTree.HashLeaf(list[1])));
     }
 
     [Fact]
@@ -42,11 +43,11 @@ public class MerkleTreeTests
         Prop.ForAll(Gen.Choose(1, 40).ToArbitrary(), count =>
         {
             var list = Transactions(count);
-            var root = MerkleTree.Root(list);
+            var root = MerkleTree.ComputeRoot(list);
             return Enumerable.Range(0, count).All(index =>
             {
                 var proof = MerkleTree.Prove(list, index);
-                return Enumerable.Range(0, count).All(other => proof.Verifies(list[other], root) == (other == index));
+                return Enumerable.Range(0, count).All(other => proof.Verify(list[other], root) == (other == index));
             });
         }).QuickCheckThrowOnFailure();
 
@@ -54,13 +55,13 @@ public class MerkleTreeTests
     public void A_proof_with_a_changed_sibling_or_length_fails()
     {
         var list = Transactions(5);
-        var root = MerkleTree.Root(list);
+        var root = MerkleTree.ComputeRoot(list);
         var proof = MerkleTree.Prove(list, 2);
         var altered = proof with { Siblings = proof.Siblings.SetItem(1, Digest.Of([9])) };
         var shorter = proof with { Siblings = proof.Siblings.RemoveAt(2) };
         var longer = proof with { Siblings = proof.Siblings.Add(root) };
-        Assert.True(proof.Verifies(list[2], root));
-        Assert.DoesNotContain(true, new[] { altered, shorter, longer }.Select(wrong => wrong.Verifies(list[2], root)));
+        Assert.True(proof.Verify(list[2], root));
+        Assert.DoesNotContain(true, new[] { altered, shorter, longer }.Select(wrong => wrong.Verify(list[2], root)));
     }
 
     [Theory] // RFC 6962, section 2.1: the left subtree has the most leaves that are a power of two, but not all.
@@ -70,10 +71,10 @@ public class MerkleTreeTests
     public void Large_trees_match_the_definition(int count)
     {
         var list = Transactions(count);
-        var root = MerkleTree.Root(list);
+        var root = MerkleTree.ComputeRoot(list);
         Assert.Equal(Defined(list.AsSpan()), root);
         Assert.All(
-            [0, 1023, count - 1], index => Assert.True(MerkleTree.Prove(list, index).Verifies(list[index], root)));
+            [0, 1023, count - 1], index => Assert.True(MerkleTree.Prove(list, index).Verify(list[index], root)));
     }
 
     internal static ImmutableArray<Transaction> Transactions(int count) =>
@@ -85,7 +86,7 @@ public class MerkleTreeTests
     private static Digest Defined(ReadOnlySpan<Transaction> list)
     {
         var left = 1 << BitOperations.Log2((uint)Math.Max(1, list.Length - 1));
-        return list.Length == 1 ? MerkleTree.Leaf(list[0]) : Hash(1, Defined(list[..left]), Defined(list[left..]));
+        return list.Length == 1 ? MerkleTree.HashLeaf(list[0]) : Hash(1, Defined(list[..left]), Defined(list[left..]));
     }
 
     private static Digest Hash(byte prefix, Digest left, Digest right)

@@ -36,7 +36,8 @@ public class CellSelectionTests
             {
                 book.Record(0, 0, accepted: true);
                 var options = new TwoLayerOptions { SelectionThreshold = (100 + percent) / 200.0 };
-                Assert.Single(CellSelection.ByReputation(0, [0], book, options, new Probation(1_000_000), 1).Selected);
+                Assert.Single(
+                    CellSelection.SelectByReputation(0, [0], book, options, new Probation(1_000_000), 1).Selected);
             }
         });
 
@@ -96,5 +97,5 @@ public class CellSelectionTests
     }
 
     private static CellSelection Select(ReputationBook book, TwoLayerOptions options) =>
-        CellSelection.ByReputation(0, Devices, book, options, new Probation(1_000_000), episode: 1);
+        CellSelection.SelectByReputation(0, Devices, book, options, new Probation(1_000_000), episode: 1);
 }

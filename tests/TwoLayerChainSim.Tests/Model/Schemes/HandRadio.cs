@@ -5,7 +5,8 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 
 /// <summary>
 /// Transfer times without fading, computed by hand from positions and the usual settings: losses of 128.1 + 37.6
-/// log10(d/km) and 148 + 40 log10(d/km) dB, powers of 43 and 23 dBm, noise of -174 dBm/Hz with figures of 5 and 9 dB, Shannon's rate.
+/// log10(d/km) and 148 + 40 log10(d/km) dB, powers of 43 and 23 dBm, noise of -174 dBm/Hz with figures of 5 and 9 dB,
+/// Shannon's rate.
 /// </summary>
 internal sealed class HandRadio(SimulatedWorld world)
 {
@@ -34,7 +35,8 @@ internal sealed class HandRadio(SimulatedWorld world)
         return bandwidthHz * Math.Log2(1 + Math.Pow(10, (receivedDbm - noiseDbm) / 10));
     }
 
-    private static double Loss(double intercept, double slope, double metres) => intercept + (slope * Math.Log10(metres / 1000));
+    private static double Loss(double intercept, double slope, double metres) =>
+        intercept + (slope * Math.Log10(metres / 1000));
 
     private Position At(int device) => world.Topology.Devices[device].Position;
 

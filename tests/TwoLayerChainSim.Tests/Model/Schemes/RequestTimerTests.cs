@@ -6,7 +6,9 @@ using TwoLayerChainSim.Tests.Model.Consensus;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>A committee without a fault never changes its view, however much work its size, blocks and links make.</summary>
+/// <summary>
+/// A committee without a fault never changes its view, however much work its size, blocks and links make.
+/// </summary>
 public class RequestTimerTests
 {
     /// <summary>More messages than this take too long for a test.</summary>
@@ -33,14 +35,16 @@ public class RequestTimerTests
     [Fact]
     public void Devices_decide_over_a_narrow_radio_link_in_the_first_view() => StaysInItsView(
         "blockfl-bft",
-        "network.mec-nodes=1", "network.devices-per-mec=60", "consensus.processing=0 t", "radio.uplink-bandwidth=0.25 MHz");
+        "network.mec-nodes=1", "network.devices-per-mec=60", "consensus.processing=0 t",
+        "radio.uplink-bandwidth=0.25 MHz");
 
     [Theory]
     [MemberData(nameof(Committees))]
     public void Every_protocol_decides_in_the_first_view_at_any_size(string protocol)
     {
         var messages = ConsensusCatalog.FindCommittee(protocol).Messages;
-        Assert.All(new[] { 4, 16, 64, 250, 1_000 }.Where(size => messages(size) < MessagesMax), size => Decides(protocol, size));
+        Assert.All(new[] { 4, 16, 64, 250, 1_000 }.Where(size => messages(size) < MessagesMax), size =>
+            Decides(protocol, size));
     }
 
     [Fact]
@@ -52,7 +56,8 @@ public class RequestTimerTests
         // A chain of four nodes: all that the first one sends goes over its one link, two thirds of it over the next.
         var delay = new BackboneOptions().Delay;
         var graph = new BackboneGraph(
-            [new("a"), new("b"), new("c"), new("d")], [new(0, 1, 9e6, delay), new(1, 2, 4e6, delay), new(2, 3, 9e6, delay)]);
+            [new("a"), new("b"), new("c"), new("d")],
+            [new(0, 1, 9e6, delay), new(1, 2, 4e6, delay), new(2, 3, 9e6, delay)]);
         var backbone = new BackboneNetwork(new(), graph, new(1, 0));
         Assert.Equal(2e6, backbone.BroadcastRate(0, [0, 1, 2, 3]));
         Assert.Equal(9e6, backbone.BroadcastRate(0, [1]));
@@ -61,7 +66,8 @@ public class RequestTimerTests
 
     private static void Decides(string protocol, int size)
     {
-        var load = new DecisionLoad(ConsensusCatalog.FindCommittee(protocol).MaxMessagesReceived(size), 0, double.PositiveInfinity);
+        var load = new DecisionLoad(
+            ConsensusCatalog.FindCommittee(protocol).MaxMessagesReceived(size), 0, double.PositiveInfinity);
         var options = new ChainOptions().Committee(protocol, TestCommittee.Unit, load);
         var outcome = new TestCommittee(size) { Options = options }.Decide();
         Assert.Equal((ConsensusStatus.Decided, 0), (outcome.Status, outcome.ViewChanges));

@@ -132,7 +132,7 @@ public class GameSensitivityTests
         var changed = Changes.Select(row => $"{row[0]} {row[1]}").ToArray();
         var missing =
             from game in GameCatalog.All
-            from key in GameCatalog.KeysOf(game).Select(key => (key.Path, Key: key))
+            from key in GameCatalog.GetKeys(game).Select(key => (key.Path, Key: key))
                 .Concat((game.NewClient() is { } client ? Setting.KeysOf(client) : [])
                     .Select(key => (Path: $"clients.{key.Path}", Key: key)))
             from value in key.Key.Choices.Select(choice => choice.Name).Where(word => word != key.Key.Default)

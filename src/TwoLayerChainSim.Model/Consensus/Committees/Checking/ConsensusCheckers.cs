@@ -120,7 +120,7 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         if (message.Body is IProposalBody body)
         {
             _proposed.Add(body.Proposal.Value);
-            _prepares.NoteProposal(message);
+            _prepares.RecordProposal(message);
         }
 
         _proposed.UnionWith(message.Body is AppendEntries append ? append.Values : []);
@@ -134,12 +134,13 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             // A leader that collects all votes never sends its own vote; it appears only in the leader's certificate.
             var signature = certificate.Signatures[certificate.Signers.IndexOf(message.From)];
             _votes.Add(VoteKey(message.From, certificate.Height, certificate.View, certificate.Value, signature));
-            _prepares.Note(message.From, certificate.Phase, certificate.Height, certificate.View, certificate.Value);
+            _prepares.RecordVote(
+                message.From, certificate.Phase, certificate.Height, certificate.View, certificate.Value);
         }
 
         if (message.Kind.Vote() is { } phase)
         {
-            _prepares.Note(message.From, phase, message.Height, message.View, message.Value);
+            _prepares.RecordVote(message.From, phase, message.Height, message.View, message.Value);
         }
 
         if (_isCorrect[message.From])
@@ -229,7 +230,7 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     /// <summary>Checks that a correct replica does not contradict earlier messages of correct replicas.</summary>
     private void CheckPromise(in ConsensusMessage message)
     {
-        if (_promises.Problem(message) is { } problem)
+        if (_promises.RecordAndCheck(message) is { } problem)
         {
             Report(
                 problem.Checker, problem.Clause,
@@ -243,7 +244,7 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     /// </summary>
     private void CheckPrepared(in ConsensusMessage message)
     {
-        if (_prepares.Problem(message) is { } clause)
+        if (_prepares.FindViolation(message) is { } clause)
         {
             Report(
                 "prepared", clause,

@@ -17,7 +17,7 @@ internal sealed class Promises
     /// Records a message of a correct replica. Returns the checker name and the rule that it violates, or null if it
     /// contradicts nothing.
     /// </summary>
-    public (string Checker, string Clause)? Problem(in ConsensusMessage message) => message.Kind switch
+    public (string Checker, string Clause)? RecordAndCheck(in ConsensusMessage message) => message.Kind switch
     {
         MessageKind.AppendEntries when !TryRecord(_leaders, message.View, message.From) =>
             ("election", "two correct replicas lead one term"),
@@ -58,14 +58,14 @@ internal sealed class PrepareVotes(int quorum)
     private readonly Dictionary<(int Height, int View), ulong> _leaderCandidates = [];
 
     /// <summary>Records the sender of a proposal.</summary>
-    public void NoteProposal(in ConsensusMessage message)
+    public void RecordProposal(in ConsensusMessage message)
     {
         var key = Key(message.Height, message.View, message.Value);
         _proposers[key] = _proposers.GetValueOrDefault(key) | Bit(message.From);
     }
 
     /// <summary>Records a vote. Only the first prepare vote of a replica for a value counts.</summary>
-    public void Note(int voter, VotePhase phase, int height, int view, in Digest value)
+    public void RecordVote(int voter, VotePhase phase, int height, int view, in Digest value)
     {
         var key = Key(height, view, value);
         if (phase == VotePhase.Prepare && _votes.Add(StableHash.Combine(key, (ulong)voter)))
@@ -77,7 +77,7 @@ internal sealed class PrepareVotes(int quorum)
     /// <summary>
     /// Returns the rule that a correct replica's vote violates; null for a justified vote or another message.
     /// </summary>
-    public string? Problem(in ConsensusMessage message)
+    public string? FindViolation(in ConsensusMessage message)
     {
         var key = Key(message.Height, message.View, message.Value);
         return message.Kind switch

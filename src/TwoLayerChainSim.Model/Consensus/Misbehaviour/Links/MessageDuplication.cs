@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// </summary>
 internal static class MessageDuplication
 {
-    public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
+    public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.CreateLinkFault(
         name: "duplication",
         meaning: "Duplicates consensus messages with the given probability; the copy arrives up to delay later",
         needs: ["probability", "delay"],

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>The network fault "loss", which drops each message independently with a given probability.</summary>
 internal static class MessageLoss
 {
-    public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
+    public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.CreateLinkFault(
         name: "loss",
         meaning: "Drops consensus messages with the given probability",
         needs: ["probability"],

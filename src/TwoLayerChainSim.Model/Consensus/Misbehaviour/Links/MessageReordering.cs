@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>The network fault "reordering", which randomly delays messages so that later ones overtake them.</summary>
 internal static class MessageReordering
 {
-    public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.OfLinks(
+    public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.CreateLinkFault(
         name: "reordering",
         meaning: "Holds consensus messages for up to delay with the given probability, so that others overtake them",
         needs: ["probability", "delay"],

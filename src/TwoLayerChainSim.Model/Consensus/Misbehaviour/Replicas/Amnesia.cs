@@ -9,5 +9,5 @@ public static class Amnesia
     /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
         "amnesia", "Crashes and restarts with no memory", MisbehaviourEntry.Byzantine,
-        scene => CrashedReplica.Of(scene.Fault, forgets: true));
+        scene => CrashedReplica.FromFault(scene.Fault, forgets: true));
 }

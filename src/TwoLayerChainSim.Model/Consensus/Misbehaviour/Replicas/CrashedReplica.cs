@@ -22,7 +22,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
     /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
         "crash", "Crashes and later resumes with its state; with pause, messages wait instead of being lost",
-        "[P] crash and recovery with stable storage", scene => Of(scene.Fault, forgets: false))
+        "[P] crash and recovery with stable storage", scene => FromFault(scene.Fault, forgets: false))
     {
         Apply = scene =>
         {
@@ -42,7 +42,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
 
     /// <summary>Creates the outage that a fault describes.</summary>
     /// <param name="forgets">True if the replica restarts without its state.</param>
-    internal static CrashedReplica Of(FaultSpec fault, bool forgets) => new(fault.Window, fault.Pauses)
+    internal static CrashedReplica FromFault(FaultSpec fault, bool forgets) => new(fault.Window, fault.Pauses)
     {
         AfterInputs = fault.AfterInputs,
         AfterOutputs = fault.AfterOutputs,

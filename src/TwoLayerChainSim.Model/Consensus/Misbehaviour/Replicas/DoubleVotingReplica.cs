@@ -32,7 +32,7 @@ internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow windo
         }
 
         var (first, second) = coalition.Halves(message.Value)
-            ?? (message.Value, WrongProposal.Spoil(new Proposal(message.Value, SizeBits: 0)).Value);
+            ?? (message.Value, WrongProposal.Corrupt(new Proposal(message.Value, SizeBits: 0)).Value);
         foreach (var recipient in outbox.Each(receiver))
         {
             var (sooner, later) = coalition.IsInSecondHalf(recipient) ? (second, first) : (first, second);

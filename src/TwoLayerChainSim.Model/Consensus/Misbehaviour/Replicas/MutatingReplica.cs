@@ -35,7 +35,7 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
         {
             0 => message with { View = Math.Max(0, message.View + step) },
             1 => message with { Height = Math.Max(0, message.Height + step) },
-            2 => message with { Value = WrongProposal.Spoil(new Proposal(message.Value, SizeBits: 0)).Value },
+            2 => message with { Value = WrongProposal.Corrupt(new Proposal(message.Value, SizeBits: 0)).Value },
             3 => message with { Kind = message.Kind == MessageKind.Prepare ? MessageKind.Commit : MessageKind.Prepare },
             _ => message with { Body = null },
         };

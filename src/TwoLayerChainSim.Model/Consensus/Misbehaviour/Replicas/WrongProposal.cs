@@ -13,7 +13,7 @@ internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(windo
     };
 
     /// <summary>Returns a corrupted proposal: its digest is hashed again and its content is removed.</summary>
-    public static Proposal Spoil(Proposal proposal)
+    public static Proposal Corrupt(Proposal proposal)
     {
         Span<byte> bytes = stackalloc byte[Digest.Bytes];
         proposal.Value.CopyTo(bytes);
@@ -23,7 +23,7 @@ internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(windo
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
         var sent = message.Body is IProposalBody body
-            ? outbox.Signer.Restate(message, body.Replace(Spoil(body.Proposal)))
+            ? outbox.Signer.Restate(message, body.Replace(Corrupt(body.Proposal)))
             : message;
         outbox.Pass(receiver, sent);
     }

@@ -28,7 +28,8 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     /// </summary>
     public void Echo(DagBlock block)
     {
-        if (rules.Echoes == 1 || block.Author == _signer.Replica || _echoed.ContainsKey((block.Round, block.Author)))
+        if (rules.RequiredEchoes == 1 || block.Author == _signer.Replica
+            || _echoed.ContainsKey((block.Round, block.Author)))
         {
             return;
         }
@@ -36,7 +37,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
         if (!_holdsEchoes || block.Round == 0)
         {
             var signature = _signer.Sign(VoteSigner.Statement(VotePhase.Prepare, height, block.Round, block.Id));
-            _graph.Echoes(block.Round, block.Id).Add(_signer.Replica, block.Id, signature);
+            _graph.GetEchoes(block.Round, block.Id).Add(_signer.Replica, block.Id, signature);
             var echo = new ConsensusMessage(MessageKind.Echo, height, block.Round, block.Id, signature);
             _echoed[(block.Round, block.Author)] = echo;
             context.Broadcast(echo);
@@ -103,8 +104,8 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
             return false;
         }
 
-        var echoes = _graph.Echoes(round, block);
-        return echoes.Add(replica, block, signature) && echoes.Count(block) == rules.Echoes;
+        var echoes = _graph.GetEchoes(round, block);
+        return echoes.Add(replica, block, signature) && echoes.Count(block) == rules.RequiredEchoes;
     }
 
     private ConsensusMessage CreateSyncRequest(int view)
@@ -127,14 +128,14 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
                     : relay with { Body = new RelayedBlock(vertex.Message) });
             }
 
-            if (isCertified || rules.Echoes == 1)
+            if (isCertified || rules.RequiredEchoes == 1)
             {
                 continue;
             }
 
             if (_graph.IsCertified(vertex))
             {
-                context.Send(requester, relay with { Body = _graph.EchoCertificate(block) });
+                context.Send(requester, relay with { Body = _graph.CreateEchoCertificate(block) });
             }
             else if (_echoed.TryGetValue((block.Round, block.Author), out var echo) && echo.Value == block.Id)
             {

@@ -34,7 +34,7 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
     /// Returns this block and its ancestors from a round on, ordered by round and author. Skips the blocks in
     /// <paramref name="seen"/> and adds the returned ones to it.
     /// </summary>
-    public List<Vertex> Past(HashSet<Vertex> seen, int fromRound = 0)
+    public List<Vertex> CollectAncestry(HashSet<Vertex> seen, int fromRound = 0)
     {
         List<Vertex> past = seen.Add(this) ? [this] : [];
         for (var i = 0; i < past.Count; i++)
@@ -66,21 +66,21 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     /// <summary>The waiting blocks that reference a block that is not yet admitted.</summary>
     public IEnumerable<Vertex> Orphans => _waiting.Where(vertex => !TryResolveParents(vertex));
 
-    public bool Holds(in Digest id) => _held.ContainsKey(id);
+    public bool Contains(in Digest id) => _held.ContainsKey(id);
 
     /// <summary>Returns the admitted blocks of a round.</summary>
-    public IReadOnlyList<Vertex> Round(int round) =>
+    public IReadOnlyList<Vertex> GetBlocks(int round) =>
         round >= 0 && round < _rounds.Count ? _rounds[round] : Array.Empty<Vertex>();
 
     /// <summary>Returns the first admitted leader block of a round; null if there is none.</summary>
-    public Vertex? Leader(int round) => Round(round).FirstOrDefault(vertex => vertex.Block is LeaderBlock);
+    public Vertex? FindLeader(int round) => GetBlocks(round).FirstOrDefault(vertex => vertex.Block is LeaderBlock);
 
     /// <summary>Returns true if a round has admitted blocks from a quorum of distinct authors.</summary>
     public bool HasQuorum(int round) =>
-        Round(round).Count >= settings.Quorum && Authors(Round(round), round) >= settings.Quorum;
+        GetBlocks(round).Count >= settings.Quorum && CountAuthors(GetBlocks(round), round) >= settings.Quorum;
 
     /// <summary>Counts the distinct authors of the given blocks that belong to a round.</summary>
-    public int Authors(IEnumerable<Vertex> blocks, int round)
+    public int CountAuthors(IEnumerable<Vertex> blocks, int round)
     {
         Span<bool> isAuthor = stackalloc bool[settings.Replicas];
         foreach (var vertex in blocks)
@@ -95,15 +95,16 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     /// Returns a round's votes for a leader block, including those of waiting blocks. The default digest gives the
     /// votes for no leader.
     /// </summary>
-    public VoteSet Votes(int round, in Digest leader) => GetOrCreateVotes(VotePhase.Commit, round, leader);
+    public VoteSet GetVotes(int round, in Digest leader) => GetOrCreateVotes(VotePhase.Commit, round, leader);
 
     /// <summary>Returns the echoes of a block.</summary>
-    public VoteSet Echoes(int round, in Digest block) => GetOrCreateVotes(VotePhase.Prepare, round, block);
+    public VoteSet GetEchoes(int round, in Digest block) => GetOrCreateVotes(VotePhase.Prepare, round, block);
 
     public bool IsCertified(Vertex vertex) => echoes == 1 || vertex.Echoes!.Count(vertex.Block.Id) >= echoes;
 
-    public VoteCertificate EchoCertificate(DagBlock block) =>
-        Echoes(block.Round, block.Id).ToCertificate(VotePhase.Prepare, block.Certificate.Height, block.Round, block.Id);
+    public VoteCertificate CreateEchoCertificate(DagBlock block) =>
+        GetEchoes(block.Round, block.Id)
+            .ToCertificate(VotePhase.Prepare, block.Certificate.Height, block.Round, block.Id);
 
     /// <summary>Adds a new block to the waiting blocks and records its vote.</summary>
     public void Add(DagBlock block, in ConsensusMessage message)
@@ -111,11 +112,11 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         var vertex = new Vertex(block, message);
         _held[block.Id] = vertex;
         _waiting.Add(vertex);
-        Votes(block.Round, block.VotesFor).Add(block.Author, block.VotesFor, block.Certificate.Signatures[0]);
+        GetVotes(block.Round, block.VotesFor).Add(block.Author, block.VotesFor, block.Certificate.Signatures[0]);
         if (echoes > 1 || block is LeaderBlock)
         {
             // The author's signature is the first echo.
-            vertex.Echoes = Echoes(block.Round, block.Id);
+            vertex.Echoes = GetEchoes(block.Round, block.Id);
             vertex.Echoes.Add(block.Author, block.Id, message.Signature);
         }
     }
@@ -150,7 +151,7 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     /// </summary>
     private bool IsWellFormed(Vertex vertex) =>
         vertex.Parents.TrueForAll(parent => parent.Round < vertex.Round)
-        && (vertex.Round == 0 || Authors(vertex.Parents, vertex.Round - 1) >= settings.Quorum)
+        && (vertex.Round == 0 || CountAuthors(vertex.Parents, vertex.Round - 1) >= settings.Quorum)
         && (vertex.Vote is not { } vote || (vote.Block is LeaderBlock && vote.Round == vertex.Round - 1));
 
     /// <summary>Resolves a block's references to admitted blocks. Returns true if all are resolved.</summary>

@@ -44,7 +44,7 @@ internal class DagBlock : IMessageBody
     public virtual long SizeBits => References.Length * ReferenceBits;
 
     /// <summary>Creates a signed vote for a leader block or, with the default digest, for no leader.</summary>
-    public static VoteCertificate Ballot(VoteSigner signer, int height, int round, in Digest leader) => new(
+    public static VoteCertificate CreateBallot(VoteSigner signer, int height, int round, in Digest leader) => new(
         VotePhase.Commit, height, round, leader, [signer.Replica],
         [signer.Sign(VoteSigner.Statement(VotePhase.Commit, height, round, leader))]);
 

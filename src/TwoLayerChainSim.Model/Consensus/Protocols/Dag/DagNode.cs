@@ -107,7 +107,7 @@ internal sealed class DagNode(
     private bool TryAddBlock(in ConsensusMessage message)
     {
         if (message.Height != height || DagBlock.Read(message, _settings.Signer) is not { } block
-            || _graph.Holds(block.Id)
+            || _graph.Contains(block.Id)
             || (block is LeaderBlock) != IsLeader(block.Author, block.Round))
         {
             return false;
@@ -156,7 +156,7 @@ internal sealed class DagNode(
                 _unreferenced.Add(vertex);
             }
 
-            while (!IsDone && rules.NextLeader(_firstOpenRound, _round) is { } leader)
+            while (!IsDone && rules.FindNextCommittedLeader(_firstOpenRound, _round) is { } leader)
             {
                 _firstOpenRound = leader.Round + 1;
                 _stalls = 0;
@@ -179,13 +179,13 @@ internal sealed class DagNode(
         _graph.HasQuorum(_round) && (_isOverdue || _graph.HasQuorum(_round + 1) || IsLeaderHandled());
 
     private bool IsLeaderHandled() =>
-        (_graph.Leader(_round) is not null || _rejectedRounds.Contains(_round)) && rules.IsSettled(_round);
+        (_graph.FindLeader(_round) is not null || _rejectedRounds.Contains(_round)) && rules.IsSettled(_round);
 
     private bool TryMakeBlock()
     {
         var round = _round + 1;
-        var vote = _graph.Leader(_round)?.Block as LeaderBlock;
-        var ballot = DagBlock.Ballot(_settings.Signer, height, round, vote?.Id ?? default);
+        var vote = _graph.FindLeader(_round)?.Block as LeaderBlock;
+        var ballot = DagBlock.CreateBallot(_settings.Signer, height, round, vote?.Id ?? default);
         ImmutableArray<Digest> others =
         [
             .. _unreferenced
@@ -203,7 +203,7 @@ internal sealed class DagNode(
         _unreferenced.RemoveAll(vertex => vertex.Round < round);
         var message = block.ToMessage(_settings.Signer);
         context.Broadcast(message);
-        if (!_graph.Holds(block.Id))
+        if (!_graph.Contains(block.Id))
         {
             _graph.Add(block, message);
         }
@@ -223,7 +223,7 @@ internal sealed class DagNode(
         if (NeedsNoVotes(ballot))
         {
             // A vote for the default digest is a vote for no leader. The replica's own vote is added below.
-            var noVotes = _graph.Votes(ballot.View, default);
+            var noVotes = _graph.GetVotes(ballot.View, default);
             if (noVotes.Count(default) + 1 < _settings.Quorum)
             {
                 return null;

@@ -16,17 +16,18 @@ internal sealed class DagReplica(
     private readonly List<DagNode> _nodes = [];
 
     /// <summary>Creates the committee protocol for the given DAG rules and message count.</summary>
-    public static CommitteeProtocol Protocol(Func<ReplicaSettings, DagRules> rules, Func<int, long> messages) => new(
-        (settings, context, application) => new DagReplica(settings, context, application, rules),
-        BftQuorum.Faults,
-        BftQuorum.Size,
-        messages)
-    {
-        RoundsPerView = Mysticeti.Wave,
+    public static CommitteeProtocol CreateProtocol(Func<ReplicaSettings, DagRules> rules, Func<int, long> messages) =>
+        new(
+            (settings, context, application) => new DagReplica(settings, context, application, rules),
+            BftQuorum.Faults,
+            BftQuorum.Size,
+            messages)
+        {
+            RoundsPerView = Mysticeti.Wave,
 
-        // No replica can vote in a stalled graph, so a missing vote must not be blamed on the voter.
-        VotesGoToAll = false,
-    };
+            // No replica can vote in a stalled graph, so a missing vote must not be blamed on the voter.
+            VotesGoToAll = false,
+        };
 
     public void Start()
     {
@@ -85,7 +86,7 @@ internal sealed class DagReplica(
             void Decide(Vertex leader)
             {
                 var proposal = ((LeaderBlock)leader.Block).Proposal;
-                var certificate = rules.CertificateOf(leader.Block);
+                var certificate = rules.GetCertificate(leader.Block);
                 _decisions.Add(new Decision(_decisions.Height, leader.Round, proposal, certificate));
             }
 

@@ -15,7 +15,7 @@ internal abstract class DagRules(ReplicaSettings settings, int echoes)
 {
     public ReplicaSettings Settings { get; } = settings;
 
-    public int Echoes { get; } = echoes;
+    public int RequiredEchoes { get; } = echoes;
 
     public BlockGraph Graph { get; } = new(settings, echoes);
 
@@ -29,8 +29,8 @@ internal abstract class DagRules(ReplicaSettings settings, int echoes)
 
     /// <summary>Returns the first committed leader block from a round on; null if that is not yet determined.</summary>
     /// <param name="lastRound">The replica's current round; later blocks are not counted yet.</param>
-    public abstract Vertex? NextLeader(int fromRound, int lastRound);
+    public abstract Vertex? FindNextCommittedLeader(int fromRound, int lastRound);
 
     /// <summary>Returns the quorum certificate of a committed leader block.</summary>
-    public abstract VoteCertificate CertificateOf(DagBlock leader);
+    public abstract VoteCertificate GetCertificate(DagBlock leader);
 }

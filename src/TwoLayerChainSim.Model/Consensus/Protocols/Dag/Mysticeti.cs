@@ -28,9 +28,9 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
 
     /// <summary>Returns true if the previous round's leader is skipped or has enough votes.</summary>
     public override bool IsSettled(int round) =>
-        IsSkipped(round - 1) || FindLeaderWithVotes(Graph.Round(round), round - 1) is not null;
+        IsSkipped(round - 1) || FindLeaderWithVotes(Graph.GetBlocks(round), round - 1) is not null;
 
-    public override Vertex? NextLeader(int fromRound, int lastRound)
+    public override Vertex? FindNextCommittedLeader(int fromRound, int lastRound)
     {
         for (var round = lastRound - 2; round >= fromRound; round--)
         {
@@ -43,18 +43,19 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
         return FindFirstCommitted(fromRound);
     }
 
-    public override VoteCertificate CertificateOf(DagBlock leader) =>
-        Graph.Votes(leader.Round + 1, leader.Id)
+    public override VoteCertificate GetCertificate(DagBlock leader) =>
+        Graph.GetVotes(leader.Round + 1, leader.Id)
             .ToCertificate(VotePhase.Commit, leader.Certificate.Height, leader.Round + 1, leader.Id);
 
     /// <summary>
     /// Applies the indirect rule: returns the round's leader block if the anchor has one of its supporters as an
     /// ancestor; otherwise null. A directly committed leader always has such a supporter.
     /// </summary>
-    protected virtual Vertex? CommittedThrough(Vertex anchor, int round) => anchor.Past(seen: [], fromRound: round + 2)
-        .Where(vertex => vertex.Round == round + 2)
-        .Select(GetSupportedLeader)
-        .FirstOrDefault(leader => leader is not null);
+    protected virtual Vertex? DecideIndirectly(Vertex anchor, int round) =>
+        anchor.CollectAncestry(seen: [], fromRound: round + 2)
+            .Where(vertex => vertex.Round == round + 2)
+            .Select(GetSupportedLeader)
+            .FirstOrDefault(leader => leader is not null);
 
     private void TryDecideLeader(int round)
     {
@@ -68,7 +69,7 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
         }
         else if (FindFirstCommitted(round + Wave) is { } anchor)
         {
-            _verdicts[round] = CommittedThrough(anchor, round);
+            _verdicts[round] = DecideIndirectly(anchor, round);
         }
     }
 
@@ -76,7 +77,7 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     private Vertex? FindFirstCommitted(int round) =>
         _verdicts.TryGetValue(round, out var leader) ? leader ?? FindFirstCommitted(round + 1) : null;
 
-    private bool IsSkipped(int round) => Graph.Votes(round + 1, default).Count(default) >= Settings.Quorum;
+    private bool IsSkipped(int round) => Graph.GetVotes(round + 1, default).Count(default) >= Settings.Quorum;
 
     /// <summary>Returns the leader block, two rounds earlier, that a block supports; null for none.</summary>
     private Vertex? GetSupportedLeader(Vertex vertex)
@@ -92,7 +93,7 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
 
     /// <summary>Returns the leader block of a round if it has enough supporters; otherwise null.</summary>
     private Vertex? FindLeaderWithSupport(int round) =>
-        FindChosenLeader(Graph.Round(round + 2), round + 2, GetSupportedLeader, SupportersNeeded);
+        FindChosenLeader(Graph.GetBlocks(round + 2), round + 2, GetSupportedLeader, SupportersNeeded);
 
     /// <summary>
     /// Returns the leader block of a round if enough of the given blocks vote for it; otherwise null.
@@ -109,5 +110,5 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
         blocks.Count < needed
             ? null
             : blocks.GroupBy(choice)
-                .FirstOrDefault(group => group.Key is not null && Graph.Authors(group, round) >= needed)?.Key;
+                .FirstOrDefault(group => group.Key is not null && Graph.CountAuthors(group, round) >= needed)?.Key;
 }

@@ -16,30 +16,31 @@ internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(setting
     /// </summary>
     public static long Messages(int replicas) => (replicas + 1L) * replicas * (replicas - 1);
 
-    public override Vertex? NextLeader(int fromRound, int lastRound)
+    public override Vertex? FindNextCommittedLeader(int fromRound, int lastRound)
     {
         for (var round = fromRound; round < lastRound; round++)
         {
-            if (Graph.Leader(round) is { Block.Id: var id } leader
-                && Graph.Votes(round + 1, id).Count(id) >= Settings.Quorum)
+            if (Graph.FindLeader(round) is { Block.Id: var id } leader
+                && Graph.GetVotes(round + 1, id).Count(id) >= Settings.Quorum)
             {
-                return CommittedThrough(leader, fromRound);
+                return DecideIndirectly(leader, fromRound);
             }
         }
 
         return null;
     }
 
-    public override VoteCertificate CertificateOf(DagBlock leader) => Graph.EchoCertificate(leader);
+    public override VoteCertificate GetCertificate(DagBlock leader) => Graph.CreateEchoCertificate(leader);
 
     /// <summary>
     /// Applies the indirect rule: a committed leader (the anchor) also commits the latest leader among its ancestors,
     /// recursively. Returns the earliest leader of that chain from a round on.
     /// </summary>
-    protected virtual Vertex CommittedThrough(Vertex anchor, int fromRound)
+    protected virtual Vertex DecideIndirectly(Vertex anchor, int fromRound)
     {
         var earlier =
-            anchor.Past(seen: [], fromRound).FindLast(vertex => vertex != anchor && vertex.Block is LeaderBlock);
-        return earlier is null ? anchor : CommittedThrough(earlier, fromRound);
+            anchor.CollectAncestry(seen: [], fromRound)
+                .FindLast(vertex => vertex != anchor && vertex.Block is LeaderBlock);
+        return earlier is null ? anchor : DecideIndirectly(earlier, fromRound);
     }
 }

@@ -44,7 +44,8 @@ public class AttackTests
     [Fact]
     public void A_fixed_number_of_MEC_nodes_malfunctions_and_the_nodes_change()
     {
-        var drawn = Enumerable.Range(1, 60).Select(episode => new AttackOptions().DrawMalfunctioning(3, episode, Streams)).ToArray();
+        var drawn = Enumerable.Range(1, 60)
+            .Select(episode => new AttackOptions().DrawMalfunctioning(3, episode, Streams)).ToArray();
         Assert.All(drawn, nodes => Assert.Single(nodes, true));
         Assert.Equal([0, 1, 2], drawn.Select(nodes => Array.IndexOf(nodes, true)).Distinct().Order());
     }
@@ -79,5 +80,6 @@ public class AttackTests
     }
 
     private static float[]? Spoil(string attack, double strength, float[] update, float[]? previous) =>
-        MisbehaviourCatalog.FindAttack(attack).Update!(new(update, previous, Heard: null, strength, Streams.Stream("x")));
+        MisbehaviourCatalog.FindAttack(attack).Update!(
+            new(update, previous, Heard: null, strength, Streams.Stream("x")));
 }

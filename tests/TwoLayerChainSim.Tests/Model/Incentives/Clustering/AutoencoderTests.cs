@@ -28,7 +28,7 @@ public class AutoencoderTests
         var points = KMeans.ZScores(Surface(40));
         var network = new Autoencoder(6, new RandomStream(2));
         Assert.True(Loss(network, points) > 3);
-        network.Learn(points, 500);
+        network.Train(points, 500);
         Assert.True(Loss(network, points) < 0.3, $"{Loss(network, points)}");
     }
 
@@ -37,7 +37,7 @@ public class AutoencoderTests
     {
         var points = KMeans.ZScores(Cloud(6, 40));
         var network = new Autoencoder(6, new RandomStream(2));
-        network.Learn(points, 500);
+        network.Train(points, 500);
         Assert.True(Loss(network, points) > 0.5, $"{Loss(network, points)}");
     }
 

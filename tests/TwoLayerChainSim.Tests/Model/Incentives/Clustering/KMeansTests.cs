@@ -54,7 +54,7 @@ public class KMeansTests
     [Fact]
     public void A_cluster_that_loses_all_its_points_gets_the_one_farthest_from_its_centre()
     {
-        var found = KMeans.Improve([[0, 0], [1, 0], [9, 0]], [[0, 0], [100, 100]]);
+        var found = KMeans.RunLloyd([[0, 0], [1, 0], [9, 0]], [[0, 0], [100, 100]]);
         Assert.Equal([0, 0, 1], found.Members);
     }
 

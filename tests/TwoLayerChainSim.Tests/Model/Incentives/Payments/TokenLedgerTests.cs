@@ -21,7 +21,7 @@ public class TokenLedgerTests
         Prop.ForAll(Arb.From(Operation.Generator.ListOf()), operations =>
         {
             var ledger = new TokenLedger();
-            var problem = DumbTwin.Problem(operations, new HonestLedger(ledger))
+            var problem = ReferenceLedger.Problem(operations, new HonestLedger(ledger))
                 ?? new TokenAudit().Problem(ledger);
             return problem is null;
         }).QuickCheckThrowOnFailure();
@@ -39,8 +39,8 @@ public class TokenLedgerTests
             new(OperationKind.Mint, 0, 0, 1000), new(OperationKind.Transfer, 0, 1, 100),
             new(OperationKind.Transfer, 1, 2, 1),
         ];
-        Assert.Null(DumbTwin.Problem(operations, new HonestLedger(new())));
-        Assert.NotNull(DumbTwin.Problem(operations, new FaultyLedger(fault)));
+        Assert.Null(ReferenceLedger.Problem(operations, new HonestLedger(new())));
+        Assert.NotNull(ReferenceLedger.Problem(operations, new FaultyLedger(fault)));
     }
 
     [Theory]

@@ -3,8 +3,8 @@ using TwoLayerChainSim.Model.Learning.Aggregation;
 namespace TwoLayerChainSim.Tests.Model.Learning.Aggregation;
 
 /// <summary>
-/// Every rule of the catalogue with an example that was worked out by hand, so that no rule is selectable of which nobody has checked
-/// what it computes.
+/// Every rule of the catalogue with an example that was worked out by hand, so that no rule is selectable of which
+/// nobody has checked what it computes.
 /// </summary>
 public class RuleExampleTests
 {
@@ -32,11 +32,13 @@ public class RuleExampleTests
     {
         Assert.True(
             Examples.TryGetValue(rule, out var example),
-            $"the rule {rule} has no example in {nameof(RuleExampleTests)}: add updates and what its definition makes of them");
+            $"the rule {rule} has no example in {nameof(RuleExampleTests)}: add updates and what its definition "
+                + $"makes of them");
         var aggregate = new float[example.Updates[0].Length];
 
         AggregationCatalog.Create(new() { Rule = rule, AssumedMalicious = 0.2 }).Aggregate(
-            [.. example.Updates.Select((delta, device) => new ModelUpdate(device, device == 4 ? 4 : 1, delta))], aggregate);
+            [.. example.Updates.Select((delta, device) => new ModelUpdate(device, device == 4 ? 4 : 1, delta))],
+            aggregate);
 
         Assert.All(example.Aggregate.Zip(aggregate), pair => Assert.Equal(pair.First, pair.Second, 1e-5f));
     }

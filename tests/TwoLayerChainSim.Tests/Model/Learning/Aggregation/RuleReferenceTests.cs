@@ -62,7 +62,7 @@ public class RuleReferenceTests
             .Where(row => row.GetProperty("function").GetString() == "foolsgold"),
         row => Assert.Equal(
             row.GetProperty("expected").EnumerateArray().Select(weight => weight.GetDouble()),
-            FoolsGold.Weights([.. row.GetProperty("histories").EnumerateArray().Select(ReferenceData.Floats)]),
+            FoolsGold.ComputeWeights([.. row.GetProperty("histories").EnumerateArray().Select(ReferenceData.Floats)]),
             (expected, actual) => Math.Abs(expected - actual) < Single));
 
     private static (float[] Aggregate, AggregationOutcome Outcome) Aggregate(

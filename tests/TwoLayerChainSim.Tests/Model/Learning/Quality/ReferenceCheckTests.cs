@@ -16,13 +16,13 @@ public class ReferenceCheckTests
             var check = new ReferenceCheck(row.Number("threshold"), row.Number("norm_bound"));
             var reference = new ModelUpdate(
                 -1, row.Number("reference_samples"), ReferenceData.Floats(row.GetProperty("reference")));
-            AssertVerdicts(row, Updates(row).Select(update => check.Follows(update, reference)));
+            AssertVerdicts(row, Updates(row).Select(update => check.AgreesWithReference(update, reference)));
         }
     }
 
     [Fact]
     public void A_copy_of_an_earlier_update_is_detected() =>
-        Assert.All(Rows("copies"), row => AssertVerdicts(row, ReferenceCheck.Copies(Updates(row))));
+        Assert.All(Rows("copies"), row => AssertVerdicts(row, ReferenceCheck.FindCopies(Updates(row))));
 
     [Fact]
     public void The_first_of_two_equal_updates_passes()

@@ -98,10 +98,11 @@ public class TaskPaymentsTests
                     }
 
                     var block =
-                        Block.Propose("chain", blocks.LastOrDefault(), 1, SimTime.Zero, payments.Entries(settlement));
+                        Block.Propose(
+                            "chain", blocks.LastOrDefault(), 1, SimTime.Zero, payments.CreateEntries(settlement));
                     payments.Book(settlement);
                     blocks.Add(block);
-                    if (payments.Problem(block) is not null)
+                    if (payments.FindProblem(block) is not null)
                     {
                         return false;
                     }
@@ -116,16 +117,16 @@ public class TaskPaymentsTests
     {
         // This shows that the check after every commit can fail.
         var (payments, settlement) = Prepared();
-        var entries = payments.Entries(settlement);
+        var entries = payments.CreateEntries(settlement);
         payments.Book(settlement);
         Assert.Equal(
             "the payments in the block are not those in the books",
-            payments.Problem(Block.Propose("chain", null, 0, SimTime.Zero, [.. entries.Skip(1)])));
+            payments.FindProblem(Block.Propose("chain", null, 0, SimTime.Zero, [.. entries.Skip(1)])));
 
         (payments, settlement) = Prepared();
-        entries = payments.Entries(settlement);
+        entries = payments.CreateEntries(settlement);
         payments.Book(settlement);
-        Assert.Null(payments.Problem(Block.Propose("chain", null, 0, SimTime.Zero, entries)));
+        Assert.Null(payments.FindProblem(Block.Propose("chain", null, 0, SimTime.Zero, entries)));
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public class ContractRunTests
         var paid = books.Journal.Where(entry => entry.From is not null).ToArray();
         Assert.Equal(paid.Length, recorded.Count());
         Assert.All(paid.Zip(recorded), pair =>
-            Assert.Equal(run.Run.World.EntryOf(pair.First, pair.Second.Episode), pair.Second.Entry));
+            Assert.Equal(run.Run.World.CreatePaymentEntry(pair.First, pair.Second.Episode), pair.Second.Entry));
     }
 
     [Theory]

@@ -8,8 +8,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 
 /// <summary>
-/// The local phase of the load model: a constant time, then an upload on the uplink of the cell, which all tasks there share
-/// equally. The first episode begins at a random time.
+/// The local phase of the load model: a constant time, then an upload on the uplink of the cell, which all tasks there
+/// share equally. The first episode begins at a random time.
 /// </summary>
 internal sealed class StandInCell(SimulatedWorld world, FederatedTask task, int cell, SimDuration local) : ILocalChain
 {
@@ -23,7 +23,7 @@ internal sealed class StandInCell(SimulatedWorld world, FederatedTask task, int 
 
     private LedgerAudit Audit { get; } = new();
 
-    public double ExpectedCycles(int device, CellSelection selection, ILearningTask learning) => 0;
+    public double EstimateCycles(int device, CellSelection selection, ILearningTask learning) => 0;
 
     public async Task<LocalRecord?> Record(
         Episode episode, GlobalModel model, CellSelection selection, ImmutableArray<LocalUpdate> updates)

@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Tests.Model.World.Backbone;
 
 public class BackboneNetworkTests
 {
-    private static readonly DelayDistribution Random = new(new NormalDistribution(2, 1.1), SimDuration.FromMilliseconds(100));
+    private static readonly DelayDistribution Random =
+        new(new NormalDistribution(2, 1.1), SimDuration.FromMilliseconds(100));
 
     [Fact]
     public void A_message_is_stored_and_forwarded_on_every_hop()
@@ -155,7 +156,8 @@ public class BackboneNetworkTests
             }
 
             probe.Simulator.Run();
-            return Enumerable.Range(0, list.Count).SequenceEqual(probe.Delivered.Select(entry => (int)entry.Token).Order());
+            return Enumerable.Range(0, list.Count)
+                .SequenceEqual(probe.Delivered.Select(entry => (int)entry.Token).Order());
         }).QuickCheckThrowOnFailure();
     }
 

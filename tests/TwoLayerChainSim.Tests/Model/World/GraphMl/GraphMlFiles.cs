@@ -25,7 +25,8 @@ internal static class GraphMlFiles
     public static string Node(string id, string latitude = "0", string longitude = "0") =>
         $"""<node id="{id}"><data key="lat">{latitude}</data><data key="lon">{longitude}</data></node>""";
 
-    public static GraphMlDocument Text(string xml) => GraphMlReader.Read(new MemoryStream(Encoding.UTF8.GetBytes(xml)), "test.graphml");
+    public static GraphMlDocument Text(string xml) =>
+        GraphMlReader.Read(new MemoryStream(Encoding.UTF8.GetBytes(xml)), "test.graphml");
 
     public static BackboneImport Import(GraphMlDocument document, BackboneImportOptions? options = null) =>
         BackboneImport.From(document, options ?? new());

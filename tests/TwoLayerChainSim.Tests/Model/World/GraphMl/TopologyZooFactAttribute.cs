@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Tests.Model.World.GraphMl;
 
-/// <summary>A test on the real files of the Internet Topology Zoo; reported as skipped where the folder is not given.</summary>
+/// <summary>
+/// A test on the real files of the Internet Topology Zoo; reported as skipped where the folder is not given.
+/// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class TopologyZooFactAttribute : TheoryAttribute
 {

@@ -117,9 +117,9 @@ public class TopologyZooTests
     }
 
     [Fact]
-    public void The_command_of_CI_says_where_the_files_are() => Assert.Contains(
-        $"export {TopologyZooFactAttribute.Variable}=",
-        System.IO.File.ReadAllText(Path.Combine(SourceTree.Root, ".ci", "run")),
+    public void The_guide_for_contributors_says_how_to_run_these_tests() => Assert.Contains(
+        $"`{TopologyZooFactAttribute.Variable}`",
+        System.IO.File.ReadAllText(Path.Combine(SourceTree.Root, "CONTRIBUTING.md")),
         StringComparison.Ordinal);
 
     private static GraphMlDocument Zoo(string name) =>

@@ -202,7 +202,7 @@ public sealed class MovementTraceTests : IDisposable
 
     private static Position At(MovementTrace trace, int node, double seconds, double offset = 0) =>
         new Track(trace.Walk(node, new(new(-50, -50), 100, 100), offset))
-            .At(SimTime.Zero + SimDuration.FromSeconds(seconds));
+            .GetPosition(SimTime.Zero + SimDuration.FromSeconds(seconds));
 
     private MovementTrace Read(string text)
     {

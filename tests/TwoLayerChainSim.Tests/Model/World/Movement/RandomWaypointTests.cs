@@ -54,7 +54,7 @@ public class RandomWaypointTests
     {
         var options = new MovementOptions { Pause = SimDuration.FromSeconds(200) };
         double FromCentre(int device, double seconds) =>
-            new Track(Walk(Square, options, device)).At(SimTime.Zero + SimDuration.FromSeconds(seconds))
+            new Track(Walk(Square, options, device)).GetPosition(SimTime.Zero + SimDuration.FromSeconds(seconds))
                 .DistanceMetres(Square.Centre);
 
         TwoStage.SameLaw(

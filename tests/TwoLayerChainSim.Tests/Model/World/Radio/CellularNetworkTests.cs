@@ -17,7 +17,8 @@ public class CellularNetworkTests : IReceiver, IEventHandler
     public void An_upload_from_500_metres_takes_the_time_of_the_reference()
     {
         // UE->BS 500 m, 1 MHz, 5.09829 Mbit/s without fading.
-        var options = new RadioOptions { Contention = Contention.Dedicated, UplinkBandwidthHz = 1e6, Fading = FadingMode.None };
+        var options =
+            new RadioOptions { Contention = Contention.Dedicated, UplinkBandwidthHz = 1e6, Fading = FadingMode.None };
         var network = new CellularNetwork(_simulator, DevicesAt(500), options, new RandomStreams(1, 0));
 
         network.Upload(0, Size, this, 0);
@@ -41,7 +42,8 @@ public class CellularNetworkTests : IReceiver, IEventHandler
     [Fact]
     public void With_dedicated_contention_each_device_owns_an_equal_part_of_the_uplink()
     {
-        var options = new RadioOptions { Contention = Contention.Dedicated, UplinkBandwidthHz = 2e6, Fading = FadingMode.None };
+        var options =
+            new RadioOptions { Contention = Contention.Dedicated, UplinkBandwidthHz = 2e6, Fading = FadingMode.None };
         var network = new CellularNetwork(_simulator, DevicesAt(500, 200), options, new RandomStreams(1, 0));
 
         network.Upload(0, Size, this, 0);

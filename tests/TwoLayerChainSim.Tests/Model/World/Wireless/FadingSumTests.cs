@@ -14,11 +14,12 @@ public class FadingSumTests
     {
         const int count = 2_000;
         var streams = new RandomStreams(1, 0);
-        var drawn = Moments(i => FadingSum.Draw(streams.Stream("fading-sum", i), snr, FadingSum.LeastBlocks));
+        var drawn = Moments(i => FadingSum.Draw(streams.Stream("fading-sum", i), snr, FadingSum.MinimumBlocks));
         var summed = Moments(i =>
         {
             var gains = streams.Stream("fading-gains", i);
-            return Enumerable.Range(0, FadingSum.LeastBlocks).Sum(_ => Math.Log2(1 + (snr * gains.NextExponential())));
+            return Enumerable.Range(0, FadingSum.MinimumBlocks)
+                .Sum(_ => Math.Log2(1 + (snr * gains.NextExponential())));
         });
 
         Assert.InRange((drawn.Mean - summed.Mean) / Math.Sqrt((drawn.Variance + summed.Variance) / count), -3, 3);

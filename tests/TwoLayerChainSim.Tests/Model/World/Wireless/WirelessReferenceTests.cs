@@ -13,7 +13,8 @@ public class WirelessReferenceTests
     private static readonly double Ground = Math.Sqrt((100 * 100) - (8.5 * 8.5));
 
     private static readonly JsonElement[] Rows = [.. JsonDocument
-        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "wireless.json"))).RootElement.EnumerateArray()];
+        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "wireless.json"))).RootElement
+        .EnumerateArray()];
 
     public static TheoryData<string, PathLoss, double, bool> Links => new()
     {

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>Gamma variates with scale 1 (Marsaglia and Tsang, ACM TOMS 26(3), 2000).</summary>
-internal static class GammaLaw
+internal static class GammaDistribution
 {
     /// <summary>
     /// Draws the logarithm of a gamma variate. It is finite even where the variate itself would underflow.

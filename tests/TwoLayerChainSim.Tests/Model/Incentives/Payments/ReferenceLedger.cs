@@ -11,12 +11,12 @@ internal enum OperationKind
     Transfer,
 }
 
-/// <summary>One operation on a ledger of <see cref="DumbTwin.Size"/> accounts.</summary>
+/// <summary>One operation on a ledger of <see cref="ReferenceLedger.Size"/> accounts.</summary>
 internal sealed record Operation(OperationKind Kind, int From, int To, long Micro)
 {
     public static Gen<Operation> Generator =>
         from kind in Gen.Frequency((2, Gen.Constant(OperationKind.Mint)), (7, Gen.Constant(OperationKind.Transfer)))
-        from accounts in Gen.Choose(0, DumbTwin.Size - 1).Two()
+        from accounts in Gen.Choose(0, ReferenceLedger.Size - 1).Two()
         from micro in Gen.Frequency(
             (20, Gen.Choose(1, 1000).Select(amount => (long)amount)),
             (2, Gen.Elements(0L, -1L, -500L, long.MinValue)),
@@ -33,7 +33,7 @@ internal interface ILedgerUnderTest
 }
 
 /// <summary>A minimal reference ledger with arbitrary-precision balances.</summary>
-internal static class DumbTwin
+internal static class ReferenceLedger
 {
     public const int Size = 4;
 
@@ -115,7 +115,7 @@ public enum PlantedFault
 /// <summary>A ledger whose transfers have a planted fault.</summary>
 internal sealed class FaultyLedger(PlantedFault fault) : ILedgerUnderTest
 {
-    private readonly long[] _balances = new long[DumbTwin.Size];
+    private readonly long[] _balances = new long[ReferenceLedger.Size];
 
     public bool Apply(Operation operation)
     {

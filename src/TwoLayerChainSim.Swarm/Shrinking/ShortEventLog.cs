@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Swarm.Shrinking;
 /// An observer that summarizes a run as a short log of sends, losses, timeouts and decisions. All receivers of one
 /// message share a line.
 /// </summary>
-internal sealed class ShortStory : ICommitteeObserver
+internal sealed class ShortEventLog : ICommitteeObserver
 {
     public const int LinesMax = 30;
 

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Swarm;
 /// The fault of one replica in a campaign scenario. The attribute <c>Between</c> gives a field's allowed range in
 /// files.
 /// </summary>
-internal sealed record ReplicaTrouble([property: Between(0, 63)] int Replica, MisbehaviourEntry Kind)
+internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica, MisbehaviourEntry Kind)
 {
     /// <summary>The misbehaviours that apply to a single replica.</summary>
     public static ImmutableArray<MisbehaviourEntry> Kinds { get; } =
@@ -47,7 +47,7 @@ internal sealed record ReplicaTrouble([property: Between(0, 63)] int Replica, Mi
     public bool IsByzantine => Kind != CrashedReplica.Entry;
 
     /// <summary>True for a permanent crash.</summary>
-    public bool IsDownForGood => !IsByzantine && StopUs == PartitionEpisode.Never;
+    public bool IsPermanentCrash => !IsByzantine && StopUs == PartitionEpisode.Never;
 
     /// <summary>Returns the fault as the model's <see cref="FaultSpec"/>.</summary>
     public FaultSpec ToSpec() => new()

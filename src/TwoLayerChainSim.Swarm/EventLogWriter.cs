@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Swarm;
 /// <summary>
 /// An observer that writes a full event log of a run: one line for each send, delivery, loss, timeout and decision.
 /// </summary>
-internal sealed class SwarmStory(TextWriter writer) : ICommitteeObserver
+internal sealed class EventLogWriter(TextWriter writer) : ICommitteeObserver
 {
     private const int DigestDigits = 8;
 
