@@ -3,29 +3,34 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The answer as a person would say it: for each quantity one sentence that ranks the schemes, from the tables alone.</summary>
+/// <summary>The short answer of a comparison: one sentence per figure that ranks the schemes.</summary>
 internal static class Headline
 {
-    /// <summary>Accuracies closer than this change their order with the seed and the test set.</summary>
-    private const double SmallestRankedShare = 0.01;
-
     /// <summary>
-    /// Ranks the schemes at the end of the x axis. <c>and</c> joins those that are not shown to differ from the first one among
-    /// them, <c>then</c> parts those that are (paired replications, intervals simultaneous over all).
+    /// Minimum difference between two ranked shares, such as accuracies. Closer ones swap with the seed.
     /// </summary>
-    /// <param name="figures">One of several panels that are worded alike says nothing of the others, so these are left out.</param>
+    private const double MinShareDifference = 0.01;
+
+    /// <summary>Ranks the schemes at the end of each figure's x axis.</summary>
+    /// <remarks>
+    /// "and" joins a scheme to the best of its tier if they do not differ significantly; "then" starts a new tier. The
+    /// test pairs replications and uses simultaneous confidence intervals.
+    /// </remarks>
+    /// <param name="figures">Figures that are one of several panels, such as one per task, are skipped.</param>
     public static IReadOnlyList<string> Of(MetricTable table, IReadOnlyList<Figure> figures) =>
     [
         .. from figure in figures
            where figure.Words is not null && figure.IsAlone(figures)
-           select Ranking(table, figure),
+           select DescribeRanking(table, figure),
     ];
 
-    private static string Ranking(MetricTable table, Figure figure)
+    private static string DescribeRanking(MetricTable table, Figure figure)
     {
-        var (at, words) = (figure.Positions[^1], figure.Words!);
+        var at = figure.Positions[^1];
+        var words = figure.Words!;
         var place = figure.LastPlace;
-        var curves = figure.Curves.Where(curve => curve.At(at) is not null).OrderBy(curve => curve.At(at)!.Value.Y).ToList();
+        var curves =
+            figure.Curves.Where(curve => curve.At(at) is not null).OrderBy(curve => curve.At(at)!.Value.Y).ToList();
         if (!words.IsLessBetter)
         {
             curves.Reverse();
@@ -39,7 +44,7 @@ internal static class Headline
         var tiers = new List<List<Curve>>();
         foreach (var curve in curves)
         {
-            if (tiers.Count > 0 && !AreApart(tiers[^1][0], curve))
+            if (tiers.Count > 0 && !DifferSignificantly(tiers[^1][0], curve))
             {
                 tiers[^1].Add(curve);
             }
@@ -49,19 +54,29 @@ internal static class Headline
             }
         }
 
-        var ranks = tiers.Select(tier => string.Join(" and ", tier.Select(Named)));
+        var ranks = tiers.Select(tier => string.Join(" and ", tier.Select(FormatWithLabel)));
         return tiers.Count == 1
-            ? $"No clear difference in {figure.Y.Column} {place}: {string.Join(", ", curves.Select(Named))}."
+            ? $"No clear difference in {figure.Y.Column} {place}: {string.Join(", ", curves.Select(FormatWithLabel))}."
             : $"{char.ToUpperInvariant(words.Best[0])}{words.Best[1..]} {place}: {string.Join(", then ", ranks)}.";
 
-        string Named(Curve curve) => $"{curve.Style.Label} {Value(curve)}";
+        string FormatWithLabel(Curve curve) => $"{curve.Style.Label} {Value(curve)}";
 
-        string Value(Curve curve) => EstimateText.Significant(curve.At(at)!.Value.Y, 3) + (figure.Y.Unit == "1" ? "" : $" {figure.Y.Unit}");
+        double GetMean(Curve curve) => curve.At(at)!.Value.Y;
 
-        bool AreApart(Curve one, Curve other) =>
-            (!figure.Rows!.Metric.IsShare || Math.Abs(one.At(at)!.Value.Y - other.At(at)!.Value.Y) >= SmallestRankedShare)
-            && PairedComparison.Of(SchemeComparisons.Values(table, figure.Rows!, at, one.Scheme),
-                SchemeComparisons.Values(table, figure.Rows!, at, other.Scheme), curves.Count - 1)
-                .Difference is { Low: > 0 } or { High: < 0 };
+        string Value(Curve curve) =>
+            EstimateText.Significant(GetMean(curve), 3) + (figure.Y.Unit == "1" ? "" : $" {figure.Y.Unit}");
+
+        bool DifferSignificantly(Curve one, Curve other)
+        {
+            if (figure.Rows!.Metric.IsShare && Math.Abs(GetMean(one) - GetMean(other)) < MinShareDifference)
+            {
+                return false;
+            }
+
+            var oneValues = SchemeComparisons.Values(table, figure.Rows, at, one.Scheme);
+            var otherValues = SchemeComparisons.Values(table, figure.Rows, at, other.Scheme);
+            var difference = PairedComparison.Of(oneValues, otherValues, curves.Count - 1).Difference;
+            return difference is { Low: > 0 } or { High: < 0 };
+        }
     }
 }

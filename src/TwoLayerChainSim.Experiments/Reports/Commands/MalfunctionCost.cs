@@ -5,10 +5,14 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>What malfunctions of MEC nodes cost in time.</summary>
+/// <summary>
+/// The extra episode delay that malfunctioning MEC nodes cause, from paired runs with and without them.
+/// </summary>
 internal static class MalfunctionCost
 {
-    /// <summary>A sentence with the schemes whose episodes are shown to take longer; empty without any.</summary>
+    /// <summary>
+    /// Returns a sentence that lists the schemes with a significant extra delay; empty if there are none.
+    /// </summary>
     public static string Of(MetricTable table, Legend? legend = null)
     {
         legend ??= Legend.OfSchemes;
@@ -19,14 +23,19 @@ internal static class MalfunctionCost
         string[] costs =
         [
             .. from scheme in schemes
-               let difference = PairedComparison.Of(Delays(scheme, areMet: true), Delays(scheme, areMet: false), schemes.Length).Difference
+               let faulty = GetDelays(scheme, hasMalfunctions: true)
+               let healthy = GetDelays(scheme, hasMalfunctions: false)
+               let difference = PairedComparison.Of(faulty, healthy, schemes.Length).Difference
                where difference.Low > 0
                select $"{legend.Label(scheme.Key)} {EstimateText.Significant(difference.Mean!.Value, 2)} s",
         ];
-        return costs.Length == 0 ? string.Empty : $"These malfunctions also add delay per episode: {string.Join(", ", costs)}.";
+        return costs.Length == 0
+            ? string.Empty
+            : $"These malfunctions also add delay per episode: {string.Join(", ", costs)}.";
     }
 
-    private static Dictionary<(int Replication, string Task), double> Delays(IEnumerable<MetricRow> rows, bool areMet) => rows
-        .Where(row => row.Run.ValueOf(Comparison.MalfunctioningNodes) != "0" == areMet)
+    private static Dictionary<(int Replication, string Task), double> GetDelays(
+        IEnumerable<MetricRow> rows, bool hasMalfunctions) => rows
+        .Where(row => (row.Run.ValueOf(Comparison.MalfunctioningNodes) != "0") == hasMalfunctions)
         .ToDictionary(row => (row.Run.Replication, row.Measurement.Task), row => row.Measurement.Value!.Value);
 }

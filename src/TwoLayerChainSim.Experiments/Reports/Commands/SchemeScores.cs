@@ -4,46 +4,55 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>How accurate, how fast, and how soon accurate enough a scheme is: all of the same runs.</summary>
-/// <param name="Panel">The task and what else varies; empty when nothing does.</param>
-/// <param name="Accuracy">After the last episode.</param>
-/// <param name="Delay">Median of all episodes in s.</param>
-/// <param name="Target">An accuracy that it should reach.</param>
+/// <summary>A scheme's accuracy, episode delay and time to a target accuracy, all from the same runs.</summary>
+/// <param name="Panel">The task and the swept values; empty if nothing varies.</param>
+/// <param name="Accuracy">The accuracy after the last episode.</param>
+/// <param name="Delay">The median delay of all episodes, in seconds.</param>
+/// <param name="Target">The target accuracy.</param>
+/// <param name="Times">The simulated times at which the runs reached the target.</param>
 internal sealed record SchemeScore(
     string Scheme, string Panel, Estimate Accuracy, double? Delay, double Target, TargetTimes Times)
 {
     public required string Label { get; init; }
 
-    /// <summary>The median time to the target, or that it is longer than the longest run.</summary>
+    /// <summary>The median time to the target in seconds, or "&gt; longest run" if most runs never reach it.</summary>
     public string Time => Times.Median is { } median
         ? EstimateText.Significant(median, 3)
         : $"> {EstimateText.Significant(Times.Lengths.Max(), 3)}";
 
-    /// <summary>How many runs reach it.</summary>
+    /// <summary>The number of runs that reach the target, such as "3 of 5".</summary>
     public string Reached => string.Create(CultureInfo.InvariantCulture, $"{Times.Reached.Length} of {Times.Runs}");
 }
 
-/// <summary>The scores of schemes as a table, figures and sentences, from the tables alone.</summary>
+/// <summary>
+/// The computation of <see cref="SchemeScore"/> values and their presentation as tables, figures and text.
+/// </summary>
 internal static class SchemeScores
 {
-    /// <summary>The scores, the soonest first; none where nothing is learned.</summary>
+    /// <summary>
+    /// Computes the scores, ordered by panel, target and time to the target; empty if nothing trains.
+    /// </summary>
     public static ImmutableArray<SchemeScore> Of(MetricTable table, Legend legend)
     {
-        var accuracies = RowsBySeries(table.Of(Metrics.Accuracy));
-        var delays = RowsBySeries(table.Of(Metrics.Delay).Where(row => row.Measurement.Episode is not null));
+        var accuracies = GroupBySeries(table.Of(Metrics.Accuracy));
+        var delays = GroupBySeries(table.Of(Metrics.Delay).Where(row => row.Measurement.Episode is not null));
         var scores = new List<SchemeScore>();
-        for (var place = 1; AccuracyTarget.At(place) is var target && table.Of(target.Time).Any(); place++)
+
+        // A scenario may set several target accuracies, numbered from 1.
+        for (var targetNumber =
+            1; AccuracyTarget.At(targetNumber) is var target && table.Of(target.Time).Any(); targetNumber++)
         {
             scores.AddRange(
-                from series in RowsBySeries(target.Metrics.SelectMany(table.Of))
+                from series in GroupBySeries(target.Metrics.SelectMany(table.Of))
                 let last = accuracies[series.Key].Max(row => row.Measurement.Episode)
                 select new SchemeScore(
                     series.Key.Scheme,
                     series.Key.Panel,
-                    Estimate.OfMean([.. ValuesOf(accuracies[series.Key].Where(row => row.Measurement.Episode == last))])
+                    Estimate.OfMean(
+                        [.. GetValues(accuracies[series.Key].Where(row => row.Measurement.Episode == last))])
                         .CutTo(Metrics.Accuracy),
-                    new TargetTimes([.. ValuesOf(delays[series.Key]).Order()], []).Median,
-                    ValuesOf(series.Where(row => row.Measurement.Metric == target.Value)).First(),
+                    new TargetTimes([.. GetValues(delays[series.Key]).Order()], []).Median,
+                    GetValues(series.Where(row => row.Measurement.Metric == target.Value)).First(),
                     TargetTimes.Of(target, series))
                 {
                     Label = legend.Label(series.Key.Scheme),
@@ -53,11 +62,12 @@ internal static class SchemeScores
         return
         [
             .. scores.OrderBy(score => score.Panel, StringComparer.Ordinal).ThenBy(score => score.Target)
-                .ThenBy(score => score.Times.Median ?? double.PositiveInfinity).ThenBy(score => legend.Rank(score.Scheme)),
+                .ThenBy(score => score.Times.Median ?? double.PositiveInfinity)
+                .ThenBy(score => legend.Rank(score.Scheme)),
         ];
     }
 
-    /// <summary>One line a scheme and target.</summary>
+    /// <summary>Builds tables with one row per scheme and target.</summary>
     public static OutcomeTables Tables(ImmutableArray<SchemeScore> scores)
     {
         const string Name = "scores", Title = "Final accuracy, median episode, and median time to the target accuracy";
@@ -71,11 +81,13 @@ internal static class SchemeScores
             Title,
             [
                 new("scheme", "string", "name of the scheme", score => score.Scheme),
-                new("panel", "string", "learning task and what else varies; empty when nothing does", score => score.Panel),
+                new("panel", "string", "learning task and what else varies; empty when nothing does", score =>
+                    score.Panel),
                 new("accuracy_target", "number", "accuracy that runs should reach", score => score.Target),
                 new("accuracy", "number", "mean accuracy after the last episode", score => score.Accuracy.Mean),
                 new("delay_median_s", "number", "median delay of an episode in s", score => score.Delay),
-                new("time_to_accuracy_s", "number", "median time to the target in s; empty when most runs never reach it",
+                new("time_to_accuracy_s", "number",
+                    "median time to the target in s; empty when most runs never reach it",
                     score => score.Times.Median),
                 new("reached", "integer", "runs that reach it", score => score.Times.Reached.Length),
                 new("runs", "integer", "runs", score => score.Times.Runs),
@@ -95,27 +107,32 @@ internal static class SchemeScores
             new("Time (s)", score => score.Time),
             new("Reached", score => score.Reached),
         ];
-        return new([exact], [ResultTable.Of(Name, Title, [.. columns], scores) with { KeyColumns = hasPanels ? 2 : 1 }]);
+        return new(
+            [exact], [ResultTable.Of(Name, Title, [.. columns], scores) with { KeyColumns = hasPanels ? 2 : 1 }]);
     }
 
-    /// <summary>Bars with the median times, one for each target; a scheme whose median run never gets there has none.</summary>
+    /// <summary>Draws the median times as bars, one per scheme and target. An unreached target has no bar.</summary>
     public static IEnumerable<Figure> Figures(ImmutableArray<SchemeScore> scores, Legend legend)
     {
         var panels = scores.Where(score => score.Times.Median is not null).GroupBy(score => score.Panel).ToArray();
         foreach (var panel in panels)
         {
-            string[] schemes = [.. scores.Where(score => score.Panel == panel.Key).Select(score => score.Scheme).Distinct()
-                .OrderBy(legend.Rank)];
+            string[] schemes =
+                [.. scores.Where(score => score.Panel == panel.Key).Select(score => score.Scheme).Distinct()
+                    .OrderBy(legend.Rank)];
             var rows = new FigureRows(AccuracyTarget.At(1).Time, null, panel.Key);
-            yield return CurveChart.WithBars(new()
+            yield return CurveChart.WithBars(new Figure
             {
                 Id = rows.FileName("time-to-accuracy", panels.Length),
                 Title = rows.Title("Time to an accuracy", panels.Length),
-                Description = "Simulated time until the global model first reaches an accuracy, median over the runs, one bar per scheme "
-                    + "and accuracy. Whiskers are the shortest and the longest run. A scheme without a bar does not get there in most "
-                    + "runs.",
+                Description =
+                    "Simulated time until the global model first reaches an accuracy, median over the runs, one bar "
+                        + "per scheme "
+                        + "and accuracy. Whiskers are the shortest and the longest run. A scheme without a bar does "
+                        + "not get there in most "
+                        + "runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
-                X = new("scheme", "Scheme", "1") { Names = [.. schemes.Select(legend.Label)] },
+                X = new FigureAxis("scheme", "Scheme", "1") { Names = [.. schemes.Select(legend.Label)] },
                 Y = FigureAxis.Of(AccuracyTarget.At(1).Time, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
                 Curves =
@@ -124,14 +141,15 @@ internal static class SchemeScores
                         string.Create(CultureInfo.InvariantCulture, $"Accuracy {target.Key}"),
                         i % SchemeStyle.Colors.Count,
                         CurveLine.Solid,
-                        target.Select(score => ((double)Array.IndexOf(schemes, score.Scheme) + 1, Spread(score.Times)))
-                            .OrderBy(point => point.Item1))),
+                        target.Select(
+                            score => (X: Array.IndexOf(schemes, score.Scheme) + 1.0, GetMedianAndRange(score.Times)))
+                            .OrderBy(point => point.X))),
                 ],
             });
         }
     }
 
-    /// <summary>The first target in a sentence; with several panels the table says more than sentences would.</summary>
+    /// <summary>Describes the times to the first target in one text; nothing if there are several panels.</summary>
     public static IEnumerable<string> Sentences(ImmutableArray<SchemeScore> scores)
     {
         if (scores.IsEmpty || scores.Select(score => score.Panel).Distinct().Count() > 1)
@@ -140,21 +158,32 @@ internal static class SchemeScores
         }
 
         var first = scores.Where(score => score.Target == scores[0].Target).ToArray();
-        var there = first.Where(score => score.Times.Median is not null).Select(score => $"{score.Label} {score.Time} s");
-        var never = first.Where(score => score.Times.Median is null).Select(score => $"{score.Label} ({score.Reached} runs do)");
+        string[] reached =
+            [.. first.Where(score => score.Times.Median is not null).Select(score => $"{score.Label} {score.Time} s")];
+        string[] unreached =
+        [
+            .. first.Where(score => score.Times.Median is null)
+                .Select(score => $"{score.Label} ({score.Reached} runs do)"),
+        ];
         var target = CsvNumbers.Text(scores[0].Target);
-        yield return !there.Any() ? $"Most runs end before they reach an accuracy of {target}."
-            : $"Time to an accuracy of {target} (median): {string.Join(", then ", there)}."
-                + (never.Any() ? $" Most runs do not reach it with {string.Join(", ", never)}." : "");
+        var exceptions = unreached.Length > 0 ? $" Most runs do not reach it with {string.Join(", ", unreached)}." : "";
+        yield return reached.Length == 0
+            ? $"Most runs end before they reach an accuracy of {target}."
+            : $"Time to an accuracy of {target} (median): {string.Join(", then ", reached)}.{exceptions}";
     }
 
-    private static Estimate Spread(TargetTimes times) => new(
+    /// <summary>
+    /// Returns the median time, with the shortest and the longest run in place of an interval.
+    /// </summary>
+    private static Estimate GetMedianAndRange(TargetTimes times) => new(
         times.Runs, times.Median, null,
         times.Runs > 1 ? times.Reached[0] : null,
         times.Runs > 1 ? times.Reached.Concat(times.Lengths).Max() : null);
 
-    private static ILookup<(string Scheme, string Panel), MetricRow> RowsBySeries(IEnumerable<MetricRow> rows) => rows.ToLookup(
-        row => (row.Run.Scheme, FigureRows.PanelOf(null, row.Run.Swept, row.Measurement.Task)));
+    private static ILookup<(string Scheme, string Panel), MetricRow> GroupBySeries(IEnumerable<MetricRow> rows) =>
+        rows.ToLookup(
+            row => (row.Run.Scheme, FigureRows.PanelOf(null, row.Run.Swept, row.Measurement.Task)));
 
-    private static IEnumerable<double> ValuesOf(IEnumerable<MetricRow> rows) => rows.Select(row => row.Measurement.Value).OfType<double>();
+    private static IEnumerable<double> GetValues(IEnumerable<MetricRow> rows) =>
+        rows.Select(row => row.Measurement.Value).OfType<double>();
 }

@@ -6,45 +6,64 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>What the runs and their numbers themselves say about how far they can be trusted.</summary>
+/// <summary>Limitations of a study that follow from its runs and results, such as too few replications.</summary>
 internal static class ReportLimitations
 {
-    /// <summary>Below this number of replications an interval leans on the assumption that means are normal.</summary>
+    /// <summary>Minimum sample size for a confidence interval that does not rely on normal values.</summary>
     private const int FewReplications = 30;
 
-    /// <summary>Numbers of replications of which there is something to say, each a test.</summary>
-    public static ImmutableArray<Func<int, bool>> OfCounts { get; } = [count => count == 1, count => count is > 1 and < FewReplications];
+    /// <summary>Predicates for the sample sizes that need a note: a single replication, and a few.</summary>
+    public static ImmutableArray<Func<int, bool>> OfCounts { get; } = [IsSingle, IsFew];
 
-    /// <summary>Says where some of the compared runs judge updates by clean samples that others do not have.</summary>
+    /// <summary>
+    /// Returns a caveat if only some of the compared schemes validate updates with clean reference data.
+    /// </summary>
     public static IEnumerable<string> OfChecks(IEnumerable<PlannedRun> runs)
     {
-        var judges = runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)
+        var checksByUseOfSamples = runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)
             .Select(settings => (Scheme: SchemeCatalog.Find(settings.Scheme), Settings: settings))
             .Where(run => !run.Scheme.IgnoresAttacks)
             .Select(run => (run.Scheme.Name, Check: run.Scheme.Check(run.Settings.World, run.Settings.Schemes)))
             .Distinct()
             .ToLookup(
-                judge => QualityOptions.HasSamples(judge.Check),
-                judge => $"{SchemeStyle.Of(judge.Name).Label} (check: {KeyChoice.Word(judge.Check.ToString())})");
-        return judges.Count < 2 ? [] :
+                used => QualityOptions.HasSamples(used.Check),
+                used => $"{SchemeStyle.Of(used.Name).Label} (check: {KeyChoice.Word(used.Check.ToString())})");
+        if (checksByUseOfSamples.Count < 2)
+        {
+            return [];
+        }
+
+        var filtered = string.Join(", ", checksByUseOfSamples[true]);
+        var unfiltered = string.Join(", ", checksByUseOfSamples[false]);
+        return
         [
-            $"Not like for like: clean reference data filter the updates of {string.Join(", ", judges[true])}, "
-                + $"but not those of {string.Join(", ", judges[false])}. Much of a gap can come from the filter.",
+            $"Not like for like: clean reference data filter the updates of {filtered}, "
+                + $"but not those of {unfiltered}. Much of a gap can come from the filter.",
         ];
     }
 
+    /// <summary>Returns notes about small samples and missing values in the rows of summary.csv.</summary>
     public static IEnumerable<string> Of(IReadOnlyList<SummaryRow> summary)
     {
-        var numbers = summary.Where(row => row.Metric != Metrics.Completed).ToArray();
-        (bool IsSo, string Sentence)[] sentences =
-        [
-            (numbers.Any(row => OfCounts[0](row.Estimate.Count)),
-                "Some numbers come from one replication and have no confidence interval."),
-            (numbers.Any(row => OfCounts[1](row.Estimate.Count)),
-                $"Some intervals come from fewer than {FewReplications} replications and assume near normal values."),
-            (summary.Any(row => row.Metric == Metrics.Completed && row.Estimate.Mean is null or < 1),
-                "Some planned replications gave no value; means over the others may be biased."),
-        ];
-        return sentences.Where(one => one.IsSo).Select(one => one.Sentence);
+        int[] counts = [.. summary.Where(row => row.Metric != Metrics.Completed).Select(row => row.Estimate.Count)];
+        if (counts.Any(IsSingle))
+        {
+            yield return "Some numbers come from one replication and have no confidence interval.";
+        }
+
+        if (counts.Any(IsFew))
+        {
+            yield return
+                $"Some intervals come from fewer than {FewReplications} replications and assume near normal values.";
+        }
+
+        if (summary.Any(row => row.Metric == Metrics.Completed && row.Estimate.Mean is null or < 1))
+        {
+            yield return "Some planned replications gave no value; means over the others may be biased.";
+        }
     }
+
+    private static bool IsSingle(int replications) => replications == 1;
+
+    private static bool IsFew(int replications) => replications is > 1 and < FewReplications;
 }

@@ -7,40 +7,55 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// report.html: one file without network, whose content security policy proves it. It begins with the
-/// answer; only warnings and verdicts that are not as expected come before it.
+/// The writer of report.html, a self-contained page whose content security policy forbids network access.
 /// </summary>
+/// <remarks>
+/// The page begins with the answer. Only warnings and unexpected results of checked claims precede it.
+/// </remarks>
 internal static class ReportPage
 {
     public const string FileName = "report.html";
 
-    /// <summary>A page up to the start of its body, whose policy allows these scripts and no others.</summary>
+    /// <summary>Starts a page, up to the opening body tag. Only the given scripts are allowed to run in it.</summary>
     public static Html Begin(string title, params Markup[] scripts) => BeginStyled(title, default, scripts);
 
-    /// <summary>The same with further style rules.</summary>
+    /// <summary>Starts a page like <see cref="Begin"/>, with additional style rules.</summary>
     public static Html BeginStyled(string title, Markup css, params Markup[] scripts)
     {
-        var hashes = scripts.Select(script => $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script.Text)))}'");
-        var policy = $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src {string.Join(' ', hashes)}";
-        return new Html().Add($"<!doctype html>").Add($"<html lang=\"en\">").Add($"<head>").Add($"<meta charset=\"utf-8\" />")
+        var hashes = scripts.Select(script => SHA256.HashData(Encoding.UTF8.GetBytes(script.Text)));
+        var allowedScripts = string.Join(' ', hashes.Select(hash => $"'sha256-{Convert.ToBase64String(hash)}'"));
+        var policy = $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src {allowedScripts}";
+        return new Html()
+            .Add($"<!doctype html>")
+            .Add($"<html lang=\"en\">")
+            .Add($"<head>")
+            .Add($"<meta charset=\"utf-8\" />")
             .Add($"<meta http-equiv=\"Content-Security-Policy\" content=\"{new Markup(policy)}\" />")
             .Add($"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\" />")
-            .Add($"<title>{title}</title>").Add($"<style>").Add($"{ReportStyle.Css}{css}").Add($"</style>")
-            .Add($"</head>").Add($"<body>");
+            .Add($"<title>{title}</title>")
+            .Add($"<style>").Add($"{ReportStyle.Css}{css}").Add($"</style>")
+            .Add($"</head>")
+            .Add($"<body>");
     }
 
     /// <summary>Returns a page that has only an episode player, which starts by itself.</summary>
     public static string WritePlayer(EpisodePlayer player, string title)
     {
-        var html = Begin(title, EpisodePlayer.Script).Add($"<header><h1>{title}</h1></header><main class=\"autoplay\">");
+        var html =
+            Begin(title, EpisodePlayer.Script).Add($"<header><h1>{title}</h1></header><main class=\"autoplay\">");
         player.AddSection(html);
         return html.Add($"</main></body></html>").ToString();
     }
 
+    /// <summary>Returns the page of a study.</summary>
+    /// <param name="table">The rows of metrics.csv.</param>
+    /// <param name="summary">The rows of summary.csv.</param>
     public static string Write(
-        ResultPlan plan, ExperimentFacts facts, MetricTable table, IReadOnlyList<SummaryRow> summary, ReportContent content)
+        ResultPlan plan, ExperimentFacts facts, MetricTable table, IReadOnlyList<SummaryRow> summary,
+        ReportContent content)
     {
-        var html = Begin(facts.Title, content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script]);
+        var html = Begin(
+            facts.Title, content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script]);
         AddHeader(html, plan, facts, table);
         html.Add($"<main>");
         AddWarnings(html, content.Warnings);
@@ -60,10 +75,14 @@ internal static class ReportPage
 
         ReportTables.AddSection(html, content, summary);
         AddConfiguration(html, plan, facts, table);
-        AddList(html, "Limitations", [.. content.LeftOut, .. facts.Notes, .. facts.Limitations, .. ReportLimitations.Of(summary)]);
-        return html.Add($"</main>").Add($"<script>{ReportScript.Text}</script>").Add($"</body>").Add($"</html>").ToString();
+        AddList(
+            html, "Limitations",
+            [.. content.LeftOut, .. facts.Notes, .. facts.Limitations, .. ReportLimitations.Of(summary)]);
+        return html.Add($"</main>").Add($"<script>{ReportScript.Text}</script>").Add($"</body>").Add($"</html>")
+            .ToString();
     }
 
+    /// <summary>Appends a figure with its caption and its download links.</summary>
     public static void AddFigure(Html html, Figure figure) => AddDrawing(
         html, figure.WidthMillimetres, figure.Id, figure.Title, figure.Description, figure.ToSvg(),
         ("csv", "text/csv", figure.ToTable().ToCsv()), ("tex", "text/plain", figure.ToTex()));
@@ -94,6 +113,7 @@ internal static class ReportPage
         html.Add($"</ul></section>");
     }
 
+    /// <summary>Appends the claims that the study checked, such as ledger integrity, with their outcomes.</summary>
     private static void AddVerdicts(Html html, ExperimentFacts facts)
     {
         html.Add($"<section><h2>Verdicts</h2>");
@@ -106,13 +126,13 @@ internal static class ReportPage
         html.Add($"<ul class=\"verdicts\">");
         foreach (var verdict in facts.Verdicts)
         {
-            var (look, remark) = verdict.IsAsExpected switch
+            var (cssClass, remark) = verdict.IsAsExpected switch
             {
                 true => ("expected", string.Empty),
                 false => ("unexpected", " (not as expected)"),
                 null => ("open", string.Empty),
             };
-            html.Add($"<li class=\"{look}\">“{verdict.Claim}” <strong>{verdict.Outcome}{remark}</strong>.");
+            html.Add($"<li class=\"{cssClass}\">“{verdict.Claim}” <strong>{verdict.Outcome}{remark}</strong>.");
             html.Add($"<span class=\"soft\">{verdict.Evidence}</span></li>");
         }
 
@@ -181,24 +201,25 @@ internal static class ReportPage
         if (content.Map is { } map)
         {
             AddDrawing(
-                html, Figure.TwoColumns, WorldMap.Id, WorldMap.Title, map.Description, map.ToSvg(), ("csv", "text/csv", map.ToCsv()));
+                html, Figure.TwoColumns, WorldMap.Id, WorldMap.Title, map.Description, map.ToSvg(),
+                ("csv", "text/csv", map.ToCsv()));
         }
 
         html.Add($"</div></section>");
     }
 
-    /// <summary>A drawing with its caption, and with its files to take out of the page.</summary>
+    /// <summary>Appends an SVG drawing, its caption, and links that download it and its other formats.</summary>
     private static void AddDrawing(
         Html html, int widthMillimetres, string id, string title, string description, string svg,
-        params (string Ending, string Type, string Content)[] others)
+        params (string Extension, string MediaType, string Content)[] otherFormats)
     {
-        var look = new Markup(widthMillimetres == Figure.TwoColumns ? " class=\"wide\"" : string.Empty);
-        html.Add($"<figure{look}>").Add($"{new Markup(svg)}");
+        var cssClass = new Markup(widthMillimetres == Figure.TwoColumns ? " class=\"wide\"" : string.Empty);
+        html.Add($"<figure{cssClass}>").Add($"{new Markup(svg)}");
         html.Add($"<figcaption><strong>{title}.</strong> {description}");
-        foreach (var (ending, type, content) in others.Prepend(("svg", "image/svg+xml", svg)))
+        foreach (var (extension, mediaType, content) in otherFormats.Prepend(("svg", "image/svg+xml", svg)))
         {
-            var name = ending == "tex" ? "LaTeX" : ending.ToUpperInvariant();
-            html.Add($"<a download=\"{id}.{ending}\" href=\"{Data(type, content)}\">{name}</a>");
+            var name = extension == "tex" ? "LaTeX" : extension.ToUpperInvariant();
+            html.Add($"<a download=\"{id}.{extension}\" href=\"{ToDataUrl(mediaType, content)}\">{name}</a>");
         }
 
         html.Add($"</figcaption></figure>");
@@ -218,6 +239,6 @@ internal static class ReportPage
         html.Add($"</ul><details><summary>config.yaml</summary><pre>{plan.ConfigYaml}</pre></details></section>");
     }
 
-    private static string Data(string type, string content) =>
-        $"data:{type};base64,{Convert.ToBase64String(Encoding.UTF8.GetBytes(content))}";
+    private static string ToDataUrl(string mediaType, string content) =>
+        $"data:{mediaType};base64,{Convert.ToBase64String(Encoding.UTF8.GetBytes(content))}";
 }

@@ -1,10 +1,12 @@
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// Gives each figure buttons that hide its curves, and one that saves it as PNG. Without it everything is
-/// readable; the values of points are titles of the drawing and need none. It has neither less-than signs nor ampersands, so that the
-/// page is XML too.
+/// The script of the report page. It adds buttons to each figure that hide curves and save the figure as PNG.
 /// </summary>
+/// <remarks>
+/// The page is fully readable without the script; tooltips are SVG titles. The script avoids less-than signs and
+/// ampersands, so that the page is also well-formed XML.
+/// </remarks>
 internal static class ReportScript
 {
     public static Markup Text { get; } = new("""
@@ -40,7 +42,8 @@ internal static class ReportScript
             button.addEventListener("click", () => {
               const isShown = button.getAttribute("aria-pressed") !== "true";
               button.setAttribute("aria-pressed", isShown);
-              for (const part of parts.filter(part => part.dataset.curve === name)) part.style.display = isShown ? "" : "none";
+              const curveParts = parts.filter(part => part.dataset.curve === name);
+              for (const part of curveParts) part.style.display = isShown ? "" : "none";
             });
             bar.append(button);
           }

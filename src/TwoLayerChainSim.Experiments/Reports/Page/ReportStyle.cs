@@ -2,15 +2,17 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The style sheet of the report: readable on a phone, in the dark and on paper.</summary>
+/// <summary>The style sheet of the report page, with rules for phones, dark mode and print.</summary>
 internal static class ReportStyle
 {
-    /// <summary>
-    /// In the dark the figures' white becomes the page and their black becomes light; the curves' colours keep 3:1 contrast on
-    /// both. Style sheets override presentation attributes, so the SVG files themselves stay plain.
-    /// </summary>
+    /// <summary>The CSS text.</summary>
+    /// <remarks>
+    /// In dark mode, white in a figure becomes the page colour and black becomes light grey; curve colours keep a 3:1
+    /// contrast on both backgrounds. CSS overrides SVG presentation attributes, so the SVG files need no dark version.
+    /// </remarks>
     public static Markup Css { get; } = new($$"""
-        :root { color-scheme: light dark; --page: #ffffff; --ink: #1b1b1f; --soft: #5b5b66; --line: #d9d9d9; --card: #f6f6f8; }
+        :root { color-scheme: light dark; }
+        :root { --page: #ffffff; --ink: #1b1b1f; --soft: #5b5b66; --line: #d9d9d9; --card: #f6f6f8; }
         * { box-sizing: border-box; }
         body { margin: 0; background: var(--page); color: var(--ink); }
         body { font: 16px/1.5 system-ui, "Segoe UI", Roboto, Helvetica, Arial, sans-serif; }
@@ -19,10 +21,12 @@ internal static class ReportStyle
         h2 { font-size: 1.2rem; margin: 2rem 0 .5rem; border-bottom: 1px solid var(--line); }
         .soft, figcaption { color: var(--soft); }
         .verdicts { list-style: none; padding: 0; }
-        .verdicts li { background: var(--card); border-left: .3rem solid var(--soft); padding: .5rem .75rem; margin: .5rem 0; }
+        .verdicts li { background: var(--card); border-left: .3rem solid var(--soft); }
+        .verdicts li { padding: .5rem .75rem; margin: .5rem 0; }
         .verdicts .expected { border-color: #009E73; }
         .verdicts .unexpected { border-color: #D55E00; }
-        .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 30rem), 1fr)); gap: 1.5rem; }
+        .figures { display: grid; gap: 1.5rem; }
+        .figures { grid-template-columns: repeat(auto-fit, minmax(min(100%, 30rem), 1fr)); }
         figure { margin: 0; break-inside: avoid; }
         figure.wide { grid-column: 1 / -1; }
         figure.wide svg { max-width: 60rem; }
@@ -41,14 +45,16 @@ internal static class ReportStyle
         pre { background: var(--card); padding: .75rem; overflow-x: auto; font-size: .85rem; }
         code { overflow-wrap: anywhere; }
         a { color: #0072B2; }
-        a:focus-visible, .scroll:focus-visible, summary:focus-visible { outline: .15rem solid #0072B2; outline-offset: .1rem; }
+        :is(a, .scroll, summary):focus-visible { outline: .15rem solid #0072B2; outline-offset: .1rem; }
         header, main { overflow-wrap: break-word; }
-        .player .controls { position: sticky; top: 0; z-index: 1; display: flex; flex-wrap: wrap; align-items: center; gap: .25rem .5rem; }
-        .player .controls { background: var(--page); padding: .4rem 0; }
-        .player .controls :is(button, select) { font: inherit; font-size: .9rem; min-height: 2.4rem; min-width: 4rem; margin: 0; }
+        .player .controls { display: flex; flex-wrap: wrap; align-items: center; gap: .25rem .5rem; }
+        .player .controls { position: sticky; top: 0; z-index: 1; background: var(--page); padding: .4rem 0; }
+        .player .controls :is(button, select) { font: inherit; font-size: .9rem; }
+        .player .controls :is(button, select) { min-height: 2.4rem; min-width: 4rem; margin: 0; }
         .player input { flex: 1 1 14rem; min-height: 2rem; }
         .player output { min-width: 5rem; text-align: right; font-variant-numeric: tabular-nums; }
-        .episodes { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr)); gap: 0 2rem; }
+        .episodes { display: grid; gap: 0 2rem; }
+        .episodes { grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr)); }
         .episode { max-width: 40rem; break-inside: avoid; }
         .episode h3 { font-size: 1rem; margin: .5rem 0 0; }
         .episode canvas { display: block; width: 100%; }
@@ -60,7 +66,8 @@ internal static class ReportStyle
           figure.wide { overflow-x: auto; }
           figure.wide svg { min-width: 44rem; }
           figure.wide > :not(svg) { position: sticky; left: 0; }
-          figure.wide figcaption::before { content: "Swipe to see the whole figure."; display: block; font-style: italic; }
+          figure.wide figcaption::before { content: "Swipe to see the whole figure."; }
+          figure.wide figcaption::before { display: block; font-style: italic; }
           caption { max-width: calc(100vw - 2rem); }
           button { min-height: 2rem; }
         }

@@ -4,17 +4,18 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The tables of the report.</summary>
+/// <summary>The section "Tables" of the report page.</summary>
 internal static class ReportTables
 {
     /// <summary>
-    /// The tables of the verb and of the figures, then every other number, which is seen at once where there is no figure.
+    /// Appends the command's tables, one table per figure, and a table of all per-run metrics. The last one is
+    /// collapsed unless the report has no figure.
     /// </summary>
     public static void AddSection(Html html, ReportContent content, IReadOnlyList<SummaryRow> summary)
     {
         var figures = content.Figures;
-        SummaryRow[] ofRuns = [.. summary.Where(row => row.Episode is null && row.Metric != Metrics.Completed)];
-        if (figures.Count == 0 && ofRuns.Length == 0)
+        SummaryRow[] runRows = [.. summary.Where(row => row.Episode is null && row.Metric != Metrics.Completed)];
+        if (figures.Count == 0 && runRows.Length == 0)
         {
             return;
         }
@@ -22,21 +23,21 @@ internal static class ReportTables
         html.Add($"<section><h2>Tables</h2>");
         foreach (var table in content.Tables.Digest)
         {
-            Add(html, table.Title, table);
+            AddTable(html, table.Title, table);
         }
 
         foreach (var figure in figures)
         {
-            Add(html, figure);
+            AddFigureTable(html, figure);
         }
 
         html.Add($"<details{new Markup(figures.Count == 0 ? " open=\"open\"" : string.Empty)}>");
         html.Add($"<summary>All numbers of whole runs</summary>");
-        Add(html, "Numbers of whole runs", OfRuns(ofRuns));
+        AddTable(html, "Numbers of whole runs", BuildRunTable(runRows));
         html.Add($"</details></section>");
     }
 
-    private static ResultTable Of(Figure figure) => figure.Form switch
+    private static ResultTable BuildFigureTable(Figure figure) => figure.Form switch
     {
         FigureForm.Winners => FigureTable.OfWinners(figure),
         FigureForm.Cells => CurveTable.Build(
@@ -46,20 +47,24 @@ internal static class ReportTables
         FigureForm.Panels => CurveTable.Build(
             figure, "Mean ± half width of the 95 % confidence interval, n replications", hasCounts: true),
         _ => CurveTable.Build(
-            figure, $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}, n replications", hasCounts: true),
+            figure, $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}, n replications",
+            hasCounts: true),
     };
 
-    private static void Add(Html html, Figure figure)
+    private static void AddFigureTable(Html html, Figure figure)
     {
-        Add(html, figure.Title, Of(figure));
-        if (figure.Curves.SelectMany(curve => curve.Points).Sum(point => point.Censored) is > 0 and var censored)
+        AddTable(html, figure.Title, BuildFigureTable(figure));
+        var missing = figure.Curves.SelectMany(curve => curve.Points).Sum(point => point.Censored);
+        if (missing > 0)
         {
-            html.Add($"<p class=\"soft\">† Of the planned replications {censored} gave no value; the mean is over the others only.</p>");
+            var note = $"† Of the planned replications {missing} gave no value; the mean is over the others only.";
+            html.Add($"<p class=\"soft\">{note}</p>");
         }
     }
 
-    /// <summary>Writes a table; its first column says what a row is about.</summary>
-    private static void Add(Html html, string label, ResultTable table)
+    /// <summary>Appends a scrollable table whose first column holds the row headers.</summary>
+    /// <param name="label">The name that screen readers announce.</param>
+    private static void AddTable(Html html, string label, ResultTable table)
     {
         html.Add($"<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"{label}\">")
             .Add($"<table><caption>{table.Title}</caption>").Add($"<tr>");
@@ -83,7 +88,7 @@ internal static class ReportTables
         html.Add($"</table></div>");
     }
 
-    private static ResultTable OfRuns(IReadOnlyList<SummaryRow> rows) => ResultTable.Of<SummaryRow>(
+    private static ResultTable BuildRunTable(IReadOnlyList<SummaryRow> rows) => ResultTable.Of<SummaryRow>(
         "runs",
         "summary.csv without its rows of single episodes",
         [
@@ -93,10 +98,13 @@ internal static class ReportTables
             new("Metric", row => row.Metric.Name),
             new("Unit", row => row.Metric.Unit),
             new("Mean ± half width", row => EstimateText.InTable(row.Estimate)),
-            new("Median", row => row.Median is { } median ? EstimateText.Significant(median, 4) : CurveTable.Missing),
-            new("sd", row => row.Estimate.StandardDeviation is { } sd ? EstimateText.Significant(sd, 2) : CurveTable.Missing),
+            new("Median", row => FormatOptional(row.Median, digits: 4)),
+            new("sd", row => FormatOptional(row.Estimate.StandardDeviation, digits: 2)),
             new("n", row => row.Estimate.Count),
             new("planned", row => row.Planned),
         ],
         rows);
+
+    private static string FormatOptional(double? value, int digits) =>
+        value is { } number ? EstimateText.Significant(number, digits) : CurveTable.Missing;
 }

@@ -4,29 +4,29 @@ using TwoLayerChainSim.Experiments.Measurements;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// Makes what follows the runs piece by piece: what cannot be computed is left out and named, and everything else is there. Only a disk
-/// that refuses, or too little memory, ends the work. Safe to use from several threads.
+/// A builder of optional report sections. A section that fails is omitted and named, and the rest is kept.
 /// </summary>
+/// <remarks>Only a disk error or a lack of memory is rethrown. The class is thread-safe.</remarks>
 internal sealed class Salvage
 {
     private readonly ConcurrentBag<string> _leftOut = [];
 
-    /// <summary>What is missing and why, a sentence each.</summary>
+    /// <summary>One sentence for each omitted section, with the cause.</summary>
     public IReadOnlyList<string> LeftOut => [.. _leftOut.Order(StringComparer.Ordinal)];
 
-    /// <summary>A piece, or what stands in its place.</summary>
-    /// <param name="what">The piece in a sentence, such as <c>the map</c>.</param>
-    /// <param name="make">Makes it whole: a sequence that is computed later would fail elsewhere.</param>
-    public T Make<T>(string what, Func<T> make, T otherwise)
+    /// <summary>Builds a section; returns <paramref name="fallback"/> if that fails.</summary>
+    /// <param name="description">The section's name in a sentence, such as <c>the map</c>.</param>
+    /// <param name="build">Builds the section eagerly. A lazy sequence would throw outside this method.</param>
+    public T Make<T>(string description, Func<T> build, T fallback)
     {
         try
         {
-            return make();
+            return build();
         }
         catch (Exception exception) when (ReplicationResult.IsOfTheRun(exception))
         {
-            _leftOut.Add($"Left out: {what} ({exception.Message.TrimEnd('.')}).");
-            return otherwise;
+            _leftOut.Add($"Left out: {description} ({exception.Message.TrimEnd('.')}).");
+            return fallback;
         }
     }
 }

@@ -9,16 +9,19 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The first replication before its first episode: cells with their shards, devices, and who hears whom directly.</summary>
+/// <summary>
+/// A map of replication 0 before its first episode: cells, shards, devices and device-to-device links.
+/// </summary>
 internal sealed class WorldMap : IReportMap
 {
     public const string Id = "world";
 
     public const string Title = "Map of the scenario";
 
-    /// <summary>Devices and links of a map that people can read; larger worlds have none.</summary>
-    private const int MostParts = 2000;
+    /// <summary>Maximum number of devices and links in a readable map.</summary>
+    private const int MaxElements = 2000;
 
+    // Sizes are in points.
     private const double Height = 280;
     private const double Margin = 12;
 
@@ -27,15 +30,21 @@ internal sealed class WorldMap : IReportMap
     private readonly SimulatedWorld _world;
     private readonly ImmutableArray<ImmutableArray<int>> _tasks;
     private readonly (int One, int Other)[] _links;
+
+    /// <summary>Points per metre.</summary>
     private readonly double _scale;
+
+    /// <summary>The world position of the drawing's top left corner.</summary>
     private readonly Position _corner;
 
     private WorldMap(SimulatedWorld world, (int One, int Other)[] links)
     {
-        (_world, _links, _tasks) = (world, links, FederatedTask.TasksOfCells(world.Options));
+        _world = world;
+        _links = links;
+        _tasks = FederatedTask.TasksOfCells(world.Options);
         var stations = world.Topology.Cells.Select(cell => cell.BaseStation).ToArray();
         var radius = world.Options.Placement.CellRadiusMetres;
-        _corner = new(stations.Min(at => at.XMetres) - radius, stations.Max(at => at.YMetres) + radius);
+        _corner = new Position(stations.Min(at => at.XMetres) - radius, stations.Max(at => at.YMetres) + radius);
         _scale = Math.Min(
             (_width - (2 * Margin)) / (stations.Max(at => at.XMetres) + radius - _corner.XMetres),
             Height / (_corner.YMetres - stations.Min(at => at.YMetres) + radius));
@@ -43,17 +52,24 @@ internal sealed class WorldMap : IReportMap
 
     public string Description =>
         "Replication 0 before its first episode. A ring is a cell"
-        + (IsShared ? "; " : ", its colour the shard of its MEC node; ")
-        + (_links.Length > 0 ? "a grey line joins devices that hear each other directly." : "devices talk through their base station.");
+        + (HasSharedNodes ? "; " : ", its colour the shard of its MEC node; ")
+        + (_links.Length > 0
+            ? "a grey line joins devices that hear each other directly."
+            : "devices talk through their base station.");
 
-    private bool IsShared => _world.Options.Load.Tasks > 0;
+    /// <summary>True if several tasks share each MEC node, so that a node has no single shard to colour by.</summary>
+    private bool HasSharedNodes => _world.Options.Load.Tasks > 0;
 
-    /// <summary>The map of a scenario: of its sites where they lie far apart or fail; null when it is too large to be read.</summary>
+    /// <summary>
+    /// Returns the map of a scenario; null if it would be unreadable. Worlds with outages or real sites get a
+    /// <see cref="SiteMap"/>.
+    /// </summary>
     public static IReportMap? Of(ResolvedScenario scenario)
     {
         var options = scenario.Settings.World;
-        var isLarge = options.Tasks * options.CellsPerTask * options.DevicesPerMec > MostParts;
-        var hasOutages = options.Faults.Faults.Any(fault => fault is { Kind.LastsEpisodes: true, On: FaultTarget.MecNodes });
+        var isLarge = options.Tasks * options.CellsPerTask * options.DevicesPerMec > MaxElements;
+        var hasOutages =
+            options.Faults.Faults.Any(fault => fault is { Kind.LastsEpisodes: true, On: FaultTarget.MecNodes });
         if (isLarge && !hasOutages && options.BackboneFile is null)
         {
             return null;
@@ -65,16 +81,18 @@ internal sealed class WorldMap : IReportMap
             return new SiteMap(world, scenario.Settings.Episodes);
         }
 
-        var links = options.D2d.Enabled ? Links(world).Take(MostParts + 1).ToArray() : [];
-        return world.Topology.Devices.Length + links.Length > MostParts ? null : new WorldMap(world, links);
+        var links = options.D2d.Enabled ? ListLinks(world).Take(MaxElements + 1).ToArray() : [];
+        return world.Topology.Devices.Length + links.Length > MaxElements ? null : new WorldMap(world, links);
     }
 
     public string ToCsv() => ResultTable.Of<(string Kind, int Id, int Cell, Position At, bool IsMalicious)>(
         Id,
         Title,
         [
-            new("kind", row => row.Kind), new("id", row => row.Id), new("cell", row => row.Cell), new("tasks", row => Tasks(row.Cell)),
-            new("x_m", row => row.At.XMetres), new("y_m", row => row.At.YMetres), new("malicious", row => row.IsMalicious ? 1 : 0),
+            new("kind", row => row.Kind), new("id", row => row.Id), new("cell", row => row.Cell),
+            new("tasks", row => FormatTasks(row.Cell)),
+            new("x_m", row => row.At.XMetres), new("y_m", row => row.At.YMetres),
+            new("malicious", row => row.IsMalicious ? 1 : 0),
         ],
         [
             .. _world.Topology.Cells.Select(cell => ("mec-node", cell.Id, cell.Id, cell.BaseStation, false)),
@@ -93,7 +111,8 @@ internal sealed class WorldMap : IReportMap
         canvas.Part("device-to-device links");
         foreach (var (one, other) in _links)
         {
-            var (from, to) = (Place(_world.Topology.Devices[one].Position), Place(_world.Topology.Devices[other].Position));
+            var (from, to) =
+                (Place(_world.Topology.Devices[one].Position), Place(_world.Topology.Devices[other].Position));
             canvas.Line(from.X, from.Y, to.X, to.Y, SchemeStyle.Grid);
         }
 
@@ -108,9 +127,10 @@ internal sealed class WorldMap : IReportMap
         {
             var (x, y) = Place(device.Position);
             var metres = device.Position.DistanceMetres(_world.Topology.Cells[device.Cell].BaseStation);
-            canvas.Marker(x, y, StyleOf(device));
+            var suffix = _world.IsMalicious[device.Id] ? ", malicious" : "";
+            canvas.Marker(x, y, GetStyle(device));
             canvas.Note(x, y, FormattableString.Invariant(
-                $"device {device.Id}, {metres:0} m from its base station{(_world.IsMalicious[device.Id] ? ", malicious" : "")}"));
+                $"device {device.Id}, {metres:0} m from its base station{suffix}"));
         }
 
         canvas.Part(string.Empty);
@@ -118,7 +138,8 @@ internal sealed class WorldMap : IReportMap
         return canvas.ToString();
     }
 
-    private static IEnumerable<(int One, int Other)> Links(SimulatedWorld world) =>
+    /// <summary>Lists the pairs of devices in one cell that are within device-to-device range.</summary>
+    private static IEnumerable<(int One, int Other)> ListLinks(SimulatedWorld world) =>
         from cell in world.Topology.Cells
         let devices = world.Topology.DevicesOf(cell.Id)
         from one in devices
@@ -129,26 +150,28 @@ internal sealed class WorldMap : IReportMap
 
     private void DrawCell(SvgCanvas canvas, Cell cell, (double X, double Y) at)
     {
-        canvas.Circle(at.X, at.Y, _world.Options.Placement.CellRadiusMetres * _scale, ColorOf(cell.Id), fill: null);
-        canvas.Marker(at.X, at.Y, new(string.Empty, SchemeStyle.Black, "", Marker.Square, IsOpen: false));
-        canvas.Note(at.X, at.Y, $"MEC node {cell.Id}, {(IsShared ? "tasks" : "shard")} {Tasks(cell.Id)}");
+        canvas.Circle(at.X, at.Y, _world.Options.Placement.CellRadiusMetres * _scale, GetColor(cell.Id), fill: null);
+        canvas.Marker(at.X, at.Y, CreateStyle(SchemeStyle.Black, Marker.Square));
+        canvas.Note(at.X, at.Y, $"MEC node {cell.Id}, {(HasSharedNodes ? "tasks" : "shard")} {FormatTasks(cell.Id)}");
         canvas.CentredText(at.X, at.Y - FigureText.Size, $"{cell.Id}", TextAnchor.Middle);
     }
 
     private void DrawLegend(SvgCanvas canvas)
     {
         var x = Margin;
-        (string Text, PlotStyle Style)[] kinds =
+        List<(string Text, PlotStyle Style)> kinds =
         [
-            ("MEC node", new("", SchemeStyle.Black, "", Marker.Square, IsOpen: false)),
-            ("device", new("", SchemeStyle.Black, "", Marker.Circle, IsOpen: true)),
-            .. _world.IsMalicious.Contains(true)
-                ? [("malicious device", new PlotStyle("", SchemeStyle.Black, "", Marker.Triangle, IsOpen: false))]
-                : Array.Empty<(string, PlotStyle)>(),
+            ("MEC node", CreateStyle(SchemeStyle.Black, Marker.Square)),
+            ("device", CreateStyle(SchemeStyle.Black, Marker.Circle)),
         ];
-        foreach (var (text, look) in kinds)
+        if (_world.IsMalicious.Contains(true))
         {
-            canvas.Marker(x, FigureText.Size, look);
+            kinds.Add(("malicious device", CreateStyle(SchemeStyle.Black, Marker.Triangle)));
+        }
+
+        foreach (var (text, style) in kinds)
+        {
+            canvas.Marker(x, FigureText.Size, style);
             canvas.CentredText(x + 6, FigureText.Size, text, TextAnchor.Start);
             x += 24 + FigureText.Width(text);
         }
@@ -156,16 +179,20 @@ internal sealed class WorldMap : IReportMap
         var radius = _world.Options.Placement.CellRadiusMetres;
         canvas.Line(x, FigureText.Size, x + (radius * _scale), FigureText.Size, SchemeStyle.Black);
         canvas.CentredText(
-            x + (radius * _scale) + 4, FigureText.Size, FormattableString.Invariant($"{radius:0.##} m"), TextAnchor.Start);
+            x + (radius * _scale) + 4, FigureText.Size, FormattableString.Invariant($"{radius:0.##} m"),
+            TextAnchor.Start);
     }
 
-    private PlotStyle StyleOf(Device device) => _world.IsMalicious[device.Id]
-        ? new("", ColorOf(device.Cell), "", Marker.Triangle, IsOpen: false)
-        : new("", ColorOf(device.Cell), "", Marker.Circle, IsOpen: true);
+    /// <summary>Returns a marker style without a label or line. Only circles (honest devices) are open.</summary>
+    private static PlotStyle CreateStyle(string color, Marker marker) =>
+        new(string.Empty, color, string.Empty, marker, IsOpen: marker == Marker.Circle);
 
-    private string ColorOf(int cell) => IsShared || _tasks[cell].IsEmpty
+    private PlotStyle GetStyle(Device device) =>
+        CreateStyle(GetColor(device.Cell), _world.IsMalicious[device.Id] ? Marker.Triangle : Marker.Circle);
+
+    private string GetColor(int cell) => HasSharedNodes || _tasks[cell].IsEmpty
         ? SchemeStyle.Black
         : SchemeStyle.Colors[_tasks[cell][0] % SchemeStyle.Colors.Count];
 
-    private string Tasks(int cell) => _tasks[cell].IsEmpty ? "none" : string.Join(' ', _tasks[cell]);
+    private string FormatTasks(int cell) => _tasks[cell].IsEmpty ? "none" : string.Join(' ', _tasks[cell]);
 }

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>Spells out the abbreviations that an answer uses.</summary>
+/// <summary>The definitions of abbreviations that may appear in an answer.</summary>
 internal static class Glossary
 {
     private static readonly (string Short, string Long)[] Words =
@@ -17,11 +17,12 @@ internal static class Glossary
         ("CI", "confidence interval"),
     ];
 
-    /// <summary>What its abbreviations mean, in one line; empty where it has none.</summary>
+    /// <summary>Returns one line that defines the abbreviations in the sentences; empty if they have none.</summary>
     public static string Of(IEnumerable<string> sentences)
     {
         var text = string.Join(' ', sentences);
-        var used = Words.Where(word => Regex.IsMatch(text, $@"\b{word.Short}\b")).Select(word => $"{word.Short}: {word.Long}").ToArray();
+        var used = Words.Where(word => Regex.IsMatch(text, $@"\b{word.Short}\b"))
+            .Select(word => $"{word.Short}: {word.Long}").ToArray();
         return used.Length == 0 ? string.Empty : $"({string.Join("; ", used)}.)";
     }
 }

@@ -4,45 +4,52 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The tables that a verb prints.</summary>
+/// <summary>The tables that a command prints, in two versions.</summary>
+/// <param name="Exact">Tables for programs (CSV and JSON), with unrounded values.</param>
+/// <param name="Digest">Tables for readers, with labels and rounded values.</param>
 internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, ImmutableArray<ResultTable> Digest)
 {
-    /// <summary>What figures show: every point for programs, a table each for people.</summary>
+    /// <summary>
+    /// Returns the values of figures: one exact table of all curve points, and one digest per figure.
+    /// </summary>
     public static OutcomeTables Of(IReadOnlyList<Figure> figures)
     {
+        // Heat maps, winner maps and panels have their own columns.
         var others = figures.Where(figure => figure.Form > FigureForm.Bars).ToArray();
         Figure[] curves = [.. figures.Except(others)];
         ResultTable[] points = curves.Length > 0 || others.Length == 0 ? [Points(curves)] : [];
-        return new([.. points, .. others.Select(figure => figure.ToTable())], [.. figures.Select(ForPeople)]);
+        return new([.. points, .. others.Select(figure => figure.ToTable())], [.. figures.Select(BuildDigest)]);
     }
 
-    /// <summary>Those of figures as well: programs read them first, people last.</summary>
-    public OutcomeTables With(OutcomeTables ofFigures) => new([.. ofFigures.Exact, .. Exact], [.. Digest, .. ofFigures.Digest]);
+    /// <summary>Adds the tables of figures: first among the exact tables, last among the digests.</summary>
+    public OutcomeTables With(OutcomeTables figureTables) =>
+        new([.. figureTables.Exact, .. Exact], [.. Digest, .. figureTables.Digest]);
 
-    /// <summary>The same with a further table, unless it is empty.</summary>
+    /// <summary>Returns a copy with one more table in each version. An empty table is skipped.</summary>
     public OutcomeTables And(ResultTable exact, ResultTable digest) =>
         new(exact.Rows.IsEmpty ? Exact : [.. Exact, exact], digest.Rows.IsEmpty ? Digest : [.. Digest, digest]);
 
-    /// <summary>One line an episode with means over the replications; people see the task when there are several.</summary>
-    /// <param name="hasIncentive">Whether devices are brought to work by something.</param>
+    /// <summary>Builds tables with one row per episode. The digest has a task column only for several tasks.</summary>
+    /// <param name="hasIncentive">Whether to add the metrics of an incentive mechanism.</param>
     public static OutcomeTables OfEpisodes(string schemeName, RunMeans means, bool hasIncentive)
     {
-        ImmutableArray<Metric<EpisodeReport>> metrics = hasIncentive ? [.. Metrics.Shown, .. Metrics.ShownOfIncentives] : Metrics.Shown;
+        ImmutableArray<Metric<EpisodeReport>> metrics =
+            hasIncentive ? [.. Metrics.Shown, .. Metrics.ShownOfIncentives] : Metrics.Shown;
         var hasTasks = means.Tasks.Count > 1;
         var tables = new OutcomeTables(
-            [Episodes("episodes", "Episodes", means, metrics, hasTask: true)],
-            [Episodes("episodes", "Episodes", means, metrics, hasTasks)]);
+            Exact: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTask: true)],
+            Digest: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTasks)]);
         var scheme = SchemeCatalog.Find(schemeName);
         if (scheme.Metrics is not { } own)
         {
             return tables;
         }
 
-        var ofScheme = Episodes(scheme.Name, own.Title, means, own.Shown, hasTasks);
-        return tables.And(ofScheme, ofScheme);
+        var schemeTable = BuildEpisodeTable(scheme.Name, own.Title, means, own.Shown, hasTasks);
+        return tables.And(schemeTable, schemeTable);
     }
 
-    /// <summary>Numbers of whole runs, a metric a row; empty where runs do not have them.</summary>
+    /// <summary>Builds a table with the mean of each metric over all runs. Unmeasured metrics get no row.</summary>
     public static ResultTable OfRuns(
         string id, string title, IEnumerable<Metric> metrics, RunMeans means) => ResultTable.Of(
         id,
@@ -58,7 +65,9 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         where mean is not null
         select (Metric: metric, Mean: mean));
 
-    /// <summary>The table of the load for people: its title names the bottleneck, which files hold as a code.</summary>
+    /// <summary>
+    /// Builds the digest of the load table, whose title names the bottleneck. Files store it as a code.
+    /// </summary>
     public static ResultTable WithBottleneck(ResultTable load, RunMeans means)
     {
         var busiest = Enum.GetValues<StationKind>().MaxBy(kind => means.OfAll(LoadMetrics.Busy[(int)kind]));
@@ -67,7 +76,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             LoadMetrics.All.Where(metric => metric.Name != "binding_station"), means);
     }
 
-    /// <summary>Every point of the figures, a row each.</summary>
+    /// <summary>Builds a table with one row for each point of the figures.</summary>
     public static ResultTable Points(IReadOnlyList<Figure> figures) => ResultTable.Of(
         "points",
         "Points of the figures",
@@ -88,7 +97,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         from point in curve.Points
         select (Figure: figure, Curve: curve, Point: point));
 
-    private static ResultTable ForPeople(Figure figure) => figure.Form switch
+    private static ResultTable BuildDigest(Figure figure) => figure.Form switch
     {
         FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
         FigureForm.Winners => FigureTable.OfWinners(figure),
@@ -113,7 +122,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             figure.PositionsOfTable),
     };
 
-    private static ResultTable Episodes(
+    private static ResultTable BuildEpisodeTable(
         string name, string title, RunMeans means, ImmutableArray<Metric<EpisodeReport>> metrics, bool hasTask)
     {
         Column<(string Task, int Episode)>[] columns =
@@ -121,9 +130,12 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             new("task", row => row.Task),
             new("episode", row => row.Episode),
             .. metrics.Select(metric => new Column<(string Task, int Episode)>(
-                metric.Unit == "1" ? metric.Name : $"{metric.Name}_{metric.Unit}", row => means.Of(row.Task, row.Episode, metric))),
+                metric.Unit == "1" ? metric.Name : $"{metric.Name}_{metric.Unit}",
+                row => means.Of(row.Task, row.Episode, metric))),
         ];
-        var remark = means.Finished > 1 ? FormattableString.Invariant($", means of {means.Finished} replications") : string.Empty;
+        var remark = means.Finished > 1
+            ? FormattableString.Invariant($", means of {means.Finished} replications")
+            : string.Empty;
         return ResultTable.Of(name, title + remark, [.. hasTask ? columns : columns[1..]], means.Episodes) with
         {
             KeyColumns = hasTask ? 2 : 1,

@@ -3,33 +3,38 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>Means over the replications of one scheme, taken while its runs pass by: of each episode, and of whole runs.</summary>
-/// <param name="metrics">What is asked for.</param>
+/// <summary>Running means over the replications of one scheme, per episode and per run.</summary>
+/// <param name="metrics">The metrics to average.</param>
 internal sealed class RunMeans(IEnumerable<Metric> metrics)
 {
     private readonly HashSet<string> _metrics = [.. metrics.Select(metric => metric.Name)];
     private readonly Dictionary<(string Task, int? Episode, string Metric), (double Sum, int Count)> _sums = [];
 
-    /// <summary>Episodes in which anything was measured, in their order.</summary>
+    /// <summary>The episodes that have a measurement, in order.</summary>
     public SortedSet<(string Task, int Episode)> Episodes { get; } = [];
 
-    /// <summary>Runs with numbers.</summary>
+    /// <summary>The number of runs that finished without an error.</summary>
     public int Finished { get; private set; }
 
-    /// <summary>Tasks with numbers, with that of all tasks together.</summary>
+    /// <summary>The tasks that have a measurement, including the entry for all tasks together.</summary>
     public HashSet<string> Tasks { get; } = [];
 
+    /// <summary>Adds the measurements of one run.</summary>
     public void Add(ReplicationResult run, IEnumerable<Measurement> numbers)
     {
         Finished += run.CensoredBecause is null ? 1 : 0;
-        (string Task, int? Episode) before = default;
-        foreach (var (metric, value, episode, task) in numbers.Where(number => number.Metric != Metrics.Completed))
+        (string Task, int? Episode) previous = default;
+        foreach (var (metric, value, episode, task) in numbers.Where(item => item.Metric != Metrics.Completed))
         {
-            if (before != (task, episode))
+            // Measurements arrive grouped by task and episode, so the sets change only at a group's start.
+            if (previous != (task, episode))
             {
-                before = (task, episode);
+                previous = (task, episode);
                 Tasks.Add(task);
-                _ = episode is { } one && Episodes.Add((task, one));
+                if (episode is { } number)
+                {
+                    Episodes.Add((task, number));
+                }
             }
 
             if (value is not null && _metrics.Contains(metric.Name))
@@ -40,11 +45,15 @@ internal sealed class RunMeans(IEnumerable<Metric> metrics)
         }
     }
 
-    /// <summary>The mean of a number; null where no run has it.</summary>
+    /// <summary>
+    /// Returns the mean of a metric in one episode (null for the whole run); null if no run measured it.
+    /// </summary>
     public double? Of(string task, int? episode, Metric metric) =>
         _sums.TryGetValue((task, episode, metric.Name), out var numbers) ? numbers.Sum / numbers.Count : null;
 
-    /// <summary>The mean over all episodes and tasks together, in which each number counts once.</summary>
+    /// <summary>
+    /// Returns the mean of all measurements of a metric, over episodes and tasks; null if there are none.
+    /// </summary>
     public double? OfAll(Metric metric)
     {
         var numbers = _sums.Where(sum => sum.Key.Metric == metric.Name).Select(sum => sum.Value).ToArray();

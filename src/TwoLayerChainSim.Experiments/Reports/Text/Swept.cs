@@ -5,42 +5,51 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>Reads the runs of a study by the axes that vary, which may be several keys <c>a+b</c>, and names them.</summary>
+/// <summary>Helpers that read and label the values of a study's axes.</summary>
+/// <remarks>An axis is a swept key, or several keys that vary together, written <c>a+b</c>.</remarks>
 internal static class Swept
 {
     public const string Scheme = "scheme";
 
-    /// <summary>The value of an axis; of several keys those that are something.</summary>
+    /// <summary>
+    /// Returns a run's value on an axis. Values of several keys are joined by "+", without any "none".
+    /// </summary>
     public static string ValueOf(RunKey run, string axis)
     {
         string[] values = [.. axis.Split('+').Select(key => key == Scheme ? run.Scheme : run.ValueOf(key))];
-        string[] some = values.Length == 1 ? values : [.. values.Where(value => value != "none")];
-        return some.Length == 0 ? "none" : string.Join('+', some);
+        string[] active = values.Length == 1 ? values : [.. values.Where(value => value != "none")];
+        return active.Length == 0 ? "none" : string.Join('+', active);
     }
 
-    /// <summary>The values of several axes.</summary>
+    /// <summary>Returns a run's values on several axes, joined by commas.</summary>
     public static string PointOf(RunKey run, IEnumerable<string> axes) =>
         string.Join(", ", axes.Select(axis => ValueOf(run, axis)));
 
-    /// <summary>The number of the whole run, or that of its last episode; of several tasks the mean.</summary>
+    /// <summary>Returns a metric for the whole run, or else for its last episode, averaged over the tasks.</summary>
     public static double? ValueOf(IEnumerable<MetricRow> run, Metric metric) => run
-        .Select(row => row.Measurement).Where(measurement => measurement.Metric == metric).GroupBy(measurement => measurement.Task)
+        .Select(row => row.Measurement).Where(measurement => measurement.Metric == metric)
+        .GroupBy(measurement => measurement.Task)
         .Average(task => task.MaxBy(measurement => measurement.Episode ?? int.MaxValue).Value);
 
-    /// <summary>An axis at one of its values, for people.</summary>
+    /// <summary>Returns the display text of an axis value, such as <c>shards 4</c> or a scheme's label.</summary>
     public static string Named(string axis, string value, Legend? legend = null) =>
         axis == Scheme ? (legend ?? Legend.OfSchemes).Label(value) : $"{Leaf(axis)} {value}";
 
-    /// <summary>An axis without its sections.</summary>
-    public static string Leaf(string axis) => string.Join("-", axis.Split('+').Select(key => key[(key.LastIndexOf('.') + 1)..]));
+    /// <summary>Returns an axis name without section prefixes: <c>rate</c> for <c>backbone.rate</c>.</summary>
+    public static string Leaf(string axis) =>
+        string.Join("-", axis.Split('+').Select(key => key[(key.LastIndexOf('.') + 1)..]));
 
-    /// <summary>The unit of its values; <c>1</c> for numbers without dimension and for words.</summary>
+    /// <summary>Returns the SI unit of an axis; <c>1</c> for dimensionless numbers and for words.</summary>
     public static string UnitOf(string axis) =>
         ScenarioKeys.IndexOf(axis) is >= 0 and var index ? ScenarioKeys.All[index].Dimension?.SiUnit ?? "1" : "1";
 
-    public static string Title(Metric metric) => char.ToUpperInvariant(metric.Name[0]) + metric.Name[1..].Replace('_', ' ');
+    /// <summary>Returns a metric's name with a capital letter and spaces.</summary>
+    public static string Title(Metric metric) =>
+        char.ToUpperInvariant(metric.Name[0]) + metric.Name[1..].Replace('_', ' ');
 
-    /// <summary>A value with a handy unit, such as <c>20 Mbit/s</c>.</summary>
+    /// <summary>
+    /// Formats a value with its unit. Rates, frequencies and sizes get a prefix, as in <c>20 Mbit/s</c>.
+    /// </summary>
     public static string Quantity(double value, string unit)
     {
         var thousands = unit is "bit/s" or "Hz" or "bit" && value >= 1 ? Math.Min(3, (int)Math.Log10(value) / 3) : 0;

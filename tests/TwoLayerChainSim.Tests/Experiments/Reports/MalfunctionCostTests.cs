@@ -11,7 +11,7 @@ public class MalfunctionCostTests
     [Theory]
     [InlineData(0.9, "These malfunctions also add delay per episode: Two-layer 0.90 s.")]
     [InlineData(0.0, "")]
-    public void The_cost_is_that_of_pairs(double cost, string sentence)
+    public void The_cost_comes_from_paired_replications(double cost, string sentence)
     {
         var rows =
             from scheme in new[] { "two-layer", "flchain" }

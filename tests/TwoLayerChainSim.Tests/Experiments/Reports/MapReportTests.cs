@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Reports;
 public class MapReportTests
 {
     [Fact]
-    public void The_least_delay_wins_where_it_is_certain_and_the_stage_that_differs_is_the_reason()
+    public void A_significantly_lower_delay_wins_and_the_differing_stage_is_named()
     {
         // two-layer wins up to 3 devices, flchain from 4 on; with 4 MEC nodes and 4 devices chance decides.
         var content = Report("delay", (run, devices, nodes) =>

@@ -12,7 +12,7 @@ public class RegionTests
     [InlineData("where y is a, or x is 4 and y is at least b", "...#", "...#", "####")]
     [InlineData("where x is 1 or at least 3 and y is c", "#.##", "....", "....")]
     [InlineData("at 6 of 12 points", "#.#.", ".#.#", "#.#.")]
-    public void A_region_is_told_in_few_parts(string expected, params string[] rows)
+    public void A_region_is_described_with_few_ranges(string expected, params string[] rows)
     {
         var cells =
             from row in Enumerable.Range(0, rows.Length)

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Reports;
 public class ReportLimitationsTests
 {
     [Fact]
-    public void Clean_samples_that_only_some_of_the_compared_have_are_a_limitation() => Assert.Equal(
+    public void Reference_data_for_only_some_schemes_is_a_limitation() => Assert.Equal(
         "Not like for like: clean reference data filter the updates of Two-layer (check: reference), but not those of "
             + "FLchain (check: none), BlockFL (PoW) (check: none). Much of a gap can come from the filter.",
         Assert.Single(Of(SchemeRuns.Training, "compare.defence=own")));
@@ -16,7 +16,7 @@ public class ReportLimitationsTests
     [InlineData(SchemeRuns.Training, "aggregation.check=reference")]
     [InlineData(SchemeRuns.Training, "two-layer.quality-check=cosine")]
     [InlineData("learning.mode=timing-only")]
-    public void Nothing_is_said_where_all_have_them_or_none_or_nobody_trains(params string[] settings) => Assert.Empty(Of(settings));
+    public void Equal_checks_and_timing_only_runs_add_no_limitation(params string[] settings) => Assert.Empty(Of(settings));
 
     private static IEnumerable<string> Of(params string[] settings) =>
         ReportLimitations.OfChecks(Comparison.Runs(SchemeRuns.Scenario(settings)));

@@ -45,7 +45,7 @@ public class ReportPageTests
     }
 
     [Fact]
-    public void The_sections_come_in_the_order_in_which_people_ask()
+    public void The_answer_precedes_figures_tables_and_configuration()
     {
         var page = Parse(Page(SampleExperiment.Facts));
 
@@ -100,7 +100,7 @@ public class ReportPageTests
     }
 
     [Fact]
-    public void The_answer_is_given_in_words_as_reviewed()
+    public void The_answer_matches_the_golden_text()
     {
         var content = ComparisonReport.BuildPlain(SampleExperiment.Table, Summary.Of(SampleExperiment.Table));
 

@@ -40,7 +40,7 @@ public class SchemeComparisonsTests
     [InlineData(0.10, "does not differ significantly from")]
     [InlineData(0.40, "is more accurate than")]
     [InlineData(-0.40, "is less accurate than")]
-    public void A_finding_agrees_with_its_interval_which_says_over_what_it_is_simultaneous(double difference, string finding)
+    public void A_finding_agrees_with_its_simultaneous_interval(double difference, string finding)
     {
         string[] schemes = ["two-layer", "flchain", "blockfl-pow", "vanilla-ideal"];
         var rows =

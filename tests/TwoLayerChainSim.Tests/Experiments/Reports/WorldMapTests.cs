@@ -12,11 +12,11 @@ public class WorldMapTests
     [InlineData("network.mec-nodes=6", "gmuc.shards=2", "attacks.malicious-fraction=0.5")]
     [InlineData("network.mec-nodes=1", "network.devices-per-mec=1")]
     [InlineData("network.mec-nodes=6", "load.tasks=3", "load.task-cells=2")]
-    public void It_keeps_the_rules_of_drawings(params string[] settings) =>
+    public void The_map_is_valid_accessible_svg(params string[] settings) =>
         Assert.Equal(string.Empty, SvgRules.Violations(Map(settings)!.ToSvg()));
 
     [Fact]
-    public void A_line_joins_those_who_are_in_range_within_a_cell()
+    public void A_line_joins_devices_in_range_within_a_cell()
     {
         var map = Map("network.mec-nodes=2", "network.devices-per-mec=8", "d2d.range=25 m")!;
 
@@ -37,7 +37,7 @@ public class WorldMapTests
         Assert.Empty(Part(Map("d2d.enabled=false")!, "device-to-device links").Elements());
 
     [Fact]
-    public void A_world_that_nobody_could_read_has_no_map() => Assert.Null(Map("network.devices-per-mec=400"));
+    public void A_world_with_too_many_devices_has_no_map() => Assert.Null(Map("network.devices-per-mec=400"));
 
     private static IReportMap? Map(params string[] settings) => WorldMap.Of(SchemeRuns.Scenario(settings));
 
