@@ -12,6 +12,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal sealed class ComparisonReport(CompareSettings settings, string? edge)
 {
     private readonly Legend _legend = new(settings.Variants);
+    private readonly ComparisonCharts _charts = new(settings, edge);
 
     /// <summary>Builds the report for schemes without variants, what-if runs or a second environment.</summary>
     public static ReportContent BuildPlain(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
@@ -26,11 +27,9 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
         summary = [.. summary.Where(row => IsMain(row.ValueOf(Study.PurposeColumn)))];
         var optional = new Salvage();
 
-        // Draw the figures.
-        var pareto = optional.Make("the comparison of incentives", () => ParetoFigures.From(summary, _legend), []);
-        var curves = optional.Make("the curves of the schemes", () => DrawCurves(summary), []);
-        Figure[] stages = optional.Make<Figure[]>(
-            "the stages of the delay", () => [.. StageFigures.Beside([.. curves.Where(IsDelayFigure)], summary)], []);
+        var charts = _charts.Draw(summary, optional);
+        var curves = charts.Curves;
+        var pareto = charts.Pareto;
 
         // Write the answer.
         var headline = optional.Make("the ranking of the schemes", () => Headline.Of(table, curves), []);
@@ -57,11 +56,9 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
             ranking = [new StudyFinding("result", Importance.Verdict, paragraph)];
         }
 
-        // The delay figures of two environments go on top, side by side.
-        var orderedCurves = curves.OrderBy(figure => edge is not null && !IsDelayFigure(figure));
         var scoreTables = SchemeScores.Tables(scores);
         return new ReportContent(
-            [.. orderedCurves, .. SchemeScores.Figures(scores, _legend), .. stages, .. pareto],
+            _charts.Arrange(charts, SchemeScores.Figures(scores, _legend)),
             [.. ranking, .. whatIf.Findings, .. StudyFinding.From("incentives", Importance.Verdict, incentives)])
         {
             Tables = new OutcomeTables(
@@ -73,20 +70,7 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
     }
 
     /// <summary>Draws the figures of episode delay against devices per MEC node.</summary>
-    public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) =>
-        [.. ComparisonFigures.Delay(summary, edge).Select(_legend.Apply)];
-
-    /// <summary>Draws accuracy and delay; nothing for incentives, which would need too many curves.</summary>
-    private IReadOnlyList<Figure> DrawCurves(IReadOnlyList<SummaryRow> summary)
-    {
-        var hasIncentives = summary.Any(row => row.ValueOf(ParetoFigures.Incentive).Length > 0);
-        return hasIncentives
-            ? []
-            : [.. ComparisonFigures.Accuracy(summary).Select(_legend.Apply), .. DrawDelays(summary)];
-    }
-
-    /// <summary>Tells a delay figure, whose x axis is a swept key, from an accuracy figure over episodes.</summary>
-    private static bool IsDelayFigure(Figure figure) => figure.Rows!.XKey is not null;
+    public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) => _charts.DrawDelays(summary);
 
     /// <summary>Returns false for the purpose of a what-if run.</summary>
     private static bool IsMain(string purpose) => !purpose.StartsWith(Comparison.If, StringComparison.Ordinal);

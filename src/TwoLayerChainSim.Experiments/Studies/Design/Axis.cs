@@ -3,45 +3,57 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>A key of a scenario with the values that it takes in a study.</summary>
-/// <param name="Key">The key, or several that change together: <c>a+b</c>.</param>
-/// <param name="Values">Its values as a scenario file would have them; those of several keys are <c>1+2</c>.</param>
+/// <summary>A dimension of a study: a scenario key and the values that it takes.</summary>
+/// <param name="Key">The key, or several keys that change together, joined as <c>a+b</c>.</param>
+/// <param name="Values">The values in scenario syntax. Those of several keys are joined as <c>1+2</c>.</param>
 internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
 {
-    /// <summary>An axis written as <c>key=a,b,c</c>.</summary>
-    /// <exception cref="InputException">It is not written so.</exception>
-    /// <param name="list">The key whose item it is; empty for an option.</param>
+    /// <summary>Parses an axis written as <c>key=a,b,c</c>.</summary>
+    /// <param name="list">The scenario key that holds the text; empty for a command-line option.</param>
+    /// <exception cref="InputException">The text has another form.</exception>
     public static Axis Parse(string text, ValueOrigin origin, string list = "")
     {
-        InputException Wrong(string found, string allowed) =>
+        var equalsSign = text.IndexOf('=', StringComparison.Ordinal);
+        if (equalsSign < 1 || equalsSign == text.Length - 1)
+        {
+            throw CreateError(text, "key=a,b,c");
+        }
+
+        var axis = new Axis(text[..equalsSign].Trim(), [.. ValueSeparator().Split(text[(equalsSign + 1)..])])
+        {
+            Source = list.Length == 0 ? $"{origin}" : $"{origin}: {list}",
+        };
+        var keyCount = axis.Keys.Length;
+        if (axis.Values.FirstOrDefault(value => axis.Parts(value).Length != keyCount) is { } invalid)
+        {
+            throw CreateError(invalid, $"{keyCount} values joined by +, one for each of {axis.Key}");
+        }
+
+        return axis.WithCurrentNames(origin);
+
+        InputException CreateError(string found, string allowed) =>
             new([new ScenarioDiagnostic(Severity.Error, origin, list, $"found '{found}'", allowed)]);
-        var at = text.IndexOf('=', StringComparison.Ordinal);
-        Axis axis = at < 1 || at == text.Length - 1
-            ? throw Wrong(text, "key=a,b,c")
-            : new(text[..at].Trim(), [.. BetweenValues().Split(text[(at + 1)..])])
-            {
-                Source = list.Length == 0 ? $"{origin}" : $"{origin}: {list}",
-            };
-        var keys = axis.Keys.Length;
-        return axis.Values.FirstOrDefault(value => axis.Parts(value).Length != keys) is { } wrong
-            ? throw Wrong(wrong, $"{keys} values joined by +, one for each of {axis.Key}")
-            : axis.WithNewNames(origin);
     }
 
-    /// <summary>The same with the names that its keys and words have now, for its columns.</summary>
-    private Axis WithNewNames(ValueOrigin origin)
+    /// <summary>Replaces former names of keys and choices, so that result columns use the current ones.</summary>
+    private Axis WithCurrentNames(ValueOrigin origin)
     {
         var remarks = new DiagnosticList();
-        ImmutableArray<string> keys = [.. Keys.Select(key => NameOf(key, key, ScenarioKeys.IsKey))];
+        ImmutableArray<string> keys = [.. Keys.Select(key => Rename(key, key, ScenarioKeys.IsKey))];
         return this with
         {
             Key = string.Join('+', keys),
-            Values = [.. Values.Select(value => string.Join('+', Parts(value).Zip(keys, (part, key) =>
-                ScenarioKeys.IndexOf(key) is >= 0 and var index ? NameOf(part, key, ScenarioKeys.All[index].IsChoice) : part)))],
+            Values = [.. Values.Select(value => string.Join('+', Parts(value).Zip(keys, RenameChoice)))],
             Remarks = [.. remarks.Sorted()],
         };
 
-        string NameOf(string word, string key, Func<string, bool> isKnown)
+        string RenameChoice(string value, string key)
+        {
+            var index = ScenarioKeys.IndexOf(key);
+            return index < 0 ? value : Rename(value, key, ScenarioKeys.All[index].IsChoice);
+        }
+
+        string Rename(string word, string key, Func<string, bool> isKnown)
         {
             if (RenamedWords.Find(word, isKnown) is not { Adds: "" } renamed)
             {
@@ -53,58 +65,68 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         }
     }
 
-    /// <summary>What to tell the user of names that are no more.</summary>
+    /// <summary>Notices about former names that the user wrote.</summary>
     public ImmutableArray<ScenarioDiagnostic> Remarks { get; private init; } = [];
 
-    /// <summary>The same, unless all points of a study have one value of the key.</summary>
-    /// <exception cref="InputException">They do.</exception>
+    /// <summary>Returns this axis if a study can vary its key.</summary>
+    /// <exception cref="InputException">The key is the seed or the replications, which all points share.</exception>
     public Axis RequireVariable() => Key is "seed" or "replications"
-        ? throw new InputException([new(Severity.Error, new(Source), Key, $"all points have the same; write --{Key} n")])
+        ? throw new InputException(
+            [new(Severity.Error, new(Source), Key, $"all points have the same; write --{Key} n")])
         : this;
 
-    /// <summary>The axes that a scenario has for the verb sweep.</summary>
-    /// <exception cref="InputException">One of them cannot be used.</exception>
+    /// <summary>Parses the scenario's axes for the command <c>sweep</c>.</summary>
+    /// <exception cref="InputException">An axis is invalid.</exception>
     public static ImmutableArray<Axis> OfSweep(ResolvedScenario scenario) =>
-        [.. scenario.Settings.Sweep.Axes.Select(axis => Parse(axis, scenario["sweep.axes"].Origin, "sweep.axes").RequireVariable())];
+        [
+            .. scenario.Settings.Sweep.Axes.Select(
+                axis => Parse(axis, scenario["sweep.axes"].Origin, "sweep.axes").RequireVariable()),
+        ];
 
     /// <summary>The keys that change together.</summary>
     public ImmutableArray<string> Keys => [.. Key.Split('+')];
 
-    /// <summary>What each of the keys is at one of the values.</summary>
+    /// <summary>Splits a value into one part per key.</summary>
     internal string[] Parts(string value) => Keys.Length == 1 ? [value] : value.Split('+');
 
-    /// <summary>A comma, unless it stands in a list in brackets.</summary>
+    /// <summary>Matches a comma outside square brackets.</summary>
     [GeneratedRegex(@",\s*(?![^\[]*\])")]
-    private static partial Regex BetweenValues();
+    private static partial Regex ValueSeparator();
 
-    /// <summary>Where the values stand, for messages.</summary>
+    /// <summary>The place where the user wrote the values, for messages.</summary>
     public string Source { get; init; } = "--axis";
 
-    /// <summary>The column of the tables with a text for each value. Default: that of the key, with its values.</summary>
+    /// <summary>A result column, with one text per value, that replaces the key's own column. Default: none.</summary>
     public Axis? Column { get; init; }
 
-    /// <summary>An axis whose values are a list in the scenario.</summary>
+    /// <summary>Creates an axis whose values are the items of the scenario key <paramref name="list"/>.</summary>
     internal static Axis Of(string key, ResolvedScenario scenario, string list) =>
         new(key, scenario[list].Value.Items) { Source = $"{scenario[list].Origin}: {list}" };
 
-    /// <summary>The variants whose ids are its values; empty where the values are those of the key.</summary>
+    /// <summary>
+    /// The variants (named sets of changed settings) whose ids are the values; empty for an ordinary axis.
+    /// </summary>
     public ImmutableArray<Variant> Variants { get; private init; } = [];
 
-    /// <summary>The scenario's variants as an axis; null when it has none.</summary>
-    public static Axis? OfVariants(ResolvedScenario scenario) => scenario.Settings.Compare.Variants is { IsEmpty: false } variants
-        ? new("scheme", [.. variants.Select(variant => variant.Id)])
-        {
-            Variants = variants,
-            Source = $"{scenario[Variant.Key].Origin}: {Variant.Key}",
-        }
-        : null;
+    /// <summary>Creates an axis of the scenario's variants; null if it has none.</summary>
+    public static Axis? OfVariants(ResolvedScenario scenario) =>
+        scenario.Settings.Compare.Variants is { IsEmpty: false } variants
+            ? new("scheme", [.. variants.Select(variant => variant.Id)])
+            {
+                Variants = variants,
+                Source = $"{scenario[Variant.Key].Origin}: {Variant.Key}",
+            }
+            : null;
 
-    /// <summary>What is compared: the scenario's variants, else one of its lists of schemes.</summary>
-    public static Axis OfCurves(ResolvedScenario scenario, string list) => OfVariants(scenario) ?? Of("scheme", scenario, list);
+    /// <summary>
+    /// Creates the axis of compared designs: the scenario's variants, or else the schemes in a list key.
+    /// </summary>
+    public static Axis OfCurves(ResolvedScenario scenario, string list) =>
+        OfVariants(scenario) ?? Of("scheme", scenario, list);
 
-    /// <summary>The variant that a value stands for; null for a plain value.</summary>
+    /// <summary>Returns the variant with the given id; null for an ordinary value.</summary>
     public Variant? VariantOf(string value) => Variants.FirstOrDefault(variant => variant.Id == value);
 
-    /// <summary>The same with only some of its values.</summary>
+    /// <summary>Returns a copy restricted to the given values.</summary>
     public Axis Only(IEnumerable<string> values) => this with { Values = [.. values] };
 }

@@ -4,69 +4,85 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The studies of the verb compare.</summary>
+/// <summary>The run plan of the command <c>compare</c>.</summary>
+/// <remarks>
+/// It has up to four kinds of study: accuracy by episode, delay by devices per MEC node, the time that malfunctions
+/// cost, and what-ifs, each of which repeats a comparison with one change. A study's purpose labels its result rows.
+/// The paper is Feng et al. 2022.
+/// </remarks>
 internal static class Comparison
 {
-    /// <summary>The purpose of the runs that show what malfunctions of MEC nodes cost in time.</summary>
+    /// <summary>The purpose of the study that measures the time that malfunctioning MEC nodes cost.</summary>
     public const string Malfunctions = "malfunctions";
 
-    /// <summary>The key that these runs vary.</summary>
+    /// <summary>The key that the malfunction study varies.</summary>
     public const string MalfunctioningNodes = "attacks.malfunctioning-mec-nodes";
 
-    /// <summary>How the purpose of the runs of a what-if begins; its id follows.</summary>
+    /// <summary>The prefix of the purpose of a what-if study, followed by the what-if's id.</summary>
     public const string If = "if-";
 
-    private const string Environment = "environment", Paper = "feng2022";
+    private const string EnvironmentKey = "environment";
+    private const string PaperEnvironment = "feng2022";
 
-    /// <summary>Enough to see whether a winner holds; a what-if can ask for more.</summary>
+    /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
 
-    /// <summary>The runs behind both figures, or those of several incentives.</summary>
+    /// <summary>Plans all runs. With several incentives, it plans only their comparison.</summary>
     public static IReadOnlyList<PlannedRun> Runs(ResolvedScenario scenario)
     {
-        var (compare, schemes) = (scenario.Settings.Compare, Axis.OfCurves(scenario, "compare.accuracy-schemes"));
+        var compare = scenario.Settings.Compare;
+        var schemes = Axis.OfCurves(scenario, "compare.accuracy-schemes");
         if (compare.Incentives.Length > 1)
         {
             var incentives = Axis.Of("incentive", scenario, "compare.incentives");
-            return new Study(Defended(scenario), [schemes, incentives], scenario.Settings.Replications).Runs();
+            return new Study(ApplyDefence(scenario), [schemes, incentives], scenario.Settings.Replications).Runs();
         }
 
         var edge = AtEdge(scenario);
-        var defended = Defended(edge);
+        var defended = ApplyDefence(edge);
         ImmutableArray<PlannedRun> delays = compare is { HasEdge: true, StatedDelays: true }
-            ? [.. Panel(AsInThePaper(scenario), "stated"), .. Panel(defended, "all")]
+            ? [.. PlanDelayPanel(ApplyPaperConditions(scenario), "stated"), .. PlanDelayPanel(defended, "all")]
             : Delay(defended).Runs();
         return
         [
-            .. scenario.Trains ? Accuracy(defended, schemes).Runs() : [], .. delays,
-            .. scenario.Trains ? CostOfMalfunctions(defended, schemes) : [], .. compare.WhatIf.SelectMany(change => WhatIf(edge, change)),
+            .. scenario.Trains ? Accuracy(defended, schemes).Runs() : [],
+            .. delays,
+            .. scenario.Trains ? PlanMalfunctionCost(defended, schemes) : [],
+            .. compare.WhatIf.SelectMany(change => PlanWhatIf(edge, change)),
         ];
     }
 
-    /// <summary>The scenario in the environment of <c>compare.edge</c>. Incentives keep theirs: their deadlines are in seconds.</summary>
+    /// <summary>
+    /// Moves a scenario from the paper's environment to that of <c>compare.edge</c>. A scenario with an incentive is
+    /// not moved, because its deadlines are absolute times.
+    /// </summary>
     public static ResolvedScenario AtEdge(ResolvedScenario scenario) =>
-        scenario.Settings is { Compare.HasEdge: true, Incentive: "none" } && scenario[Environment].Value.Text == Paper
-            ? scenario.Changed(new ScenarioOverride(Environment, scenario.Settings.Compare.Edge, "compare.edge"))
+        scenario.Settings is { Compare.HasEdge: true, Incentive: "none" }
+            && scenario[EnvironmentKey].Value.Text == PaperEnvironment
+            ? scenario.Changed(new ScenarioOverride(EnvironmentKey, scenario.Settings.Compare.Edge, "compare.edge"))
             : scenario;
 
-    /// <summary>Accuracy by episode.</summary>
-    /// <param name="axes">The schemes, and what else varies.</param>
+    /// <summary>Creates the study of accuracy by episode.</summary>
+    /// <param name="axes">The schemes and any other axes.</param>
     public static Study Accuracy(ResolvedScenario scenario, params ImmutableArray<Axis> axes) =>
         new(scenario, axes, scenario.Settings.Replications) { Purpose = "accuracy" };
 
-    /// <summary>Delay by devices per MEC node. Malfunctions belong to the figure of accuracy; here there are none.</summary>
+    /// <summary>Creates the study of delay by devices per MEC node, without training or malfunctions.</summary>
     /// <exception cref="InputException">The MEC nodes are too few for the task.</exception>
     public static Study Delay(ResolvedScenario scenario)
     {
-        const string Nodes = "compare.delay-mec-nodes";
-        var (compare, size) = (scenario.Settings.Compare, scenario.Settings.World.ShardSize);
-        ScenarioOverride[] around = compare.DelayMecNodes == 0 ? [] :
+        const string NodesKey = "compare.delay-mec-nodes";
+        var compare = scenario.Settings.Compare;
+        var size = scenario.Settings.World.ShardSize;
+
+        // The network may grow, but the shard of the task keeps its size.
+        ScenarioOverride[] network = compare.DelayMecNodes == 0 ? [] :
         [
-            new("network.mec-nodes", scenario[Nodes].Value.Yaml, Nodes),
-            new("gmuc.shard-mec-nodes", size.ToString(CultureInfo.InvariantCulture), Nodes),
+            new("network.mec-nodes", scenario[NodesKey].Value.Yaml, NodesKey),
+            new("gmuc.shard-mec-nodes", size.ToString(CultureInfo.InvariantCulture), NodesKey),
         ];
-        return new(
-            Timed(scenario, [new(MalfunctioningNodes, "0"), .. around]),
+        return new Study(
+            WithoutTraining(scenario, [new(MalfunctioningNodes, "0"), .. network]),
             [
                 Axis.OfCurves(scenario, "compare.delay-schemes"),
                 Axis.Of("network.devices-per-mec", scenario, "compare.delay-devices"),
@@ -78,63 +94,94 @@ internal static class Comparison
         };
     }
 
-    /// <summary>The schemes of accuracy that meet malfunctions, with and without them.</summary>
-    private static ImmutableArray<PlannedRun> CostOfMalfunctions(ResolvedScenario scenario, Axis schemes)
+    /// <summary>Plans timing-only runs of the attacked schemes with and without malfunctioning MEC nodes.</summary>
+    private static ImmutableArray<PlannedRun> PlanMalfunctionCost(ResolvedScenario scenario, Axis schemes)
     {
-        schemes = schemes.Only(Attacked(scenario, schemes).Where(id => schemes.VariantOf(id)?.Sets(MalfunctioningNodes) != true));
-        return scenario.Settings.World.Attacks.MalfunctioningMecNodes == 0
-            ? []
-            : new Study(
-                Timed(scenario),
-                [schemes, new(MalfunctioningNodes, ["0", scenario[MalfunctioningNodes].Value.Yaml])],
-                scenario.Settings.Compare.DelayReplications)
-            {
-                Purpose = Malfunctions,
-            }.Runs();
+        // A variant that sets the number of malfunctions itself cannot have it varied.
+        var affected =
+            SelectAttacked(scenario, schemes).Where(id => schemes.VariantOf(id)?.Sets(MalfunctioningNodes) != true);
+        schemes = schemes.Only(affected);
+        if (scenario.Settings.World.Attacks.MalfunctioningMecNodes == 0)
+        {
+            return [];
+        }
+
+        var malfunctions = new Axis(MalfunctioningNodes, ["0", scenario[MalfunctioningNodes].Value.Yaml]);
+        var replications = scenario.Settings.Compare.DelayReplications;
+        return new Study(WithoutTraining(scenario), [schemes, malfunctions], replications) { Purpose = Malfunctions }
+            .Runs();
     }
 
-    /// <summary>What is compared, without the ideal reference.</summary>
-    private static IEnumerable<string> Attacked(ResolvedScenario scenario, Axis schemes) => schemes.Values.Where(id =>
-        !SchemeCatalog.Find(schemes.VariantOf(id) is { } variant ? scenario.As(variant).Settings.Scheme : id).IgnoresAttacks);
+    /// <summary>Returns the compared designs except the ideal reference, which ignores attacks.</summary>
+    private static IEnumerable<string> SelectAttacked(ResolvedScenario scenario, Axis schemes) =>
+        schemes.Values.Where(id =>
+            !SchemeCatalog.Find(schemes.VariantOf(id) is { } variant
+                ? scenario.As(variant).Settings.Scheme
+                : id).IgnoresAttacks);
 
-    /// <summary>The runs of one of the two figures of delay.</summary>
-    private static ImmutableArray<PlannedRun> Panel(ResolvedScenario scenario, string delays)
+    /// <summary>Plans the delay study for one value of the setting <c>delays</c>, which is its last axis.</summary>
+    private static ImmutableArray<PlannedRun> PlanDelayPanel(ResolvedScenario scenario, string delays)
     {
         var both = Delay(scenario);
         return (both with { Axes = [.. both.Axes[..^1], both.Axes[^1].Only([delays])] }).Runs();
     }
 
-    /// <summary>Fig. 5b of Feng et al. has no attackers, and their FLchain sends the decided model to every MEC node.</summary>
-    private static ResolvedScenario AsInThePaper(ResolvedScenario scenario) =>
-        scenario.Changed(new(Environment, Paper), new("attacks.malicious-fraction", "0"), new("flchain.transfer", "separate"));
+    /// <summary>
+    /// Applies the conditions of the paper's Fig. 5b: no attackers, and FLchain sends the decided model to every MEC
+    /// node.
+    /// </summary>
+    private static ResolvedScenario ApplyPaperConditions(ResolvedScenario scenario) =>
+        scenario.Changed(
+            new(EnvironmentKey, PaperEnvironment), new("attacks.malicious-fraction", "0"),
+            new("flchain.transfer", "separate"));
 
-    /// <summary>The last point of a figure with one thing changed: of accuracy if the change asks for training, else of delay.</summary>
-    private static ImmutableArray<PlannedRun> WhatIf(ResolvedScenario scenario, Variant change)
+    /// <summary>
+    /// Plans a what-if: the accuracy study if the change asks for training, otherwise the last point of the delay
+    /// study.
+    /// </summary>
+    private static ImmutableArray<PlannedRun> PlanWhatIf(ResolvedScenario scenario, Variant change)
     {
         var trains = change.Sets("learning.mode") && scenario.As(change).Trains;
         var study = trains ? Accuracy(scenario, Axis.OfCurves(scenario, "compare.accuracy-schemes")) : Delay(scenario);
-        var last = study.Base.Changed(study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source)));
-        var (changed, rivals) = (Defended(last.As(change)), study.Axes[0].Only(Attacked(scenario, study.Axes[0])));
-        var replications = change.Sets("replications") ? changed.Settings.Replications : Math.Min(WhatIfReplications, study.Replications);
-        return rivals.Values.Length < 2 || (trains && !scenario.Trains)
-            ? []
-            : new Study(changed, [rivals], replications) { Purpose = If + change.Id }.Runs();
+        var lastValues =
+            study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source));
+        var changed = ApplyDefence(study.Base.Changed(lastValues).As(change));
+        var rivals = study.Axes[0].Only(SelectAttacked(scenario, study.Axes[0]));
+        if (rivals.Values.Length < 2 || (trains && !scenario.Trains))
+        {
+            return [];
+        }
+
+        var replications = change.Sets("replications")
+            ? changed.Settings.Replications
+            : Math.Min(WhatIfReplications, study.Replications);
+        return new Study(changed, [rivals], replications) { Purpose = If + change.Id }.Runs();
     }
 
-    /// <summary>The scenario with the checks that <c>compare.defence</c> asks for.</summary>
-    private static ResolvedScenario Defended(ResolvedScenario scenario)
+    /// <summary>
+    /// Applies <c>compare.defence</c>: no quality check, two-layer's check in every design, or each design's own.
+    /// </summary>
+    private static ResolvedScenario ApplyDefence(ResolvedScenario scenario)
     {
-        const string Key = "compare.defence", OfAll = "aggregation.check", OfTwoLayer = "two-layer.quality-check";
+        const string Key = "compare.defence";
+        const string CommonCheck = "aggregation.check";
+        const string TwoLayerCheck = "two-layer.quality-check";
         return scenario.Settings.Compare.Defence switch
         {
-            CompareDefence.None => scenario.Changed(new(OfAll, "none", Key), new(OfTwoLayer, "none", Key)),
+            CompareDefence.None => scenario.Changed(new(CommonCheck, "none", Key), new(TwoLayerCheck, "none", Key)),
             CompareDefence.Same when scenario.Settings.World.Aggregation.Check == QualityCheck.None =>
-                scenario.Changed(new ScenarioOverride(OfAll, scenario[OfTwoLayer].Value.Yaml, Key)),
+                scenario.Changed(new ScenarioOverride(CommonCheck, scenario[TwoLayerCheck].Value.Yaml, Key)),
             _ => scenario,
         };
     }
 
-    /// <summary>The scenario without training.</summary>
-    private static ResolvedScenario Timed(ResolvedScenario scenario, params IEnumerable<ScenarioOverride> changes) => scenario.Changed([
-            new("learning.mode", "timing-only"), new("episodes", scenario["compare.delay-episodes"].Value.Yaml), .. changes]);
+    /// <summary>
+    /// Switches training off, uses the episode count of the delay study, and applies further changes.
+    /// </summary>
+    private static ResolvedScenario WithoutTraining(
+        ResolvedScenario scenario, params IEnumerable<ScenarioOverride> changes)
+    {
+        var episodes = scenario["compare.delay-episodes"].Value.Yaml;
+        return scenario.Changed([new("learning.mode", "timing-only"), new("episodes", episodes), .. changes]);
+    }
 }

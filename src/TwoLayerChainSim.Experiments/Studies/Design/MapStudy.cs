@@ -2,26 +2,29 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The study of the verb map: what competes, at every combination of the values of two keys.</summary>
+/// <summary>
+/// The run plan of the command <c>map</c>: every competing design at every combination of the values of two keys.
+/// </summary>
 internal sealed class MapStudy
 {
     /// <exception cref="InputException">An axis is missing or cannot be used.</exception>
     public MapStudy(ResolvedScenario scenario)
     {
-        (X, Y, Between) = (AxisOf("map.x"), AxisOf("map.y"), Axis.OfVariants(scenario) ?? AxisOf("map.between"));
+        X = ParseAxis("map.x");
+        Y = ParseAxis("map.y");
+        Between = Axis.OfVariants(scenario) ?? ParseAxis("map.between");
         if (Between.Values.Length < 2)
         {
             throw new InputException($"{Between.Source}: found one value; allowed: two or more that compete");
         }
 
-        // Only accuracy needs that devices really learn.
-        var timed = new ScenarioOverride("learning.mode", "timing-only");
-        var study = new Study(
-            scenario.Settings.Map.By == MapGoal.Accuracy ? scenario : scenario.With(timed).Scenario!, [X, Y, Between],
-            scenario.Settings.Replications);
-        Runs = study.Runs();
+        // Only a map of accuracy needs training.
+        var common = scenario.Settings.Map.By == MapGoal.Accuracy
+            ? scenario
+            : scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario!;
+        Runs = new Study(common, [X, Y, Between], scenario.Settings.Replications).Runs();
 
-        Axis AxisOf(string key)
+        Axis ParseAxis(string key)
         {
             var (_, value, origin) = scenario[key];
             return value.Text.Length > 0
@@ -36,7 +39,7 @@ internal sealed class MapStudy
     /// <summary>The vertical axis.</summary>
     public Axis Y { get; }
 
-    /// <summary>What competes.</summary>
+    /// <summary>The competitors: the scenario's variants, or else the values of <c>map.between</c>.</summary>
     public Axis Between { get; }
 
     public ImmutableArray<PlannedRun> Runs { get; }

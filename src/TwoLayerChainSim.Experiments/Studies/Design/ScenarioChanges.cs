@@ -2,14 +2,20 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>Changes to a scenario that must leave it valid; otherwise they throw an <see cref="InputException"/>.</summary>
+/// <summary>
+/// Extension methods that change a scenario and throw an <see cref="InputException"/> if the result is invalid.
+/// </summary>
 internal static class ScenarioChanges
 {
-    public static ResolvedScenario Changed(this ResolvedScenario scenario, params IEnumerable<ScenarioOverride> changes) =>
-        Valid(scenario.With(changes));
+    /// <summary>Returns the scenario with the given keys overridden.</summary>
+    public static ResolvedScenario Changed(
+        this ResolvedScenario scenario, params IEnumerable<ScenarioOverride> changes) =>
+            RequireValid(scenario.With(changes));
 
-    /// <summary>The scenario as one of its variants has it.</summary>
-    public static ResolvedScenario As(this ResolvedScenario scenario, Variant variant) => Valid(scenario.WithChanges(variant.Changes, []));
+    /// <summary>Returns the scenario with the settings of a variant applied.</summary>
+    public static ResolvedScenario As(this ResolvedScenario scenario, Variant variant) =>
+        RequireValid(scenario.WithChanges(variant.Changes, []));
 
-    private static ResolvedScenario Valid(ScenarioReadResult read) => read.Scenario ?? throw new InputException(read.Diagnostics);
+    private static ResolvedScenario RequireValid(ScenarioReadResult read) =>
+        read.Scenario ?? throw new InputException(read.Diagnostics);
 }

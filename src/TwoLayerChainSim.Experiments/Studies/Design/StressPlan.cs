@@ -4,28 +4,31 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The studies of the verb stress: trials of committees, and training among those who misbehave.</summary>
+/// <summary>
+/// The run plan of the command <c>stress</c>: consensus trials with Byzantine members, and training under attack.
+/// </summary>
 internal sealed class StressPlan(ResolvedScenario scenario)
 {
-    /// <summary>Swept column: what Byzantine members do.</summary>
+    /// <summary>The result column for the behaviour of Byzantine members.</summary>
     public const string Misbehaviours = "stress.misbehaviours";
 
-    /// <summary>Swept column: Byzantine or malfunctioning MEC nodes.</summary>
+    /// <summary>The result column for the number of Byzantine or malfunctioning MEC nodes.</summary>
     public const string ByzantineMecNodes = "stress.byzantine-mec-nodes";
 
-    /// <summary>Swept column: malicious devices in percent.</summary>
+    /// <summary>The result column for the percentage of malicious devices.</summary>
     public const string MaliciousDevices = "stress.malicious-devices";
 
-    /// <summary>Swept column: whom the misbehaviour takes.</summary>
+    /// <summary>The result column for the group of nodes that a targeted attack controls.</summary>
     public const string Targets = "stress.targets";
 
-    /// <summary>Swept column: how many of them.</summary>
+    /// <summary>The result column for the number of nodes that a targeted attack controls.</summary>
     public const string Taken = "stress.taken";
 
     private readonly StressSettings _stress = scenario.Settings.Stress;
 
     private readonly Axis _schemes = Axis.OfCurves(scenario, "stress.schemes");
 
+    /// <summary>The requested numbers of Byzantine MEC nodes that do not exceed the network size.</summary>
     private readonly int[] _byzantine =
         [.. scenario.Settings.Stress.ByzantineMecNodes.Where(nodes => nodes <= scenario.Settings.World.MecNodes)];
 
@@ -33,80 +36,96 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     {
         get
         {
-            Axis byzantine = new(ByzantineMecNodes, Alone(_byzantine));
-            Axis all = new(Misbehaviours, Alone(_stress.Misbehaviours));
+            Axis byzantine = new(ByzantineMecNodes, ToSingletonLists(_byzantine));
+            Axis misbehaviours = new(Misbehaviours, ToSingletonLists(_stress.Misbehaviours));
+            Axis firstMisbehaviour = new(Misbehaviours, misbehaviours.Values[..1]);
+            Axis maliciousDevices = new(MaliciousDevices, ToSingletonLists(_stress.MaliciousDevices));
             return
             [
-                .. Trials(TrialCommittees.Shard, all, byzantine), .. Trials(TrialCommittees.Gmuc, all, byzantine),
-                // For the first misbehaviour only: a point is many committees.
-                .. Trials(
-                    TrialCommittees.Episode, new(Misbehaviours, all.Values[..1]), byzantine,
-                    new(MaliciousDevices, Alone(_stress.MaliciousDevices))),
-                .. scenario.Trains ? Training().Concat(Aimed()) : [],
+                .. PlanTrials(TrialCommittees.Shard, misbehaviours, byzantine),
+                .. PlanTrials(TrialCommittees.Gmuc, misbehaviours, byzantine),
+
+                // An episode has many committees and is expensive, so only the first misbehaviour is tried.
+                .. PlanTrials(TrialCommittees.Episode, firstMisbehaviour, byzantine, maliciousDevices),
+                .. scenario.Trains ? PlanTraining().Concat(PlanTargetedAttacks()) : [],
             ];
         }
     }
 
-    private ImmutableArray<PlannedRun> Trials(string committee, params ImmutableArray<Axis> axes) =>
-        new Study(scenario, axes, 1) { Trials = point => TrialPoint.Of(committee, point.Settings) }.Runs();
+    private ImmutableArray<PlannedRun> PlanTrials(string committee, params ImmutableArray<Axis> axes) =>
+        new Study(scenario, axes, Replications: 1) { Trials = point => TrialPoint.Of(committee, point.Settings) }
+            .Runs();
 
-    /// <summary>The first scheme with every number of malfunctioning MEC nodes, the others with that of the scenario.</summary>
-    private IEnumerable<PlannedRun> Training()
+    /// <summary>
+    /// Plans the first scheme with every number of malfunctioning MEC nodes, and the others with the scenario's number.
+    /// </summary>
+    private IEnumerable<PlannedRun> PlanTraining()
     {
-        var usual = scenario.Settings.World.Attacks.MalfunctioningMecNodes;
-        return Training(_schemes.Values[..1], _byzantine.Append(usual).Distinct()).Concat(Training(_schemes.Values[1..], [usual]));
+        var configured = scenario.Settings.World.Attacks.MalfunctioningMecNodes;
+        return PlanTraining(_schemes.Values[..1], _byzantine.Append(configured).Distinct())
+            .Concat(PlanTraining(_schemes.Values[1..], [configured]));
     }
 
-    private ImmutableArray<PlannedRun> Training(ImmutableArray<string> schemes, IEnumerable<int> malfunctioning)
+    private ImmutableArray<PlannedRun> PlanTraining(ImmutableArray<string> schemes, IEnumerable<int> malfunctioning)
     {
-        ImmutableArray<string> nodes = [.. malfunctioning.Select(Text)];
+        ImmutableArray<string> nodes = [.. malfunctioning.Select(Format)];
         return new Study(
             scenario,
             [
                 _schemes.Only(schemes),
                 new("attacks.malfunctioning-mec-nodes", nodes) { Column = new(ByzantineMecNodes, nodes) },
-                new("attacks.malicious-fraction", [.. _stress.MaliciousDevices.Select(share => NumberText.Shortest(share / 100.0))])
+                new("attacks.malicious-fraction",
+                    [.. _stress.MaliciousDevices.Select(share => NumberText.Shortest(share / 100.0))])
                 {
-                    Column = new(MaliciousDevices, [.. _stress.MaliciousDevices.Select(Text)]),
+                    Column = new(MaliciousDevices, [.. _stress.MaliciousDevices.Select(Format)]),
                 },
             ],
             _stress.Replications).Runs();
     }
 
-    /// <summary>The first scheme while those misbehave whom the list <c>faults</c> can name.</summary>
-    private IEnumerable<PlannedRun> Aimed() =>
+    /// <summary>Plans training of the first scheme for each misbehaviour, targeted group and number of nodes.</summary>
+    private IEnumerable<PlannedRun> PlanTargetedAttacks() =>
         from target in _stress.Targets
         from misbehaviour in _stress.Misbehaviours
         from run in new Study(
             scenario,
             [
                 _schemes.Only(_schemes.Values[..1]),
-                new(Misbehaviours, Alone([misbehaviour])),
-                new(Targets, Alone([FaultKeys.Word(target)])),
+                new(Misbehaviours, ToSingletonLists([misbehaviour])),
+                new(Targets, ToSingletonLists([FaultKeys.Word(target)])),
                 new(
                     "faults+attacks.malfunctioning-mec-nodes+attacks.malicious-fraction",
-                    [.. _stress.Taken.Select(taken => Aimed(target, misbehaviour, taken))])
+                    [.. _stress.Taken.Select(taken => FormatAttack(target, misbehaviour, taken))])
                 {
-                    Column = new(Taken, [.. _stress.Taken.Select(Text)]),
+                    Column = new(Taken, [.. _stress.Taken.Select(Format)]),
                 },
             ],
             _stress.Replications).Runs()
         select run;
 
-    /// <summary>The fault with the attacks; those who are known by their attack are as many as it takes.</summary>
-    private string Aimed(FaultTarget target, string misbehaviour, int taken)
+    /// <summary>
+    /// Formats a targeted attack as an axis value: fault list + malfunctioning nodes + malicious share.
+    /// </summary>
+    /// <remarks>
+    /// If the target is the malicious devices or the malfunctioning MEC nodes, that group is resized to
+    /// <paramref name="taken"/> (devices per MEC node, or MEC nodes) and the fault applies to all of it.
+    /// </remarks>
+    private string FormatAttack(FaultTarget target, string misbehaviour, int taken)
     {
-        var (world, kind) = (scenario.Settings.World, MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == misbehaviour).Name);
-        var (isMalicious, malfunctions) = (target == FaultTarget.MaliciousDevices, target == FaultTarget.MalfunctioningMecNodes);
-        var whom = isMalicious || malfunctions ? "fraction: 1" : $"count: {Text(taken)}";
+        var world = scenario.Settings.World;
+        var kind = MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == misbehaviour).Name;
+        var isMalicious = target == FaultTarget.MaliciousDevices;
+        var malfunctions = target == FaultTarget.MalfunctioningMecNodes;
+        var extent = isMalicious || malfunctions ? "fraction: 1" : $"count: {Format(taken)}";
         var nodes = malfunctions ? taken : world.Attacks.MalfunctioningMecNodes;
         var share = isMalicious ? Math.Min(1, (double)taken / world.DevicesPerMec) : world.Attacks.MaliciousFraction;
-        return $"[{{kind: {kind}, on: {FaultKeys.Word(target)}, {whom}}}]+{Text(nodes)}+{NumberText.Shortest(share)}";
+        return $"[{{kind: {kind}, on: {FaultKeys.Word(target)}, "
+            + $"{extent}}}]+{Format(nodes)}+{NumberText.Shortest(share)}";
     }
 
-    /// <summary>Each item as the only one of its list.</summary>
-    private static ImmutableArray<string> Alone<T>(IEnumerable<T> items) =>
+    /// <summary>Formats each item as a one-element YAML list, because the swept keys take lists.</summary>
+    private static ImmutableArray<string> ToSingletonLists<T>(IEnumerable<T> items) =>
         [.. items.Select(item => FormattableString.Invariant($"[{item}]"))];
 
-    private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -4,114 +4,153 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>A run of a study.</summary>
-/// <param name="Key">Names its rows, and says which replication it is.</param>
+/// <summary>One simulation run that a study will execute.</summary>
+/// <param name="Key">The identity of the run in result tables: scheme, swept values, replication and seed.</param>
 internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEstimate Size)
 {
-    /// <summary>Estimated work as one number, for progress and for starting long runs first.</summary>
+    /// <summary>The estimated processor time in seconds, used for progress and to start long runs first.</summary>
     public double Work => Size.Seconds;
 
-    /// <summary>Committees to be tried instead of a run of a scheme; null for a run.</summary>
+    /// <summary>The consensus trials to execute instead of a scheme; null for an ordinary run.</summary>
     public TrialPoint? Trials { get; init; }
 
     public bool Trains => Trials is null && Scenario.Trains;
 
-    /// <summary>Whether it only tries what the answer depends on.</summary>
+    /// <summary>Whether the run belongs to a what-if, which repeats a comparison with one assumption changed.</summary>
     public bool IsWhatIf => Key.ValueOf(Study.PurposeColumn).StartsWith(Comparison.If, StringComparison.Ordinal);
 }
 
-/// <summary>
-/// A scenario that is run at every combination of the values of its axes. A replication has the same random numbers at every
-/// point, so that differences between points are those of the axes.
-/// </summary>
-/// <param name="Base">What all points have in common.</param>
-/// <param name="Axes">The axes; none for a single point.</param>
-/// <param name="Replications">Runs of each point, at least 1.</param>
+/// <summary>A full factorial experiment: a scenario run at every combination (point) of its axes' values.</summary>
+/// <remarks>A replication uses the same random numbers at every point, so that comparisons are paired.</remarks>
+/// <param name="Base">The scenario that all points share.</param>
+/// <param name="Axes">The axes; empty for a single point.</param>
+/// <param name="Replications">The number of runs per point, at least 1.</param>
 internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, int Replications)
 {
-    /// <summary>The column that says what runs are made for, where a table holds several studies.</summary>
+    /// <summary>The result column that holds <see cref="Purpose"/>.</summary>
     public const string PurposeColumn = "study";
 
     private const string Scheme = "scheme";
 
-    /// <summary>What its runs are made for, where a table holds several studies; else empty.</summary>
+    /// <summary>The label of this study's rows when a table holds several studies; otherwise empty.</summary>
     public string Purpose { get; init; } = string.Empty;
 
-    /// <summary>Committees to be tried at each point instead of runs of its scheme. Default: none.</summary>
+    /// <summary>
+    /// A function that gives the consensus trials to execute at a point instead of its scheme. Default: none.
+    /// </summary>
     internal Func<ResolvedScenario, TrialPoint>? Trials { get; init; }
 
-    /// <summary>The replications of the scheme that a scenario names.</summary>
+    /// <summary>Creates a study of the scenario's own scheme, without axes.</summary>
     internal static Study OfScheme(ResolvedScenario scenario) => new(scenario, [], scenario.Settings.Replications);
 
-    /// <summary>Every run, the first axis changing slowest.</summary>
+    /// <summary>Plans every run. The first axis changes slowest.</summary>
     /// <exception cref="InputException">A point is not a valid scenario, or is listed twice.</exception>
     internal ImmutableArray<PlannedRun> Runs()
     {
+        // A place identifies a point: it holds the index of a value on each axis.
         IEnumerable<ImmutableArray<int>> places = [[]];
         foreach (var axis in Axes)
         {
-            places = places.SelectMany(_ => Enumerable.Range(0, axis.Values.Length), (place, value) => place.Add(value));
+            places =
+                places.SelectMany(_ => Enumerable.Range(0, axis.Values.Length), (place, value) => place.Add(value));
         }
 
-        var points = places.Select(place => (Place: place, Read: ScenarioAt(place))).ToArray();
-        var wrong = points.Where(point => point.Read.Scenario is null).SelectMany(point => point.Read.Diagnostics).Distinct();
-        if (wrong.ToArray() is { Length: > 0 } diagnostics)
+        var points = places.Select(place => (Place: place, Read: ResolvePoint(place))).ToArray();
+        var errors =
+            points.Where(point => point.Read.Scenario is null).SelectMany(point => point.Read.Diagnostics).Distinct();
+        if (errors.ToArray() is { Length: > 0 } diagnostics)
         {
             throw new InputException(diagnostics);
         }
 
-        ImmutableArray<PlannedRun> runs = [.. points.SelectMany(point => RunsOf(point.Read.Scenario!, point.Place))];
-        return runs.GroupBy(run => run.Key).FirstOrDefault(run => run.Count() > 1) is { Key: var twice }
-            ? throw new InputException(
-                [new(Severity.Error, new(Axes[0].Source), "", $"{string.Join(", ", twice.Swept)} of {twice.Scheme} is listed twice")])
-            : runs;
+        ImmutableArray<PlannedRun> runs =
+            [.. points.SelectMany(point => PlanReplications(point.Read.Scenario!, point.Place))];
+        if (runs.GroupBy(run => run.Key).FirstOrDefault(run => run.Count() > 1) is { Key: var duplicate })
+        {
+            var message = $"{string.Join(", ", duplicate.Swept)} of {duplicate.Scheme} is listed twice";
+            throw new InputException(
+                [new ScenarioDiagnostic(Severity.Error, new ValueOrigin(Axes[0].Source), "", message)]);
+        }
+
+        return runs;
     }
 
-    private Variant? VariantAt(ImmutableArray<int> place) =>
+    private Variant? FindVariant(ImmutableArray<int> place) =>
         Axes.Select((axis, i) => axis.VariantOf(axis.Values[place[i]])).OfType<Variant>().FirstOrDefault();
 
-    private ScenarioReadResult ScenarioAt(ImmutableArray<int> place)
+    /// <summary>
+    /// Applies a point's variant and axis values to the base scenario. They must not set the same key.
+    /// </summary>
+    private ScenarioReadResult ResolvePoint(ImmutableArray<int> place)
     {
-        ScenarioOverride[] values =
-        [
-            .. Axes.SelectMany((axis, i) => !axis.Variants.IsEmpty ? [] :
-                axis.Keys.Zip(axis.Parts(axis.Values[place[i]]), (key, value) => new ScenarioOverride(key, value, axis.Source))),
-        ];
-        var changes = VariantAt(place)?.Changes ?? [];
-        return changes.FirstOrDefault(change => values.Any(value => value.Key == change.Key.Path)) is { } clash
-            ? new(null, [new(
-                Severity.Error, clash.Origin, clash.Key.Path,
-                $"this study varies the key itself; remove it from the variant '{VariantAt(place)!.Name}', or sweep another key")])
-            : Base.WithChanges(changes, values);
+        var values = new List<ScenarioOverride>();
+        foreach (var (axis, index) in Axes.Zip(place).Where(pair => pair.First.Variants.IsEmpty))
+        {
+            var parts = axis.Parts(axis.Values[index]);
+            values.AddRange(axis.Keys.Zip(parts, (key, value) => new ScenarioOverride(key, value, axis.Source)));
+        }
+
+        var variant = FindVariant(place);
+        var changes = variant?.Changes ?? [];
+        if (changes.FirstOrDefault(change => values.Any(value => value.Key == change.Key.Path)) is { } clash)
+        {
+            var message = "this study varies the key itself; "
+                + $"remove it from the variant '{variant!.Name}', or sweep another key";
+            return new ScenarioReadResult(
+                null, [new ScenarioDiagnostic(Severity.Error, clash.Origin, clash.Key.Path, message)]);
+        }
+
+        return Base.WithChanges(changes, values);
     }
 
-    private IEnumerable<PlannedRun> RunsOf(ResolvedScenario point, ImmutableArray<int> place)
+    private IEnumerable<PlannedRun> PlanReplications(ResolvedScenario point, ImmutableArray<int> place)
     {
-        SweptValue[] swept =
-        [
-            .. Purpose.Length > 0 ? (SweptValue[])[new(PurposeColumn, Purpose)] : [],
-            .. Axes.SelectMany((axis, i) => axis.Column is { } column
-                ? [new SweptValue(column.Key, column.Values[place[i]])]
-                : axis.Keys.Where(key => key != Scheme).Select(key => new SweptValue(key, Cell(point[key])))), // It has a column anyway.
-        ];
+        var swept = GetSweptValues(point, place);
         var trials = Trials?.Invoke(point);
         var size = trials is null ? WorkEstimate.Of(point) : WorkEstimate.OfTrials(point, trials);
-        return Enumerable.Range(0, Replications).Select(replication => new PlannedRun(
-            new(Base.Name, trials?.Committee ?? VariantAt(place)?.Id ?? point.Settings.Scheme, swept, replication, Base.Seed), point, size)
-        {
-            Trials = trials,
-        });
+        var scheme = trials?.Committee ?? FindVariant(place)?.Id ?? point.Settings.Scheme;
+        return Enumerable.Range(0, Replications)
+            .Select(replication => new RunKey(Base.Name, scheme, swept, replication, Base.Seed))
+            .Select(key => new PlannedRun(key, point, size) { Trials = trials });
     }
 
-    /// <summary>A number in SI units or a word; of anything else what a cell may hold.</summary>
-    private static string Cell(ResolvedValue value)
+    /// <summary>
+    /// Returns the result columns that identify a point, except the scheme, which always has a column.
+    /// </summary>
+    private SweptValue[] GetSweptValues(ResolvedScenario point, ImmutableArray<int> place)
+    {
+        List<SweptValue> swept = Purpose.Length > 0 ? [new SweptValue(PurposeColumn, Purpose)] : [];
+        foreach (var (axis, index) in Axes.Zip(place))
+        {
+            if (axis.Column is { } column)
+            {
+                swept.Add(new SweptValue(column.Key, column.Values[index]));
+            }
+            else
+            {
+                var keys = axis.Keys.Where(key => key != Scheme);
+                swept.AddRange(keys.Select(key => new SweptValue(key, FormatCell(point[key]))));
+            }
+        }
+
+        return [.. swept];
+    }
+
+    /// <summary>
+    /// Formats a value for a result table. Quantities are in SI units; lists become hyphenated words.
+    /// </summary>
+    private static string FormatCell(ResolvedValue value)
     {
         var text = value.Key.Kind == KeyKind.Quantity ? NumberText.Shortest(value.Value.Number) : value.Value.Yaml;
-        return NameRule.IsValue(text) ? text : Others().Replace(text, "-").Trim('-') is { Length: > 0 } words
-            ? words[..Math.Min(words.Length, NameRule.MostCharacters)]
-            : "none";
+        if (NameRule.IsValue(text))
+        {
+            return text;
+        }
+
+        var words = NonAlphanumeric().Replace(text, "-").Trim('-');
+        return words.Length > 0 ? words[..Math.Min(words.Length, NameRule.MostCharacters)] : "none";
     }
 
     [GeneratedRegex("[^A-Za-z0-9]+")]
-    private static partial Regex Others();
+    private static partial Regex NonAlphanumeric();
 }

@@ -7,17 +7,19 @@ using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>A point of the failure probability of consensus: which committees are tried, how often, with how many Byzantine.</summary>
-/// <param name="Committee">A name of <see cref="TrialCommittees"/>.</param>
-/// <param name="MaliciousDevices">Malicious devices among all; matters for local chains only.</param>
+/// <summary>A point at which the command <c>stress</c> estimates the failure probability of consensus.</summary>
+/// <param name="Committee">The kind of committee, a constant of <see cref="TrialCommittees"/>.</param>
+/// <param name="MaliciousDevices">The number of malicious devices in the network; affects only local chains.</param>
+/// <param name="Trials">The number of independent trials.</param>
 internal sealed record TrialPoint(
     string Committee, MisbehaviourEntry Misbehaviour, int ByzantineMecNodes, int MaliciousDevices, int Trials)
 {
-    /// <summary>The point that a scenario stands for: the first of each list of the verb stress.</summary>
+    /// <summary>Creates the point from the first item of each list in the scenario's <c>stress</c> section.</summary>
     public static TrialPoint Of(string committee, ScenarioSettings settings)
     {
-        var (stress, world) = (settings.Stress, settings.World);
-        return new(
+        var stress = settings.Stress;
+        var world = settings.World;
+        return new TrialPoint(
             committee,
             MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == stress.Misbehaviours[0]),
             stress.ByzantineMecNodes[0],
@@ -26,7 +28,7 @@ internal sealed record TrialPoint(
     }
 }
 
-/// <summary>The committees that are tried, as they stand in the column of schemes.</summary>
+/// <summary>The kinds of committee in trials, as named in the result column <c>scheme</c>.</summary>
 internal static class TrialCommittees
 {
     /// <summary>A shard drawn at random.</summary>
@@ -45,46 +47,56 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
 {
     private readonly bool _hasLocalCommittees = ConsensusCatalog.Find(schemes.LocalConsensus).Committee is not null;
 
-    /// <summary>How the trials of a point ended.</summary>
+    /// <summary>Runs all trials of a point and counts their outcomes.</summary>
     public TrialReport Try(TrialPoint point, Action trialDone, CancellationToken cancellation)
     {
         var trials = new CommitteeTrials(options, schemes, point.Misbehaviour);
-        var ends = new int[Enum.GetValues<TrialEnd>().Length];
+        var outcomeCounts = new int[Enum.GetValues<TrialEnd>().Length];
         for (var trial = 0; trial < point.Trials; trial++)
         {
             cancellation.ThrowIfCancellationRequested();
-            ends[(int)Try(trials, point, new(seed, trial))]++;
+            outcomeCounts[(int)RunTrial(trials, point, new RandomStreams(seed, trial))]++;
             trialDone();
         }
 
         var size = point.Committee == TrialCommittees.Gmuc ? options.MecNodes : options.ShardSize;
         var (voters, harmful) = LeastHarmful(schemes.Gmuc.Consensus, size, point.Misbehaviour);
-        var isOne = point.Committee != TrialCommittees.Episode;
-        return new()
+
+        // The closed form applies to a single committee only.
+        var isSingleCommittee = point.Committee != TrialCommittees.Episode;
+        return new TrialReport
         {
             Trials = point.Trials,
-            NoProgress = ends[(int)TrialEnd.NoProgress],
-            Captured = ends[(int)TrialEnd.Captured],
-            Diverged = ends[(int)TrialEnd.Diverged],
-            Size = isOne ? size : null,
-            Tolerated = isOne ? harmful - 1 : null,
-            ClosedForm = isOne ? new HypergeometricLaw(options.MecNodes, point.ByzantineMecNodes, voters).AtLeast(harmful) : null,
+            NoProgress = outcomeCounts[(int)TrialEnd.NoProgress],
+            Captured = outcomeCounts[(int)TrialEnd.Captured],
+            Diverged = outcomeCounts[(int)TrialEnd.Diverged],
+            Size = isSingleCommittee ? size : null,
+            Tolerated = isSingleCommittee ? harmful - 1 : null,
+            ClosedForm = isSingleCommittee
+                ? new HypergeometricLaw(options.MecNodes, point.ByzantineMecNodes, voters).AtLeast(harmful)
+                : null,
         };
     }
 
     /// <summary>
-    /// How many of n members vote, v, and the least number of Byzantine ones among them that can do harm. Without their votes
-    /// there is no quorum from v-Q+1 on; two quorums can share only them from 2Q-v on.
+    /// Returns the number of voters in a committee and the minimum number of Byzantine voters that can make it fail.
     /// </summary>
+    /// <remarks>
+    /// With v voters and a quorum of Q, v - Q + 1 Byzantine voters can block every quorum. Two quorums overlap in at
+    /// least 2Q - v voters, so that many equivocating voters can cause conflicting decisions.
+    /// </remarks>
     internal static (int Voters, int Harmful) LeastHarmful(string protocol, int members, MisbehaviourEntry misbehaviour)
     {
         var committee = ConsensusCatalog.FindCommittee(protocol);
-        var (voters, quorum) = (committee.Voters(members), committee.Quorum(members));
+        var voters = committee.Voters(members);
+        var quorum = committee.Quorum(members);
         var stalls = voters - quorum + 1;
-        return (voters, misbehaviour == EquivocatingReplica.Entry ? Math.Min(stalls, Math.Max(1, (2 * quorum) - voters)) : stalls);
+        var conflicts = Math.Max(1, (2 * quorum) - voters);
+        return (voters, misbehaviour == EquivocatingReplica.Entry ? Math.Min(stalls, conflicts) : stalls);
     }
 
-    private TrialEnd Try(CommitteeTrials trials, TrialPoint point, RandomStreams streams)
+    /// <summary>Runs one trial. For an episode, returns the worst outcome of its committees.</summary>
+    private TrialEnd RunTrial(CommitteeTrials trials, TrialPoint point, RandomStreams streams)
     {
         var draw = new TrialDraw(options, streams);
         bool IsByzantine(int mec) => draw.IsByzantineMec(mec, point.ByzantineMecNodes);

@@ -3,41 +3,50 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>What was written and changes nothing in the runs that a verb makes.</summary>
+/// <summary>Warnings about settings that the user wrote but that affect none of a command's runs.</summary>
 internal static class WithoutEffect
 {
-    /// <summary>What reading a scenario found about these runs, and the keys and faults that change none of them.</summary>
-    public static IReadOnlyList<ScenarioDiagnostic> Remarks(ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
+    /// <summary>
+    /// Returns the scenario's diagnostics that concern these runs, and warnings for ineffective keys and faults.
+    /// </summary>
+    public static IReadOnlyList<ScenarioDiagnostic> Remarks(
+        ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
     {
-        string[] schemes = [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
+        string[] schemes =
+            [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
         ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
         return
         [
             .. read.Diagnostics.Where(diagnostic => diagnostic.Scheme is null || schemes.Contains(diagnostic.Scheme)),
             .. FaultWarnings.Of(read.Scenario!, schemes),
-            .. IdleKeys(read.Scenario!, points),
+            .. WarnOfIneffectiveKeys(read.Scenario!, points),
             .. points.SelectMany(ProgramRules.WarnOfIgnoredKeys).Except(read.Diagnostics),
         ];
     }
 
-    /// <summary>A warning for each key that somebody wrote and whose condition holds at no point of a study.</summary>
-    private static IEnumerable<ScenarioDiagnostic> IdleKeys(ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
+    /// <summary>
+    /// Warns of each written key whose condition for taking effect (<c>When</c>) holds at no point of the study.
+    /// </summary>
+    private static IEnumerable<ScenarioDiagnostic> WarnOfIneffectiveKeys(
+        ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
     {
-        // Nobody writes half of all keys: this is the configuration that a result folder holds, which has every key.
+        // A scenario that sets more than half of all keys is a generated configuration from a result folder. It lists
+        // every key, so warnings would be noise.
         if (scenario.Values.Count(IsWritten) > scenario.Values.Length / 2)
         {
             return [];
         }
 
-        var idle = new Dictionary<string, ResolvedValue>();
-        foreach (var value in points.SelectMany(point => point.Values).Where(value => IsWritten(value) && value.Key.When.Text.Length > 0))
+        var conditionalValues = new Dictionary<string, ResolvedValue>();
+        var written = points.SelectMany(point => point.Values).Where(IsWritten);
+        foreach (var value in written.Where(value => value.Key.When.Text.Length > 0))
         {
-            idle.TryAdd(value.Key.Path, value);
+            conditionalValues.TryAdd(value.Key.Path, value);
         }
 
         return
         [
-            .. from value in idle.Values
+            .. from value in conditionalValues.Values
                where !points.Any(value.Key.When.HoldsIn)
                let clauses = value.Key.When.Clauses
                let missing = clauses.Where(clause => !points.Any(clause.HoldsIn)).DefaultIfEmpty(clauses[0])

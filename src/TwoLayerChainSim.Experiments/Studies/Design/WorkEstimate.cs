@@ -5,22 +5,27 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>A rough size of a run before it starts; a test compares it with what runs do.</summary>
-/// <param name="MemoryBytes">Images and models that are held at the same time.</param>
+/// <summary>A rough estimate of a run's cost, made before it starts. A test compares it with real runs.</summary>
+/// <param name="Events">The number of simulation events.</param>
+/// <param name="TrainedSamples">The number of samples processed in training, over all epochs.</param>
+/// <param name="MemoryBytes">The peak memory for images and models.</param>
 internal readonly record struct WorkEstimate(double Events, double TrainedSamples = 0, double MemoryBytes = 0)
 {
     private const double EventsPerSecond = 2e6;
     private const double SamplesPerSecond = 2e5;
-    private const double EventsOfMessage = 2;
-    private const double EventsOfLocalMessage = 3.5;
-    private const double EventsOfRelayedMessage = 7;
+    private const double EventsPerMessage = 2;
+    private const double EventsPerLocalMessage = 3.5;
+    private const double EventsPerRelayedMessage = 7;
 
-    /// <summary>What tasks that share MEC nodes take on top: they run extra episodes, and all cells are at work at once.</summary>
+    /// <summary>
+    /// The extra processor time when tasks share MEC nodes: they run extra episodes, and all cells are active at once.
+    /// </summary>
     private double SharingSeconds { get; init; }
 
-    /// <summary>About the time on one core, for progress and for starting long runs first.</summary>
+    /// <summary>The approximate time on one core, used for progress and to start long runs first.</summary>
     public double Seconds => SharingSeconds + (Events / EventsPerSecond) + (TrainedSamples / SamplesPerSecond);
 
+    /// <summary>Estimates one run of the scenario's scheme.</summary>
     public static WorkEstimate Of(ResolvedScenario scenario)
     {
         var plan = new EpisodePlan(
@@ -30,51 +35,57 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             scenario.Settings.World.Learning.SamplesPerDevice);
         var scheme = SchemeCatalog.Find(scenario.Settings.Scheme);
         double episodes = scenario.Settings.Episodes;
-        var decisions = scheme.Committees.Sum(committee => Decisions(scenario, plan, committee));
+        var decisions = scheme.Committees.Sum(committee => EstimateCommitteeEvents(scenario, plan, committee));
         var events = episodes * (scheme.Cost(plan) + decisions);
         WorkEstimate size = scenario.Trains
-            ? new(
+            ? new WorkEstimate(
                 events,
                 episodes * plan.Devices * plan.SamplesPerDevice * scenario.Settings.World.Learning.Training.LocalEpochs,
                 ScenarioWork.MemoryBytes(scenario.Settings.World.Learning, plan.Devices))
-            : new(events);
+            : new WorkEstimate(events);
 
-        // Fitted to runs of 72 to 8,000 devices.
-        return plan.World.Load.Tasks == 0 ? size : size with { SharingSeconds = (1.5e-6 * events) + (35e-6 * episodes * plan.Devices) };
+        // The seconds per event and per device and episode are fitted to runs of 72 to 8,000 devices.
+        return plan.World.Load.Tasks == 0
+            ? size
+            : size with { SharingSeconds = (1.5e-6 * events) + (35e-6 * episodes * plan.Devices) };
     }
 
+    /// <summary>Estimates all consensus trials of a point.</summary>
     public static WorkEstimate OfTrials(ResolvedScenario scenario, TrialPoint point)
     {
-        var (world, schemes) = (scenario.Settings.World, scenario.Settings.Schemes.TwoLayer);
+        var world = scenario.Settings.World;
+        var schemes = scenario.Settings.Schemes.TwoLayer;
         var messages = point.Committee switch
         {
-            TrialCommittees.Gmuc => Messages(schemes.Gmuc.Consensus, world.MecNodes),
-            TrialCommittees.Shard => Messages(schemes.Gmuc.Consensus, world.ShardSize),
-            _ => Messages(schemes.Gmuc.Consensus, world.ShardSize)
-                + (world.ShardSize * Messages(schemes.LocalConsensus, world.DevicesPerMec + 1)),
+            TrialCommittees.Gmuc => CountMessages(schemes.Gmuc.Consensus, world.MecNodes),
+            TrialCommittees.Shard => CountMessages(schemes.Gmuc.Consensus, world.ShardSize),
+            _ => CountMessages(schemes.Gmuc.Consensus, world.ShardSize)
+                + (world.ShardSize * CountMessages(schemes.LocalConsensus, world.DevicesPerMec + 1)),
         };
-        return new(EventsOfMessage * point.Trials * (1 + messages));
+        return new WorkEstimate(EventsPerMessage * point.Trials * (1 + messages));
     }
 
-    /// <summary>Events of all committees of a kind in an episode.</summary>
-    private static double Decisions(ResolvedScenario scenario, EpisodePlan plan, CommitteeOf committee)
+    /// <summary>Estimates the events of all committees of one kind in an episode.</summary>
+    private static double EstimateCommitteeEvents(ResolvedScenario scenario, EpisodePlan plan, CommitteeOf committee)
     {
         var (committees, members) = committee.Sizes(plan);
         var world = plan.World;
 
-        // Relays that send one copy to a cell have little to do for each receiver.
-        var perMessage = committee.IsRelayed && world.Chain.Relay == RelayedCopies.Each ? EventsOfRelayedMessage
-            : committee.Layer == ChainLayers.Global ? EventsOfMessage
-            : EventsOfLocalMessage;
-        return committees * perMessage * Messages(scenario[committee.Consensus].Value.Text, members);
+        // A relayed message is expensive only if the relay sends a separate copy to each receiver.
+        var isRelayedPerReceiver = committee.IsRelayed && world.Chain.Relay == RelayedCopies.Each;
+        var perDirectMessage = committee.Layer == ChainLayers.Global ? EventsPerMessage : EventsPerLocalMessage;
+        var perMessage = isRelayedPerReceiver ? EventsPerRelayedMessage : perDirectMessage;
+        return committees * perMessage * CountMessages(scenario[committee.Consensus].Value.Text, members);
     }
 
-    /// <summary>Messages of a decision without faults; mining has none.</summary>
-    private static double Messages(string protocol, int members) =>
+    /// <summary>Returns the number of messages for one decision without faults; 0 for mining.</summary>
+    private static double CountMessages(string protocol, int members) =>
         ConsensusCatalog.Find(protocol).Committee?.Messages(members) ?? 0;
 }
 
-/// <summary>Refuses work that would take days or fill the machine, so that a slip of the pen does not.</summary>
+/// <summary>
+/// Limits that reject a study that would take days or exhaust memory, usually because of a typing error.
+/// </summary>
 internal static class WorkLimits
 {
     /// <summary>Some hours of simulation on one core.</summary>
@@ -85,27 +96,28 @@ internal static class WorkLimits
 
     private const double MemoryBytes = 16e9;
 
-    /// <summary>Compares the estimate of the runs of a verb with the limits.</summary>
+    /// <summary>Checks the estimates of a command's runs against the limits.</summary>
     /// <exception cref="InputException">A limit is exceeded.</exception>
     public static void Check(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs)
     {
-        var ofSchemes = runs.Where(run => run.Trials is null);
-        ReadOnlySpan<(double Estimate, double Limit, string What)> sizes =
+        var schemeRuns = runs.Where(run => run.Trials is null);
+        ReadOnlySpan<(double Estimate, double Limit, string Quantity)> sizes =
         [
-            (Most(ofSchemes, size => size.Events), new RunLimits().Events, "events in one run"),
+            (FindMaximum(schemeRuns, size => size.Events), new RunLimits().Events, "events in one run"),
             (runs.Sum(run => run.Size.Events), Events, "events"),
             (runs.Sum(run => run.Size.TrainedSamples), TrainedSamples, "training steps of one sample"),
-            (Most(runs, size => size.MemoryBytes), MemoryBytes, "bytes of memory"),
+            (FindMaximum(runs, size => size.MemoryBytes), MemoryBytes, "bytes of memory"),
         ];
-        foreach (var (estimate, limit, what) in sizes)
+        foreach (var (estimate, limit, quantity) in sizes)
         {
             if (estimate > limit)
             {
                 throw new InputException([new ScenarioDiagnostic(
                     Severity.Error,
-                    scenario.Values.FirstOrDefault(IsSize)?.Origin ?? ValueOrigin.Default,
+                    scenario.Values.FirstOrDefault(IsWrittenCount)?.Origin ?? ValueOrigin.Default,
                     "",
-                    string.Create(CultureInfo.InvariantCulture, $"the study would need about {estimate:0.0e0} {what}"),
+                    string.Create(
+                        CultureInfo.InvariantCulture, $"the study would need about {estimate:0.0e0} {quantity}"),
                     string.Create(
                         CultureInfo.InvariantCulture,
                         $"at most {limit:0.0e0}; reduce nodes, devices, samples, episodes, trials or replications"))]);
@@ -113,9 +125,9 @@ internal static class WorkLimits
         }
     }
 
-    private static double Most(IEnumerable<PlannedRun> runs, Func<WorkEstimate, double> what) =>
-        runs.Select(run => what(run.Size)).DefaultIfEmpty().Max();
+    private static double FindMaximum(IEnumerable<PlannedRun> runs, Func<WorkEstimate, double> quantity) =>
+        runs.Select(run => quantity(run.Size)).DefaultIfEmpty().Max();
 
-    private static bool IsSize(ResolvedValue value) =>
+    private static bool IsWrittenCount(ResolvedValue value) =>
         value.Origin != ValueOrigin.Default && value.Key.Kind is KeyKind.Whole or KeyKind.WholeList;
 }

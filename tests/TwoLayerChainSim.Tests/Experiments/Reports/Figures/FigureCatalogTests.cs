@@ -40,7 +40,8 @@ public class FigureCatalogTests
     [InlineData(21, true)]
     public void The_delay_axis_is_logarithmic_when_delays_span_more_than_a_decade(double largest, bool isLogarithmic)
     {
-        var figure = Assert.Single(ComparisonFigures.Delay([Row("two-layer", 1, ("", 2)), Row("flchain", largest, ("", 2))]));
+        var figure =
+            Assert.Single(ComparisonFigures.Delay([Row("two-layer", 1, ("", 2)), Row("flchain", largest, ("", 2))]));
 
         Assert.Equal(isLogarithmic, figure.Y.IsLogarithmic);
     }
@@ -61,7 +62,10 @@ public class FigureCatalogTests
     {
         var row = Row("two-layer", 1, ("", 2));
         SummaryRow[] rows =
-            [.. new[] { "all", "stated" }.Select(word => row with { Swept = [.. row.Swept, new("delays", word)], Task = "0" })];
+            [
+                .. new[] { "all", "stated" }.Select(
+                    word => row with { Swept = [.. row.Swept, new("delays", word)], Task = "0" }),
+            ];
 
         var figures = ComparisonFigures.Delay(rows);
 
@@ -71,17 +75,18 @@ public class FigureCatalogTests
     }
 
     [Fact]
-    public void There_is_no_figure_without_its_numbers()
+    public void A_figure_without_data_is_omitted()
     {
         Assert.Empty(ComparisonFigures.From([Row("two-layer", 1, ("", null))]));
     }
 
     [Fact]
-    public void The_wide_table_and_the_LaTeX_source_are_written_as_reviewed()
+    public void The_wide_table_and_the_LaTeX_source_are_written_as_in_the_golden_file()
     {
         var figure = Assert.Single(ComparisonFigures.Delay(
         [
-            Row("two-layer", 1.5, ("", 2)), Row("two-layer", 2.5, ("", 10)), Row("flchain", 40, ("", 10)), Row("flchain", 50, ("", 50)),
+            Row("two-layer", 1.5, ("", 2)), Row("two-layer", 2.5, ("", 10)), Row("flchain", 40, ("", 10)),
+            Row("flchain", 50, ("", 50)),
         ]));
 
         GoldenFile.AssertEqual("figures/fig5b.csv", figure.ToTable().ToCsv());
@@ -111,8 +116,9 @@ public class FigureCatalogTests
     {
         SummaryRow[] rows =
         [
-            .. Enumerable.Range(0, episodes).SelectMany(episode => new[] { "two-layer", "flchain" }.Select(scheme => new SummaryRow(
-                scheme, [], "", Metrics.Accuracy, episode, new Estimate(5, 0.5, 0.1, 0.4, 0.6), 5))),
+            .. Enumerable.Range(0, episodes)
+                .SelectMany(episode => new[] { "two-layer", "flchain" }.Select(scheme => new SummaryRow(
+                    scheme, [], "", Metrics.Accuracy, episode, new Estimate(5, 0.5, 0.1, 0.4, 0.6), 5))),
         ];
 
         var tex = Assert.Single(ComparisonFigures.Accuracy(rows)).ToTex();
@@ -123,7 +129,7 @@ public class FigureCatalogTests
     }
 
     [Fact]
-    public void Every_figure_of_the_sample_keeps_the_rules_of_journals()
+    public void Every_figure_of_the_sample_meets_journal_requirements()
     {
         var figures = ComparisonFigures.From(Sample);
 

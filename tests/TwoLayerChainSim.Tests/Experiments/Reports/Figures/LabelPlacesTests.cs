@@ -7,13 +7,13 @@ namespace TwoLayerChainSim.Tests.Experiments.Reports.Figures;
 public class LabelPlacesTests
 {
     [Fact]
-    public void Labels_with_room_stay_where_they_want()
+    public void Labels_without_overlap_keep_their_preferred_positions()
     {
         Assert.Equal([50, 10, 30], LabelPlaces.Spread([50, 10, 30], 10, 0, 100));
     }
 
     [Fact]
-    public void Labels_that_touch_share_the_move()
+    public void Overlapping_labels_move_apart_equally()
     {
         Assert.Equal([45, 55], LabelPlaces.Spread([50, 50], 10, 0, 100));
     }

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Reports.Figures;
 public class LineDrawingTests
 {
     [Fact]
-    public void A_figure_is_drawn_as_reviewed()
+    public void A_figure_is_drawn_as_in_the_golden_file()
     {
         GoldenFile.AssertEqual("figures/small.svg", SmallFigure().ToSvg());
     }
@@ -20,7 +20,7 @@ public class LineDrawingTests
     [InlineData(Figure.OneColumn, true)]
     [InlineData(Figure.TwoColumns, false)]
     [InlineData(Figure.TwoColumns, true)]
-    public void A_figure_keeps_the_rules_of_journals(int width, bool isLogarithmic)
+    public void A_figure_meets_journal_requirements(int width, bool isLogarithmic)
     {
         var figure = SmallFigure() with
         {
@@ -54,17 +54,18 @@ public class LineDrawingTests
     [InlineData("Random shard", 7254)]
     [InlineData("Two-layer (capped)", 9543)]
     [InlineData("GMUC, closed form", 9563)]
-    public void A_name_has_room_in_wide_fonts(string name, double width) =>
+    public void The_width_estimate_covers_wide_fonts(string name, double width) =>
         Assert.InRange(FigureText.Width(name) / FigureText.Size * 1000, width, width + 200);
 
-    /// <summary>A line would say that there is something between two clients.</summary>
+    /// <summary>A line would imply values between two clients.</summary>
     [Fact]
-    public void Things_of_their_own_have_bars_from_zero_instead_of_a_line()
+    public void Separate_items_are_drawn_as_bars_from_zero()
     {
         var figure = CurveChart.WithBars(SmallFigure());
         var svg = XDocument.Parse(figure.ToSvg()).Root!;
 
-        Assert.DoesNotContain(svg.Elements(), e => e.Name.LocalName == "path" && (string?)e.Attribute("fill") == "none");
+        Assert.DoesNotContain(
+            svg.Elements(), e => e.Name.LocalName == "path" && (string?)e.Attribute("fill") == "none");
         Assert.Equal(0, FigureTicks.OfY(figure).Low);
         Assert.Equal(1 + 6 + 2, svg.Elements().Count(e => e.Name.LocalName == "path"));
         Assert.Equal(string.Empty, SvgRules.Violations(figure.ToSvg()));
@@ -83,12 +84,13 @@ public class LineDrawingTests
     }
 
     [Fact]
-    public void Points_stand_where_the_axes_say()
+    public void Point_coordinates_match_the_axes()
     {
         var svg = XDocument.Parse(SmallFigure().ToSvg()).Root!;
 
         // After the marker of the name, the third point of two-layer: x = 10, y = 0.5, level with those ticks.
-        var circle = svg.Descendants().Where(e => e.Name.LocalName == "circle" && e.Attribute("stroke") is not null).ElementAt(3);
+        var circle = svg.Descendants().Where(e => e.Name.LocalName == "circle" && e.Attribute("stroke") is not null)
+            .ElementAt(3);
         var (tickX, tickY) = (TickOf(svg, "10", "middle"), TickOf(svg, "0.5", "end"));
         Assert.Equal(Number(tickX, "x"), Number(circle, "cx"), 0.02);
         Assert.Equal(Number(tickY, "y") - 2.8, Number(circle, "cy"), 0.02);
@@ -105,9 +107,11 @@ public class LineDrawingTests
         Assert.DoesNotContain("fill-opacity", figure.ToSvg(), StringComparison.Ordinal);
     }
 
-    /// <summary>With two replications the t interval is 12.7 standard errors wide; an accuracy stays within [0, 1] all the same.</summary>
+    /// <summary>
+    /// With two replications the t interval is 12.7 standard errors wide; an accuracy stays within [0, 1] all the same.
+    /// </summary>
     [Fact]
-    public void An_interval_is_cut_where_the_quantity_ends()
+    public void An_interval_is_clipped_to_the_range_of_the_quantity()
     {
         var figure = SmallFigure() with
         {
@@ -136,7 +140,10 @@ public class LineDrawingTests
     public void Every_scheme_keeps_a_dash_and_a_marker_of_its_own_for_grey_print()
     {
         string[] schemes =
-            ["two-layer", "two-layer-capped", "flchain", "blockfl-pow", "blockfl-bft", "vanilla-ideal", "vanilla-plain"];
+            [
+                "two-layer", "two-layer-capped", "flchain", "blockfl-pow", "blockfl-bft", "vanilla-ideal",
+                "vanilla-plain",
+            ];
         var styles = schemes.Select(SchemeStyle.Of).ToArray();
 
         Assert.Equal(schemes.Length, styles.Select(style => style.Dash).Distinct().Count());
@@ -171,7 +178,8 @@ public class LineDrawingTests
         Rows = new FigureRows(Metrics.Accuracy, null, string.Empty),
         X = new FigureAxis("episode", "Episode", "1"),
         Y = new FigureAxis("accuracy", "Accuracy", "1"),
-        Words = new FigureWords("after episode {0}", "more accurate", "less accurate", "most accurate", IsLessBetter: false),
+        Words = new FigureWords(
+            "after episode {0}", "more accurate", "less accurate", "most accurate", IsLessBetter: false),
         Curves =
         [
             new Curve("two-layer", [Point(0, 0.1, 0.02), Point(5, 0.4, 0.05), Point(10, 0.5, 0.05)]),
@@ -183,7 +191,9 @@ public class LineDrawingTests
         new(x, new Estimate(half is null ? 1 : 5, mean, half, mean - half, mean + half), 0);
 
     private static XElement TickOf(XElement svg, string text, string anchor) =>
-        svg.Elements().Single(e => e.Name.LocalName == "text" && e.Value == text && (string?)e.Attribute("text-anchor") == anchor);
+        svg.Elements()
+            .Single(
+                e => e.Name.LocalName == "text" && e.Value == text && (string?)e.Attribute("text-anchor") == anchor);
 
     private static double Number(XElement element, string attribute) =>
         double.Parse(element.Attribute(attribute)!.Value, CultureInfo.InvariantCulture);
@@ -199,7 +209,8 @@ public class LineDrawingTests
         double[] weights = [0.2126, 0.7152, 0.0722];
         return weights.Select((weight, i) =>
         {
-            var part = int.Parse(color.AsSpan(1 + (2 * i), 2), NumberStyles.HexNumber, CultureInfo.InvariantCulture) / 255.0;
+            var part =
+                int.Parse(color.AsSpan(1 + (2 * i), 2), NumberStyles.HexNumber, CultureInfo.InvariantCulture) / 255.0;
             return weight * (part <= 0.04045 ? part / 12.92 : Math.Pow((part + 0.055) / 1.055, 2.4));
         }).Sum();
     }

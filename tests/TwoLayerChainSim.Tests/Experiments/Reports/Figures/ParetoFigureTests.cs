@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Tests.Experiments.Reports.Figures;
 /// <summary>Schemes under incentives against each other, from rows of summary.csv written by hand.</summary>
 public class ParetoFigureTests
 {
-    /// <summary>The Stackelberg game is better in all but the payment; the contract is worse than it in everything.</summary>
+    /// <summary>
+    /// The Stackelberg game is better in all but the payment; the contract is worse than it in everything.
+    /// </summary>
     private static readonly Figure Sample = Assert.Single(ParetoFigures.From(
     [
         .. Rows("two-layer", "none", 3, 0.9, 4, 0), .. Rows("two-layer", "stackelberg", 2, 0.95, 1, 0.2),
@@ -23,10 +25,12 @@ public class ParetoFigureTests
     {
         Assert.Equal(
             ["two-layer-none", "two-layer-stackelberg"],
-            Sample.Curves.Where(point => Sample.IsNotDominated(point, All)).Select(point => ParetoFigures.NameOf(point).Text));
+            Sample.Curves.Where(point => Sample.IsNotDominated(point, All))
+                .Select(point => ParetoFigures.NameOf(point).Text));
         Assert.Equal(
             ["two-layer-stackelberg"],
-            Sample.Curves.Where(point => Sample.IsNotDominated(point, [0, 1])).Select(point => ParetoFigures.NameOf(point).Text));
+            Sample.Curves.Where(point => Sample.IsNotDominated(point, [0, 1]))
+                .Select(point => ParetoFigures.NameOf(point).Text));
     }
 
     [Fact]
@@ -39,7 +43,7 @@ public class ParetoFigureTests
     }
 
     [Fact]
-    public void The_upper_reference_is_no_choice()
+    public void The_ideal_reference_neither_dominates_nor_is_Pareto_optimal()
     {
         var reference = Sample.Curves.Single(point => point.Scheme == "vanilla-ideal");
 
@@ -65,14 +69,19 @@ public class ParetoFigureTests
         var swept = new SummaryRow(
             "two-layer", [new(ComparisonFigures.DevicesPerMec, "50")], "0", Metrics.Delay, null, Value(99), 5);
 
-        Assert.Equal(3, Assert.Single(ParetoFigures.From([swept, .. Rows("two-layer", "", 3, 0.9, 4, 0.1)])).Curves[0].Points[0].Y);
+        Assert.Equal(
+            3,
+            Assert.Single(ParetoFigures.From([swept, .. Rows("two-layer", "", 3, 0.9, 4, 0.1)])).Curves[0].Points[0].Y);
     }
 
     [Fact]
     public void Every_task_has_a_figure_of_its_own()
     {
         var figures = ParetoFigures.From(
-            [.. Rows("two-layer", "", 3, 0.9, 4, 0.1), .. Rows("two-layer", "", 3, 0.9, 4, 0.1).Select(row => row with { Task = "1" })]);
+            [
+                .. Rows("two-layer", "", 3, 0.9, 4, 0.1),
+                .. Rows("two-layer", "", 3, 0.9, 4, 0.1).Select(row => row with { Task = "1" }),
+            ]);
 
         Assert.Equal(["pareto-task-0", "pareto-task-1"], figures.Select(figure => figure.Id));
     }
@@ -90,7 +99,8 @@ public class ParetoFigureTests
     }
 
     [Fact]
-    public void It_keeps_the_rules_of_journals() => Assert.Equal(string.Empty, SvgRules.Violations(Sample.ToSvg()));
+    public void The_figure_meets_journal_requirements() =>
+        Assert.Equal(string.Empty, SvgRules.Violations(Sample.ToSvg()));
 
     [Fact]
     public void A_ring_marks_the_points_that_are_not_dominated_in_their_panel()
@@ -136,16 +146,19 @@ public class ParetoFigureTests
         Assert.Equal(
             [
                 "Not dominated in delay, payment together, by the means: No incentive; Stackelberg.",
-                "Stackelberg against no incentive in Two-layer: delay −1.00 (the same in each pair) s, payment +0.250 (the same in each "
+                "Stackelberg against no incentive in Two-layer: delay −1.00 (the same in each pair) s, payment +0.250 "
+                    + "(the same in each "
                     + "pair) token.",
             ],
             ParetoAnswer.Of(table, ParetoFigures.From(Summary.Of(table))));
     }
 
-    private static SummaryRow[] Rows(string scheme, string incentive, double delay, double accuracy, double energy, double payment)
+    private static SummaryRow[] Rows(
+        string scheme, string incentive, double delay, double accuracy, double energy, double payment)
     {
         SweptValue[] swept = incentive.Length == 0 ? [] : [new(ParetoFigures.Incentive, incentive)];
-        SummaryRow Row(Metric metric, int? episode, double value) => new(scheme, swept, "0", metric, episode, Value(value), 5);
+        SummaryRow Row(Metric metric, int? episode, double value) =>
+            new(scheme, swept, "0", metric, episode, Value(value), 5);
         return
         [
             Row(Metrics.Accuracy, 1, 0.1), Row(Metrics.Accuracy, 2, accuracy), Row(Metrics.Delay, null, delay),

@@ -6,7 +6,9 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Tests.Experiments.Reports.Figures;
 
-/// <summary>The PNG shows what the SVG shows. Without any font on the machine there is none, which is then what is tested.</summary>
+/// <summary>
+/// The PNG shows what the SVG shows. Without any installed font, the tests check that no PNG is made.
+/// </summary>
 public class PngCanvasTests
 {
     private const double PixelsPerPoint = 300 / 72.0;
@@ -15,7 +17,7 @@ public class PngCanvasTests
     private static readonly byte[]? Png = Figure.ToPng();
 
     [Fact]
-    public void A_machine_with_fonts_has_pictures() =>
+    public void PNG_rendering_works_if_fonts_are_installed() =>
         Assert.Equal(SKFontManager.Default.FontFamilies.Any(), Png is not null);
 
     [Fact]
@@ -54,7 +56,7 @@ public class PngCanvasTests
     }
 
     [Fact]
-    public void There_is_no_picture_without_labels()
+    public void No_PNG_is_written_without_a_font()
     {
         using var canvas = new PngCanvas(_ => null);
 
@@ -67,12 +69,13 @@ public class PngCanvasTests
         [.. XDocument.Parse(Figure.ToSvg()).Root!.Descendants().Where(
             element => element.Name.LocalName == name && element.Attribute("fill") is not null)];
 
-    /// <summary>Whether something dark is where a letter of the text must be, seen from its anchor.</summary>
+    /// <summary>Returns whether the image has a dark pixel where a letter of the text is expected.</summary>
     private static bool HasInk(SKBitmap picture, XElement text)
     {
         var reach = (int)(FigureText.Size / 2 * PixelsPerPoint);
         var (x, y) = (Pixel(text, "x"), Pixel(text, "y"));
-        var start = x - ((string)text.Attribute("text-anchor")! switch { "start" => 0, "middle" => reach, _ => 2 * reach });
+        var start =
+            x - ((string)text.Attribute("text-anchor")! switch { "start" => 0, "middle" => reach, _ => 2 * reach });
         return (from column in Enumerable.Range(Math.Max(0, start), 2 * reach)
                 from row in Enumerable.Range(Math.Max(0, y - reach), reach)
                 where column < picture.Width && row < picture.Height

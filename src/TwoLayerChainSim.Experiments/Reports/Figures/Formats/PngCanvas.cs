@@ -3,26 +3,33 @@ using SkiaSharp;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>
-/// Writes a figure as PNG with 300 dots per inch. The plot of ScottPlot covers the whole picture and its axes count points, so
-/// that the picture is the SVG file with other means.
-/// </summary>
-/// <param name="fontWith">Finds a font with all letters of a text; null when there is none. Default: those of this machine.</param>
+/// <summary>A canvas that renders a figure as a PNG image with 300 dots per inch.</summary>
+/// <remarks>
+/// ScottPlot serves only as a drawing surface. Its plot area covers the whole image and its axes are in points
+/// (1/72 inch), so the image has the same layout as the SVG file.
+/// </remarks>
+/// <param name="fontWith">
+/// Finds a font that has all characters of a text, or returns null. Default: a search of the installed fonts.
+/// </param>
 internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IFigureCanvas, IDisposable
 {
     private const float PixelsPerPoint = 300 / 72f;
 
-    /// <summary>Length of the signature and the header of a PNG file; what says the resolution may follow.</summary>
+    /// <summary>
+    /// The length of the PNG signature and header chunk in bytes. The resolution chunk is inserted after them.
+    /// </summary>
     private const int HeaderLength = 33;
 
-    /// <summary>The chunk pHYs: 11811 dots per metre in both directions.</summary>
+    /// <summary>The PNG chunk pHYs for 300 dots per inch (11811 per metre) in both directions.</summary>
     private static readonly byte[] Resolution =
         [0, 0, 0, 9, 112, 72, 89, 115, 0, 0, 46, 35, 0, 0, 46, 35, 1, 120, 165, 63, 118];
 
-    /// <summary>The fonts of the SVG files and what usual machines have for them.</summary>
+    /// <summary>The preferred fonts: those that the SVG files name, then their common substitutes.</summary>
     private static readonly string[] Fonts = ["Helvetica", "Arial", "Liberation Sans", "DejaVu Sans"];
 
-    /// <summary>Whether this machine has a library and a font for it. The tool package has no library of SkiaSharp.</summary>
+    /// <summary>
+    /// Whether SkiaSharp's native library and a font are available. The .NET tool package omits the library.
+    /// </summary>
     public static bool Works => Paint(canvas =>
     {
         canvas.Begin(1, 1);
@@ -33,7 +40,7 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     private readonly List<Label> _labels = [];
     private (int Width, int Height) _size;
 
-    /// <summary>A picture; null without a library or a font for it.</summary>
+    /// <summary>Runs drawing code and returns the PNG file; null if the native library or a font is missing.</summary>
     public static byte[]? Paint(Action<IFigureCanvas> draw)
     {
         try
@@ -59,44 +66,49 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
 
     public void Area(IEnumerable<(double X, double Y)> outline, string fill, double opacity)
     {
-        var area = _plot.Add.Polygon(Points(outline));
-        (area.FillColor, area.LineWidth) = (Color.FromHex(fill).WithAlpha(opacity), 0);
+        var area = _plot.Add.Polygon(ToCoordinates(outline));
+        area.FillColor = Color.FromHex(fill).WithAlpha(opacity);
+        area.LineWidth = 0;
     }
 
     public void Line(double x1, double y1, double x2, double y2, string color) =>
-        Curve([(x1, y1), (x2, y2)], color, 0.75, dash: string.Empty);
+        Curve([(x1, y1), (x2, y2)], color, strokeWidth: 0.75, dash: string.Empty);
 
     public void Curve(IEnumerable<(double X, double Y)> points, string color, double strokeWidth, string dash)
     {
-        var line = _plot.Add.ScatterLine(Points(points), Color.FromHex(color));
-        (line.LineWidth, line.LinePattern) = ((float)strokeWidth * PixelsPerPoint, Pattern(dash));
+        var line = _plot.Add.ScatterLine(ToCoordinates(points), Color.FromHex(color));
+        line.LineWidth = (float)strokeWidth * PixelsPerPoint;
+        line.LinePattern = ParseDash(dash);
     }
 
     public void Shape(IEnumerable<(double X, double Y)> outline, string color, string fill, string dash)
     {
-        var shape = _plot.Add.Polygon(Points(outline));
-        (shape.FillColor, shape.LineColor) = (Color.FromHex(fill), Color.FromHex(color));
-        (shape.LineWidth, shape.LinePattern) = (PixelsPerPoint, Pattern(dash));
+        var shape = _plot.Add.Polygon(ToCoordinates(outline));
+        shape.FillColor = Color.FromHex(fill);
+        shape.LineColor = Color.FromHex(color);
+        shape.LineWidth = PixelsPerPoint;
+        shape.LinePattern = ParseDash(dash);
     }
 
     public void Circle(double x, double y, double radius, string color, string? fill)
     {
         var circle = _plot.Add.Circle(x, y, radius);
         circle.FillColor = fill is null ? Colors.Transparent : Color.FromHex(fill);
-        (circle.LineColor, circle.LineWidth) = (Color.FromHex(color), PixelsPerPoint);
+        circle.LineColor = Color.FromHex(color);
+        circle.LineWidth = PixelsPerPoint;
     }
 
     public void Text(double x, double y, string text, TextAnchor anchor, string color, bool isVertical)
     {
-        var label = new Label(new(x, y), text, anchor, SKColor.Parse(color), isVertical);
+        var label = new Label(new Coordinates(x, y), text, anchor, SKColor.Parse(color), isVertical);
         _labels.Add(label);
         _plot.Add.Plottable(label);
     }
 
-    /// <summary>The file; null without a font for the labels, since a picture without labels says nothing.</summary>
+    /// <summary>Renders and encodes the image; null if no font can show the labels.</summary>
     public byte[]? Finish()
     {
-        using var typeface = (fontWith ?? FontWith)(string.Concat(_labels.Select(label => label.Text)));
+        using var typeface = (fontWith ?? FindFont)(string.Concat(_labels.Select(label => label.Text)));
         if (typeface is null)
         {
             return null;
@@ -107,34 +119,47 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
         using var surface = SKSurface.Create(new SKImageInfo(_size.Width, _size.Height));
         _plot.Render(surface.Canvas, _size.Width, _size.Height);
         using var pixels = surface.PeekPixels();
-        using var data = pixels.Encode(new SKPngEncoderOptions(SKPngEncoderFilterFlags.Up, 6))!;
+        using var data = pixels.Encode(new SKPngEncoderOptions(SKPngEncoderFilterFlags.Up, zLibLevel: 6))!;
         var file = data.ToArray();
         return [.. file[..HeaderLength], .. Resolution, .. file[HeaderLength..]];
     }
 
     public void Dispose() => _plot.Dispose();
 
-    private static SKTypeface? FontWith(string letters) => Fonts.Concat(SKFontManager.Default.FontFamilies)
+    private static SKTypeface? FindFont(string letters) => Fonts.Concat(SKFontManager.Default.FontFamilies)
         .Select(family => SKFontManager.Default.MatchFamily(family))
         .FirstOrDefault(typeface => typeface?.ContainsGlyphs(letters) == true);
 
-    private static Coordinates[] Points(IEnumerable<(double X, double Y)> points) =>
+    private static Coordinates[] ToCoordinates(IEnumerable<(double X, double Y)> points) =>
         [.. points.Select(point => new Coordinates(point.X, point.Y))];
 
-    private static LinePattern Pattern(string dash) => dash.Length == 0 ? LinePattern.Solid : new(
-        [.. dash.Split(' ').Select(length => float.Parse(length, CultureInfo.InvariantCulture) * PixelsPerPoint)], 0, dash);
+    private static LinePattern ParseDash(string dash)
+    {
+        if (dash.Length == 0)
+        {
+            return LinePattern.Solid;
+        }
 
-    /// <summary>Nothing of a picture can be hidden, and nobody can point at its parts.</summary>
+        var lengths =
+            dash.Split(' ').Select(length => float.Parse(length, CultureInfo.InvariantCulture) * PixelsPerPoint);
+        return new LinePattern([.. lengths], phase: 0, name: dash);
+    }
+
+    /// <summary>Does nothing: a PNG image has no groups.</summary>
     public void Part(string curve)
     {
     }
 
+    /// <summary>Does nothing: a PNG image has no tooltips.</summary>
     public void Note(double x, double y, string text)
     {
     }
 
-    /// <summary>Text on its base line, where SVG puts it too; the labels of ScottPlot stand on the descent of their font.</summary>
-    private sealed class Label(Coordinates at, string text, TextAnchor anchor, SKColor color, bool isVertical) : IPlottable
+    /// <summary>
+    /// Text positioned by its baseline, as in SVG. ScottPlot's own labels are positioned by the font's descent.
+    /// </summary>
+    private sealed class Label(Coordinates at, string text, TextAnchor anchor, SKColor color, bool isVertical)
+        : IPlottable
     {
         public string Text => text;
 

@@ -4,7 +4,9 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>How everything looks that a curve can stand for: what the catalogues say, and the committees of the verb stress.</summary>
+/// <summary>
+/// The plot styles and the display order of schemes, incentives and the committees of the command <c>stress</c>.
+/// </summary>
 internal static class SchemeStyle
 {
     /// <summary>Colour of text and axes.</summary>
@@ -15,6 +17,7 @@ internal static class SchemeStyle
 
     public const string Grid = "#D9D9D9";
 
+    /// <summary>The fixed styles, in display order.</summary>
     private static readonly (string Name, PlotStyle Style)[] Known =
     [
         .. SchemeCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
@@ -29,23 +32,29 @@ internal static class SchemeStyle
         .. IncentiveCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
     ];
 
+    /// <summary>The palette for curves without a fixed style.</summary>
     public static IReadOnlyList<string> Colors { get; } =
         [PlotStyle.Blue, PlotStyle.Vermillion, PlotStyle.Green, PlotStyle.Purple, PlotStyle.Black];
 
-    /// <summary>The look of a scheme; one that is not known gets one of its own, which depends on its name only.</summary>
+    /// <summary>Returns the style of a scheme. An unknown name gets a style derived from a hash of the name.</summary>
     public static PlotStyle Of(string scheme)
     {
-        if (Rank(scheme) is var rank && rank < Known.Length)
+        var rank = Rank(scheme);
+        if (rank < Known.Length)
         {
             return Known[rank].Style;
         }
 
+        // Take successive digits of the hash: one of 5 colours, 3 dashes, 5 markers and 2 fills.
         var hash = Engine.StableHash.Of(scheme);
         string[] dashes = ["3 3", "8 3 3 3", "12 3"];
-        return new(scheme, Colors[(int)(hash % 5)], dashes[(int)(hash / 5 % 3)], (Marker)(int)(hash / 15 % 5), hash / 75 % 2 == 0);
+        var color = Colors[(int)(hash % 5)];
+        var dash = dashes[(int)(hash / 5 % 3)];
+        var marker = (Marker)(int)(hash / 15 % 5);
+        return new PlotStyle(scheme, color, dash, marker, IsOpen: hash / 75 % 2 == 0);
     }
 
-    /// <summary>Position of a scheme in legends and tables: the known ones first, in their fixed order.</summary>
+    /// <summary>Returns the position of a scheme in legends and tables. Unknown names come last.</summary>
     public static int Rank(string scheme)
     {
         var index = Array.FindIndex(Known, known => known.Name == scheme);

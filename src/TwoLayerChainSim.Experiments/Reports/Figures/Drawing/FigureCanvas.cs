@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>How text is placed at its point.</summary>
+/// <summary>The horizontal alignment of a text relative to its position.</summary>
 internal enum TextAnchor
 {
     Start,
@@ -10,40 +10,45 @@ internal enum TextAnchor
     End,
 }
 
-/// <summary>
-/// What a figure is drawn on; a figure draws itself once for all formats. Lengths are points (1/72 inch) from the upper left
-/// corner, colours are #RRGGBB, and a dash is a list of lengths, empty for a solid line.
-/// </summary>
+/// <summary>A drawing surface, implemented once per picture format.</summary>
+/// <remarks>
+/// Lengths are points (1/72 inch) from the upper left corner. Colours are #RRGGBB. A dash pattern is a list of lengths
+/// separated by spaces, empty for a solid line.
+/// </remarks>
 internal interface IFigureCanvas
 {
-    /// <summary>Opens a white page; called once, first.</summary>
+    /// <summary>Starts a white page. Must be called once, before any drawing.</summary>
     void Begin(double width, double height);
 
-    /// <summary>An area without outline.</summary>
+    /// <summary>Fills a polygon without an outline.</summary>
     void Area(IEnumerable<(double X, double Y)> outline, string fill, double opacity = 1);
 
-    /// <summary>A thin line for axes, grids and leaders.</summary>
+    /// <summary>Draws a thin line, for axes, grids and leader lines.</summary>
     void Line(double x1, double y1, double x2, double y2, string color);
 
+    /// <summary>Draws a polyline.</summary>
     void Curve(IEnumerable<(double X, double Y)> points, string color, double strokeWidth, string dash);
 
-    /// <summary>An area with an outline: a marker or a bar.</summary>
+    /// <summary>Draws a filled polygon with an outline, for markers and bars.</summary>
     void Shape(IEnumerable<(double X, double Y)> outline, string color, string fill, string dash = "");
 
-    /// <summary>A circle with an outline; without a fill it is a ring.</summary>
+    /// <summary>Draws a circle with an outline; a null fill gives a ring.</summary>
     void Circle(double x, double y, double radius, string color, string? fill);
 
-    /// <summary>What follows shows this curve, so that a reader can hide it; empty for the rest of the figure.</summary>
+    /// <summary>
+    /// Assigns the following elements to a curve, so that the report page can hide it. An empty name ends the group.
+    /// </summary>
     void Part(string curve);
 
-    /// <summary>What a reader sees who points here.</summary>
+    /// <summary>Adds a tooltip at a position.</summary>
     void Note(double x, double y, string text);
 
-    /// <summary>A line of text in the size of <see cref="FigureText"/>; y is its base line.</summary>
-    void Text(double x, double y, string text, TextAnchor anchor, string color = SchemeStyle.Black, bool isVertical = false);
+    /// <summary>Draws a line of text in the font size of <see cref="FigureText"/>; y is its baseline.</summary>
+    void Text(
+        double x, double y, string text, TextAnchor anchor, string color = SchemeStyle.Black, bool isVertical = false);
 }
 
-/// <summary>Shapes that several kinds of figure draw.</summary>
+/// <summary>Shapes built from the primitives of <see cref="IFigureCanvas"/>.</summary>
 internal static class CanvasShapes
 {
     private const double MarkerRadius = 2.2;
@@ -52,11 +57,15 @@ internal static class CanvasShapes
         this IFigureCanvas canvas, double x, double y, double width, double height, string fill, double opacity = 1) =>
         canvas.Area([(x, y), (x + width, y), (x + width, y + height), (x, y + height)], fill, opacity);
 
-    /// <summary>Text whose capitals stand around a height.</summary>
+    /// <summary>Draws text whose capital letters are vertically centred on y.</summary>
     public static void CentredText(
-        this IFigureCanvas canvas, double x, double y, string text, TextAnchor anchor, string color = SchemeStyle.Black) =>
+        this IFigureCanvas canvas, double x, double y, string text, TextAnchor anchor,
+        string color = SchemeStyle.Black) =>
         canvas.Text(x, y + (0.35 * FigureText.Size), text, anchor, color);
 
+    /// <summary>
+    /// Draws the marker of a style, centred on a position. The factors give all shapes a similar visual size.
+    /// </summary>
     public static void Marker(this IFigureCanvas canvas, double x, double y, PlotStyle style)
     {
         const double r = MarkerRadius;

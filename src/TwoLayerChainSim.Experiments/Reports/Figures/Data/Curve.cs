@@ -1,0 +1,87 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>A point of a curve.</summary>
+/// <param name="Estimate">The mean, which is never null here, and its confidence interval, if there is one.</param>
+/// <param name="Censored">The number of planned replications that gave no value; the mean excludes them.</param>
+public readonly record struct CurvePoint(double X, Estimate Estimate, int Censored)
+{
+    /// <summary>Position on the y axis: the mean.</summary>
+    public double Y => Estimate.Mean!.Value;
+}
+
+/// <summary>One data series of a figure, usually the results of one scheme.</summary>
+/// <param name="Scheme">The name of the scheme or other series, as used in files.</param>
+public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
+{
+    /// <summary>The label, colour, dash pattern and marker. Default: the style of the scheme.</summary>
+    public PlotStyle Style { get; init; } = SchemeStyle.Of(Scheme);
+
+    /// <summary>The incentive under which the scheme ran; empty unless several incentives are compared.</summary>
+    public string Incentive { get; init; } = string.Empty;
+
+    /// <summary>The curve's position on <see cref="Figure.CurveAxis"/>, such as the row of a heat map.</summary>
+    public double Place { get; init; }
+
+    /// <summary>Whether a line joins the points. Default: true.</summary>
+    internal bool HasLine { get; init; } = true;
+
+    /// <summary>Whether the points have markers. Default: true.</summary>
+    internal bool HasMarkers { get; init; } = true;
+
+    /// <summary>Returns the point at an x value; null if there is none.</summary>
+    public CurvePoint? At(double x) =>
+        Points.Where(point => point.X == x).Select(point => (CurvePoint?)point).FirstOrDefault();
+}
+
+/// <summary>An axis of a figure: the quantity, its unit and its scale.</summary>
+/// <param name="Column">The name of the quantity in CSV files, e.g. <c>delay</c>.</param>
+/// <param name="Title">The displayed title, without the unit.</param>
+/// <param name="Unit">The unit; <c>1</c> for a dimensionless number.</param>
+/// <param name="IsLogarithmic">True for a logarithmic axis; all values must be positive.</param>
+public sealed record FigureAxis(string Column, string Title, string Unit, bool IsLogarithmic = false)
+{
+    /// <summary>The minimum of the quantity; confidence intervals are clipped to it. Default: none.</summary>
+    public double Lowest { get; init; } = double.NegativeInfinity;
+
+    /// <summary>The maximum of the quantity; confidence intervals are clipped to it. Default: none.</summary>
+    public double Highest { get; init; } = double.PositiveInfinity;
+
+    /// <summary>
+    /// Whether larger values are better in a Pareto comparison; null (default) if the quantity is not an objective.
+    /// </summary>
+    public bool? IsBetterMore { get; init; }
+
+    /// <summary>The category names of the positions 1, 2 and so on; empty (default) for a numeric axis.</summary>
+    public ImmutableArray<string> Names { get; init; } = [];
+
+    /// <summary>Creates the axis of a metric. A share is limited to [0, 1], and a time to values from 0.</summary>
+    public static FigureAxis Of(Metric metric, string title) => new(metric.Name, title, metric.Unit)
+    {
+        Lowest = metric.IsShare || metric.Unit == "s" ? 0 : double.NegativeInfinity,
+        Highest = metric.IsShare ? 1 : double.PositiveInfinity,
+    };
+
+    /// <summary>The title followed by the unit in parentheses, if there is one.</summary>
+    public string TitleWithUnit => Unit == "1" ? Title : $"{Title} ({Unit})";
+
+    /// <summary>Returns a position as a table cell: the category name, or the number on a numeric axis.</summary>
+    public ResultCell Cell(double position) => Names.IsEmpty ? position : Names[(int)position - 1];
+
+    /// <summary>Returns the tick label of a position. A category that is a large number gets a unit prefix.</summary>
+    public string TextOf(double position)
+    {
+        const double prefixFrom = 1e6;
+        if (Cell(position).Text is not { } name)
+        {
+            return FigureText.OfTick(position);
+        }
+
+        return CsvNumbers.TryParse(name) is { } number and >= prefixFrom && Unit != "1"
+            ? Swept.Quantity(number, Unit)
+            : name;
+    }
+}

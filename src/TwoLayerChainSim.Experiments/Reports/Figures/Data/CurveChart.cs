@@ -1,0 +1,72 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>The line style of a curve. It distinguishes curves of the same quantity, which share a colour.</summary>
+internal enum CurveLine
+{
+    /// <summary>Solid with filled markers, for results of a paper's formulas as published.</summary>
+    Solid,
+
+    /// <summary>Dashed with open markers, for the exact solution of a game.</summary>
+    Dashed,
+
+    /// <summary>Dotted with open markers, for a baseline such as random strategies.</summary>
+    Dotted,
+}
+
+/// <summary>
+/// Factory methods for figures whose numbers are not in summary.csv: reproduced figures of papers, and games.
+/// </summary>
+internal static class CurveChart
+{
+    /// <summary>The dash pattern of each <see cref="CurveLine"/>.</summary>
+    private static readonly string[] Dashes = ["", "6 2.5", "1.5 2.5"];
+
+    /// <summary>Creates a line chart two journal columns wide, which leaves room for the curve labels.</summary>
+    /// <param name="curves">The curves, the most important first; those without a point are left out.</param>
+    public static Figure Of(
+        string id, string title, string description, FigureAxis x, FigureAxis y,
+        params IEnumerable<Curve> curves) => new()
+        {
+            Id = id,
+            Title = title,
+            Description = description,
+            WidthMillimetres = Figure.TwoColumns,
+            X = x,
+            Y = y,
+            EstimateWords = "with the half width of the 95 % confidence interval where it is random",
+            Curves = [.. curves.Where(curve => curve.Points.Count > 0)],
+        };
+
+    /// <summary>
+    /// Converts a line chart to a bar chart, for separate items such as clients at x = 1, 2 and so on.
+    /// </summary>
+    public static Figure WithBars(Figure figure) => figure with
+    {
+        Form = FigureForm.Bars,
+        Curves = [.. figure.Curves.Select(curve => curve with { Style = curve.Style with { Marker = Marker.Square } })],
+    };
+
+    /// <summary>Creates a curve of exact values.</summary>
+    /// <param name="label">The displayed name. Files use it in lower case with hyphens.</param>
+    /// <param name="color">The index of the colour and the marker, 0 to 4. Use one per quantity.</param>
+    public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, double Y)> points) =>
+        Curve(label, color, line, points.Select(point => (point.X, new Estimate(1, point.Y, null, null, null))));
+
+    /// <summary>Creates a curve of means with confidence intervals.</summary>
+    public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, Estimate Y)> points) =>
+        new(ToSlug(label), [.. points.Select(point => new CurvePoint(point.X, point.Y, Censored: 0))])
+        {
+            Style = new PlotStyle(
+                label, SchemeStyle.Colors[color], Dashes[(int)line], (Marker)color, IsOpen: line != CurveLine.Solid),
+        };
+
+    /// <summary>Returns the words of a label in lower case, joined by hyphens.</summary>
+    private static string ToSlug(string label)
+    {
+        var kept = label.ToLowerInvariant().Select(character => char.IsAsciiLetterOrDigit(character) ? character : ' ');
+        return string.Join('-', string.Concat(kept).Split(' ', StringSplitOptions.RemoveEmptyEntries));
+    }
+}

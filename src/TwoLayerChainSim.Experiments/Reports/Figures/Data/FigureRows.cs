@@ -1,0 +1,82 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>
+/// A selection of the rows of metrics.csv and summary.csv that a figure shows: one metric against the episode or a
+/// swept key, in one panel. A panel is one combination of the task and the other swept keys.
+/// </summary>
+/// <param name="XKey">The swept key on the x axis; null if the x axis is the episode.</param>
+/// <param name="Panel">
+/// The combination, e.g. <c>network.mec-nodes = 3, task digits</c>; empty if nothing else varies.
+/// </param>
+public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
+{
+    /// <summary>Groups the rows of a metric into panels, in row order, with one curve per scheme.</summary>
+    /// <param name="xKey">The swept key on the x axis; null for the episode.</param>
+    internal static IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> Panels(
+        IReadOnlyList<SummaryRow> summary, Metric metric, string? xKey)
+    {
+        var panels = summary
+            .Where(row => row.Metric == metric && row.Estimate.Mean is not null)
+            .Where(row => GetX(xKey, row.Swept, row.Episode) is not null)
+            .GroupBy(row => PanelOf(xKey, row.Swept, row.Task));
+        return [.. panels.Select(panel => (new FigureRows(metric, xKey, panel.Key), BuildCurves(panel, xKey)))];
+    }
+
+    /// <summary>Returns whether a row of a single run belongs to this selection at the given x value.</summary>
+    internal bool IsAt(double x, MetricRow row)
+    {
+        var (metric, value, episode, task) = row.Measurement;
+        return metric == Metric && value is not null && GetX(XKey, row.Run.Swept, episode) == x
+            && PanelOf(XKey, row.Run.Swept, task) == Panel;
+    }
+
+    /// <summary>Returns the file name of a figure, with the panel appended if there are several panels.</summary>
+    /// <param name="figure">The base name, e.g. <c>fig5b</c>.</param>
+    public string FileName(string figure, int panels)
+    {
+        var words = Panel.Split([' ', '=', ','], StringSplitOptions.RemoveEmptyEntries);
+        return panels == 1 ? figure : figure + string.Concat(words.Select(word => $"-{word}"));
+    }
+
+    /// <summary>Returns the title of a figure, with the panel appended if there are several panels.</summary>
+    public string Title(string title, int panels) => panels == 1 || Panel.Length == 0 ? title : $"{title}, {Panel}";
+
+    private static IReadOnlyList<Curve> BuildCurves(IEnumerable<SummaryRow> rows, string? xKey)
+    {
+        var schemes = rows.GroupBy(row => row.Scheme)
+            .OrderBy(scheme => SchemeStyle.Rank(scheme.Key))
+            .ThenBy(scheme => scheme.Key, StringComparer.Ordinal);
+        return
+        [
+            .. schemes.Select(scheme => new Curve(scheme.Key, [.. scheme.Select(ToPoint).OrderBy(point => point.X)])),
+        ];
+
+        CurvePoint ToPoint(SummaryRow row) =>
+            new(GetX(xKey, row.Swept, row.Episode)!.Value, row.Estimate, row.Censored);
+    }
+
+    /// <summary>Returns the x value of a row; null if the row does not belong on this axis.</summary>
+    private static double? GetX(string? xKey, IReadOnlyList<SweptValue> swept, int? episode)
+    {
+        if (xKey is null)
+        {
+            return episode;
+        }
+
+        // Against a swept key, only the rows that summarise a whole run are drawn.
+        var text = swept.FirstOrDefault(value => value.Key == xKey).Value ?? string.Empty;
+        return episode is null ? CsvNumbers.TryParse(text) : null;
+    }
+
+    /// <summary>Returns the panel of a row. The study column is ignored, because each figure shows one study.</summary>
+    internal static string PanelOf(string? xKey, IReadOnlyList<SweptValue> swept, string task)
+    {
+        var parts = swept.Where(value => value.Key != xKey && value.Key != Study.PurposeColumn)
+            .Select(value => $"{value.Key} = {value.Value}");
+        return string.Join(", ", task.Length > 0 ? parts.Append($"task {task}") : parts);
+    }
+}

@@ -1,0 +1,70 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>The labels, plot styles and order of the designs that a study compares.</summary>
+/// <remarks>
+/// The designs are the scenario's variants (named sets of changed settings) or, if it has none, the schemes.
+/// </remarks>
+internal sealed class Legend(ImmutableArray<Variant> variants)
+{
+    private static readonly string[] Dashes = ["", "5 2.5", "6 2 1.5 2", "9 2", "1.5 2.5"];
+
+    /// <summary>The legend of a study without variants.</summary>
+    public static Legend OfSchemes { get; } = new([]);
+
+    public bool HasVariants => !variants.IsEmpty;
+
+    /// <summary>The table that lists each variant's id, name and settings; empty without variants.</summary>
+    public ImmutableArray<ResultTable> Tables => variants.IsEmpty ? [] :
+    [
+        ResultTable.Of(
+            "variants",
+            "Variants",
+            [
+                new("scheme", "string", "id of the variant in the other tables", variant => variant.Id),
+                new("name", "string", "its name", variant => variant.Name),
+                new("settings", "string", "the keys that it changes", variant => variant.Settings),
+            ],
+            variants),
+    ];
+
+    /// <summary>Returns the plot style of a variant or a scheme.</summary>
+    public PlotStyle Style(string id)
+    {
+        var index = IndexOf(id);
+        if (index < 0)
+        {
+            return SchemeStyle.Of(id);
+        }
+
+        // There are five colours, dashes and markers. Each further five variants combine them differently.
+        const int choices = 5;
+        var cycle = index / choices;
+        return new PlotStyle(
+            variants[index].Name,
+            SchemeStyle.Colors[index % choices],
+            Dashes[(index + (2 * cycle)) % choices],
+            (Marker)((index + cycle) % choices),
+            IsOpen: cycle % 2 == 1);
+    }
+
+    public string Label(string id) => Style(id).Label;
+
+    /// <summary>Returns the position of a variant or a scheme in legends and tables.</summary>
+    public int Rank(string id) => variants.IsEmpty ? SchemeStyle.Rank(id) : IndexOf(id);
+
+    /// <summary>Returns the figure with its curves in the styles and the order of the variants.</summary>
+    public Figure Apply(Figure figure) => variants.IsEmpty ? figure : figure with
+    {
+        Curves =
+        [
+            .. figure.Curves.OrderBy(curve => Rank(curve.Scheme))
+                .Select(curve => curve with { Style = Style(curve.Scheme) }),
+        ],
+    };
+
+    private int IndexOf(string id) => variants.Select(variant => variant.Id).ToList().IndexOf(id);
+}

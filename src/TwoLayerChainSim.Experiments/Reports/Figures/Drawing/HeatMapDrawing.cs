@@ -1,0 +1,92 @@
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>
+/// The renderer of heat maps. Larger values are darker, and each cell shows its number, so that the map is readable in
+/// greyscale.
+/// </summary>
+internal static class HeatMapDrawing
+{
+    /// <summary>
+    /// The text colours. They are not pure black and white, because the report's dark mode swaps those two, while the
+    /// cell shades stay the same.
+    /// </summary>
+    private const string DarkInk = "#010101";
+    private const string LightInk = "#FEFEFE";
+
+    private static readonly (double Red, double Green, double Blue) Lightest = (247, 251, 255);
+    private static readonly (double Red, double Green, double Blue) Darkest = (8, 48, 107);
+
+    /// <summary>The lightest and the darkest shade as a pgfplots colormap.</summary>
+    public static string TexShades => $"{FormatTexColor(Lightest)} {FormatTexColor(Darkest)}";
+
+    /// <summary>
+    /// Returns the range of the colour scale: the range of the values, rounded outward to multiples of 0.1.
+    /// </summary>
+    public static (double Low, double High) Scale(Figure figure)
+    {
+        double[] shares = [.. figure.Curves.SelectMany(row => row.Points).Select(cell => cell.Y)];
+        var lowTenths = Math.Min(9, Math.Floor(shares.Min() * 10));
+        var highTenths = Math.Max(lowTenths + 1, Math.Ceiling(shares.Max() * 10));
+        return (lowTenths / 10, highTenths / 10);
+    }
+
+    public static void Draw(Figure figure, IFigureCanvas canvas)
+    {
+        const double size = FigureText.Size;
+        var columns = figure.Positions;
+        var rows = figure.Curves;
+        var frame = new CellFrame(figure, columns, [.. rows.Select(row => row.Style.Label)], top: 2.2 * size);
+        canvas.Begin(figure.WidthPoints, frame.Height);
+        canvas.Text(frame.Middle, 1.3 * size, figure.Y.TitleWithUnit, TextAnchor.Middle);
+        var (low, high) = Scale(figure);
+        for (var i = 0; i < columns.Length; i++)
+        {
+            for (var j = 0; j < rows.Count; j++)
+            {
+                if (rows[j].At(columns[i]) is { Y: var value })
+                {
+                    var (shade, ink) = Colors((value - low) / (high - low));
+                    frame.Fill(canvas, i, j, shade);
+                    canvas.CentredText(
+                        frame.X(i), frame.Y(j), value.ToString("0.00", CultureInfo.InvariantCulture), TextAnchor.Middle,
+                        ink);
+                }
+            }
+        }
+
+        frame.WriteNames(canvas);
+    }
+
+    /// <summary>Returns a cell's shade and a text colour with a contrast of at least 4.5:1 (WCAG 2.1).</summary>
+    /// <param name="share">The position on the colour scale, in [0, 1].</param>
+    public static (string Shade, string Ink) Colors(double share)
+    {
+        var red = Interpolate(Lightest.Red, Darkest.Red, share);
+        var green = Interpolate(Lightest.Green, Darkest.Green, share);
+        var blue = Interpolate(Lightest.Blue, Darkest.Blue, share);
+        var shade = string.Create(CultureInfo.InvariantCulture, $"#{red:X2}{green:X2}{blue:X2}");
+        return (shade, InkOn(shade));
+    }
+
+    /// <summary>Returns the text colour with the higher contrast on a background given as #RRGGBB.</summary>
+    public static string InkOn(string color)
+    {
+        // At this relative luminance (WCAG 2.1), black and white have the same contrast.
+        const double equalContrast = 0.179;
+        var luminance = (0.2126 * ReadChannel(1)) + (0.7152 * ReadChannel(3)) + (0.0722 * ReadChannel(5));
+        return luminance < equalContrast ? LightInk : DarkInk;
+
+        double ReadChannel(int start) =>
+            ToLinear(int.Parse(color.AsSpan(start, 2), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+    }
+
+    private static string FormatTexColor((double Red, double Green, double Blue) color) =>
+        FormattableString.Invariant($"rgb255=({color.Red},{color.Green},{color.Blue})");
+
+    private static int Interpolate(double from, double to, double share) =>
+        (int)Math.Round(from + ((to - from) * Math.Clamp(share, 0, 1)));
+
+    /// <summary>Converts an sRGB channel (0 to 255) to linear intensity.</summary>
+    private static double ToLinear(int channel) =>
+        channel / 255.0 <= 0.04045 ? channel / 255.0 / 12.92 : Math.Pow(((channel / 255.0) + 0.055) / 1.055, 2.4);
+}

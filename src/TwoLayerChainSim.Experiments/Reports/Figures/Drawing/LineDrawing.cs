@@ -1,0 +1,231 @@
+using TwoLayerChainSim.Model;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>The renderer of line charts and bar charts, with their confidence intervals and curve labels.</summary>
+/// <remarks>
+/// Lengths are points. Labels stand to the right of the plot, or in a legend below it if they are too wide.
+/// </remarks>
+internal sealed class LineDrawing
+{
+    /// <summary>The share of the distance between two x positions that the bars of one position fill.</summary>
+    public const double BarsOfAPosition = 0.8;
+
+    /// <summary>The length of the leader line from the plot's right edge to a label's marker.</summary>
+    private const double LeaderLength = 12;
+
+    /// <summary>Maximum share of the figure's width for labels beside the plot.</summary>
+    private const double MaximumLabelShare = 0.32;
+
+    private const double LineWidth = 1.25;
+    private const double LabelHeight = FigureText.Size + 2;
+    private const int MaximumMarkers = 8;
+
+    private readonly IFigureCanvas _canvas;
+    private readonly IReadOnlyList<Curve> _curves;
+    private readonly FigureMark? _mark;
+    private readonly PlotFrame _frame;
+
+    /// <summary>The y coordinate of the legend below the plot; null if the labels are beside the plot.</summary>
+    private readonly double? _legendTop;
+
+    private LineDrawing(IFigureCanvas canvas, Figure figure)
+    {
+        _canvas = canvas;
+        _curves = figure.Curves;
+        _mark = figure.Mark;
+        var width = figure.WidthPoints;
+        var isNarrow = figure.WidthMillimetres == Figure.OneColumn;
+        var height = isNarrow ? 0.66 * width : 0.48 * width;
+        var labelWidth = _curves.Max(curve => FigureText.Width(curve.Style.Label));
+        var areLabelsBelow = labelWidth > MaximumLabelShare * width || (isNarrow && figure.Form == FigureForm.Bars);
+        _frame = new PlotFrame(
+            (figure.X, FigureTicks.OfX(figure)),
+            (figure.Y, FigureTicks.OfY(figure)),
+            start: 0,
+            right: width - (areLabelsBelow ? 2 : labelWidth + LeaderLength) - 6,
+            bottom: height - PlotFrame.Below);
+        height += _frame.WrappedHeight;
+        _legendTop = areLabelsBelow ? height + 2 : null;
+        canvas.Begin(width, height + (areLabelsBelow ? (_curves.Count * LabelHeight) + 4 : 0));
+    }
+
+    public static void Draw(Figure figure, IFigureCanvas canvas)
+    {
+        var drawing = new LineDrawing(canvas, figure);
+        drawing._frame.Draw(canvas);
+        if (figure.Form != FigureForm.Lines)
+        {
+            drawing.DrawBars(figure.Form == FigureForm.Stacks);
+        }
+        else
+        {
+            drawing.DrawLines();
+        }
+    }
+
+    private void DrawLines()
+    {
+        foreach (var curve in _curves.Reverse())
+        {
+            DrawBands(curve);
+        }
+
+        DrawMark();
+        DrawCurveLabels();
+
+        // The first curve is the most important and is drawn over the others.
+        for (var i = _curves.Count - 1; i >= 0; i--)
+        {
+            DrawCurve(_curves[i], i);
+        }
+    }
+
+    /// <summary>
+    /// Draws the bars of each position in legend order: from left to right, or stacked from the bottom up.
+    /// </summary>
+    private void DrawBars(bool areStacked)
+    {
+        var width = BarsOfAPosition / (areStacked ? 1 : _curves.Count);
+        var tops = new Dictionary<double, double>();
+        for (var i = 0; i < _curves.Count; i++)
+        {
+            var style = _curves[i].Style;
+            foreach (var point in _curves[i].Points)
+            {
+                var start = point.X - (BarsOfAPosition / 2) + (areStacked ? 0 : i * width);
+                var below = areStacked ? tops.GetValueOrDefault(point.X) : 0;
+                tops[point.X] = below + point.Y;
+                var foot = _frame.Y(below);
+                var end = _frame.Y(below + point.Y);
+                var left = _frame.X(start);
+                var right = _frame.X(start + width);
+                _canvas.Shape(
+                    [(left, foot), (left, end), (right, end), (right, foot)], style.Color, style.Fill, style.Dash);
+                if (point.Estimate is { Low: { } low, High: { } high })
+                {
+                    DrawWhisker((left + right) / 2, Math.Min(3, (right - left) / 4), _frame.Y(low), _frame.Y(high));
+                }
+
+                // Label a stacked segment if the text fits inside it.
+                if (areStacked && foot - end > FigureText.Size && FigureText.Width(style.Label) < right - left)
+                {
+                    _canvas.CentredText(
+                        (left + right) / 2, (foot + end) / 2, style.Label, TextAnchor.Middle,
+                        style.IsOpen ? SchemeStyle.Black : HeatMapDrawing.InkOn(style.Color));
+                }
+            }
+
+            var row = areStacked ? _curves.Count - 1 - i : i;
+            DrawLabel((_legendTop ?? _frame.Top) + ((row + 0.5) * LabelHeight), style);
+        }
+
+        _canvas.Line(_frame.Left, _frame.Y(0), _frame.Right, _frame.Y(0), SchemeStyle.Black);
+    }
+
+    private void DrawWhisker(double x, double cap, double low, double high)
+    {
+        _canvas.Line(x, low, x, high, SchemeStyle.Black);
+        _canvas.Line(x - cap, low, x + cap, low, SchemeStyle.Black);
+        _canvas.Line(x - cap, high, x + cap, high, SchemeStyle.Black);
+    }
+
+    /// <summary>Draws a confidence band for each sequence of adjacent points that have an interval.</summary>
+    private void DrawBands(Curve curve)
+    {
+        _canvas.Part(curve.Style.Label);
+        var band = new List<CurvePoint>();
+
+        // The appended point has no interval, so it closes the last band.
+        foreach (var point in curve.Points.Append(default))
+        {
+            if (point.Estimate.HalfWidth is not null)
+            {
+                band.Add(point);
+                continue;
+            }
+
+            if (band.Count > 1)
+            {
+                var upper = band.Select(p => (_frame.X(p.X), _frame.Y(p.Estimate.High!.Value)));
+                var lower = band.AsEnumerable().Reverse().Select(p => (_frame.X(p.X), _frame.Y(p.Estimate.Low!.Value)));
+                _canvas.Area(upper.Concat(lower), curve.Style.Color, opacity: 0.18);
+            }
+
+            band.Clear();
+        }
+    }
+
+    private void DrawMark()
+    {
+        if (_mark is { } mark)
+        {
+            var x = _frame.X(mark.X);
+            var isLeft = x < (_frame.Left + _frame.Right) / 2;
+            _canvas.Curve([(x, _frame.Top), (x, _frame.Bottom)], SchemeStyle.Black, 0.75, "2 2");
+            _canvas.Text(x + (isLeft ? 3 : -3), _frame.Top + FigureText.Size, mark.Name, isLeft
+                ? TextAnchor.Start
+                : TextAnchor.End);
+        }
+    }
+
+    private void DrawCurve(Curve curve, int index)
+    {
+        _canvas.Part(curve.Style.Label);
+        var points = curve.Points.Select(point => (X: _frame.X(point.X), Y: _frame.Y(point.Y))).ToArray();
+        if (curve.HasLine)
+        {
+            _canvas.Curve(points, curve.Style.Color, LineWidth, curve.Style.Dash);
+        }
+
+        // On long curves only every step-th point has a marker. The curves are staggered so that their markers do not
+        // overlap.
+        var step = curve.HasLine ? (points.Length + MaximumMarkers - 1) / MaximumMarkers : 1;
+        for (var i = step * index / _curves.Count; curve.HasMarkers && i < points.Length; i += step)
+        {
+            _canvas.Marker(points[i].X, points[i].Y, curve.Style);
+        }
+
+        foreach (var (point, place) in curve.Points.Zip(points))
+        {
+            _canvas.Note(
+                place.X, place.Y,
+                $"{curve.Style.Label}, {FigureText.OfTick(point.X)}: {EstimateText.Of(point.Estimate)}");
+        }
+    }
+
+    /// <summary>Draws each curve's label near its last point, or in the legend below the plot.</summary>
+    private void DrawCurveLabels()
+    {
+        var curves = _curves.Where(curve => curve.Points.Count > 0).ToArray();
+        var endHeights = curves.Select(curve => _frame.Y(curve.Points[^1].Y)).ToArray();
+        var labelHeights = LabelPlaces.Spread(endHeights, LabelHeight, _frame.Top, _frame.Bottom);
+        foreach (var (i, curve) in curves.Index())
+        {
+            var style = curve.Style;
+            _canvas.Part(style.Label);
+            if (_legendTop is { } legendTop)
+            {
+                var y = legendTop + ((i + 0.5) * LabelHeight);
+                _canvas.Curve([(_frame.Left - 20, y), (_frame.Left, y)], style.Color, LineWidth, style.Dash);
+                DrawLabel(y, style);
+                continue;
+            }
+
+            if (curve.HasLine)
+            {
+                var endX = _frame.X(curve.Points[^1].X);
+                _canvas.Line(endX, endHeights[i], _frame.Right + LeaderLength, labelHeights[i], style.Color);
+            }
+
+            DrawLabel(labelHeights[i], style);
+        }
+    }
+
+    private void DrawLabel(double y, PlotStyle style)
+    {
+        var marker = _legendTop is null ? _frame.Right + LeaderLength : _frame.Left;
+        _canvas.Marker(marker, y, style);
+        _canvas.CentredText(marker + 5, y, style.Label, TextAnchor.Start);
+    }
+}

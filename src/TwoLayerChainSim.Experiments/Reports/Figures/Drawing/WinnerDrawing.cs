@@ -1,0 +1,89 @@
+using TwoLayerChainSim.Model;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>
+/// The renderer of a map of winners. Each cell shows the tint, the marker and the lead of the best design, and borders
+/// separate regions with different winners.
+/// </summary>
+/// <remarks>The tints differ in lightness and the markers in shape, so that the map is readable in greyscale.</remarks>
+internal static class WinnerDrawing
+{
+    private const double MaximumOpacity = 0.5;
+    private const double MinimumOpacity = 0.12;
+
+    /// <summary>The width of a marker and the gap after it, in points.</summary>
+    private const double MarkerWidth = 8;
+
+    public static void Draw(Figure figure, IFigureCanvas canvas)
+    {
+        const double size = FigureText.Size;
+        string[] rows = [.. figure.CurveAxis!.Names.Select((_, row) => figure.CurveAxis.TextOf(row + 1))];
+        double[] columns = [.. Enumerable.Range(1, figure.X.Names.Length).Select(column => (double)column)];
+        PlotStyle[] winners = [.. figure.Curves.Select(curve => curve.Style).Distinct()];
+        var frame = new CellFrame(figure, columns, rows, top: 3.6 * size);
+        canvas.Begin(figure.WidthPoints, frame.Height);
+        canvas.Text(frame.Middle, 1.3 * size, figure.Y.TitleWithUnit, TextAnchor.Middle);
+        DrawLegend(canvas, frame, winners);
+
+        // Returns the curve of the design that wins a cell. Positions in the figure count from 1.
+        Curve? FindWinner(int column, int row) =>
+            figure.Curves.FirstOrDefault(curve => curve.Place == row + 1 && curve.At(column + 1) is not null);
+        for (var i = 0; i < columns.Length; i++)
+        {
+            for (var j = 0; j < rows.Length; j++)
+            {
+                var curve = FindWinner(i, j);
+                var winner = curve?.Style;
+                if (winner is not null)
+                {
+                    frame.Fill(canvas, i, j, winner.Color, GetOpacity(winners, winner));
+                    var lead = EstimateText.Significant(curve!.At(i + 1)!.Value.Y, 2);
+                    var start = frame.X(i) - ((MarkerWidth + FigureText.Width(lead)) / 2);
+                    canvas.Marker(start + (MarkerWidth / 4), frame.Y(j), winner);
+                    canvas.CentredText(start + MarkerWidth, frame.Y(j), lead, TextAnchor.Start);
+                }
+
+                // Draw a border where the neighbour to the right or above has another winner.
+                var right = frame.X(i) + (frame.CellWidth / 2);
+                var top = frame.Y(j) - (frame.CellHeight / 2);
+                if (i + 1 < columns.Length && FindWinner(i + 1, j)?.Style != winner)
+                {
+                    DrawBorder(canvas, (right, top), (right, top + frame.CellHeight));
+                }
+
+                if (j + 1 < rows.Length && FindWinner(i, j + 1)?.Style != winner)
+                {
+                    DrawBorder(canvas, (right - frame.CellWidth, top), (right, top));
+                }
+            }
+        }
+
+        frame.DrawOutline(canvas);
+        frame.WriteNames(canvas);
+    }
+
+    /// <summary>Returns the opacity of a winner's tint, which falls evenly from the first winner to the last.</summary>
+    private static double GetOpacity(PlotStyle[] winners, PlotStyle winner) =>
+        MaximumOpacity - ((MaximumOpacity - MinimumOpacity) * Array.IndexOf(winners, winner) / Math.Max(
+            1, winners.Length - 1));
+
+    private static void DrawBorder(IFigureCanvas canvas, params (double X, double Y)[] ends) =>
+        canvas.Curve(ends, SchemeStyle.Black, strokeWidth: 1.5, dash: "");
+
+    /// <summary>Draws the legend in one centred line above the cells.</summary>
+    private static void DrawLegend(IFigureCanvas canvas, CellFrame frame, PlotStyle[] winners)
+    {
+        const double size = FigureText.Size, gap = 14, swatch = 16;
+        double MeasureEntry(PlotStyle winner) => swatch + 4 + FigureText.Width(winner.Label) + gap;
+        var x = frame.Middle - ((winners.Sum(MeasureEntry) - gap) / 2);
+        var y = 2.6 * size;
+        foreach (var winner in winners)
+        {
+            canvas.Rectangle(x, y - (size / 2), swatch, size, winner.Color, GetOpacity(winners, winner));
+            canvas.Marker(x + (swatch / 2), y, winner);
+            canvas.CentredText(x + swatch + 4, y, winner.Label, TextAnchor.Start);
+            x += MeasureEntry(winner);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>Builds the CSV table of a figure, which the figure's LaTeX source reads.</summary>
+/// <remarks>Column names end in the unit, e.g. <c>two_layer_delay_s</c>.</remarks>
+internal static class FigureTable
+{
+    /// <summary>The column that numbers the categories of a categorical x axis.</summary>
+    private const string PositionColumn = "position";
+
+    /// <summary>Builds the table: a row per cell of a map, per marker of a scatter plot, or else per x value.</summary>
+    public static ResultTable Of(Figure figure) => figure.Form switch
+    {
+        FigureForm.Cells or FigureForm.Winners => BuildCellTable(figure, figure.CurveAxis!),
+        FigureForm.Panels => BuildScatterTable(figure),
+        _ => BuildCurveTable(figure),
+    };
+
+    /// <summary>Returns the column name of a quantity, with its unit.</summary>
+    public static string ColumnOf(FigureAxis axis) =>
+        ToColumnName(axis.Unit == "1" ? axis.Column : $"{axis.Column}_{axis.Unit}");
+
+    /// <summary>
+    /// Returns the column with the numeric x positions. Stacked bars are placed by row number instead.
+    /// </summary>
+    public static string PositionOf(Figure figure) =>
+        figure.X.Names.IsEmpty || figure.Form == FigureForm.Stacks ? ColumnOf(figure.X) : PositionColumn;
+
+    /// <summary>Returns the column of a curve's means. The interval columns append a suffix to this name.</summary>
+    public static string Mean(Figure figure, Curve curve) => $"{ToColumnName(curve.Scheme)}_{ColumnOf(figure.Y)}";
+
+    /// <summary>Builds a table for display with the winner and its lead in each cell, laid out like the map.</summary>
+    public static ResultTable OfWinners(Figure figure)
+    {
+        var vertical = figure.CurveAxis!;
+        var quantity = $"{char.ToLowerInvariant(figure.Y.Title[0])}{figure.Y.TitleWithUnit[1..]}";
+        Column<int>[] columns =
+        [
+            new($"{vertical.TitleWithUnit} / {figure.X.TitleWithUnit}", row => vertical.TextOf(row)),
+            .. Enumerable.Range(1, figure.X.Names.Length)
+                .Select(x => new Column<int>(figure.X.TextOf(x), row => DescribeWinner(x, row))),
+        ];
+        var rowsFromTop = Enumerable.Range(1, vertical.Names.Length).Reverse();
+        return ResultTable.Of(figure.Id, $"{figure.Title}, with the {quantity}", [.. columns], rowsFromTop);
+
+        string DescribeWinner(int x, int row) => figure.Curves
+            .Where(curve => curve.Place == row && curve.At(x) is not null)
+            .Select(winner => $"{winner.Style.Label} {EstimateText.Significant(winner.At(x)!.Value.Y, 2)}")
+            .FirstOrDefault("");
+    }
+
+    private static ResultTable BuildCurveTable(Figure figure)
+    {
+        var axis = figure.X;
+        List<Column<double>> columns =
+        [
+            axis.Names.IsEmpty
+                ? new Column<double>(ColumnOf(axis), "number", axis.TitleWithUnit, x => x)
+                : new Column<double>(ColumnOf(axis), "string", axis.Title, x => MakeSafeForLatex(axis.TextOf(x))),
+        ];
+        foreach (var curve in figure.Curves)
+        {
+            columns.AddRange(EstimateColumns<double>(
+                name: Mean(figure, curve),
+                title: $"{figure.Y.TitleWithUnit}, {curve.Scheme}",
+                interval: "the 95 % confidence interval",
+                x => curve.At(x)?.Estimate ?? default));
+        }
+
+        if (PositionOf(figure) == PositionColumn)
+        {
+            columns.Add(new Column<double>(PositionColumn, "number", "place of the name on the axis", x => x));
+        }
+
+        return ResultTable.Of(figure.Id, figure.Title, [.. columns], figure.Positions);
+    }
+
+    private static ResultTable BuildCellTable(Figure figure, FigureAxis vertical) =>
+        ResultTable.Of<(Curve Row, CurvePoint Point)>(
+            figure.Id,
+            figure.Title,
+            [
+                new(figure.X.Column, GetColumnType(figure.X), figure.X.TitleWithUnit, cell =>
+                    figure.X.Cell(cell.Point.X)),
+                new(vertical.Column, GetColumnType(vertical), vertical.TitleWithUnit, cell =>
+                    vertical.Cell(cell.Row.Place)),
+                .. figure.Form == FigureForm.Winners
+                    ? [new("best", "string", "what is best there", cell => cell.Row.Scheme)]
+                    : Array.Empty<Column<(Curve Row, CurvePoint Point)>>(),
+                new(figure.Y.Column, "number", figure.Y.TitleWithUnit, cell => cell.Point.Y),
+                new("ci95_low", "number", "lower end of the 95 % confidence interval", cell => cell.Point.Estimate.Low),
+                new("ci95_high", "number", "upper end of the 95 % confidence interval", cell =>
+                    cell.Point.Estimate.High),
+                new("n", "integer", "replications or trials", cell => cell.Point.Estimate.Count),
+            ],
+            figure.Curves.SelectMany(curve => curve.Points, (curve, point) => (curve, point))) with
+        {
+            KeyColumns = 2,
+        };
+
+    private static string GetColumnType(FigureAxis axis) => axis.Names.IsEmpty ? "number" : "string";
+
+    private static ResultTable BuildScatterTable(Figure figure) => ResultTable.Of<Curve>(
+        figure.Id,
+        figure.Title,
+        [
+            new("point", "string", "scheme and incentive", ParetoFigures.NameOf),
+            new("scheme", "string", "scheme", point => point.Scheme),
+            new("incentive", "string", "incentive; empty when only one is compared", point => point.Incentive),
+            .. figure.Quantities.SelectMany((quantity, i) => EstimateColumns<Curve>(
+                ColumnOf(quantity), quantity.TitleWithUnit, "its 95 % interval", point => point.Points[i].Estimate)),
+            new("not_dominated", "integer", "1 when no other point is as good in all that is drawn and better in one",
+                point => figure.IsNotDominated(point, figure.Drawn()) ? 1 : 0),
+            new("n", "integer", "replications", point => point.Points.Min(value => value.Estimate.Count)),
+        ],
+        figure.Curves);
+
+    /// <summary>Creates the columns of a mean and of both ends of its confidence interval.</summary>
+    /// <param name="interval">The wording for the interval in the column descriptions.</param>
+    private static IEnumerable<Column<TRow>> EstimateColumns<TRow>(
+        string name, string title, string interval, Func<TRow, Estimate> getEstimate) =>
+    [
+        new(name, "number", $"{title}: mean over the replications", row => getEstimate(row).Mean),
+        new($"{name}_ci95_low", "number", $"{title}: lower end of {interval}", row => getEstimate(row).Low),
+        new($"{name}_ci95_high", "number", $"{title}: upper end of {interval}", row => getEstimate(row).High),
+    ];
+
+    /// <summary>Replaces commas, since pgfplots cannot read quoted cells, and TeX's special characters.</summary>
+    private static string MakeSafeForLatex(string name)
+    {
+        const string special = "\"#%{}\\^~";
+        return string.Concat(
+            name.Replace(',', ';').Select(c => special.Contains(c, StringComparison.Ordinal) ? '_' : c));
+    }
+
+    private static string ToColumnName(string name) =>
+        string.Concat(name.Select(character => char.IsAsciiLetterOrDigit(character) ? character : '_'));
+}

@@ -1,0 +1,340 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>The writer of figures as LaTeX source for the package pgfplots (tested with 1.18.1).</summary>
+/// <remarks>
+/// The source reads the figure's CSV file, so users can edit the data or the style without the simulator.
+/// </remarks>
+internal static class Pgfplots
+{
+    /// <summary>
+    /// Maximum number of plotted values; longer curves are thinned. TeX runs out of memory between 8 000 and 20 000.
+    /// </summary>
+    public const int MostPoints = 2000;
+
+    /// <summary>
+    /// The options that let pgfplots find the CSV file next to the source, wherever the including document is.
+    /// </summary>
+    internal const string ReadsTable = "table/col sep=comma,table/search path={.,\\CurrentFilePath}";
+
+    /// <summary>
+    /// The distance by which tick labels may extend beyond the width given to pgfplots, in millimetres.
+    /// </summary>
+    private const int Overhang = 2;
+
+    /// <summary>The width reserved for the row labels of a map, in millimetres.</summary>
+    private const int RoomForRowNames = 16;
+
+    public static string Write(Figure figure) => figure.Form switch
+    {
+        FigureForm.Cells => WriteCells(figure, figure.CurveAxis!),
+        FigureForm.Winners => WriteWinners(figure, figure.CurveAxis!),
+        FigureForm.Panels => WritePanels(figure),
+        _ => WritePicture(
+            "\\usepgfplotslibrary{fillbetween}", "axis", GetAxisOptions(figure),
+            figure.Curves.Select((curve, i) => WriteBand(figure, curve, i) + WritePlot(figure, curve))),
+    };
+
+    /// <summary>Writes a heat map with a number in each cell.</summary>
+    private static string WriteCells(Figure figure, FigureAxis vertical)
+    {
+        var columns = figure.Positions;
+        var rows = figure.Curves.Select(row => row.Place).ToArray();
+        var (width, height) = GetCellSize(figure, columns.Length);
+        var (low, high) = HeatMapDrawing.Scale(figure);
+        string[] options =
+        [
+            .. GetGridOptions(figure, vertical, columns, rows),
+            $"colormap={{shade}}{{{HeatMapDrawing.TexShades}}}",
+            FormattableString.Invariant($"point meta min={low},point meta max={high}"),
+            "tick style={draw=none},axis line style={draw=none}",
+            "nodes near coords={\\ifdim\\pgfplotspointmetatransformed pt>500pt\\color{white}\\fi"
+                + "\\pgfmathprintnumber[fixed,fixed zerofill,precision=2]{\\pgfplotspointmeta}}",
+            "nodes near coords style={anchor=center,font=\\footnotesize,color=black,inner sep=0pt,"
+                + "/utils/exec={\\pgfplotscolormapdefinemappedcolor{\\pgfplotspointmetatransformed}},fill=mapped color,"
+                + FormattableString.Invariant(
+                    $"minimum width={width - 0.3:0.##}mm,minimum height={height - 0.3:0.##}mm}}"),
+        ];
+        return WritePicture(
+            "", "axis", options,
+            [
+                "\\addplot[only marks,mark=none,point meta=explicit]"
+                    + $" table[x={figure.X.Column},y={vertical.Column},meta={figure.Y.Column}]{{{figure.Id}.csv}};\n",
+            ]);
+    }
+
+    /// <summary>Writes a map with the marker of the winner in each cell.</summary>
+    private static string WriteWinners(Figure figure, FigureAxis vertical)
+    {
+        Curve[] winners = [.. figure.Curves.DistinctBy(curve => curve.Scheme)];
+        string[] options =
+        [
+            .. GetGridOptions(figure, vertical, Positions(figure.X), Positions(vertical)),
+            "legend style={font=\\small,draw=none,at={(0.5,-0.3)},anchor=north},legend columns=4,legend "
+                + "cell align=left",
+            $"scatter/classes={{{string.Join(',', winners.Select(WriteScatterClass))}}}",
+        ];
+        return WritePicture(
+            "", "axis", options,
+            [
+                "\\addplot[only marks,scatter,scatter src=explicit symbolic]"
+                    + $" table[x={figure.X.Column},y={vertical.Column},meta=best]{{{figure.Id}.csv}};\n",
+                $"\\legend{{{string.Join(',', winners.Select(winner => $"{{{Escape(winner.Style.Label)}}}"))}}}\n",
+            ]);
+
+        static double[] Positions(FigureAxis axis) => [.. axis.Names.Select((_, i) => i + 1.0)];
+    }
+
+    private static (double WriteWidth, double Height) GetCellSize(Figure figure, int columns) =>
+        ((figure.WidthMillimetres - RoomForRowNames) / (double)columns, 7.0);
+
+    /// <summary>Returns the axis options of a map, whose coordinates are symbolic.</summary>
+    private static IEnumerable<string> GetGridOptions(
+        Figure figure, FigureAxis vertical, double[] columns, double[] rows)
+    {
+        var (width, height) = GetCellSize(figure, columns.Length);
+        return
+        [
+            FormattableString.Invariant(
+                $"scale only axis,width={width * columns.Length:0.##}mm,height={height * rows.Length:0.##}mm"),
+            ReadsTable,
+            $"symbolic x coords={{{WritePositions(figure.X, columns)}}},xtick={{{WritePositions(figure.X, columns)}}}",
+            $"symbolic y coords={{{WritePositions(vertical, rows)}}},ytick={{{WritePositions(vertical, rows)}}}",
+            FormattableString.Invariant(
+                $"enlarge x limits={{abs={width / 2:0.##}mm}},enlarge y limits={{abs={height / 2:0.##}mm}}"),
+            $"title={{{Escape(figure.Y.TitleWithUnit)}}},title style={{font=\\small}}",
+            WriteAxisLabels(figure.X, vertical),
+            "label style={font=\\small},tick label style={font=\\small}",
+        ];
+    }
+
+    /// <summary>Writes scatter plots with error bars, side by side.</summary>
+    private static string WritePanels(Figure figure)
+    {
+        FigureAxis[] drawn = [.. figure.Drawn().Select(quantity => figure.Quantities[quantity])];
+        var xAxis = drawn[0];
+        var panels = drawn[1..];
+        string[] options =
+        [
+            $"group style={{group size={panels.Length} by 1,horizontal sep=15mm}}",
+            $"width={(figure.WidthMillimetres / panels.Length) - Overhang}mm,height=60mm,{ReadsTable}",
+            "label style={font=\\small},tick label style={font=\\small,/pgf/number format/precision=4}",
+            "error bars/x dir=both,error bars/x explicit",
+            "error bars/y dir=both,error bars/y explicit,legend columns=3,legend cell align=left",
+            "legend style={font=\\small,draw=none,at={(0,-0.3)},anchor=north west}",
+            $"scatter/classes={{{string.Join(',', figure.Curves.Select(WriteScatterClass))}}}",
+        ];
+        var legend = string.Join(',', figure.Curves.Select(point => $"{{{Escape(point.Style.Label)}}}"));
+        var x = FigureTable.ColumnOf(xAxis);
+        var plots = panels.Select((yAxis, i) =>
+        {
+            var y = FigureTable.ColumnOf(yAxis);
+            return $"\\nextgroupplot[{WriteAxisLabels(xAxis, yAxis)}]\n"
+                + "\\addplot[only marks,scatter,scatter src=explicit symbolic]"
+                + $" table[x={x},y={y},meta=point,{WriteErrorBars("x", x)},{WriteErrorBars("y", y)}]"
+                + $"{{{figure.Id}.csv}};\n"
+                + (i == 0 ? $"\\legend{{{legend}}}\n" : "");
+        });
+        return WritePicture("\\usepgfplotslibrary{groupplots}", "groupplot", options, plots);
+    }
+
+    /// <summary>Wraps plots in a tikzpicture. The first line is a comment with the required preamble.</summary>
+    private static string WritePicture(
+        string libraries, string axes, IEnumerable<string> options, IEnumerable<string> plots) =>
+            $"% \\usepackage{{pgfplots}}\\pgfplotsset{{compat=1.18}}{libraries}\n\\begin{{tikzpicture}}\n"
+            + $"\\begin{{{axes}}}[{string.Join(",\n ", options)}]\n"
+            + $"{string.Concat(plots)}\\end{{{axes}}}\n\\end{{tikzpicture}}\n";
+
+    /// <summary>
+    /// Writes the confidence band of the i-th curve; empty for bars or with fewer than two intervals.
+    /// </summary>
+    private static string WriteBand(Figure figure, Curve curve, int i)
+    {
+        var x = FigureTable.PositionOf(figure);
+        var mean = FigureTable.Mean(figure, curve);
+        string Edge(string end) =>
+            $"\\addplot[name path={end}{i},draw=none,forget plot] "
+                + $"table[x={x},y={mean}_ci95_{end}]{{{figure.Id}.csv}};\n";
+        return figure.Form != FigureForm.Lines || curve.Points.Count(point => point.Estimate.HalfWidth is not null) < 2
+            ? ""
+            : Edge("low") + Edge("high")
+                + $"\\addplot[color={WriteColor(curve.Style.Color)},opacity=0.18,forget plot] fill between[of=low{i} "
+                + $"and high{i}];\n";
+    }
+
+    private static string WritePlot(Figure figure, Curve curve)
+    {
+        var style = curve.Style;
+        var look = (figure.Form, curve.HasMarkers, curve.HasLine) switch
+        {
+            (not FigureForm.Lines, _, _) => $"fill={WriteColor(style.Fill)}",
+            (_, HasMarkers: false, _) => "no marks",
+            (_, _, HasLine: false) => "only marks,mark repeat=1," + WriteMark(style),
+            _ => WriteMark(style),
+        };
+        var x = figure.Form == FigureForm.Stacks ? "x expr=\\coordindex+1" : $"x={FigureTable.PositionOf(figure)}";
+        if (figure.Form == FigureForm.Bars && curve.Points.All(point => point.Estimate.HalfWidth is not null))
+        {
+            look += ",error bars/.cd,y dir=both,y explicit,error bar style={black,solid,thin}";
+
+            // The cells of a missing bar are empty; "+0" turns them into a number.
+            x += "," + WriteErrorBars("y", FigureTable.Mean(figure, curve))
+                .Replace("\\thisrow", "(\\thisrow", StringComparison.Ordinal)
+                .Replace("}", "}+0)", StringComparison.Ordinal);
+        }
+
+        return $"\\addplot[color={WriteColor(style.Color)},{WriteDash(style)}{look}]"
+            + $" table[{x},y={FigureTable.Mean(figure, curve)}]{{{figure.Id}.csv}};"
+            + $" \\addlegendentry{{{Escape(style.Label)}}}\n";
+    }
+
+    /// <summary>Returns the axis options of a line chart or a bar chart.</summary>
+    private static List<string> GetAxisOptions(Figure figure)
+    {
+        // Size, range and labels.
+        var x = FigureTicks.OfX(figure);
+        var y = FigureTicks.OfY(figure);
+        List<string> options =
+        [
+            $"width={{{WriteWidth(figure, Overhang)}}}", "height=60mm", ReadsTable,
+            FormattableString.Invariant($"xmin={x.Low},xmax={x.High},ymin={y.Low},ymax={y.High}"),
+            figure.X.IsLogarithmic ? "xmode=log" : $"xtick={{{WriteNumbers(x.Major)}}}",
+        ];
+        if (!figure.X.Names.IsEmpty)
+        {
+            var labels = x.Major.Select(tick => $"{{{Escape(figure.X.TextOf(tick))}}}");
+            options.Add($"xticklabels={{{string.Join(',', labels)}}}");
+            var labelWidth = $"{WriteWidth(figure, marginMillimetres: 20)}/{figure.X.Names.Length}";
+            options.Add($"x tick label style={{align=center,text width={{{labelWidth}}}}}");
+        }
+
+        options.Add($"xlabel={{{Escape(figure.X.TitleWithUnit)}}}");
+        options.Add($"ylabel={{{Escape(figure.Y.TitleWithUnit)}}}");
+        if (figure.Y.IsLogarithmic)
+        {
+            options.Add("ymode=log");
+        }
+
+        if (figure.Mark is { } mark)
+        {
+            options.Add($"extra x ticks={{{CsvNumbers.Text(mark.X)}}},extra x tick labels={{{Escape(mark.Name)}}}");
+            options.Add("extra x tick style={grid=major,major grid style={black,dashed},"
+                + "tick label style={anchor=south,yshift=1.5ex}}");
+        }
+
+        if (figure.Form != FigureForm.Lines)
+        {
+            options.Add(WriteBars(figure));
+        }
+
+        // Thin long curves. A point has three values: the mean and both ends of its interval.
+        var values = figure.Curves.Sum(curve => curve.Points.Count) * 3;
+        var step = (values + MostPoints - 1) / MostPoints;
+        if (step > 1)
+        {
+            options.AddRange([$"each nth point={step}", "filter discard warning=false"]);
+        }
+
+        // Fonts and legend.
+        var hasLongLabels = figure.Curves.Max(curve => curve.Style.Label.Length) > figure.WidthMillimetres / 4.5;
+        return
+        [
+            .. options,
+            "label style={font=\\small}", "tick label style={font=\\small}",
+            "every axis plot/.append style={line width=1pt}", "mark repeat=" + GetMarkerStep(figure),
+            "legend style={font=\\small,at={(0.5,1.03)},anchor=south,draw=none}",
+            $"legend columns={(hasLongLabels ? 1 : 2)}",
+            "legend cell align=left",
+        ];
+    }
+
+    /// <summary>
+    /// Returns a TeX expression for the smaller of the figure's width and the line width, minus a margin.
+    /// </summary>
+    private static string WriteWidth(Figure figure, int marginMillimetres) =>
+        $"min({figure.WidthMillimetres - marginMillimetres}mm,\\linewidth-{marginMillimetres}mm)";
+
+    /// <summary>Returns the options of a bar chart. The bar width is in units of the x axis.</summary>
+    private static string WriteBars(Figure figure)
+    {
+        var (form, barsPerPosition) =
+            figure.Form == FigureForm.Stacks ? ("ybar stacked", 1) : ("ybar=0pt", figure.Curves.Count);
+        return FormattableString.Invariant(
+            $"{form},bar width={Math.Round(LineDrawing.BarsOfAPosition / barsPerPosition, 4)},area legend");
+    }
+
+    private static string WriteAxisLabels(FigureAxis x, FigureAxis y) =>
+        $"xlabel={{{Escape(x.TitleWithUnit)}}},ylabel={{{Escape(y.TitleWithUnit)}}}";
+
+    private static string WriteErrorBars(string axis, string column) =>
+        $"{axis} error plus expr=\\thisrow{{{column}_ci95_high}}-\\thisrow{{{column}}},"
+        + $"{axis} error minus expr=\\thisrow{{{column}}}-\\thisrow{{{column}_ci95_low}}";
+
+    /// <summary>Writes a scatter class, which maps a name in the table to a marker.</summary>
+    private static string WriteScatterClass(Curve point)
+    {
+        var name = ParetoFigures.NameOf(point);
+        var style = point.Style;
+        var color = WriteColor(style.Color);
+        return $"{name}={{{WriteMark(style)},draw={color},fill={(style.IsOpen ? "white" : color)}}}";
+    }
+
+    /// <summary>Returns the number of points per marker, which gives a curve about ten markers.</summary>
+    private static string GetMarkerStep(Figure figure) =>
+        Math.Max(1, figure.Curves.Max(curve => curve.Points.Count) / 10).ToString(CultureInfo.InvariantCulture);
+
+    private static string WriteNumbers(IEnumerable<double> numbers) =>
+        string.Join(',', numbers.Select(number => CsvNumbers.Text(number)));
+
+    /// <summary>Writes positions as they appear in the CSV file, separated by commas.</summary>
+    private static string WritePositions(FigureAxis axis, IEnumerable<double> positions) => string.Join(
+        ',',
+        positions.Select(position => axis.Names.IsEmpty ? CsvNumbers.Text(position) : axis.Names[(int)position - 1]));
+
+    private static string WriteColor(string color)
+    {
+        var (red, green, blue) = (ParseHex(color[1..3]), ParseHex(color[3..5]), ParseHex(color[5..7]));
+        return FormattableString.Invariant($"{{rgb,255:red,{red};green,{green};blue,{blue}}}");
+    }
+
+    private static int ParseHex(string hexadecimal) =>
+        int.Parse(hexadecimal, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
+
+    private static string WriteDash(PlotStyle style)
+    {
+        if (style.Dash.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        var lengths = style.Dash.Split(' ');
+        var pattern = lengths.Select((length, i) => $"{(i % 2 == 0 ? "on" : "off")} {length}pt");
+        return $"dash pattern={string.Join(' ', pattern)},";
+    }
+
+    private static string WriteMark(PlotStyle style)
+    {
+        var filled = style.IsOpen ? string.Empty : "*";
+        var mark = style.Marker switch
+        {
+            Marker.Circle => style.IsOpen ? "o" : "*",
+            Marker.Square => "square" + filled,
+            Marker.Diamond => "diamond" + filled,
+            _ => "triangle" + filled,
+        };
+        return $"mark={mark},mark "
+            + $"options={{solid{(style.Marker == Marker.TriangleDown ? ",rotate=180" : string.Empty)}}}";
+    }
+
+    private static string Escape(string text) => string.Concat(text.Select(character => character switch
+    {
+        '#' or '$' or '%' or '&' or '_' or '{' or '}' => $"\\{character}",
+        '\\' => "\\textbackslash{}",
+        '~' => "\\textasciitilde{}",
+        '^' => "\\textasciicircum{}",
+        '<' or '>' or '|' => $"${character}$",
+        _ => $"{character}",
+    }));
+}

@@ -1,0 +1,123 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>A value of the setting <c>delays</c>, which selects the delays that count, and its wording.</summary>
+/// <param name="Word">The value of the setting.</param>
+/// <param name="Ending">The suffix of the figure's file name.</param>
+/// <param name="Name">The phrase for titles and sentences.</param>
+/// <param name="Explanation">A sentence for the caption that says which delays count.</param>
+internal sealed record DelayReading(string Word, string Ending, string Name, string Explanation);
+
+/// <summary>The accuracy and delay figures of the command <c>compare</c> (Feng et al. 2022, Fig. 5a and 5b).</summary>
+/// <remarks>
+/// The figures are built from the rows of summary.csv. A panel is one combination of the task and the swept keys that
+/// are not on the x axis; each panel gets its own figure.
+/// </remarks>
+internal static class ComparisonFigures
+{
+    public const string DevicesPerMec = "network.devices-per-mec";
+
+    /// <summary>The delay models in the order of their figures.</summary>
+    public static ImmutableArray<DelayReading> DelayReadings { get; } =
+    [
+        new("stated", "", "as Feng et al. count time",
+            "Only what they state takes time: propagation, storing a block, and sending in a band without limit."),
+        new("all", "-edge", "with all delays", "Radio, links and processors take time."),
+    ];
+
+    /// <summary>Builds the accuracy and the delay figures.</summary>
+    public static IReadOnlyList<Figure> From(IReadOnlyList<SummaryRow> summary) =>
+        [.. Accuracy(summary), .. Delay(summary)];
+
+    /// <summary>Builds the figures of accuracy by episode; none if no run trained a model.</summary>
+    public static IReadOnlyList<Figure> Accuracy(IReadOnlyList<SummaryRow> summary) => BuildPerPanel(
+        FigureRows.Panels(summary, Metrics.Accuracy, xKey: null),
+        id: "fig5a",
+        title: "Accuracy by episode",
+        description: "Share of the test set that the global model classifies correctly, against the episode, "
+            + "one curve per scheme. Bands are 95 % confidence intervals of the mean over replications.",
+        x: new FigureAxis("episode", "Episode", "1"),
+        y: FigureAxis.Of(Metrics.Accuracy, "Test accuracy (fraction)"),
+        new FigureWords("after episode {0}", "more accurate", "less accurate", "most accurate", IsLessBetter: false));
+
+    /// <summary>Builds the figures of episode delay by devices per MEC node; none if that key is not swept.</summary>
+    /// <param name="edge">The measured environment that is compared with the paper's; null if there is none.</param>
+    public static IReadOnlyList<Figure> Delay(IReadOnlyList<SummaryRow> summary, string? edge = null)
+    {
+        var panels = FigureRows.Panels(summary, Metrics.Delay, DevicesPerMec);
+        var figures = new List<Figure>();
+        foreach (var model in edge is null ? DelayReadings : NameByEnvironment(edge))
+        {
+            var setting = $"delays = {model.Word}";
+            var matching = panels.Where(panel => panel.Rows.Panel.Contains(setting, StringComparison.Ordinal));
+            figures.AddRange(BuildDelay([.. matching], model));
+        }
+
+        return figures.Count > 0 ? figures : [.. BuildDelay(panels, model: null)];
+    }
+
+    /// <summary>Returns the delay models, worded as the paper's conditions and a measured environment.</summary>
+    private static ImmutableArray<DelayReading> NameByEnvironment(string edge) =>
+    [
+        DelayReadings[0] with
+        {
+            Name = "under the paper's conditions",
+            Explanation = "Only the delays that Feng et al. state count, nobody attacks, "
+                + "and FLchain sends the decided model again.",
+        },
+        DelayReadings[1] with { Name = $"in {edge}" },
+    ];
+
+    /// <param name="model">The delay model of the panels; null if the setting <c>delays</c> is not swept.</param>
+    private static IEnumerable<Figure> BuildDelay(
+        IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> panels, DelayReading? model)
+    {
+        var position =
+            model is null ? "with {0} devices per MEC node" : $"with {{0}} devices per MEC node {model.Name}";
+        var figures = BuildPerPanel(
+            panels,
+            id: $"fig5b{model?.Ending}",
+            title: model is null ? "Delay by number of devices" : $"Delay by number of devices, {model.Name}",
+            description: "Simulated time of an episode against the number of devices per MEC node, one curve per "
+                + "scheme. Bands are 95 % confidence intervals of the mean over replications."
+                + (model is null ? "" : $" {model.Explanation}"),
+            x: new FigureAxis("devices_per_mec", "Devices per MEC node", "1"),
+            y: FigureAxis.Of(Metrics.Delay, "Delay of an episode"),
+            new FigureWords(position, "slower", "faster", "fastest", IsLessBetter: true));
+        return figures.Select(UseLogarithmicAxisIfWide);
+    }
+
+    private static Figure UseLogarithmicAxisIfWide(Figure figure)
+    {
+        var means = figure.Curves.SelectMany(curve => curve.Points).Select(point => point.Y);
+        return !Ticks.AreWide(means) ? figure : figure with
+        {
+            Description = figure.Description + " The vertical axis is logarithmic.",
+            Y = figure.Y with { IsLogarithmic = true },
+        };
+    }
+
+    private static IReadOnlyList<Figure> BuildPerPanel(
+        IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> panels,
+        string id,
+        string title,
+        string description,
+        FigureAxis x,
+        FigureAxis y,
+        FigureWords words) =>
+    [
+        .. panels.Select(panel => new Figure
+        {
+            Id = panel.Rows.FileName(id, panels.Count),
+            Title = panel.Rows.Title(title, panels.Count),
+            Description = description,
+            Rows = panel.Rows,
+            X = x,
+            Y = y,
+            Words = words,
+            Curves = panel.Curves,
+        }),
+    ];
+}

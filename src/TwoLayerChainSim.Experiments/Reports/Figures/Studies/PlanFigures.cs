@@ -1,0 +1,134 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>
+/// The figures of the command <c>plan</c>: delay and throughput of the candidate deployments, utilisation of their
+/// stations, and the probability that Byzantine nodes capture a chain.
+/// </summary>
+/// <remarks>The knee is the first x value beyond which the delay improves by little.</remarks>
+internal static class PlanFigures
+{
+    /// <summary>Maximum ratio of the delay at the knee to the minimum delay.</summary>
+    private const double KneeRatio = 1.1;
+
+    /// <summary>Builds the figures, the most important first.</summary>
+    /// <param name="table">The metrics of all runs.</param>
+    /// <param name="axes">The searched keys; the one with the most values is the x axis.</param>
+    /// <param name="targets">
+    /// The user's targets, whose metrics are drawn first. The 95th percentile of the delay is always drawn.
+    /// </param>
+    public static ImmutableArray<Figure> Of(
+        MetricTable table, ImmutableArray<Axis> axes, ImmutableArray<PlanTarget> targets,
+        ImmutableArray<PlanCandidate> candidates)
+    {
+        string[] keys = [.. axes.OrderByDescending(axis => axis.Values.Length).Select(axis => axis.Key)];
+        Metric[] targetMetrics = [.. targets.Select(target => target.Shown).OfType<Metric>().Distinct()];
+        var delays = targetMetrics.Append(LoadMetrics.DelayOfMost).DistinctBy(metric => metric.Name);
+        var speed = DrawSweep(table.Rows, [.. delays, LoadMetrics.Throughput]);
+        if (speed.Length < 2)
+        {
+            return DrawSweep(table.Rows, [Metrics.Delay, LoadMetrics.Throughput]);
+        }
+
+        // A candidate that was left out has no runs, but its capture probabilities are known in closed form.
+        var leftOutCaptures =
+            from candidate in candidates
+            where candidate.Verdict == PlanVerdict.LeftOut
+            from capture in candidate.Captures.Zip(
+                LoadMetrics.Captures, (value, metric) => new Measurement(metric, value))
+            select new MetricRow(candidate.Key, capture);
+        ImmutableArray<Figure> supporting =
+        [
+            .. Merge(
+                "busy", "How busy the busiest station of each kind is", "Busy share",
+                DrawSweep(table.Rows, LoadMetrics.Busy), kind => Enum.GetName((StationKind)kind)!),
+            .. Merge(
+                "capture", "Probability that Byzantine MEC nodes capture a chain", "Probability",
+                DrawSweep(table.Rows.Concat(leftOutCaptures), LoadMetrics.Captures),
+                number => $"{number + 1} Byzantine"),
+        ];
+        return FindKnee(speed[0]) is not { } knee ? [.. speed, .. supporting] :
+        [
+            .. speed.Concat(supporting).Select(figure => figure with
+            {
+                Mark = knee,
+                Description = figure.Description + " From the knee on, no more than a tenth of the delay is gained.",
+            }),
+        ];
+
+        ImmutableArray<Figure> DrawSweep(IEnumerable<MetricRow> rows, IEnumerable<Metric> metrics)
+        {
+            var report =
+                new SweepReport(new MetricTable(table.SweptKeys, rows), keys, table.Rows.Select(row => row.Run));
+            return [.. report.Of(metrics).Figures.Select(Relabel)];
+        }
+    }
+
+    /// <summary>
+    /// Labels a figure in the operator's terms. File names and CSV columns keep the names of keys and metrics.
+    /// </summary>
+    private static Figure Relabel(Figure figure)
+    {
+        var x = PlanWords.Axis(figure.X.Column);
+        var (y, meaning) = LoadMetrics.DelayNamed(figure.Y.Column) is { } delay
+            ? (figure.Y.Title.Replace("Load delay", "Delay", StringComparison.Ordinal), $"{delay.Meaning} ")
+            : (figure.Y.Title, "");
+        return figure.Form == FigureForm.Cells ? figure : figure with
+        {
+            Title = $"{y} by {x.ToLowerInvariant()}",
+            Description =
+                $"{meaning}Points are means over runs; bands and whiskers are their 95 % confidence intervals.",
+            X = figure.X with { Title = x },
+            Y = figure.Y with { Title = y },
+        };
+    }
+
+    /// <summary>
+    /// Merges figures of one curve each into one figure. If any has several curves, returns only the figure with the
+    /// largest value.
+    /// </summary>
+    /// <param name="getLabel">Returns the label for the figure with the given index.</param>
+    private static IEnumerable<Figure> Merge(
+        string id, string title, string share, ImmutableArray<Figure> figures, Func<int, string> getLabel)
+    {
+        var highest = figures.MaxBy(figure => figure.Curves.Max(curve => curve.Points.Max(point => point.Y)));
+        if (highest is null)
+        {
+            yield break;
+        }
+
+        var y = new FigureAxis(id, share, "1") { Lowest = 0, Highest = 1 };
+        yield return figures.Any(figure => figure.Curves.Count > 1)
+            ? highest with { Y = y, Title = $"{title}: {getLabel(figures.IndexOf(highest)).ToLowerInvariant()}" }
+            : highest with
+            {
+                Id = $"{id}-{highest.Id[highest.Id.IndexOf("by-", StringComparison.Ordinal)..]}",
+                Title = title,
+                Description = $"{title}, by {highest.X.Title.ToLowerInvariant()}.",
+                Y = y,
+                Curves =
+                [
+                    .. figures.Select((figure, i) => CurveChart.Curve(
+                        getLabel(i), i, (CurveLine)(i % 3),
+                        figure.Curves[0].Points.Select(point => (point.X, point.Estimate)))),
+                ],
+            };
+    }
+
+    /// <summary>Finds the knee; null for a categorical axis, several curves, or a knee at the last point.</summary>
+    private static FigureMark? FindKnee(Figure delay)
+    {
+        if (!delay.X.Names.IsEmpty || delay.Curves is not [{ Points: var points }])
+        {
+            return null;
+        }
+
+        var minimum = points.Min(point => point.Y);
+        var knee = points.First(point => point.Y <= KneeRatio * minimum);
+        return knee == points[^1] ? null : new FigureMark(knee.X, "knee");
+    }
+}

@@ -1,0 +1,207 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>
+/// The figures of the command <c>stress</c>: failure probability of consensus and accuracy under attack, as curves and
+/// as heat maps.
+/// </summary>
+internal static class StressFigures
+{
+    private static readonly FigureAxis ByzantineNodes = new("byzantine_mec_nodes", "Byzantine MEC nodes", "1");
+    private static readonly FigureAxis MaliciousDevices = new("malicious_devices", "Malicious devices", "%");
+
+    private static readonly FigureAxis Failure = FigureAxis.Of(TrialMetrics.FailureProbability, "Failure probability");
+    private static readonly FigureAxis Accuracy = FigureAxis.Of(Metrics.Accuracy, "Test accuracy (fraction)");
+
+    /// <summary>Builds every figure for which there are results, the most important first.</summary>
+    public static IReadOnlyList<Figure> From(StressResults results) =>
+    [
+        .. BuildFailureCurves(results), .. AccuracyCurves(results), .. AimedCurves(results), .. AccuracyMap(results),
+        .. BuildFailureMap(results),
+    ];
+
+    /// <summary>Returns the position of a misbehaviour in the catalogue.</summary>
+    internal static int RankOf(string misbehaviour) =>
+        MisbehaviourCatalog.OfTrials.ToList().FindIndex(entry => entry.Verb == misbehaviour);
+
+    /// <summary>Returns the verb phrase for a misbehaviour in titles, such as "stay silent".</summary>
+    internal static string Words(string misbehaviour) =>
+        misbehaviour == SilentReplica.Entry.Verb ? $"stay {misbehaviour}" : misbehaviour;
+
+    /// <summary>Builds one figure per misbehaviour: failure probability by the number of Byzantine MEC nodes.</summary>
+    private static IEnumerable<Figure> BuildFailureCurves(StressResults results) =>
+        from point in results.Failures
+        where point.Size is not null
+        group point by point.Misbehaviour into figure
+        orderby RankOf(figure.Key)
+        select new Figure
+        {
+            Id = $"failure-{figure.Key}",
+            Title = $"Failure of consensus when Byzantine MEC nodes {Words(figure.Key)}",
+            Description =
+                "Share of simulated committees without progress, captured or diverged, against the Byzantine "
+                    + "ones among all "
+                    + "MEC nodes: for a shard drawn at random and for all MEC nodes in one committee. Bands are exact "
+                    + "95 % intervals. Open "
+                    + "markers with dots: hypergeometric probability that enough members are Byzantine"
+                    + (IsBound(figure.Key) ? ", an upper bound here, since only a leader can equivocate." : "."),
+            X = ByzantineNodes,
+            Y = Failure,
+            EstimateWords = "share [exact 95 % confidence interval]",
+            Curves =
+            [
+                .. figure.GroupBy(point => point.Committee)
+                    .OrderByDescending(curve => curve.Key, StringComparer.Ordinal)
+                    .SelectMany(curve => BuildCommitteeCurves(curve.Key, [.. curve], IsBound(figure.Key))),
+            ],
+        };
+
+    /// <summary>
+    /// Builds a committee's curves: simulated failures, their closed form, and captures if any occurred.
+    /// </summary>
+    private static IEnumerable<Curve> BuildCommitteeCurves(string committee, FailurePoint[] points, bool isBound)
+    {
+        yield return new Curve(committee, ToPoints(point => point.Probability));
+        yield return new Curve(
+            committee + (isBound ? "-bound" : "-closed-form"),
+            ToPoints(point => new Estimate(0, point.ClosedForm, null, null, null)));
+        if (points.Any(point => point.Captured > 0))
+        {
+            yield return new Curve(committee + "-captured", ToPoints(point => point.CaptureProbability));
+        }
+
+        CurvePoint[] ToPoints(Func<FailurePoint, Estimate> getEstimate) =>
+        [
+            .. points.OrderBy(point => point.ByzantineMecNodes)
+                .Select(point => new CurvePoint(point.ByzantineMecNodes, getEstimate(point), Censored: 0)),
+        ];
+    }
+
+    /// <summary>
+    /// Returns whether the closed form is only an upper bound, because the misbehaviour needs a Byzantine leader.
+    /// </summary>
+    internal static bool IsBound(string misbehaviour) => misbehaviour == EquivocatingReplica.Entry.Verb;
+
+    /// <summary>
+    /// Builds the figure of accuracy by malicious devices, at the number of malfunctioning MEC nodes with which the
+    /// most schemes ran.
+    /// </summary>
+    internal static IEnumerable<Figure> AccuracyCurves(StressResults results) => results.Accuracies
+        .GroupBy(row => StressResults.Whole(row, StressPlan.ByzantineMecNodes))
+        .OrderByDescending(rows => rows.DistinctBy(row => row.Scheme).Count()).Take(1)
+        .Select(rowsAtCount => new Figure
+        {
+            Id = "accuracy-by-malicious",
+            Title = "Accuracy by malicious devices",
+            Description =
+                "Share of the test set that the global model classifies correctly after the last episode, against the "
+                    + $"malicious devices, with {rowsAtCount.Key} malfunctioning MEC nodes in each episode. Bands are "
+                    + $"95 % confidence "
+                    + "intervals of the mean over replications.",
+            X = MaliciousDevices,
+            Y = Accuracy,
+            Curves =
+            [
+                .. rowsAtCount.GroupBy(row => row.Scheme).OrderBy(curve => results.Legend.Rank(curve.Key))
+                    .Select(curve => BuildCurve(curve.Key, curve, StressPlan.MaliciousDevices) with
+                    {
+                        Style = results.Legend.Style(curve.Key),
+                    }),
+            ],
+        });
+
+    /// <summary>
+    /// Builds one figure per misbehaviour for targeted attacks, with a curve per targeted group of nodes.
+    /// </summary>
+    internal static IEnumerable<Figure> AimedCurves(StressResults results) => results.Aimed
+        .GroupBy(row => row.ValueOf(StressPlan.Misbehaviours)).OrderBy(rows => RankOf(rows.Key))
+        .Select(figure => new Figure
+        {
+            Id = $"accuracy-{figure.Key}",
+            Title = $"Accuracy of {results.Legend.Label(figure.First().Scheme)} when chosen ones {Words(figure.Key)}",
+            Description =
+                "Share of the test set that the global model classifies correctly after the last episode, against "
+                    + "the number of "
+                    + "those who misbehave. Bands are 95 % confidence intervals of the mean over replications.",
+            X = new("taken", "Chosen ones that misbehave", "1"),
+            Y = Accuracy,
+            Curves =
+            [
+                .. figure.GroupBy(row => row.ValueOf(StressPlan.Targets)).Select((curve, i) =>
+                    BuildCurve(curve.Key, curve, StressPlan.Taken) with
+                    {
+                        Style =
+                            SchemeStyle.Of(curve.Key) with { Color = SchemeStyle.Colors[i % SchemeStyle.Colors.Count] },
+                    }),
+            ],
+        });
+
+    /// <summary>
+    /// Builds the accuracy heat map of the scheme that ran with several numbers of malfunctioning MEC nodes.
+    /// </summary>
+    internal static IEnumerable<Figure> AccuracyMap(StressResults results) => results.Accuracies
+        .GroupBy(row => row.Scheme)
+        .Where(rows => rows.DistinctBy(row => row.ValueOf(StressPlan.ByzantineMecNodes)).Count() > 1).Take(1)
+        .Select(scheme => new Figure
+        {
+            Id = "map-accuracy",
+            Title = $"Accuracy of {results.Legend.Label(scheme.Key)} by malicious devices and malfunctioning MEC nodes",
+            Description =
+                "Share of the test set that the global model classifies correctly after the last episode, mean over "
+                    + "replications. The malfunctioning MEC nodes are drawn anew in each episode among all. Darker is "
+                    + "more accurate.",
+            Form = FigureForm.Cells,
+            X = ByzantineNodes with { Title = "Malfunctioning MEC nodes" },
+            CurveAxis = MaliciousDevices,
+            Y = Accuracy,
+            Curves =
+            [
+                .. scheme.GroupBy(row => StressResults.Whole(row, StressPlan.MaliciousDevices)!.Value)
+                    .OrderBy(row => row.Key)
+                    .Select(
+                        row => BuildCurve($"{row.Key}", row, StressPlan.ByzantineMecNodes) with { Place = row.Key }),
+            ],
+        });
+
+    /// <summary>Builds the heat map of the probability that some committee of an episode fails.</summary>
+    private static IEnumerable<Figure> BuildFailureMap(StressResults results) =>
+        from point in results.Failures
+        where point.MaliciousPercent is not null
+        group point by point.Misbehaviour into figure
+        select new Figure
+        {
+            Id = "map-failure",
+            Title = $"Failure of some committee of an episode when Byzantine validators {Words(figure.Key)}",
+            Description =
+                "Share of simulated episodes in which the shard, drawn at random, or a local chain of one of its MEC "
+                    + "nodes came "
+                    + "to no decision, was captured or diverged. Malicious devices are validators of their local "
+                    + "chains. Darker is worse.",
+            Form = FigureForm.Cells,
+            X = ByzantineNodes,
+            CurveAxis = MaliciousDevices,
+            Y = Failure,
+            Curves =
+            [
+                .. figure.GroupBy(point => point.MaliciousPercent!.Value).OrderBy(row => row.Key)
+                    .Select(row => new Curve(
+                        $"{row.Key}",
+                        [.. row.Select(cell => new CurvePoint(cell.ByzantineMecNodes, cell.Probability, 0))])
+                    {
+                        Place = row.Key,
+                    }),
+            ],
+        };
+
+    /// <summary>Builds a curve from summary rows, with the swept key <paramref name="x"/> on the x axis.</summary>
+    private static Curve BuildCurve(string name, IEnumerable<SummaryRow> rows, string x) => new(
+        name,
+        [
+            .. rows.Select(row => new CurvePoint(StressResults.Whole(row, x)!.Value, row.Estimate, row.Censored))
+                .OrderBy(point => point.X),
+        ]);
+}

@@ -1,0 +1,90 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>The trial outcomes of one kind of committee at one point of the <c>stress</c> sweep.</summary>
+/// <param name="Committee">
+/// <c>shard</c>, <c>gmuc</c> (all MEC nodes), or <c>episode</c> (a shard and the local chains of its MEC nodes).
+/// </param>
+/// <param name="Misbehaviour">The behaviour of Byzantine members, as written in scenarios.</param>
+/// <param name="MaliciousPercent">The percentage of malicious devices; null if no device takes part.</param>
+internal sealed record FailurePoint(string Committee, string Misbehaviour, int ByzantineMecNodes, int? MaliciousPercent)
+    : TrialReport
+{
+    /// <summary>The share of failures with its exact interval (Clopper and Pearson).</summary>
+    public Estimate Probability => EstimateShare(Failures);
+
+    /// <summary>The share of captured committees with its exact interval.</summary>
+    public Estimate CaptureProbability => EstimateShare(Captured);
+
+    private Estimate EstimateShare(int count)
+    {
+        var interval = Proportion.Of(count, Trials);
+        return new Estimate(Trials, (double)count / Trials, null, interval.Low, interval.High);
+    }
+}
+
+/// <summary>The results of the command <c>stress</c>, extracted from the rows of summary.csv.</summary>
+/// <param name="Failures">The committee trials, in row order.</param>
+/// <param name="Accuracies">
+/// The final accuracy of the first task for each scheme, number of malfunctioning MEC nodes and share of malicious
+/// devices.
+/// </param>
+/// <param name="Aimed">
+/// The final accuracy under targeted attacks, for each misbehaviour, targeted group and number of attacked nodes.
+/// </param>
+internal sealed record StressResults(
+    IReadOnlyList<FailurePoint> Failures, IReadOnlyList<SummaryRow> Accuracies, IReadOnlyList<SummaryRow> Aimed)
+{
+    public Legend Legend { get; init; } = Legend.OfSchemes;
+
+    public static StressResults From(IReadOnlyList<SummaryRow> summary)
+    {
+        // Group the rows by the point of the sweep.
+        var points = summary.GroupBy(row => (
+            row.Scheme,
+            Misbehaviour: row.ValueOf(StressPlan.Misbehaviours),
+            Target: row.ValueOf(StressPlan.Targets),
+            Taken: Whole(row, StressPlan.Taken),
+            Mec: Whole(row, StressPlan.ByzantineMecNodes),
+            Devices: Whole(row, StressPlan.MaliciousDevices))).ToArray();
+
+        // Points with a trial count are committee trials.
+        var failures =
+            from point in points
+            where point.Key.Misbehaviour.Length > 0
+            let means = point.DistinctBy(row => row.Metric).ToDictionary(row => row.Metric, row => row.Estimate.Mean)
+            where means.GetValueOrDefault(TrialMetrics.Trials) is not null
+            select new FailurePoint(point.Key.Scheme, point.Key.Misbehaviour, point.Key.Mec!.Value, point.Key.Devices)
+            {
+                Trials = (int)means[TrialMetrics.Trials]!.Value,
+                NoProgress = (int)means[TrialMetrics.NoProgress]!.Value,
+                Captured = (int)means[TrialMetrics.Captured]!.Value,
+                Diverged = (int)means[TrialMetrics.Diverged]!.Value,
+                ClosedForm = means.GetValueOrDefault(TrialMetrics.ClosedForm),
+                Size = (int?)means.GetValueOrDefault(TrialMetrics.Size),
+                Tolerated = (int?)means.GetValueOrDefault(TrialMetrics.Tolerated),
+            };
+
+        // The other points are training runs, with or without a targeted attack.
+        var finalAccuracies = points
+            .Where(point => point.Key.Taken is not null || point.Key is { Misbehaviour: "", Devices: not null })
+            .Select(point => point.Where(IsAccuracyOfFirstTask).MaxBy(row => row.Episode))
+            .OfType<SummaryRow>()
+            .ToArray();
+        return new StressResults(
+            [.. failures],
+            Accuracies: [.. finalAccuracies.Where(row => !IsTargeted(row))],
+            Aimed: [.. finalAccuracies.Where(IsTargeted)]);
+
+        static bool IsAccuracyOfFirstTask(SummaryRow row) =>
+            row.Metric == Metrics.Accuracy && row.Task is "" or "0" && row.Estimate.Mean is not null;
+
+        static bool IsTargeted(SummaryRow row) => row.ValueOf(StressPlan.Taken).Length > 0;
+    }
+
+    /// <summary>Reads the integer value of a swept key; null if the row has none.</summary>
+    internal static int? Whole(SummaryRow row, string key) => CsvNumbers.ReadWhole(row.ValueOf(key));
+}
