@@ -2,7 +2,10 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>A scenario of a fault-injection campaign whose verdict is not allowed by its faults.</summary>
+/// <summary>
+/// A scenario of a fault-injection campaign that ended worse than its injected faults can explain, e.g. with a safety
+/// violation although the protocol tolerates them.
+/// </summary>
 /// <param name="Number">The index of the scenario in the campaign.</param>
 internal sealed record CampaignFailure(long Number, SwarmRecord Record, SwarmResult Result)
 {
@@ -29,7 +32,9 @@ internal sealed class CampaignReport(int failuresMax)
     /// <summary>Total number of decisions by correct replicas.</summary>
     public long Decisions { get; private set; }
 
-    /// <summary>Number of scenarios by protocol and verdict, protocols in order of name.</summary>
+    /// <summary>
+    /// Number of scenarios by protocol name, sorted, and then by <see cref="SwarmVerdict"/> as the array index.
+    /// </summary>
     public SortedDictionary<string, long[]> Verdicts { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -38,17 +43,21 @@ internal sealed class CampaignReport(int failuresMax)
     public (SwarmProbe Probe, long Count, long First)[] Probes { get; } =
         [.. SwarmProbes.All.Select(probe => (probe, 0L, -1L))];
 
-    /// <summary>The first scenarios whose verdict is not allowed.</summary>
+    /// <summary>The lowest-numbered scenarios that ended worse than their faults can explain.</summary>
     public ImmutableArray<CampaignFailure> Failures { get; private set; } = [];
 
-    /// <summary>Number of scenarios whose verdict is not allowed.</summary>
+    /// <summary>Number of scenarios that ended worse than their faults can explain.</summary>
     public long Unexpected { get; private set; }
 
-    /// <summary>The sum of the event hashes of all runs; equal for equal campaigns.</summary>
+    /// <summary>
+    /// A checksum of all simulated events: the sum of the runs' event hashes. Two campaigns with the same options must
+    /// have the same checksum.
+    /// </summary>
     public ulong TraceHash { get; private set; }
 
     /// <summary>
-    /// Share of the scenarios that were inconclusive: a stall was allowed but not certain, and nothing was decided.
+    /// Share of the scenarios that were inconclusive: nothing was decided, and the faults could explain that but did
+    /// not make it inevitable.
     /// </summary>
     public double UnknownShare => (double)Count(SwarmVerdict.Unknown) / Math.Max(1, Scenarios);
 
@@ -63,7 +72,7 @@ internal sealed class CampaignReport(int failuresMax)
         GetVerdictCounts(record.Protocol)[(int)result.Verdict]++;
         foreach (var probe in SwarmProbes.All.Where(probe => SwarmProbes.Contains(result.Probes, probe)))
         {
-            AddProbe(probe, 1, number);
+            AddProbe(probe, count: 1, first: number);
         }
 
         if (!result.IsAsExpected)
@@ -123,8 +132,8 @@ internal static class CampaignTables
 {
     /// <summary>Returns the number of scenarios by protocol and verdict.</summary>
     public static ResultTable BuildVerdictTable(CampaignReport report) => ResultTable.Of(
-        "verdicts",
-        "",
+        name: "verdicts",
+        title: "",
         [
             new("protocol", pair => pair.Key),
             new("scenarios", pair => pair.Value.Sum()),
@@ -135,8 +144,8 @@ internal static class CampaignTables
 
     /// <summary>Returns the number of scenarios that hit each probe, and the index of the first one.</summary>
     public static ResultTable BuildProbeTable(CampaignReport report) => ResultTable.Of(
-        "probes",
-        "",
+        name: "probes",
+        title: "",
         [
             new("probe", probe => ToSnakeCase(probe.Probe.ToString())),
             new("scenarios", probe => probe.Count),
@@ -146,11 +155,12 @@ internal static class CampaignTables
 
     /// <summary>Returns the failures that were kept.</summary>
     public static ResultTable BuildFailureTable(CampaignReport report) => ResultTable.Of(
-        "failures",
-        "",
+        name: "failures",
+        title: "",
         [
             new("scenario", failure => failure.Number),
             new("protocol", failure => failure.Record.Protocol),
+            // The signature names the violated rule or, without a violation, the verdict.
             new("what is wrong", failure => failure.Result.Signature),
         ],
         report.Failures);

@@ -27,6 +27,10 @@ internal sealed class EventLogWriter(TextWriter writer) : ICommitteeObserver
         + $"{Abbreviate(decision.Proposal.Value.ToString())} "
         + $"with votes of {string.Join(',', decision.Certificate.Signers)}");
 
+    /// <summary>
+    /// Returns "SENDER VERB RECEIVER: MESSAGE" with replica indices. For example, "0 reaches 2" means that a message of
+    /// replica 0 was delivered to replica 2, and "0 loses 2" that it was lost on the way.
+    /// </summary>
     private static string Describe(string verb, int receiver, in ConsensusMessage message) =>
         $"{message.From} {verb} {receiver}: {message.Kind} height {message.Height} view {message.View} "
         + $"value {(message.Value == default ? "-" : Abbreviate(message.Value.ToString()))}";

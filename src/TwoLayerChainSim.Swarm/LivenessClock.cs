@@ -8,20 +8,28 @@ namespace TwoLayerChainSim.Swarm;
 /// </summary>
 /// <remarks>
 /// The deadline counts from the last decision or from the time at which the network has healed (the global
-/// stabilization time, GST), whichever is later. It allows for the current view, f+1 failed leaders and one correct
-/// leader, with doubling timeouts, plus three message delays and one held message. The first timeout is the largest one
-/// that a correct replica has set, but at least twice the time that a view's messages need. Shorter views fail under
-/// any leader, and because timeouts double, all of them together take no longer than that.
+/// stabilization time, GST), whichever is later. It allows for f+3 views with doubling timeouts: the current view, f+1
+/// failed leaders and one correct leader. It adds three message delays and the longest extra delay of a held message.
+/// The doubling starts from the largest current timeout of a correct replica, but from at least twice the time that the
+/// messages of one view need. That minimum also covers earlier views whose timeouts are too short to succeed, because
+/// doubling timeouts sum to less than the next one.
 /// </remarks>
-/// <param name="faults">The tolerated faults f, plus an allowance for faulty leaders if leaders are drawn.</param>
+/// <param name="faults">
+/// The number f of tolerated faults. If leaders are drawn at random, it is increased by the number of further faulty
+/// leaders that may follow each other.
+/// </param>
 internal sealed class LivenessClock(SwarmRecord record, int faults)
 {
     /// <summary>
-    /// Message delays in the longest view: a view change, its answer, and the eight hops of basic HotStuff.
+    /// Number of message delays in the longest view of any protocol: a view change, its answer, and the eight hops of
+    /// basic HotStuff.
     /// </summary>
     private const int HopsMax = 10;
 
-    /// <summary>Upper limit of a wait, about thirty years, so that eight consecutive deadlines fit the clock.</summary>
+    /// <summary>
+    /// Upper limit of a wait, about thirty years. The simulator's 64-bit nanosecond clock can hold eight such waits in
+    /// a row.
+    /// </summary>
     private const double MaxWaitSeconds = 1e9;
 
     /// <summary>The timeout that each replica set last.</summary>
@@ -43,6 +51,8 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
         // A processor's queue holds at most the messages in flight and those of one view, which a Byzantine replica
         // may send twice.
         var queueLength = messagesInFlight + (2 * HopsMax * record.Replicas);
+
+        // The longest time for one message: its travel plus its wait in the receiver's queue.
         var hop = Microseconds.ToDuration(record.LongestDelayUs + (record.ProcessingUs * queueLength));
         var firstTimeout = SimDuration.Max(_timers.Max(), hop * (2 * HopsMax));
 
@@ -54,6 +64,10 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
         Deadline = SimTime.Max(now, Healed) + wait;
     }
 
+    /// <summary>
+    /// Returns the latest of these times: the end of random message faults, the end of each temporary partition or
+    /// crash, and the start of a permanent partition.
+    /// </summary>
     private static long GetHealTimeUs(SwarmRecord record)
     {
         var partitionEnds = record.Partitions.Where(partition => partition.StopUs != PartitionEpisode.Never)

@@ -43,6 +43,8 @@ internal sealed class RecordFields<T>(T defaults)
     {
         var record = Copy(defaults);
         var seen = new HashSet<string>();
+
+        // A key that was renamed in an earlier release is translated, with a warning.
         foreach (var (written, value) in section.Entries)
         {
             var key =
@@ -50,6 +52,7 @@ internal sealed class RecordFields<T>(T defaults)
             var field = Find(key.Value);
             if (!seen.Add(key.Value))
             {
+                // The arguments of Error are the position, the key, the problem and, optionally, what is allowed.
                 diagnostics.Error(key.Origin, key.Value, "the key stands twice");
             }
             else if (field is null && !otherKeys.Contains(key.Value))
@@ -69,8 +72,8 @@ internal sealed class RecordFields<T>(T defaults)
     private static RecordField? Find(string key) => Fields.FirstOrDefault(field => field.Key == key);
 
     /// <summary>
-    /// Sets a field from its text, translating a renamed value, which may imply a second field. Returns false if the
-    /// text is invalid.
+    /// Sets a field from its text. Returns false if the text is invalid. A value that has been renamed is translated to
+    /// its current name, with a warning.
     /// </summary>
     private static bool Set(T record, RecordField field, TextNode text, DiagnosticList diagnostics)
     {
@@ -80,6 +83,8 @@ internal sealed class RecordFields<T>(T defaults)
         }
 
         diagnostics.Renamed(text.Origin, field.Key, renamed);
+
+        // An old name may also stand for a second field, which Adds gives as "key: value", e.g. "pause: true".
         return field.Set(record, renamed.Name)
             && (renamed.Adds.Split(": ") is not [var other, var value] || Find(other)?.Set(record, value) == true);
     }
@@ -99,6 +104,8 @@ internal sealed class RecordFields<T>(T defaults)
     public ImmutableArray<T> ReadList(SectionNode root, string key, DiagnosticList diagnostics)
     {
         var items = ImmutableArray.CreateBuilder<T>();
+
+        // NameOf translates a former name of the key.
         foreach (var (_, value) in root.Entries.Where(entry => RenamedWords.NameOf(entry.Key.Value, key.Equals) == key))
         {
             if (value is not ListNode list)
@@ -146,7 +153,9 @@ internal sealed class RecordField(PropertyInfo property)
 
     private readonly BetweenAttribute? _range = property.GetCustomAttribute<BetweenAttribute>();
 
-    /// <summary>The values by their words; null for a numeric property.</summary>
+    /// <summary>
+    /// For a property with a fixed set of choices, each value by its word in files; null for a numeric property.
+    /// </summary>
     private readonly Dictionary<string, object>? _choices = GetChoices(property.PropertyType);
 
     /// <summary>The key in files: the property's name in kebab case, without a leading "Is".</summary>
@@ -167,7 +176,9 @@ internal sealed class RecordField(PropertyInfo property)
     /// <summary>Returns true if the word is one of the choices, or if the field has no choices.</summary>
     public bool IsWord(string word) => _choices is null || _choices.ContainsKey(word);
 
-    /// <summary>True for a bit set of replicas, which is written as a list of indices.</summary>
+    /// <summary>
+    /// True for the side of a partition: a bit set of replicas, which is written as a list of indices.
+    /// </summary>
     private bool IsReplicaSet => property.Name == nameof(PartitionEpisode.Side);
 
     private long Low => _range?.Low ?? 0;
@@ -256,6 +267,7 @@ internal sealed class RecordField(PropertyInfo property)
             return long.MaxValue;
         }
 
+        // A time that may be "never" has the default maximum when it is given as a number.
         var maximum = AllowsNever ? DefaultMaxUs : High;
         var isValid = long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             && number >= Low

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Swarm;
 /// </summary>
 internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica, MisbehaviourEntry Kind)
 {
-    /// <summary>The misbehaviours that apply to a single replica.</summary>
+    /// <summary>The misbehaviours that change how a single replica acts, as opposed to network faults.</summary>
     public static ImmutableArray<MisbehaviourEntry> Kinds { get; } =
         [.. MisbehaviourCatalog.Entries.Where(entry => entry.Behaviour is not null)];
 
@@ -26,8 +26,8 @@ internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica
     public bool Pause { get; init; }
 
     /// <summary>
-    /// Number of inputs (messages and timers) after which an outage begins. With 0 (the default), it begins at the
-    /// start time.
+    /// Number of inputs (messages and timers) after which a crash begins. With 0 (the default), it begins at
+    /// <see cref="StartUs"/>.
     /// </summary>
     [Between(0, int.MaxValue)]
     public int AfterInputs { get; init; }
@@ -39,7 +39,9 @@ internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica
     [Between(0, int.MaxValue)]
     public int AfterOutputs { get; init; }
 
-    /// <summary>The variant of the misbehaviour, from 0 to 7. Default 0.</summary>
+    /// <summary>
+    /// The form of the misbehaviour for kinds that have several, from 0 to 7; each kind defines the meaning. Default 0.
+    /// </summary>
     [Between(0, 7)]
     public int Variant { get; init; }
 

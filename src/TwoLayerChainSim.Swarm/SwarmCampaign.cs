@@ -19,7 +19,8 @@ internal sealed record CampaignOptions
     public IReadOnlyList<string> Protocols { get; init; } = SwarmGenerator.AllProtocols;
 
     /// <summary>
-    /// The part of a split campaign to run, i.e. every n-th scenario; null (the default) for all scenarios.
+    /// For a campaign that is split across n machines, this machine's part, which is every n-th scenario; null (the
+    /// default) for all scenarios.
     /// </summary>
     public StudyPart? Part { get; init; }
 
@@ -63,6 +64,7 @@ internal sealed class SwarmCampaign(CampaignOptions options)
             var chunk = new CampaignReport(options.FailuresMax);
             for (var number = first; number < end; number++)
             {
+                // Parts are numbered from 1.
                 if (options.Part is null || number % options.Part.Count == options.Part.Number - 1)
                 {
                     chunk.Add(number, RunScenario(number, out var record), record);
@@ -91,6 +93,8 @@ internal sealed class SwarmCampaign(CampaignOptions options)
         }
 
         var again = SwarmRunner.Run(record, runOptions);
+
+        // The trace hash covers all events of a run.
         if (again.TraceHash == result.TraceHash)
         {
             return result;

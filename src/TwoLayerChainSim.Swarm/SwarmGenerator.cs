@@ -6,7 +6,9 @@ namespace TwoLayerChainSim.Swarm;
 /// <summary>The generator of random fault-injection scenarios (records) from seeds.</summary>
 /// <remarks>
 /// Each feature is off in half of the records, so that features occur in all combinations (swarm testing: Groce et al.,
-/// ISSTA 2012). Times are in µs. The horizon is the time by which all temporary faults have ended.
+/// ISSTA 2012). Times are in µs. The horizon is the time by which all temporary faults have ended. The numeric ranges
+/// are chosen for variety, not to model a real network. <c>IsOn</c> is true in one of 2 draws, and <c>IsRare</c> in one
+/// of 10 by default.
 /// </remarks>
 internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 {
@@ -15,10 +17,13 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     /// </summary>
     public const int Version = 3;
 
-    // Repeated values are drawn more often.
+    // Committee sizes and numbers of decisions to draw from. Repeated values are drawn more often.
     private static readonly int[] Sizes = [1, 2, 3, 4, 4, 4, 4, 4, 5, 6, 7, 7, 10];
     private static readonly int[] LargeSizes = [13, 16, 31];
+
+    /// <summary>One record in this many has a large committee.</summary>
     private const int LargeOneIn = 40;
+
     private static readonly int[] HeightCounts = [1, 1, 1, 2, 2, 3, 5, 8];
 
     /// <summary>Maximum checkpoint interval; short, so that runs with few heights have checkpoints.</summary>
@@ -42,6 +47,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         var replicas = draws.OneOf(draws.IsRare(LargeOneIn) ? LargeSizes : Sizes);
         var meanDelay = draws.LogUniform(1_000, 1_000_000);
         var maxDelay = meanDelay * draws.NextInt(1, 8);
+
+        // From 0 to 299 mean delays.
         var horizon = meanDelay * (draws.LogUniform(1, 300) - 1);
         var record = new SwarmRecord
         {
@@ -62,6 +69,10 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         return draws.IsOn() ? record with { CheckpointInterval = draws.NextInt(0, MaxCheckpointInterval) } : record;
     }
 
+    /// <summary>
+    /// Makes the links unequal: one slow replica, two clusters with an extra delay between them, and slower messages to
+    /// replicas with a lower index.
+    /// </summary>
     private static SwarmRecord WithTopology(SwarmRecord record, SwarmDraws draws)
     {
         var slow = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : -1;
@@ -92,6 +103,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         for (var left = draws.NextInt(1, 6); left > 0; left--)
         {
             var start = draws.NextLong(0, horizon);
+
+            // One side is a single replica or a random subset, as a bit set.
             var side = draws.IsOn() ? 1UL << draws.NextInt(0, record.Replicas - 1) : draws.NextBitSet(record.Replicas);
             episodes.Add(
                 new PartitionEpisode(start, StopUs: draws.NextLong(start, horizon), IsOneWay: draws.IsOn(), side));
@@ -113,6 +126,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     {
         var entry = ConsensusCatalog.Find(record.Protocol);
         var tolerated = entry.Committee!.Faults(record.Replicas);
+
+        // The replicas are assigned in this order: Byzantine ones, permanently crashed ones, then recovering ones.
         var order = draws.NextPermutation(record.Replicas);
 
         // Fault counts usually stay within the protocol's bound and rarely exceed it. One replica is always spared.
@@ -134,7 +149,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         var recovering = draws.IsOn() ? draws.NextInt(0, maxFaulty - byzantine - crashed) : 0;
 
         // In half of the records, all Byzantine replicas have the same fault.
-        var sharedFault = draws.IsOn() ? DrawByzantineFault(0, record, draws, horizon) : null;
+        var sharedFault = draws.IsOn() ? DrawByzantineFault(replica: 0, record, draws, horizon) : null;
         var faults = ImmutableArray.CreateBuilder<ReplicaFaultRecord>();
         foreach (var replica in order.Take(byzantine))
         {
@@ -160,6 +175,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         int replica, SwarmRecord record, SwarmDraws draws, long horizon)
     {
         var kind = draws.OneOf(ByzantineKinds);
+
+        // Amnesia is an outage after which the replica has lost its state.
         if (kind == Amnesia.Entry)
         {
             return DrawOutage(replica, kind, draws, horizon);
@@ -175,6 +192,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     private static ReplicaFaultRecord DrawPermanentCrash(int replica, SwarmDraws draws, long horizon)
     {
         var crash = new ReplicaFaultRecord(replica, CrashedReplica.Entry);
+
+        // The replica crashes at the start, at a later time, or after a number of inputs or sent messages.
         return draws.NextInt(0, 3) switch
         {
             0 => crash,

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Swarm;
 /// <summary>The network of one campaign scenario (record), with its delays, partitions and message faults.</summary>
 /// <remarks>
 /// A message's random draws are hashes of the seed, its link and its sequence number on that link. They do not depend
-/// on other messages, which keeps shrinking stable.
+/// on other messages, so removing a fault while a failing scenario is minimized leaves the other draws unchanged.
 /// </remarks>
 internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
 {
@@ -18,8 +18,13 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
 
     private readonly SwarmRecord _record;
     private readonly ulong _seed;
+
+    /// <summary>Number of messages sent on each link so far.</summary>
     private readonly int[] _sentCounts;
+
+    /// <summary>The record's explicit fates of single messages, which override the drawn ones; null for none.</summary>
     private readonly Dictionary<(int LinkIndex, int Number), MessageDecision>? _decisions;
+
     private readonly List<MessageDecision>? _log;
 
     /// <param name="log">The list that receives every message fault; null to record none.</param>
@@ -36,10 +41,13 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
     /// <summary>Number of duplicates made so far.</summary>
     public long Copies { get; private set; }
 
+    /// <summary>Decides whether a message passes or is dropped, held (delayed further) or duplicated.</summary>
     public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now)
     {
         var link = GetLinkIndex(from, receiver);
         var number = _sentCounts[link]++;
+
+        // From HealUs on, only partitions affect messages.
         var isHealed = Microseconds.FromTime(now) >= _record.HealUs;
         var decision = isHealed ? null : _decisions?.GetValueOrDefault((link, number));
         var fate = decision?.Fate ?? DrawFate(link, number, now);
@@ -48,6 +56,7 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
             return MessageVerdict.Pass;
         }
 
+        // The limit on the extra delay of a held message or of a duplicate.
         var longestUs = fate == MessageFate.Hold ? _record.HoldMaxUs : _record.MaxDelayUs;
         var delayUs = fate == MessageFate.Drop
             ? 0
@@ -71,6 +80,7 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
 
     private int GetLinkIndex(int from, int receiver) => (from * _record.Replicas) + receiver;
 
+    /// <summary>Returns the random bits of one draw for the message with a sequence number on a link.</summary>
     private ulong DrawBits(int link, int number, int draw) =>
         StableHash.Combine(_seed ^ (uint)draw, ((ulong)link << 32) | (uint)number);
 
@@ -91,6 +101,7 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
             return MessageFate.Pass;
         }
 
+        // One draw in [0, 1000) is compared with consecutive ranges for loss, duplication and holding.
         var permille = (int)(DrawBits(link, number, FateDraw) % Permille);
         if (permille < _record.LossPermille)
         {
@@ -113,6 +124,8 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
             (long)(_record.MeanDelayUs * Microseconds.NanosecondsEach * DrawMultipleOfMean(_record.Delay, bits));
         var delayNs = Math.Min(_record.MaxDelayUs * Microseconds.NanosecondsEach, drawnNs);
         var isSlow = from == _record.SlowReplica || receiver == _record.SlowReplica;
+
+        // BackFactor makes links asymmetric. The replicas below the index ClusterSplit form the first cluster.
         delayNs *= (isSlow ? _record.SlowFactor : 1) * (receiver < from ? _record.BackFactor : 1);
         var crossesClusters = (from < _record.ClusterSplit) != (receiver < _record.ClusterSplit);
         return new SimDuration(delayNs) + Microseconds.ToDuration(crossesClusters ? _record.ClusterDelayUs : 0);
@@ -132,7 +145,7 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
             DelayShape.Uniform => 2 * uniform,
             DelayShape.Exponential => -Math.Log(1 - uniform),
             DelayShape.Normal => Math.Max(0, 1 + (0.5 * DrawNormal(bits))),
-            DelayShape.LogNormal => Math.Exp(DrawNormal(bits) - 0.5),
+            DelayShape.LogNormal => Math.Exp(DrawNormal(bits) - 0.5), // The shift makes the mean 1.
             _ => Math.Pow(1 - uniform, -1 / 1.5) / 3, // Pareto with index 1.5, whose mean is 3.
         };
     }

@@ -14,13 +14,17 @@ internal enum SwarmProbe
     /// <summary>Two different values were prepared at one height.</summary>
     DivergentPreparedValues,
 
-    /// <summary>A height is decided two or more views after the view in which the one before was decided.</summary>
+    /// <summary>
+    /// A height is decided at least two views later than the previous height, i.e. after two failed leaders.
+    /// </summary>
     TwoBadLeaders,
 
     /// <summary>A decision in view 3 or later.</summary>
     DecisionInLateView,
 
-    /// <summary>The correct, running replicas are exactly a quorum, and they decide.</summary>
+    /// <summary>
+    /// The replicas that are correct, running and connected number exactly one quorum, and they decide.
+    /// </summary>
     QuorumOfExactlyQ,
 
     /// <summary>A replica learns a decision from another replica's decision message.</summary>

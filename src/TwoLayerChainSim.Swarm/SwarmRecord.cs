@@ -49,9 +49,11 @@ internal sealed record SwarmRecord
     [Between(1, 64)]
     public int Heights { get; init; } = 1;
 
+    /// <summary>The index of the leader of view 0.</summary>
     [Between(0, 1000)]
     public int FirstLeader { get; init; }
 
+    /// <summary>The distribution from which message delays are drawn.</summary>
     public DelayShape Delay { get; init; }
 
     /// <summary>Mean delay of a message in µs, at least 0. Default 100 ms.</summary>
@@ -124,12 +126,16 @@ internal sealed record SwarmRecord
     public long LongestDelayUs => (MaxDelayUs * SlowFactor * BackFactor) + ClusterDelayUs;
 
     /// <summary>
-    /// Explicit fates of single messages sent before <see cref="HealUs"/>, which override the drawn ones. Default none.
+    /// Explicit faults of single messages (dropped, held or duplicated), which override the drawn ones for messages
+    /// sent before <see cref="HealUs"/>. These are not consensus decisions. Default none.
     /// </summary>
     public ImmutableArray<MessageDecision> Decisions { get; init; } = [];
 }
 
-/// <summary>A network partition: a period in which messages between two sides of the committee are lost.</summary>
+/// <summary>
+/// A network partition: a period in which messages between two sides of the committee are lost. "Episode" means that
+/// period here, not a round of learning.
+/// </summary>
 /// <param name="StopUs">End in µs; <see cref="Never"/> for a partition that does not heal.</param>
 /// <param name="IsOneWay">True when only the messages that leave the side are lost.</param>
 /// <param name="Side">The bit set of the replicas on one side.</param>
@@ -168,7 +174,11 @@ internal static class SwarmRecordRules
     private static (bool IsBroken, string Problem)[] EvaluateRules(SwarmRecord record, int n)
     {
         var permanent = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never).ToList();
-        var decidedMessages = record.Decisions.DistinctBy(decision => (decision.From, decision.To, decision.Number));
+
+        // Decisions are the explicit faults of single messages; each message may have only one.
+        var distinctMessages = record.Decisions.DistinctBy(decision => (decision.From, decision.To, decision.Number));
+
+        // The hint that ends the messages about a replica that does not exist.
         var replicas = string.Create(CultureInfo.InvariantCulture, $"replicas are 0 to {n - 1}");
         return
         [
@@ -188,7 +198,7 @@ internal static class SwarmRecordRules
                 "an outage that ends before it begins"),
             (record.Decisions.Any(decision => decision.From >= n || decision.To >= n),
                 $"a message between replicas that do not exist; {replicas}"),
-            (decidedMessages.Count() < record.Decisions.Length, "two decisions about one message"),
+            (distinctMessages.Count() < record.Decisions.Length, "two decisions about one message"),
             (record.Partitions.Any(partition => n < 64 && partition.Side >> n != 0),
                 $"a partition of replicas that do not exist; {replicas}"),
             (permanent.Count > 1 || permanent.Exists(partition => partition.IsOneWay),

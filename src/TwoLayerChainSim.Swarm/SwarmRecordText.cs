@@ -49,7 +49,7 @@ internal static class SwarmRecordText
     }
 
     /// <summary>Reads a record from a file.</summary>
-    /// <param name="remarks">The warnings about a valid file.</param>
+    /// <param name="remarks">Receives the warnings about a valid file, e.g. about renamed keys.</param>
     /// <exception cref="InputException">The file is unreadable or invalid; the message lists all errors.</exception>
     public static SwarmRecord ReadFile(string path, out IReadOnlyList<ScenarioDiagnostic> remarks)
     {
@@ -71,6 +71,7 @@ internal static class SwarmRecordText
         switch (YamlTree.Parse(text, source, isFile: true, diagnostics))
         {
             case SectionNode root:
+                // Fields.Read reads the scalar fields and skips the three named keys, whose lists are read below.
                 record = Fields.Read(root, diagnostics, PartitionsKey, FaultsKey, DecisionsKey) with
                 {
                     Partitions = Partitions.ReadList(root, PartitionsKey, diagnostics),
@@ -79,16 +80,19 @@ internal static class SwarmRecordText
                 };
                 break;
             case { } other:
+                // Error takes the position, the key (none here), the problem and what was expected.
                 diagnostics.Error(other.Origin, "", $"found {other.Quoted}", "keys of a record with their values");
                 break;
             case null when !diagnostics.HasErrors:
-                diagnostics.Error(new(source), "", "the file is empty", "keys of a record with their values");
+                diagnostics.Error(
+                    new ValueOrigin(source), key: "", "the file is empty", "keys of a record with their values");
                 break;
         }
 
+        // Check the rules between fields only if all fields could be read.
         foreach (var problem in diagnostics.HasErrors ? [] : SwarmRecordRules.FindProblems(record))
         {
-            diagnostics.Error(new(source), "", problem);
+            diagnostics.Error(new ValueOrigin(source), key: "", problem);
         }
 
         return diagnostics.HasErrors ? throw ToException(diagnostics) : record;

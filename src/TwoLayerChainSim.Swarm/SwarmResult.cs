@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Swarm;
 /// <summary>The outcome of one fault-injection scenario, relative to the faults that the protocol tolerates.</summary>
 internal enum SwarmVerdict
 {
-    /// <summary>No violation occurred, and all awaited replicas decided.</summary>
+    /// <summary>No violation occurred, and all replicas that had to decide did so.</summary>
     SafeLive,
 
     /// <summary>
@@ -22,7 +22,10 @@ internal enum SwarmVerdict
     /// <summary>A checker noticed a violation although faults were within the bound.</summary>
     Violation,
 
-    /// <summary>No decision before the derived deadline although faults were within the bound.</summary>
+    /// <summary>
+    /// A decision missed the deadline that follows from the protocol's timeouts, although the faults were within the
+    /// tolerated bound.
+    /// </summary>
     NotLive,
 
     /// <summary>A limit on events or messages was reached.</summary>
@@ -31,7 +34,9 @@ internal enum SwarmVerdict
     /// <summary>The simulator or a replica threw an exception.</summary>
     Crash,
 
-    /// <summary>The run is inconclusive: a stall was allowed but not certain, and no replica decided.</summary>
+    /// <summary>
+    /// The run is inconclusive: no replica decided, and the faults could explain that but did not make it inevitable.
+    /// </summary>
     Unknown,
 }
 
@@ -60,7 +65,7 @@ internal sealed record SwarmResult
     /// <summary>All dropped, held and duplicated messages; empty unless the run's options asked for them.</summary>
     public ImmutableArray<MessageDecision> Fates { get; init; } = [];
 
-    /// <summary>True for a verdict that the record allows.</summary>
+    /// <summary>True if the scenario's faults can explain the verdict, so that it shows no bug.</summary>
     public bool IsAsExpected => Verdict is
         SwarmVerdict.SafeLive or SwarmVerdict.StalledAsExpected or SwarmVerdict.BrokenAsExpected
             or SwarmVerdict.Unknown;
@@ -104,7 +109,8 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
         var majoritySide = Count(inside & live) > Count(outside & live) ? inside : outside;
         var awaited = majoritySide & live;
 
-        // The largest number of replicas that can ever vote together.
+        // The largest number of replicas that can ever vote together. Only a permanent partition that exists from the
+        // start keeps the two sides apart throughout.
         var voters = permanent is { StartUs: 0 }
             ? Math.Max(Count(inside & ~silent), Count(outside & ~silent))
             : Count(all & ~silent);

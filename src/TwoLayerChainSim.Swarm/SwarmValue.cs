@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
 /// The content of a proposal in a fault-injection scenario. Each replica proposes its own value, so that disagreement
-/// is visible. A proposal is valid if its content holds the same digest as the proposal.
+/// is visible. The content repeats the proposal's digest. A Byzantine replica that corrupts a proposal breaks this
+/// match, which makes the proposal invalid.
 /// </summary>
 internal sealed class SwarmValue
 {
@@ -25,6 +26,7 @@ internal sealed class SwarmValue
     public static bool IsValid(Proposal proposal) =>
         proposal.Content is SwarmValue value && value._digest == proposal.Value;
 
+    /// <summary>Creates a valid proposal whose digest is a pseudorandom function of the seed.</summary>
     private static Proposal FromSeed(ulong seed)
     {
         Span<byte> bytes = stackalloc byte[Digest.Bytes];

@@ -126,11 +126,12 @@ public enum MessageKind
     Checkpoint,
 
     /// <summary>
-    /// A block of a DAG protocol, with its author's vote. A leader's block is a <see cref="PrePrepare"/>.
+    /// A block of a protocol that builds a directed acyclic graph (DAG) of blocks; it carries its author's vote. The
+    /// block of a round's leader is sent as a <see cref="PrePrepare"/> instead.
     /// </summary>
     Block,
 
-    /// <summary>A replica vouches for a block of a certified DAG.</summary>
+    /// <summary>A replica's signed acknowledgement of a DAG block. A quorum of echoes certifies the block.</summary>
     Echo,
 
     /// <summary>A replica lists the blocks that it holds and asks for the rest.</summary>
@@ -144,8 +145,8 @@ public enum MessageKind
 public static class MessageKinds
 {
     /// <summary>
-    /// Returns the voting phase for which a message of this kind counts as a vote; null if its signature is not a plain
-    /// vote.
+    /// Returns the voting phase in which a message of this kind counts as its sender's vote; null if the kind is no
+    /// vote for a value. A proposal counts as the leader's prepare vote.
     /// </summary>
     public static VotePhase? Vote(this MessageKind kind) => kind switch
     {

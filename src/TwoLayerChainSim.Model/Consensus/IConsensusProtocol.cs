@@ -17,8 +17,8 @@ public interface IConsensusProtocol
 }
 
 /// <summary>
-/// The actions available to a replica: sending messages, setting timers and announcing decisions. Faults decorate this
-/// interface.
+/// The actions available to a replica: sending messages, setting timers and announcing decisions. A simulated fault
+/// wraps this interface to change what the replica does.
 /// </summary>
 public interface IReplicaContext
 {

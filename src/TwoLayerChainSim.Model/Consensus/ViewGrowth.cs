@@ -8,10 +8,12 @@ public enum ViewGrowth
     Doubling,
 
     /// <summary>Linear growth.</summary>
+    // The source is CometBFT's default: a timeout of 3 s that grows by 0.5 s, a sixth of it, per round.
     [Choice("Grows by a sixth of the first timeout with each failed view", "CometBFT: 3 s, and 0.5 s more a round")]
     Linear,
 
     /// <summary>Slow exponential growth up to a maximum.</summary>
+    // The timeout stops growing after the sixth failed view.
     [Choice("Grows 1.2-fold with each failed view, up to the sixth", "Pacemaker of Aptos")]
     Capped,
 }
@@ -42,7 +44,8 @@ public static class ViewTimers
     /// <param name="first">The timeout before any view has failed.</param>
     public static SimDuration Sum(this ViewGrowth growth, SimDuration first, int failedViews)
     {
-        // The sum in multiples of the first timeout: an arithmetic or a geometric series.
+        // The sum in multiples of the first timeout: an arithmetic or a geometric series. The capped series is followed
+        // by constant terms. The doubling series ignores the limit of 20 doublings.
         var multiple = growth switch
         {
             ViewGrowth.Linear => (failedViews + 1.0) * (1 + (LinearStep * failedViews / 2)),

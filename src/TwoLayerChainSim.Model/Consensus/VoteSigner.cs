@@ -34,7 +34,10 @@ public sealed class VoteSigner
     /// <summary>Per replica, whether its signatures are accepted; null to accept all.</summary>
     private readonly bool[]? _voters;
 
-    /// <summary>The value that separates the signatures of parallel protocol instances.</summary>
+    /// <summary>
+    /// A value mixed into every signature, so that a signature of one parallel protocol instance is invalid in the
+    /// others; 0 for instance 0.
+    /// </summary>
     private readonly ulong _domain;
 
     private VoteSigner(ulong[] secrets, int replica, bool[]? voters = null, ulong domain = 0)
@@ -86,6 +89,7 @@ public sealed class VoteSigner
     /// Returns true if the signature is a valid signature of the statement by <paramref name="replica"/>.
     /// </summary>
     public bool Verifies(int replica, ulong statement, ulong signature) =>
+        // The unsigned comparison also rejects a negative index.
         (uint)replica < (uint)_secrets.Length && _voters?[replica] != false
         && StableHash.Mix(_secrets[replica] ^ _domain ^ statement) == signature;
 
@@ -94,6 +98,7 @@ public sealed class VoteSigner
     /// </summary>
     public VotePhase? PhaseOf(in ConsensusMessage message)
     {
+        // A message does not name its phase, so try the signature against each one.
         foreach (var phase in Phases)
         {
             if (Verifies(Replica, Statement(phase, message.Height, message.View, message.Value), message.Signature))

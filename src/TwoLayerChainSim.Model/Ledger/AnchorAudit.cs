@@ -2,13 +2,14 @@ namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>The audit of how the blocks of lower chains are anchored in an upper chain.</summary>
 /// <remarks>
-/// An anchor is a transaction of the upper chain that holds a lower block's digest. Each lower block must be anchored
-/// at most once and in order, or else be reported lost.
+/// The lower chains are the local chains of the cells, and the upper chain is the global one. An anchor is a
+/// transaction of the upper chain that holds a lower block's digest. The blocks of a lower chain must be anchored in
+/// order of height and at most once. A block that is never anchored must be reported lost.
 /// </remarks>
 /// <param name="lower">The lower chains, by the number of the node that relays their blocks.</param>
 internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
 {
-    /// <summary>For each node, the height after that of its last anchored block.</summary>
+    /// <summary>For each node, the height of its last anchored block plus 1; 0 before the first anchor.</summary>
     private readonly Dictionary<int, long> _nextHeights = lower.Keys.ToDictionary(node => node, _ => 0L);
     private readonly HashSet<(int Node, long Height)> _lost = [];
 
@@ -33,7 +34,8 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
             }
         }
 
-        return lower.Where(chain => !IsAccountedFor(chain.Key, chain.Value.Blocks.Count))
+        // Any lower block after the last anchored one must have been reported lost.
+        return lower.Where(chain => !IsAccountedFor(node: chain.Key, end: chain.Value.Blocks.Count))
             .Select(chain => $"a block of {chain.Value.Name} is neither anchored nor reported lost")
             .FirstOrDefault();
     }

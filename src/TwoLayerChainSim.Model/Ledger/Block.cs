@@ -37,6 +37,8 @@ public sealed record BlockHeader(
         Require.That(
             Chain.Length is > 0 and <= MaxChainNameLength, $"chain name '{Chain}' has {Chain.Length} characters");
         destination[0] = (byte)Chain.Length;
+
+        // The name follows its length byte. GetBytes writes it and returns the number of bytes written.
         var rest = destination[(1 + Encoding.ASCII.GetBytes(Chain, destination[1..]))..];
         BinaryPrimitives.WriteInt64BigEndian(rest, Height);
         rest = rest[sizeof(long)..];

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>
-/// The checks on a block when it is appended: its committee's certificate, the Merkle proof of one entry, and that it
-/// records each entry relayed to the chain exactly once.
+/// The checks on a block when it is appended: its committee's certificate, the Merkle proof of one entry (transaction),
+/// and that it records exactly once each entry that was relayed, i.e. submitted, for it.
 /// </summary>
 internal static class CommitAudit
 {
@@ -24,6 +24,7 @@ internal static class CommitAudit
             (null, null) => null,
             (null, _) => "a certificate where none is due",
             (_, null) => "the certificate is missing",
+            // Problem returns the reason why the certificate is invalid for this digest, or null.
             var (members, certificate) => certificate.Problem(block.Header.ComputeDigest(), members, keys),
         };
 
@@ -70,8 +71,8 @@ internal static class CommitAudit
     }
 
     /// <summary>
-    /// Returns true if the block's relayed entries equal the submitted ones and ascend by sender. This fast path avoids
-    /// a hash set for blocks with a million entries.
+    /// Returns true if the block's relayed entries equal the submitted ones, in the same order, and their senders
+    /// strictly ascend, which rules out duplicates. This fast path avoids a hash set for blocks with a million entries.
     /// </summary>
     private static bool AreSortedAndEqual(
         ImmutableArray<Transaction> entries, IReadOnlyCollection<RelayedEntry> relayed)
@@ -97,6 +98,9 @@ internal static class CommitAudit
         return !expected.MoveNext();
     }
 
+    /// <summary>
+    /// Returns true for the kinds of entries that are relayed to a chain, unlike e.g. its aggregate.
+    /// </summary>
     private static bool IsRelayed(in Transaction entry) =>
         entry.Kind is TransactionKind.LocalUpdate or TransactionKind.Reputation or TransactionKind.RelayedBlock
             or TransactionKind.Registration;

@@ -10,13 +10,16 @@ namespace TwoLayerChainSim.Model.Ledger;
 /// </summary>
 /// <remarks>
 /// .NET's SHA-256 takes 0.8 µs per message, nearly all of it call overhead, and a block of a million entries needs two
-/// million hashes. With it, a run of topologies/million.yaml with FLchain takes 1.9 times the processor time.
+/// million hashes. With .NET's SHA-256, a run of topologies/million.yaml with FLchain takes 1.9 times as much processor
+/// time as with this class.
 /// </remarks>
 internal static class DigestBatch
 {
     private const int Lanes = 16;
     private const int BlockBytes = 64;
     private const int LengthBytes = 8;
+
+    /// <summary>Maximum number of messages that are hashed on the calling thread alone.</summary>
     private const int MaxSequentialMessages = 10_000;
 
     private static ReadOnlySpan<uint> InitialHash =>
@@ -87,6 +90,7 @@ internal static class DigestBatch
         }
     }
 
+    /// <summary>Joins two consecutive 32-bit words of one lane's hash into a 64-bit word.</summary>
     private static ulong JoinWords(Span<Vector512<uint>> state, int word, int lane) =>
         ((ulong)state[word][lane] << 32) | state[word + 1][lane];
 
@@ -107,7 +111,8 @@ internal static class DigestBatch
         {
             if (round >= words.Length)
             {
-                // The message schedule is a ring of the last 16 words; these are W[t-15] and W[t-2].
+                // The message schedule is a ring of the last 16 words. With t as the round, these are W[t-15] and
+                // W[t-2], and W[t] replaces W[t-16] by adding W[t-7] and their two sigma functions.
                 var early = words[(round + 1) % 16];
                 var late = words[(round + 14) % 16];
                 words[round % 16] += words[(round + 9) % 16]

@@ -112,6 +112,7 @@ internal static class LedgerEncoding
 
         public BlockHeader ReadHeader()
         {
+            // Take returns an empty span if the data has ended.
             var nameLength = Take(1) is [var first] ? first : (byte)0;
             IsValid &= nameLength is > 0 and <= BlockHeader.MaxChainNameLength;
             var name = Encoding.ASCII.GetString(Take(nameLength));

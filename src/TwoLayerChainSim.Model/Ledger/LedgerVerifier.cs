@@ -11,7 +11,7 @@ internal sealed record LedgerVerdict(int Blocks, int? FirstBadBlock, string Reas
 
 /// <summary>
 /// The verifier of a finished ledger from its bytes alone. It checks format, links, Merkle roots, digests and
-/// certificates, and locates any changed byte in the block that holds it.
+/// certificates. If any byte was changed, it reports the block that contains that byte as the first invalid one.
 /// </summary>
 /// <param name="chain">The expected name of the chain.</param>
 /// <param name="committeeOf">Returns the committee that had to certify a block; null if none had to.</param>
@@ -48,5 +48,6 @@ internal sealed class LedgerVerifier(string chain, KeyRing keys, Func<BlockHeade
         (block.Header.ComputeDigest() == storedDigest ? null : "the header does not match its digest")
         ?? block.LinkProblem(chain, previous)
         ?? CommitAudit.CheckCertificate(block, committeeOf(block.Header), keys)
+        // Encoding the block again finds changed bytes that decode to the same values.
         ?? (bytes.SequenceEqual(LedgerEncoding.Encode(block)) ? null : "the encoding is not canonical");
 }

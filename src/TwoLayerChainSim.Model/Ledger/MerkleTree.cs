@@ -2,8 +2,8 @@ namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>The Merkle tree of a block's transactions, as in RFC 6962, section 2.1.</summary>
 /// <remarks>
-/// HashLeaves and inner nodes are hashed with different prefixes, and a node without a sibling moves up unchanged, so
-/// different lists have different roots. Large trees are hashed as subtrees in parallel.
+/// Leaves and inner nodes are hashed with different prefix bytes (0 and 1), and a node without a sibling moves up
+/// unchanged, so different lists have different roots. Large trees are hashed as subtrees in parallel.
 /// </remarks>
 internal static class MerkleTree
 {
@@ -21,6 +21,8 @@ internal static class MerkleTree
     public static MerkleProof Prove(ImmutableArray<Transaction> transactions, int index)
     {
         var siblings = ImmutableArray.CreateBuilder<Digest>();
+
+        // Collect the siblings from the leaf to the root of its subtree, and then from there to the root of the tree.
         ReduceToRoot(HashLeaves(transactions, index / SubtreeLeaves), index % SubtreeLeaves, siblings);
         ReduceToRoot(HashSubtrees(transactions), index / SubtreeLeaves, siblings);
         return new MerkleProof(index, transactions.Length, siblings.ToImmutable());
@@ -40,7 +42,10 @@ internal static class MerkleTree
         return Digest.Of(bytes);
     }
 
-    /// <summary>Computes the roots of all subtrees, which form one level of the tree.</summary>
+    /// <summary>
+    /// Computes the roots of all subtrees, which form one level of the tree. More than 10 subtrees are hashed in
+    /// parallel.
+    /// </summary>
     private static Digest[] HashSubtrees(ImmutableArray<Transaction> transactions) => ParallelLoop.Array(
         (transactions.Length + SubtreeLeaves - 1) / SubtreeLeaves,
         subtree => ReduceToRoot(HashLeaves(transactions, subtree)), small: 10);

@@ -14,10 +14,12 @@ public enum TransactionKind : byte
     /// <summary>The aggregate of an episode, i.e. the new global model.</summary>
     Aggregate = 3,
 
-    /// <summary>A block of a lower layer, relayed with its certificate.</summary>
+    /// <summary>
+    /// The anchor of a local chain's block: its digest, relayed to the global chain with the block's certificate.
+    /// </summary>
     RelayedBlock = 4,
 
-    /// <summary>A reputation opinion.</summary>
+    /// <summary>An opinion about a device's behaviour, from which its reputation is computed.</summary>
     Reputation = 5,
 
     /// <summary>A payment for a contribution.</summary>
@@ -32,7 +34,7 @@ public enum TransactionKind : byte
 /// <param name="PayloadBits">Size of the payload in bits, at least 0.</param>
 public readonly record struct Transaction(TransactionKind Kind, int Sender, long PayloadBits, Digest PayloadDigest)
 {
-    /// <summary>Length of the canonical encoding in bytes.</summary>
+    /// <summary>Length of the canonical encoding in bytes: kind (1), sender (4), payload size (8) and digest.</summary>
     public const int EncodedBytes = 1 + 4 + 8 + Digest.Bytes;
 
     /// <summary>

@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Swarm.Shrinking;
 /// </summary>
 /// <remarks>
 /// The partition may drop more messages, but it is a single fault and thus easier to understand. A side of a partition
-/// is a bit set of replicas.
+/// is a bit set of replicas. A record's <c>Decisions</c> are its explicit faults of single messages, not consensus
+/// decisions. A <see cref="PartitionEpisode"/> is a partition with its start and stop time.
 /// </remarks>
 internal static class PartitionsForDrops
 {
@@ -29,7 +30,10 @@ internal static class PartitionsForDrops
             Decisions = record.Decisions.RemoveRange(cut.Lost),
         };
 
-    /// <summary>Returns each partition, with each time span, that covers at least two of the record's drops.</summary>
+    /// <summary>
+    /// Returns every partition that covers at least two of the record's dropped messages, together with these messages.
+    /// Each period from one such message's send time to another's is tried.
+    /// </summary>
     private static IEnumerable<(PartitionEpisode Episode, List<MessageDecision> Lost)> FindPartitions(
         SwarmRecord record, SendTimes times)
     {
@@ -61,8 +65,9 @@ internal static class PartitionsForDrops
     }
 
     /// <summary>
-    /// Returns the partitions to try. A two-way partition equals its complement, so only the side with replica 0
-    /// represents it.
+    /// Returns the partitions to try. A one-way partition drops only the messages that leave its side. A two-way
+    /// partition is the same for a side and its complement, so it is returned only for the side that contains replica
+    /// 0.
     /// </summary>
     private static IEnumerable<(ulong Side, bool IsOneWay)> EnumerateSides(int replicas)
     {
@@ -81,6 +86,8 @@ internal static class PartitionsForDrops
 internal sealed class SendTimes(int replicas) : ICommitteeObserver
 {
     private readonly Dictionary<(int From, int To, int Number), long> _times = [];
+
+    /// <summary>Number of messages sent on each link, by sender and then receiver.</summary>
     private readonly int[] _sent = new int[replicas * replicas];
 
     /// <summary>

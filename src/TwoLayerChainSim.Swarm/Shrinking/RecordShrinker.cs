@@ -30,11 +30,15 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
 
         var search = new Search(this, record, result);
         search.Simplify();
+
+        // List the randomly drawn message faults explicitly, so that the second pass can remove them one by one.
         search.Freeze();
         search.Simplify();
         return new ShrunkRecord(search.Best, search.Result, search.Runs);
     }
 
+    /// <summary>Runs a record.</summary>
+    /// <param name="keepsFates">True to list all dropped, held and duplicated messages in the result.</param>
     private SwarmResult Run(SwarmRecord record, bool keepsFates, ICommitteeObserver? observer = null)
     {
         var options = optionsOf?.Invoke(record) ?? new SwarmRunOptions();
@@ -62,11 +66,17 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             do
             {
                 before = Best;
+
+                // Fewer replicas and heights.
                 ApplyGreedily(SmallerRecords.GenerateCandidates);
                 Minimise(Best.Partitions, (best, items) => best with { Partitions = items });
                 Minimise(Best.Faults, (best, items) => best with { Faults = items });
+
+                // A record's Decisions are its explicit faults of single messages.
                 Minimise(Best.Decisions, (best, items) => best with { Decisions = items });
                 ApplyGreedily(ReplaceDropsWithPartitions);
+
+                // Default delays and rounder numbers.
                 ApplyGreedily(SimplerRecords.GenerateCandidates);
             }
             while (Best != before && !IsBudgetSpent);
@@ -125,11 +135,16 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             }
         }
 
-        /// <summary>Removes chunks from a list, halving the chunk size down to single items.</summary>
+        /// <summary>
+        /// Removes as many items from a list of the best record as possible. It tries chunks from the end to the start,
+        /// and halves the chunk size down to single items.
+        /// </summary>
+        /// <param name="replace">Returns a record with the list replaced by a shorter one.</param>
         private void Minimise<T>(ImmutableArray<T> items, Func<SwarmRecord, ImmutableArray<T>, SwarmRecord> replace)
         {
             for (var size = items.Length; size > 0; size /= 2)
             {
+                // The chunk that would begin before index 0 is moved to begin there.
                 for (var start = items.Length - size; start > -size; start -= size)
                 {
                     var from = Math.Max(0, start);
@@ -149,7 +164,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
 internal sealed record ShrunkRecord(SwarmRecord Record, SwarmResult Result, int Runs)
 {
     /// <summary>
-    /// Number of the adversary's actions: faulty replicas, partitions, and dropped, held or duplicated messages.
+    /// Number of injected faults that remain: faulty replicas, partitions, and dropped, held or duplicated messages.
     /// </summary>
     public int Decisions => Record.Faults.Length + Record.Partitions.Length + Record.Decisions.Length;
 }

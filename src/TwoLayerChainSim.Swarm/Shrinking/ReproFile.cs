@@ -23,6 +23,7 @@ internal static class ReproFile
 
     public static string GetFileName(ShrunkRecord shrunk)
     {
+        // The name is the checker that failed (or the verdict), followed by the upper 32 bits of the record's hash.
         var hash = StableHash.Of(SwarmRecordText.Write(shrunk.Record)) >> 32;
         var checker = shrunk.Result.Signature.Split(':')[0].ToLowerInvariant();
         return string.Create(CultureInfo.InvariantCulture, $"{checker}-{hash:x8}.yaml");
@@ -31,12 +32,14 @@ internal static class ReproFile
     /// <summary>Runs the record again to get its event log, and returns the content of the file.</summary>
     public static string CreateText(ShrunkRecord shrunk, SwarmRunOptions? options = null)
     {
-        var story = new ShortEventLog();
-        SwarmRunner.Run(shrunk.Record, (options ?? new SwarmRunOptions()) with { Observer = story });
+        var eventLog = new ShortEventLog();
+        SwarmRunner.Run(shrunk.Record, (options ?? new SwarmRunOptions()) with { Observer = eventLog });
+
+        // The comment lines: the violated rule, the first violation's details, the replay command and the event log.
         var remark = $"{shrunk.Result.Signature} {shrunk.Result.Reason}".TrimEnd() + '\n'
             + string.Concat(shrunk.Result.Violations.Take(1).Select(violation => $"{violation.Details}\n"))
             + "run it again with: twolayerchain campaign replay FILE\n"
-            + string.Join('\n', story.Lines);
+            + string.Join('\n', eventLog.Lines);
         return SwarmRecordText.Write(shrunk.Record, remark);
     }
 }

@@ -23,8 +23,8 @@ internal sealed class ShortEventLog : ICommitteeObserver
     private SimTime _now;
 
     /// <summary>
-    /// The log so far. If it is too long, lines after the leading ones are omitted, starting with those that are not
-    /// decisions.
+    /// The log so far, at most <see cref="LinesMax"/> lines. A longer log keeps its first lines, followed by "...". Of
+    /// the remaining lines, the earliest that are not decisions are omitted first, and then the earliest decisions.
     /// </summary>
     public IReadOnlyList<string> Lines
     {
@@ -36,6 +36,7 @@ internal sealed class ShortEventLog : ICommitteeObserver
                 return _lines;
             }
 
+            // One more line must go to make room for the "..." line.
             var excess = _lines.Count - LinesMax + 1;
             var middle = _lines.Skip(FirstLines).ToList();
             for (var i = 0; i < middle.Count && excess > 0;)
@@ -67,6 +68,7 @@ internal sealed class ShortEventLog : ICommitteeObserver
         _receivers.Add(receiver);
     }
 
+    // Log lines name replicas by index, e.g. "2 never gets Prepare ... of 0" and "2 waits no longer" for a timeout.
     public void Dropped(SimTime now, int receiver, in ConsensusMessage message) =>
         Add(now, $"{receiver} never gets {Describe(message)} of {message.From}");
 
@@ -83,6 +85,7 @@ internal sealed class ShortEventLog : ICommitteeObserver
 
     private static string Abbreviate(string digest) => digest[..6];
 
+    /// <summary>Writes the line of the message whose receivers have been collected, if there is one.</summary>
     private void Flush()
     {
         if (_receivers.Count > 0)

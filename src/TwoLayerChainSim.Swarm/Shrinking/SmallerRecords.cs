@@ -16,7 +16,10 @@ internal static class SmallerRecords
     private const int AllChoicesUpTo = 7;
     private const ulong SeedsToTry = 16;
 
-    /// <summary>Returns the candidates, smallest first.</summary>
+    /// <summary>
+    /// Returns the candidates: first fewer heights, then committees of up to four replicas, then the committee without
+    /// one of its replicas.
+    /// </summary>
     public static IEnumerable<SwarmRecord> GenerateCandidates(SwarmRecord record)
     {
         for (var heights = 1; heights < record.Heights; heights++)
@@ -55,6 +58,7 @@ internal static class SmallerRecords
             Replicas = kept.Length,
             FirstLeader = Math.Max(0, Renumber(record.FirstLeader)),
             SlowReplica = Renumber(record.SlowReplica),
+            // The split is the index at which the second cluster begins: the number of kept replicas before it.
             ClusterSplit = Math.Min(kept.Count(replica => replica < record.ClusterSplit), kept.Length - 1),
             Faults = [.. record.Faults.Where(fault => Renumber(fault.Replica) >= 0)
                 .Select(fault => fault with { Replica = Renumber(fault.Replica) })],
@@ -62,6 +66,7 @@ internal static class SmallerRecords
             [
                 .. record.Partitions.Select(partition => partition with { Side = RenumberSide(partition.Side, kept) }),
             ],
+            // These are the record's explicit faults of single messages.
             Decisions =
                 [.. record.Decisions.Where(decision => Renumber(decision.From) >= 0 && Renumber(decision.To) >= 0)
                     .Select(decision => decision with { From = Renumber(decision.From), To = Renumber(decision.To) })],
@@ -104,6 +109,9 @@ internal static class SimplerRecords
 {
     private static readonly SwarmRecord Defaults = new();
 
+    /// <summary>
+    /// Each step switches off one feature of the scenario, or resets a group of fields to the defaults.
+    /// </summary>
     private static readonly ImmutableArray<Func<SwarmRecord, SwarmRecord>> Steps =
     [
         record => record with { LossPermille = 0, DuplicatePermille = 0, HoldPermille = 0 },
@@ -137,6 +145,8 @@ internal static class SimplerRecords
     public static IEnumerable<SwarmRecord> GenerateCandidates(SwarmRecord record)
     {
         var steps = Steps.Select(step => step(record));
+
+        // Try the seeds 0 to 3, if they are smaller than the record's.
         var seeds = Enumerable.Range(0, 4).Where(seed => (ulong)seed < record.Seed)
             .Select(seed => record with { Seed = (ulong)seed });
         var healed = RoundDown(record.HealUs).Select(heal => record with { HealUs = heal });
@@ -148,8 +158,9 @@ internal static class SimplerRecords
     }
 
     /// <summary>
-    /// Returns the lowest hold limit that covers the record's held messages. With a lower one, a missed deadline would
-    /// wrongly count against the protocol.
+    /// Returns the lowest value of <c>HoldMaxUs</c>, the maximum extra delay of a held message, that covers the
+    /// record's held messages. The liveness deadline allows for that delay, so a lower value would report a stall that
+    /// is not the protocol's fault.
     /// </summary>
     private static long GetLongestHoldUs(SwarmRecord record) => record.HoldPermille > 0
         ? record.HoldMaxUs
@@ -174,13 +185,14 @@ internal static class SimplerRecords
         RoundDown(partition.StartUs).Select(start => partition with { StartUs = start })
             .Concat(RoundDown(partition.StopUs).Select(stop => partition with { StopUs = stop }));
 
+    /// <summary>Returns simpler faults of a message: a plain drop first, then smaller delays.</summary>
     private static IEnumerable<MessageDecision> Simplify(MessageDecision decision) =>
         new[] { decision with { Fate = MessageFate.Drop, DelayUs = 0 } }.Where(_ => decision.Fate != MessageFate.Drop)
             .Concat(RoundDown(decision.DelayUs).Select(delay => decision with { DelayUs = delay }));
 
     /// <summary>
-    /// Returns smaller values to try: 0, the number rounded down to one, two or more significant digits, and, up to
-    /// 100, its predecessor. Returns none for 0 and "never".
+    /// Returns smaller values to try, e.g. 0, 4000, 4300 and 4320 for 4321. A number up to 100 also gives itself minus
+    /// 1. Returns none for 0 and "never".
     /// </summary>
     private static IEnumerable<long> RoundDown(long number)
     {

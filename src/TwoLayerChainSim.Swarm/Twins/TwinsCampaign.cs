@@ -17,11 +17,16 @@ internal sealed record TwinsReport(
 /// An exhaustive Twins test of a protocol (Bano et al., OPODIS 2021), in which one of four replicas runs as two nodes
 /// with one identity. It runs all schedules of leaders and partitions, or every n-th one, in parallel.
 /// </summary>
-/// <param name="judge">The protocol whose quorum size the checkers use, if a bug was planted; otherwise null.</param>
+/// <param name="judge">
+/// If <paramref name="protocol"/> has a planted bug, the original protocol, whose quorum size the checkers then use;
+/// otherwise null.
+/// </param>
 internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtocol? judge = null)
 {
     /// <summary>Runs the schedules. After a cancellation, the report covers the completed ones.</summary>
-    /// <param name="views">Number of views, from 1 to 4.</param>
+    /// <param name="views">
+    /// Number of views for which a schedule fixes the leader and the partition, from 1 to 4.
+    /// </param>
     /// <param name="every">The sampling interval; 1 runs every schedule.</param>
     /// <param name="threads">Number of schedules run in parallel; it does not affect results.</param>
     public TwinsReport Run(
@@ -31,6 +36,8 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
         var total =
             new TwinsReport(Schedules: 0, Events: 0, AllDecided: 0, SomeDecided: 0, Broken: 0, FirstBroken: null);
         var totalLock = new Lock();
+
+        // The chunks are consecutive ranges of indices, which run in parallel.
         Chunks.ForEach(schedules.Length, threads, (first, end) =>
         {
             var chunk = schedules[(int)first..(int)end].Select(schedule => RunSchedule(schedule, views)).Aggregate(Sum);
@@ -57,6 +64,7 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
             FirstBroken: result.Violations.IsEmpty ? null : (schedule, result));
     }
 
+    /// <summary>Adds the totals of two reports, and keeps the lower-numbered first violation.</summary>
     private static TwinsReport Sum(TwinsReport a, TwinsReport b) => new(
         a.Schedules + b.Schedules, a.Events + b.Events, a.AllDecided + b.AllDecided, a.SomeDecided + b.SomeDecided,
         a.Broken + b.Broken,

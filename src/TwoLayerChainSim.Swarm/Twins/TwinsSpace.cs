@@ -5,10 +5,10 @@ namespace TwoLayerChainSim.Swarm.Twins;
 /// systems made robust", OPODIS 2021).
 /// </summary>
 /// <remarks>
-/// A schedule gives each view a configuration: the leading identity and a partition of the five nodes into at most two
-/// sets. A configuration has 6 bits: the low 4 give the sets of nodes 1 to 4, the high 2 the leader. A schedule
-/// concatenates them, view 0 lowest. Schedules that differ only by a renaming of the three correct replicas or of the
-/// two twins are equivalent.
+/// A schedule gives each view a configuration: the leading identity (replica) and a partition of the five nodes into at
+/// most two sets. Node 0 is always in set 0. A configuration has 6 bits: the low 4 give the sets of nodes 1 to 4, and
+/// the high 2 give the leader. A schedule is an integer with one configuration per view, view 0 in the lowest bits.
+/// Schedules that differ only by a renaming of the three correct replicas or of the two twins are equivalent.
 /// </remarks>
 internal static class TwinsSpace
 {
@@ -25,7 +25,10 @@ internal static class TwinsSpace
     private const int PartitionBits = Nodes - 1;
     private const int BitsPerView = 6;
 
-    /// <summary>For each renaming, the image of each configuration. The first renaming is the identity.</summary>
+    /// <summary>
+    /// The 12 renamings of the nodes. <c>Renamings[r][c]</c> is the configuration that c becomes under renaming r.
+    /// Renaming 0 changes nothing.
+    /// </summary>
     private static readonly int[][] Renamings = [.. EnumerateRenamings()];
 
     /// <summary>
@@ -50,10 +53,13 @@ internal static class TwinsSpace
         GetSide(configuration, node) == GetSide(configuration, other);
 
     /// <summary>
-    /// Appends to a schedule's prefix each configuration that keeps it the smallest of its class, recursively.
+    /// Extends a schedule whose views before <paramref name="view"/> are fixed, and adds the completed schedules to the
+    /// list. It skips a configuration if a renaming turns the extended schedule into a smaller one, which represents
+    /// the class instead.
     /// </summary>
     /// <param name="stabiliser">
-    /// The bit set of the renamings that leave the prefix unchanged. Only these can make an extension smaller.
+    /// The bit set of the renamings that leave the fixed views unchanged. Any other renaming already makes those views
+    /// larger, so only these can make the extended schedule smaller.
     /// </param>
     private static void Extend(int schedule, int view, int views, int stabiliser, List<int> schedules)
     {
@@ -87,6 +93,7 @@ internal static class TwinsSpace
     /// <summary>Returns 0 for a node in the set of node 0, and 1 for a node in the other set.</summary>
     private static int GetSide(int configuration, int node) => node == 0 ? 0 : configuration >> (node - 1) & 1;
 
+    /// <summary>Combines the 6 orders of the correct nodes 2 to 4 with keeping or swapping the twins.</summary>
     private static IEnumerable<int[]> EnumerateRenamings()
     {
         int[][] orders = [[2, 3, 4], [2, 4, 3], [3, 2, 4], [3, 4, 2], [4, 2, 3], [4, 3, 2]];
@@ -115,6 +122,8 @@ internal static class TwinsSpace
         // Normalize so that node 0 is in set 0.
         sides = (sides & 1) == 0 ? sides : ~sides & ((1 << Nodes) - 1);
         var leader = GetLeader(configuration);
+
+        // The identity i > 0 is node i + 1. The twins' identity 0 never changes.
         var renamedLeader = leader == 0 ? 0 : names[leader + 1] - 1;
         return (renamedLeader << PartitionBits) | (sides >> 1);
     }

@@ -9,7 +9,10 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 public sealed record CommitteeWiring(
     IReadOnlyList<CommitteeMember> Members, ICommitteeTransport Transport, KeyRing Keys)
 {
-    /// <summary>Network faults, applied in order; the first verdict other than pass wins. Default none.</summary>
+    /// <summary>
+    /// The network faults. They examine each message in list order, and the first one that drops, delays or duplicates
+    /// it takes effect. Default none.
+    /// </summary>
     public IReadOnlyList<IMessageRule> Rules { get; init; } = [];
 
     /// <summary>The observer of the run, which cannot affect it; null (the default) for none.</summary>
@@ -29,7 +32,8 @@ public sealed record CommitteeWiring(
 /// <summary>A replica of a committee.</summary>
 /// <param name="Node">Stable node number, e.g. of a device; it identifies the node's keys and random streams.</param>
 /// <param name="Application">
-/// The logic that creates and validates proposals; it differs on a malfunctioning node.
+/// The logic with which the replica creates and validates proposals. A malfunctioning node has one that computes wrong
+/// values.
 /// </param>
 /// <param name="Fault">The replica's misbehaviour; null for a correct replica.</param>
 public sealed record CommitteeMember(int Node, IReplicaApplication Application, IReplicaFault? Fault = null)
@@ -47,8 +51,8 @@ public sealed record CommitteeMember(int Node, IReplicaApplication Application, 
     public bool IsAwaited { get; init; } = Fault is null;
 
     /// <summary>
-    /// The time from which <see cref="IsCorrect"/> and <see cref="IsAwaited"/> apply. Before it, the replica is correct
-    /// and awaited. Default: the start of the simulation.
+    /// The time at which the member's fault begins. Before it, the replica counts as correct and awaited, whatever
+    /// <see cref="IsCorrect"/> and <see cref="IsAwaited"/> say. Default: the start of the simulation.
     /// </summary>
     public SimTime FaultyFrom { get; init; }
 
@@ -71,8 +75,8 @@ public sealed record CommitteeMember(int Node, IReplicaApplication Application, 
     public FifoServer? Processor { get; init; }
 
     /// <summary>
-    /// A function that starts the validation of a height's proposal on its first call and returns the completion time.
-    /// Null (the default) if validation takes no time.
+    /// A function from a height to the time at which this member finishes validating that height's proposal. Its first
+    /// call for a height starts the validation. Null (the default) if validation takes no time.
     /// </summary>
     internal Func<int, SimTime>? StartValidation { get; init; }
 }

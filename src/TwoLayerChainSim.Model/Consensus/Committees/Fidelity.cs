@@ -43,6 +43,7 @@ public static class PbftRound
     /// <param name="leaderPrepares">True when the leader sends a prepare vote as well (IBFT).</param>
     public static RoundSample Sample(RoundRequest request, bool leaderPrepares)
     {
+        // The content of the value is irrelevant. The host adds a header of VoteBits to the proposal's size.
         var proposal = new Proposal(Digest.Of([1]), request.ProposalBits - request.VoteBits);
         var application = new Application(proposal);
         var members =
@@ -52,6 +53,7 @@ public static class PbftRound
             Protocol = new CommitteeProtocol(
                 Create: (settings, context, own) =>
                     leaderPrepares ? new Ibft(settings, context, own) : new Pbft(settings, context, own),
+                // The client waits for f+1 replies, so this f makes it wait for RepliesNeeded.
                 Faults: _ => Math.Max(0, request.RepliesNeeded - 1),
                 Quorum: _ => request.Quorum,
                 Messages: n => 2L * n * (n - 1)),
@@ -84,6 +86,7 @@ public static class PbftRound
             Messages: [.. traffic]);
     }
 
+    /// <summary>The application of every replica: it proposes one fixed value and accepts only that value.</summary>
     private sealed class Application(Proposal proposal) : IReplicaApplication
     {
         public Proposal Propose(int height) => proposal;

@@ -4,7 +4,8 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// <remarks>
 /// The arrivals are sorted and only the next one is on the event calendar, so a broadcast to n replicas adds one
 /// calendar entry instead of n. An event token is either <see cref="NextArrival"/> or a receiver index with flags in
-/// its high bits.
+/// its high bits. A verdict is the decision of a network fault to hold, duplicate or drop the message for one receiver.
+/// Arrays have one more slot than there are replicas, for the client.
 /// </remarks>
 internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHandler
 {
@@ -24,13 +25,20 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     private ConsensusMessage _message;
     private MessageVerdict[]? _verdicts;
     private SimTime _sentAt;
+
+    /// <summary>The step of the causal trace at which the message was sent; null if no trace is recorded.</summary>
     private CausalStep? _sendingStep;
+
     private bool _hasVerdicts;
-    private bool _isPreparing;
+
+    /// <summary>True from <see cref="Begin"/> until the transport has accepted the transmission.</summary>
+    private bool _isBeingSent;
+
     private int _pendingDeliveries;
     private int _arrivalCount;
     private int _nextArrivalIndex;
 
+    /// <summary>The highest receiver index, which is also the bit mask that extracts a receiver index.</summary>
     public static int ReplicasMax => (1 << ReceiverBits) - 1;
 
     public ref readonly ConsensusMessage Message => ref _message;
@@ -44,7 +52,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         _arrivalCount = 0;
         _nextArrivalIndex = 0;
         _sentAt = simulator.Now;
-        _isPreparing = true;
+        _isBeingSent = true;
         _sendingStep = simulator.Causes?.Current;
     }
 
@@ -57,10 +65,12 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         _pendingDeliveries += verdict.Fate == MessageFate.Duplicate ? 1 : 0;
     }
 
-    /// <summary>Adds the arrival at one receiver. A what-if run of the causal trace may change the delay.</summary>
+    /// <summary>Adds the arrival at one receiver.</summary>
     public void DeliverAfter(int receiver, SimDuration delay)
     {
         Require.That(delay >= SimDuration.Zero && delay.Nanoseconds < MaxDelayNanoseconds, $"a message takes {delay}");
+
+        // A what-if run may scale the delays of this link to measure their effect on the result.
         delay = simulator.Causes?.Changed(CreateTravelCause(receiver), delay) ?? delay;
         Require.That(_arrivalCount < _pendingDeliveries, "a transport delivered a message more often than it was sent");
         _arrivals[_arrivalCount++] = (delay.Nanoseconds << ReceiverBits) | (uint)receiver;
@@ -69,7 +79,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     /// <summary>Schedules the first arrival, after the transport has accepted the transmission.</summary>
     public void ScheduleArrivals()
     {
-        _isPreparing = false;
+        _isBeingSent = false;
         _arrivals.AsSpan(0, _arrivalCount).Sort();
         ScheduleNext();
         RecycleIfDone();
@@ -81,10 +91,13 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         {
             token = _arrivals[_nextArrivalIndex++] & ReplicasMax;
             ScheduleNext();
+
+            // Label the time since the sending as travel time in the causal trace.
             simulator.Causes?.Ended(_sendingStep!, CreateTravelCause((int)token));
         }
         else if ((token & VerdictAppliedFlag) != 0)
         {
+            // The trace replaces {n0} with the name of the sending node.
             simulator.Causes?.Ended(new Cause("a fault held a message of {n0} back", host.GetNode(_message.From)));
         }
 
@@ -110,11 +123,11 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         var verdict = _hasVerdicts && (token & VerdictAppliedFlag) == 0 ? _verdicts![receiver] : default;
         if ((token & LostFlag) != 0 || verdict.Fate == MessageFate.Drop)
         {
-            Lose(receiver, verdict.Fate == MessageFate.Duplicate ? 2 : 1);
+            Lose(receiver, copies: verdict.Fate == MessageFate.Duplicate ? 2 : 1);
             return;
         }
 
-        Require.That(!_isPreparing, "a transport delivered a message before it had taken over all of them");
+        Require.That(!_isBeingSent, "a transport delivered a message before it had taken over all of them");
 
         // A held message arrives only later; a duplicated one arrives now and again later.
         if (verdict.Fate != MessageFate.Pass)
@@ -147,7 +160,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
 
     private void RecycleIfDone()
     {
-        if (_pendingDeliveries > 0 || _isPreparing)
+        if (_pendingDeliveries > 0 || _isBeingSent)
         {
             return;
         }

@@ -11,7 +11,9 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// </remarks>
 internal sealed class HostedReplica : IReplicaContext, IEventHandler
 {
-    /// <summary>Number of timers, doubled for a twin: a faulty replica that runs two state machines.</summary>
+    /// <summary>
+    /// Number of timers. It is twice that of a protocol, because a faulty "twin" replica runs two state machines.
+    /// </summary>
     private const int TimerCount = 2 * IReplicaContext.Timers;
     private const long ServiceEnd = -1;
 
@@ -24,6 +26,10 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
     private readonly Queue<Flight> _queue = new();
     private readonly long[] _generations = new long[TimerCount];
     private readonly IConsensusProtocol _protocol;
+
+    /// <summary>
+    /// The recorder that labels this replica's delays in the causal trace; null if no trace is recorded.
+    /// </summary>
     private readonly ReplicaCauses? _causes;
 
     public HostedReplica(
@@ -38,10 +44,12 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         _others = [.. Enumerable.Range(0, settings.Replicas).Where(replica => replica != settings.Index)];
         _causes = simulator.Causes is { } causes ? new ReplicaCauses(causes, member.Node) : null;
         var parts = new ReplicaParts(protocol, settings, this, member.Application, simulator);
+
+        // A fault wraps or replaces the protocol's correct state machine.
         _protocol = member.Fault?.Build(parts) ?? parts.Build();
     }
 
-    /// <summary>The processing time per message, which a what-if run of the causal trace may change.</summary>
+    /// <summary>The processing time per message. A what-if run may scale it to measure its effect.</summary>
     private SimDuration ServiceTime => _causes?.AdjustProcessingTime(_processingTime) ?? _processingTime;
 
     public void Start() => _protocol.Start();
@@ -58,6 +66,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         _queue.Enqueue(flight);
         if (_sharedProcessor is not null)
         {
+            // Enter queues the job behind those of other committees and returns the time at which it ends.
             var serviceEnd = _sharedProcessor.Enter(_processingTime);
             _simulator.After(serviceEnd - _simulator.Now, this, ServiceEnd);
         }
@@ -123,6 +132,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
 
     private void Receive(Flight flight)
     {
+        // A proposal waits until its entries are validated. The call starts that once and returns the time left.
         var validationTime = _host.StartValidation(_index, flight.Message);
         if (validationTime > SimDuration.Zero)
         {

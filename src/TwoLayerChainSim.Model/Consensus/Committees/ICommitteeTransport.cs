@@ -14,13 +14,17 @@ public interface ICommitteeTransport
     /// For each receiver, either call <see cref="Transmission.DeliverAfter"/> now, or complete its
     /// <see cref="Arrival"/> after this call returns. Links work in parallel unless the transport models contention.
     /// </remarks>
-    /// <param name="transmission">The message and its receivers. Only its arrivals stay valid after the call.</param>
+    /// <param name="transmission">
+    /// The message and its receivers. It is valid only during the call, but an <see cref="Arrival"/> taken from it may
+    /// be kept.
+    /// </param>
     void Transmit(in Transmission transmission);
 }
 
 /// <summary>A message on its way from one sender to one or more receivers.</summary>
 public readonly ref struct Transmission
 {
+    /// <summary>The host's state of the message in transit, which schedules its arrivals.</summary>
     private readonly Flight _flight;
 
     internal Transmission(Flight flight, int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits)
@@ -44,12 +48,12 @@ public readonly ref struct Transmission
     /// <summary>Size of the message in bits.</summary>
     public long SizeBits { get; }
 
-    /// <summary>Delivers the message to the receiver at a position of <see cref="Receivers"/> after a delay.</summary>
+    /// <summary>Delivers the message after a delay to the receiver <c>Receivers[position]</c>.</summary>
     public void DeliverAfter(int position, SimDuration delay) =>
         _flight.DeliverAfter(Receivers[position], delay);
 
     /// <summary>
-    /// Returns the pending arrival for a position of <see cref="Receivers"/>, for a transport that learns the delay
+    /// Returns the pending arrival at the receiver <c>Receivers[position]</c>, for a transport that learns the delay
     /// only later.
     /// </summary>
     public Arrival ArrivalAt(int position) => new(_flight, Receivers[position]);

@@ -3,15 +3,21 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// <summary>
 /// The recorder of one replica's delays in the causal trace, which explains where the time of a run went.
 /// </summary>
-/// <remarks>In the text of a cause, {n0} and {n1} are placeholders for its first and second node number.</remarks>
+/// <remarks>
+/// A cause is the label of a period in the trace. In its text, {n0} and {n1} are placeholders for its first and second
+/// node number. Its <c>With</c> text names the resource that was used.
+/// </remarks>
 internal sealed class ReplicaCauses(CauseRecorder causes, int node)
 {
     /// <summary>The node number that represents the client.</summary>
     public const int Client = -2;
 
+    /// <summary>The label of a received message, by message kind, e.g. "Prepare of {n0}".</summary>
     private static readonly string[] ReceiptTexts =
         [.. Enum.GetNames<MessageKind>().Select(kind => $"{kind} of {{n0}}")];
     private readonly Cause _processing = Processing(node);
+
+    /// <summary>The label and time of the last received message, by message kind.</summary>
     private readonly (Cause Cause, SimTime At)[] _lastReceipts = new (Cause, SimTime)[ReceiptTexts.Length];
 
     /// <summary>Returns the cause for message processing at a node.</summary>
@@ -25,8 +31,10 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
     /// <summary>Returns the processing time per message, changed if this is a what-if run that varies it.</summary>
     public SimDuration AdjustProcessingTime(SimDuration processingTime) => causes.Changed(_processing, processingTime);
 
+    /// <summary>Labels the time that led up to the current event as message processing.</summary>
     public void Processed() => causes.Ended(_processing);
 
+    /// <summary>Labels the time that led up to the current event as waiting for a timer.</summary>
     public void TimerExpired() =>
         causes.Ended(new Cause("the timer of {n0} ran out", node, With: "the timer of {n0}"));
 
@@ -39,6 +47,8 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
     {
         var note = new Cause(ReceiptTexts[(int)kind], sender);
         causes.Note(note);
+
+        // The entry has no text until a first message of this kind arrives. Second records the runner-up.
         if (_lastReceipts[(int)kind] is { Cause.What: not null } last)
         {
             causes.Second(last.Cause, last.At);

@@ -11,8 +11,14 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
 {
     private readonly HashSet<int> _supporters = [];
+
+    /// <summary>The replicas that proposed another value.</summary>
     private readonly HashSet<int> _opponents = [];
+
+    /// <summary>The digests for which a vote supports the value: its own and those of blocks that contain it.</summary>
     private readonly HashSet<Digest> _supportingDigests = [wanted];
+
+    /// <summary>The time at which the member first saw its value proposed.</summary>
     private SimTime? _proposed;
 
     /// <summary>
@@ -25,7 +31,7 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     {
         if (message.From == member)
         {
-            Note(now, message);
+            RecordMessage(now, message);
         }
     }
 
@@ -34,7 +40,7 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     {
         if (receiver == member)
         {
-            Note(now, message);
+            RecordMessage(now, message);
         }
     }
 
@@ -42,7 +48,7 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     /// <remarks>
     /// If votes are broadcast and the value was proposed in time, every voter that did not support it is blamed.
     /// Otherwise only leaders are blamed: those that proposed another value, and the first leader if it did not support
-    /// the value. A member without a vote blames nobody.
+    /// the value. A member that is not among the voters blames nobody.
     /// </remarks>
     /// <param name="voters">Indices of the voting replicas.</param>
     /// <param name="latestProposal">The latest proposal time that left the voters enough time to vote.</param>
@@ -57,7 +63,7 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
             : _opponents.Contains(voter) || (voter == firstLeader && !_supporters.Contains(voter));
     }
 
-    private void Note(SimTime now, in ConsensusMessage message)
+    private void RecordMessage(SimTime now, in ConsensusMessage message)
     {
         if (message.Body is IProposalBody body)
         {
@@ -71,6 +77,8 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
             _proposed ??= now;
             _supporters.Add(message.From);
         }
+
+        // Raft's followers do not validate the leader's entries, so any AppendEntries message counts as support.
         else if (message.Kind == MessageKind.AppendEntries
             || (message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value)))
         {

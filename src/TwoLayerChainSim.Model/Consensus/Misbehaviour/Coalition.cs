@@ -10,14 +10,17 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 public sealed class Coalition
 {
     private readonly SortedSet<int> _members = [];
+
+    /// <summary>Each pair of conflicting values, stored under both of its values.</summary>
     private readonly Dictionary<Digest, (Digest First, Digest Second)> _pairs = [];
 
     /// <summary>
-    /// The routing table for messages between coalition members that are twins (see <see cref="TwinReplica"/>).
+    /// The routing table for messages between twin replicas, each of which runs two state machines under one identity
+    /// (see <see cref="TwinReplica"/>). It records which of the two a message is for.
     /// </summary>
     public TwinPost Twins { get; } = new();
 
-    /// <summary>Adds a replica to the coalition. Call it rankAmongOthers any message is sent.</summary>
+    /// <summary>Adds a replica to the coalition. Call it before any message is sent.</summary>
     public void Join(int replica) => _members.Add(replica);
 
     /// <summary>Returns true if a replica is in the second half. Coalition members count as the first half.</summary>
@@ -28,6 +31,7 @@ public sealed class Coalition
             return false;
         }
 
+        // The position of the replica among the non-members: its index minus the members before it.
         var rankAmongOthers = replica;
         foreach (var member in _members)
         {

@@ -8,14 +8,19 @@ internal static class Collusion
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "collude",
+        // The poisoned value is the honest aggregate multiplied by -strength, or a block of malicious updates.
         "Proposes and accepts only the coalition's poison: the aggregate times minus strength, or a block of "
             + "malicious updates; captures any committee in which it holds a quorum",
         "[P] committee capture")
     {
         Apply = ApplyFault,
+        // The optional parameters in a scenario.
         Takes = ["strength"],
+        // The validators send false messages, which a protocol that tolerates only crashes cannot withstand.
         Lies = true,
+        // A fault of strength 0 is skipped.
         Strength = fault => fault.Strength,
+        // The name of this misbehaviour in the command "stress".
         Verb = "collude",
     };
 
@@ -24,10 +29,11 @@ internal static class Collusion
     /// </summary>
     private static void ApplyFault(FaultScene scene)
     {
+        // Poisoned creates the coalition's application for a strength; it is null if there is nothing to poison.
         if (scene.Committee.Poisoned is { } poisoned && scene.Fault.Window.Contains(scene.Committee.Now))
         {
             scene.Change(member => member with { Application = poisoned(scene.Fault.Strength) });
-            scene.GiveUp(scene.Replicas, SimTime.Zero);
+            scene.GiveUp(scene.Replicas, from: SimTime.Zero);
         }
     }
 }

@@ -33,6 +33,7 @@ public sealed class FaultScene(
     /// <summary>Applies the fault and returns the changed committee.</summary>
     public CommitteeWiring Play()
     {
+        // The catalogue entry's action changes _members and _rules through the methods below.
         Fault.Kind.Apply(this);
         return wiring with { Members = _members, Rules = _rules };
     }
@@ -46,7 +47,10 @@ public sealed class FaultScene(
         }
     }
 
-    /// <summary>Adds the fault's own behaviour to each victim, on top of its earlier faults.</summary>
+    /// <summary>
+    /// Makes each victim show the behaviour that the fault's catalogue entry creates, on top of its earlier faults. The
+    /// victims still count as correct.
+    /// </summary>
     public void Behave() => Behave(Fault.Kind.Behaviour!(this));
 
     /// <summary>Adds a behaviour to each victim, on top of its earlier faults.</summary>
@@ -78,15 +82,19 @@ public sealed class FaultScene(
             _members[replica] = member with
             {
                 IsAwaited = false,
+                // If an earlier fault has already given the replica up, the earlier of the two times applies.
                 FaultyFrom = member.IsAwaited ? from : SimTime.Min(from, member.FaultyFrom),
             };
         }
     }
 
     /// <summary>
-    /// Adds a rule, after all existing ones, for messages sent over affected links while the fault is active.
+    /// Adds a network rule after all existing ones. It applies to the messages that are sent over the affected links
+    /// while the fault is active.
     /// </summary>
-    /// <param name="judge">Returns the verdict for a sender index and a receiver index.</param>
+    /// <param name="judge">
+    /// Given the sender's and the receiver's index, returns whether a message is passed, held, duplicated or dropped.
+    /// </param>
     public void Judge(Func<int, int, MessageVerdict> judge) =>
         _rules.Add(new Rule(Fault.Window, CreateLinkFilter(), judge));
 
@@ -106,6 +114,7 @@ public sealed class FaultScene(
             return (from, receiver) => Replicas.Contains(from) || Replicas.Contains(receiver);
         }
 
+        // The same links are affected in every episode: those whose fixed random number is below the fraction.
         var links = CreateDraws("fault-links:", part: 0);
         return (from, receiver) => links.OfLink(from, receiver) < Fault.Select.Fraction;
     }
@@ -125,7 +134,7 @@ public sealed class FaultScene(
 /// <param name="Ledger">The name of the committee's chain.</param>
 /// <param name="Layer">The chain's layer; a single chain counts as global.</param>
 /// <param name="Now">The start time of the run.</param>
-/// <param name="LatestEnd">The latest time at which the run is abandoned.</param>
+/// <param name="LatestEnd">The time by which the run is abandoned if it does not decide.</param>
 public sealed record CommitteeScene(
     string Ledger, ChainLayers Layer, int Episode, SimTime EpisodeStart, SimTime Now, SimTime LatestEnd)
 {
@@ -158,7 +167,11 @@ public sealed record CommitteeScene(
 /// <param name="part">Number of the run, e.g. the episode, so that each run has its own draws.</param>
 public sealed class LinkDraws(RandomStreams streams, string purpose, IReadOnlyList<int> nodes, long part = 0)
 {
+    /// <summary>
+    /// The stream of each ordered pair, by sender and then receiver. The extra index is the client's.
+    /// </summary>
     private readonly RandomStream?[] _streams = new RandomStream?[(nodes.Count + 1) * (nodes.Count + 1)];
+
     private readonly ulong _purpose = streams.Key(purpose, part);
 
     /// <summary>Returns the stream for the messages from one replica to another.</summary>

@@ -8,10 +8,15 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <param name="streams">The random streams of the replication. Each fault has its own, named after it.</param>
 public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<long> deviceIds, RandomStreams streams)
 {
-    /// <summary>For each fault, a flag per device or MEC node; empty if victims are chosen per committee.</summary>
-    private readonly ImmutableArray<bool[]> _chosen =
+    /// <summary>
+    /// For each fault of the plan, a flag per device or per MEC node that is true for a victim. The array is empty for
+    /// a fault whose victims are chosen per committee.
+    /// </summary>
+    private readonly ImmutableArray<bool[]> _victimFlags =
         [.. plan.Faults.Select(fault => fault.On switch
         {
+            // Choose takes the number of candidates, their stable ids, and the random draw for an id. MEC nodes have
+            // negative ids, as in GetStableId.
             FaultTarget.Devices =>
                 fault.Select.Choose(deviceIds.Count, device => deviceIds[device], CreateDraw(streams, fault)),
             FaultTarget.MecNodes => fault.Select.Choose(mecNodes, mec => -1 - mec, CreateDraw(streams, fault)),
@@ -21,12 +26,14 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
 
     /// <summary>Returns the factor by which a device computes more slowly in an episode; 1 without a fault.</summary>
+    /// <param name="start">The start time of the episode.</param>
     public double Slowness(int device, int episode, SimTime start) => !_slowsDevices
         ? 1
         : GetActiveFaults(SlowDevice.Entry, device, episode, start)
             .Aggregate(1.0, (slowness, fault) => slowness * fault.Factor);
 
     /// <summary>Returns true if a MEC node is down in an episode.</summary>
+    /// <param name="start">The start time of the episode.</param>
     public bool IsDown(int mec, int episode, SimTime start) =>
         GetActiveFaults(MecOutage.Entry, mec, episode, start).Any();
 
@@ -34,9 +41,12 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     public CommitteeWiring Apply(CommitteeWiring wiring, CommitteeScene scene)
     {
         var coalition = new Coalition();
-        for (var i = 0; i < _chosen.Length; i++)
+        for (var i = 0; i < _victimFlags.Length; i++)
         {
             var fault = plan.Faults[i];
+
+            // MayBeOn tests whether the fault's window overlaps a period. For a fault that lasts whole episodes, only
+            // the episode's start counts; for any other fault, the whole duration of the committee's run.
             var isActive = fault.Kind.LastsEpisodes
                 ? fault.MayBeOn(scene.Episode, scene.EpisodeStart, scene.EpisodeStart)
                 : fault.MayBeOn(scene.Episode, scene.Now, scene.LatestEnd);
@@ -45,9 +55,10 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
                 continue;
             }
 
-            var replicas = ChooseVictims(fault, _chosen[i], wiring, scene);
+            var replicas = ChooseVictims(fault, _victimFlags[i], wiring, scene);
             if (!replicas.IsEmpty || fault.On == FaultTarget.Links)
             {
+                // Play applies the fault and returns the changed committee.
                 wiring = new FaultScene(fault, replicas, scene, coalition, wiring, streams).Play();
             }
         }
@@ -55,10 +66,14 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         return wiring;
     }
 
-    /// <summary>Returns the episode-long faults of one kind that affect a device or MEC node in an episode.</summary>
+    /// <summary>
+    /// Returns the episode-long faults of one kind that affect the device or MEC node with the given index in an
+    /// episode.
+    /// </summary>
     private IEnumerable<FaultSpec> GetActiveFaults(MisbehaviourEntry kind, int index, int episode, SimTime start) =>
         plan.Faults.Where(
-            (fault, i) => fault.Kind == kind && fault.MayBeOn(episode, start, start) && _chosen[i][index]);
+            (fault, faultIndex) =>
+                fault.Kind == kind && fault.MayBeOn(episode, start, start) && _victimFlags[faultIndex][index]);
 
     /// <summary>
     /// Returns a function from a candidate's id to its random draw, independent of the other candidates.
@@ -71,6 +86,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         FaultSpec fault, bool[] chosen, CommitteeWiring wiring, CommitteeScene scene)
     {
         var members = wiring.Members;
+
+        // The key makes each chain draw its own validators.
         var ledgerKey = (long)(StableHash.Of(scene.Ledger) >> 1);
         var isVictim = fault.On switch
         {
@@ -80,7 +97,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             FaultTarget.Validators => fault.Select.Choose(
                 members.Count, replica => GetStableId(members[replica].Node), CreateDraw(streams, fault, ledgerKey)),
 
-            // These two targets choose by rank instead of at random: by reputation, or in leader order.
+            // Choose takes the candidates with the lowest draws and breaks ties by id. These two targets replace the
+            // random draw with a rank: the highest reputation first, or the earliest turn as leader first.
             FaultTarget.BestReputed =>
                 fault.Select.Choose(members.Count, replica => replica, replica => -members[(int)replica].Reputation),
             FaultTarget.Leaders => fault.Select.Choose(members.Count, GetLeaderTurn, _ => 0),
@@ -92,6 +110,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
         long GetLeaderTurn(int replica) => (replica - scene.FirstLeader + members.Count) % members.Count;
 
+        // Chooses among the members of one kind (devices or MEC nodes) that attack or malfunction in this episode.
         bool[] ChooseMisbehaving(Func<CommitteeMember, bool> isOfKind)
         {
             int[] candidates = [.. Enumerable.Range(0, members.Count)

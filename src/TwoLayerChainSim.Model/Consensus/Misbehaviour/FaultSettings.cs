@@ -27,6 +27,7 @@ public sealed record FaultSpec
     [Section]
     public FaultWindow Window { get; init; } = FaultWindow.Always;
 
+    // A scenario gives either episodes (from-episode, to-episode) or the times of the window (start, stop).
     [Setting("First episode of the fault; replaces start", "[P]", 1, 100_000, Name = "from-episode")]
     public int FirstEpisode { get; init; } = 1;
 
@@ -49,6 +50,7 @@ public sealed record FaultSpec
     [Setting("Which form of the misbehaviour, if the kind has several", "[P]", 0, 7)]
     public int Variant { get; init; }
 
+    // With false, messages that arrive during the crash are lost.
     [Setting("Whether messages and timers wait for the end of a crash", "[P]", Name = "pause")]
     public bool Pauses { get; init; }
 
@@ -106,7 +108,9 @@ public enum FaultTarget
 
 /// <summary>The selection of a fault's victims: a random count or fraction of the candidates, or listed ones.</summary>
 /// <remarks>
-/// A larger selection includes every smaller one. Adding a candidate does not change the order of the others.
+/// The candidates are ranked by a fixed draw per candidate, and the selection takes the first ones. A larger count or
+/// fraction therefore keeps the victims of a smaller one, and an added candidate does not change the ranking of the
+/// others.
 /// </remarks>
 public sealed record FaultSelection
 {

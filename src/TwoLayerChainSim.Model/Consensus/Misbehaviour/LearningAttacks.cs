@@ -32,7 +32,7 @@ public sealed record LearningAttack(string Name, string Meaning, string Source) 
 /// <summary>A label before an attack.</summary>
 /// <param name="Value">The label, from 0.</param>
 /// <param name="Classes">Number of classes, at least 2.</param>
-/// <param name="Stream">The stream of the device.</param>
+/// <param name="Stream">The random stream of the attacking device.</param>
 public readonly record struct TrueLabel(int Value, int Classes, AttackOptions Options, RandomStream Stream);
 
 /// <summary>The input of an attack on an update.</summary>
@@ -45,7 +45,8 @@ public sealed record HonestUpdate(
     float[] Parameters, float[]? Previous, float[]? Heard, double Strength, RandomStream Stream)
 {
     /// <summary>
-    /// Root mean square of the update before privacy noise was added; null to compute it from the parameters.
+    /// The root mean square (RMS) of the update as training produced it, before differential privacy added noise; null
+    /// to compute it from <see cref="Parameters"/>.
     /// </summary>
     public double? LearnedRms { get; init; }
 
@@ -71,7 +72,7 @@ internal static class LearningAttacks
     /// <summary>Standard deviation of the noise in a copied update, relative to its root mean square.</summary>
     private const double CopyNoise = 0.05;
 
-    /// <summary>Labels in the opposite order.</summary>
+    /// <summary>The attack that maps label y to classes - 1 - y, which is 9 - y for ten classes.</summary>
     public static LearningAttack FlippedLabels { get; } = new("flip", "y becomes 9 - y", "[P]")
     {
         Label = label => label.Classes - 1 - label.Value,
@@ -83,7 +84,10 @@ internal static class LearningAttacks
         Label = label => (label.Value + 1 + label.Stream.NextInt(label.Classes - 1)) % label.Classes,
     };
 
-    /// <summary>Noise in proportion to the update.</summary>
+    /// <summary>
+    /// The attack that adds normal noise with mean -s and standard deviation s, where s is the strength times the
+    /// update's root mean square.
+    /// </summary>
     public static LearningAttack RelativeNoise { get; } = new(
         "gaussian", "Adds N(-s, s), s being strength times the RMS value of what the device learned", "[P]")
     {
@@ -96,7 +100,8 @@ internal static class LearningAttacks
     };
 
     /// <summary>
-    /// Noise of a given size (Kim et al. 2020, BlockFL, Sec. IV: N(-0.1, 0.01), the 0.01 read as variance).
+    /// The attack that adds normal noise with mean -0.1 and standard deviation 0.1, both times the strength. Kim et al.
+    /// 2020 (BlockFL, Sec. IV) write N(-0.1, 0.01), whose second number is read here as the variance.
     /// </summary>
     public static LearningAttack AbsoluteNoise { get; } = new(
         "absolute", "Adds strength times N(-0.1, 0.1), whatever the update", "Kim 2020, Sec. IV (strength 1)")
@@ -126,6 +131,7 @@ internal static class LearningAttacks
         "copy", "Copies the update of another device in the cell and adds 5 % noise", "Ma 2022, Sec. V: lazy clients")
     {
         NeedsOthers = true,
+        // A device that has heard no other update sends its own.
         Update = update => update.Heard is not { } heard ? update.Parameters : Disguise(heard, update.Stream),
     };
 

@@ -13,6 +13,7 @@ internal static class MecOutage
     {
         Apply = ApplyFault,
         Targets = [FaultTarget.MecNodes],
+        // The fault covers the whole of each episode that begins within its window.
         LastsEpisodes = true,
     };
 
@@ -20,6 +21,6 @@ internal static class MecOutage
     private static void ApplyFault(FaultScene scene)
     {
         scene.Behave(new CrashedReplica(FaultWindow.Always));
-        scene.GiveUp(scene.Replicas, SimTime.Zero);
+        scene.GiveUp(scene.Replicas, from: SimTime.Zero);
     }
 }

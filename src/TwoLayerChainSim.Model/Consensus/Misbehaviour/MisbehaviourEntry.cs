@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <param name="Meaning">A one-sentence description for users.</param>
 /// <param name="Source">The publication that describes it; "[P]" marks a choice of this project.</param>
 /// <param name="Behaviour">
-/// Creates the victims' behaviour; null if the fault does not change their messages this way.
+/// Creates the wrapper that changes how a victim's state machine acts; null for a fault that needs none, such as a
+/// network fault.
 /// </param>
 public sealed record MisbehaviourEntry(
     string Name, string Meaning, string Source, Func<FaultScene, IReplicaFault>? Behaviour = null)
@@ -25,8 +26,8 @@ public sealed record MisbehaviourEntry(
     ];
 
     /// <summary>
-    /// The action that applies the fault to a committee. The default makes the victims Byzantine with
-    /// <see cref="Behaviour"/>.
+    /// The action that applies the fault to a committee. The default wraps each victim in <see cref="Behaviour"/> and
+    /// no longer counts its decisions.
     /// </summary>
     public Action<FaultScene> Apply { get; init; } = scene => scene.MakeByzantine();
 
@@ -50,11 +51,15 @@ public sealed record MisbehaviourEntry(
     /// </summary>
     public bool LastsEpisodes { get; init; }
 
-    /// <summary>The strength of a configured fault; a fault of strength 0 has no effect. Default: always 1.</summary>
+    /// <summary>
+    /// The function that reads a fault's strength from its settings, e.g. its probability or delay. A fault of strength
+    /// 0 is skipped. Default: always 1.
+    /// </summary>
     public Func<FaultSpec, double> Strength { get; init; } = _ => 1;
 
     /// <summary>
-    /// The name of the behaviour in standalone committee trials; empty (the default) if it is not available there.
+    /// The name of the misbehaviour in the command <c>stress</c>, e.g. "equivocate"; empty (the default) if that
+    /// command does not offer it.
     /// </summary>
     public string Verb { get; init; } = "";
 
@@ -68,11 +73,13 @@ public sealed record MisbehaviourEntry(
         {
             Apply = scene =>
             {
+                // Each directed link has its own random stream. Judge adds the rule that decides on each message.
                 var draws = scene.Draws();
                 scene.Judge((from, receiver) => judge(scene.Fault, draws.Of(from, receiver)));
             },
             Targets = [FaultTarget.Links, .. AnyValidators],
             Needs = needs,
+            // A fault with probability 0 or, if it has no probability, with delay 0 has no effect.
             Strength = fault => needs.Contains("probability") ? fault.Probability : fault.Delay.TotalSeconds,
         };
 

@@ -9,11 +9,14 @@ internal static class SlowDevice
         "slow-device", "Slows a device's training, checks and message handling by the given factor",
         "[P] straggler")
     {
+        // This slows the victims' handling of consensus messages. FaultSchedule.Slowness slows their other work.
         Apply = scene => scene.Change(
             member => member with { ProcessingFactor = member.ProcessingFactor * scene.Fault.Factor }),
         Targets = [FaultTarget.Devices],
         Needs = ["factor"],
+        // The fault covers the whole of each episode that begins within its window.
         LastsEpisodes = true,
+        // A factor of 1 gives strength 0, for which the fault is skipped.
         Strength = fault => fault.Factor - 1,
     };
 }

@@ -13,13 +13,21 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
 {
     private static readonly MinedBlock Genesis = new(parent: null, miner: -1, SimTime.Zero, items: []);
 
+    /// <summary>The last block of the chain that each miner extends.</summary>
     private readonly MinedBlock[] _tips = Enumerable.Repeat(Genesis, miners.RatesHz.Count).ToArray();
+
     private readonly List<MinedBlock> _blocks = [];
     private readonly HashSet<int> _pool = [];
+
+    /// <summary>The blocks in transit. Each has a reusable slot number, from which its event token is made.</summary>
     private readonly SlotPool<(MinedBlock Block, int Receiver)> _deliveries = new();
+
     private readonly Completion _ended = new(simulator);
     private int _confirmations;
+
+    /// <summary>The block limit of <see cref="Settle"/>; <see cref="int.MaxValue"/> if nobody waits for that.</summary>
     private int _blocksMax = int.MaxValue;
+
     private bool _isStopped;
 
     /// <summary>All blocks mined so far, in order of time.</summary>
@@ -44,6 +52,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
             UnderWay: others.Count(block => block.Holders < _tips.Length));
     }
 
+    /// <summary>Adds the id of a transaction to the pool, so that miners record it in their next blocks.</summary>
     public void Submit(int item) => _pool.Add(item);
 
     /// <summary>Starts mining.</summary>
@@ -61,9 +70,10 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     public void Stop() => _isStopped = true;
 
     /// <summary>
-    /// Mines until the first block is settled: all tips and all blocks in transit descend from it, and every tip is at
-    /// least <paramref name="confirmations"/> blocks above it.
+    /// Mines until the block at height 1 is settled: every miner's tip and every block in transit descend from it, and
+    /// every tip has at least <paramref name="confirmations"/> blocks on top of it.
     /// </summary>
+    /// <param name="ready">The start time of each miner.</param>
     /// <param name="blocksMax">Maximum number of blocks before mining is abandoned.</param>
     /// <returns>The settled block; null if mining was abandoned.</returns>
     public async Task<MinedBlock?> Settle(IReadOnlyList<SimTime> ready, int confirmations, int blocksMax)
@@ -76,13 +86,14 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     }
 
     /// <summary>
-    /// Handles an event. A token below the number of miners is the miner that found a block; a higher one is that
-    /// number plus the slot of a delivery.
+    /// Handles an event. A token below the number of miners is the index of a miner that found a block. Any other token
+    /// is the number of miners plus the slot of a block that arrives.
     /// </summary>
     public void Handle(long token)
     {
         if (token < _tips.Length)
         {
+            // Ended labels the time that led up to this event in the causal trace, if one is recorded.
             simulator.Causes?.Ended(PowRace.CreateMiningCause((int)token));
             MineBlock((int)token);
         }
@@ -189,6 +200,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         var isConfirmed = _tips.All(tip => tip.Height > _confirmations && GetFirstAncestor(tip) == first);
         return isConfirmed && _blocks.All(CannotReplaceFirst) ? first : null;
 
+        // A competing block cannot change any tip once it is abandoned or every miner has already received it.
         bool CannotReplaceFirst(MinedBlock block) =>
             block.IsAbandoned || block.Holders == _tips.Length || GetFirstAncestor(block) == first;
     }

@@ -17,7 +17,9 @@ internal sealed record PowMiners(
 /// <param name="Propagated">The time at which the winner's block had reached all miners, revealing any fork.</param>
 internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int> Forks, SimTime Propagated)
 {
-    /// <summary>True when some miner saw a fork and returned no acknowledgement.</summary>
+    /// <summary>
+    /// True if another miner found a competing block. In BlockFL, such a miner does not acknowledge the winner's block.
+    /// </summary>
     public bool IsForked => !Forks.IsEmpty;
 }
 
@@ -28,7 +30,10 @@ internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int>
 /// </summary>
 internal sealed class PowRace(Simulator simulator, PowMiners miners)
 {
-    /// <summary>Returns the causal-trace entry for the time that a miner needs to find a block.</summary>
+    /// <summary>
+    /// Returns the label of a miner's search time in the causal trace. The trace replaces {0} with the miner's index;
+    /// <c>With</c> names the resource that was busy.
+    /// </summary>
     public static Cause CreateMiningCause(int miner) => new("miner {0} found a block", miner, With: "miner {0}");
 
     /// <summary>Runs one race, given each miner's start time. Several races may run concurrently.</summary>
@@ -43,10 +48,12 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
     private sealed class Attempt(Simulator simulator, PowMiners miners) : IEventHandler
     {
         // Event tokens. A non-negative token is the index of a miner that has found a competing block.
-        private const long Won = -1;
-        private const long Received = -2;
+        private const long Won = -1; // The winner has found its block.
+        private const long Received = -2; // The winner's block has reached one other miner.
 
+        /// <summary>The time at which each miner would find a block if it kept mining.</summary>
         private readonly SimTime[] _findTimes = new SimTime[miners.RatesHz.Count];
+
         private readonly List<int> _forks = [];
         private int _winner;
         private SimTime _found;
@@ -95,6 +102,9 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
             }
         }
 
+        /// <summary>
+        /// Sends the winner's block to the other miners, and schedules a fork for each that finds its own block first.
+        /// </summary>
         private void Propagate()
         {
             _found = simulator.Now;
@@ -128,6 +138,7 @@ internal sealed record PowOutcome(ImmutableArray<PowAttempt> Attempts, bool IsDe
     /// <summary>The miner whose block was accepted; meaningful only if <see cref="IsDecided"/>.</summary>
     public int Winner => Attempts[^1].Winner;
 
+    /// <summary>Number of races that ended in a fork.</summary>
     public int Forks => Attempts.Count(attempt => attempt.IsForked);
 
     /// <summary>The end time of the last race.</summary>

@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 /// </summary>
 /// <remarks>
 /// With more than half of the hash power, the attacker can replace the public chain for any number of confirmations
-/// (Nakamoto 2008, Sec. 11). It abandons its chain if the public chain is confirmed first.
+/// (Nakamoto 2008, Sec. 11). It abandons its chain if the public chain is confirmed first. The first block has height
+/// 1, so a chain confirms it once its height exceeds the number of confirmations.
 /// </remarks>
 /// <param name="attacker">The index of the attacking miner.</param>
 /// <param name="confirmations">Number of blocks needed on top of a block to confirm it, at least 0.</param>
@@ -26,6 +27,7 @@ internal sealed class SecretChain(Simulator simulator, PowMiners miners, int att
 
         if (block.Miner == attacker)
         {
+            // The private chain is now confirmed: publish all of it.
             _withheld.ForEach(Send);
             _withheld.Clear();
         }
@@ -36,12 +38,15 @@ internal sealed class SecretChain(Simulator simulator, PowMiners miners, int att
     /// <inheritdoc/>
     protected override void OnBlockReceived(MinedBlock block, int receiver)
     {
+        // The attacker ignores the public chain while that is unconfirmed.
         if (receiver == attacker && block.Height <= confirmations)
         {
             return;
         }
 
         base.OnBlockReceived(block, receiver);
+
+        // If the attacker has switched to the longer public chain, it will never send its withheld blocks.
         if (receiver == attacker && GetTip(attacker) == block)
         {
             _withheld.ForEach(own => own.IsAbandoned = true);

@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </summary>
 /// <remarks>
 /// Blocks are ordered by view and then by height. In the paper (Yin et al., PODC 2019) each block has its own view, so
-/// one number suffices. Another deviation is that a block references its ancestors directly, whereas the paper fetches
-/// missing ones. A block's size is counted only when it is proposed.
+/// the view alone orders them. Here a block also holds object references to its ancestors, so a replica never has to
+/// fetch a missing ancestor as in the paper. The ancestors add nothing to a block's transmitted size.
 /// </remarks>
 internal sealed class ChainBlock : IProposalBody
 {
@@ -30,7 +30,7 @@ internal sealed class ChainBlock : IProposalBody
     }
 
     /// <summary>The value of a filler block, proposed only so that earlier blocks get decided.</summary>
-    public static Proposal Empty { get; } = new(default, 0);
+    public static Proposal Empty { get; } = new(Value: default, SizeBits: 0);
 
     /// <summary>The view in which the block is proposed.</summary>
     public int View { get; }

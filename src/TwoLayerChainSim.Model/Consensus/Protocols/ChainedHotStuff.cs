@@ -6,8 +6,9 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// consecutive certificates: its own, its child's and its grandchild's.
 /// </summary>
 /// <remarks>
-/// A decision takes 7 message delays, and one completes every 2. A leader asks the application for a height's value
-/// before the lower heights are decided. After the last height it proposes empty blocks until all are decided.
+/// A block is decided 7 message delays after its proposal, and a new block is proposed every 2 delays.
+/// A leader asks the application for a height's value before the lower heights are decided. After the last height it
+/// proposes empty blocks until all are decided.
 /// In view 0 the leader rotates with each block. After a view change, one leader proposes all blocks of the view.
 /// The paper leaves the leader schedule and the pacemaker open. With rotation alone, f silent replicas of 3f+1 could
 /// break every chain of four blocks (Giridharan et al., "BeeGees", 2023).
@@ -21,7 +22,10 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     private readonly IReplicaContext _context;
     private readonly IReplicaApplication _application;
     private readonly DecisionLog _decisions;
+
+    /// <summary>Messages that arrived too early. MarkDue requests their replay after the current input.</summary>
     private readonly DeferredMessages _deferred;
+
     private readonly MessageHandler _handle;
     private readonly VoteSet _votes;
 
@@ -30,11 +34,15 @@ internal partial class ChainedHotStuff : IConsensusProtocol
 
     /// <summary>The certified block that proves the latest decision, for replicas that have fallen behind.</summary>
     private CertifiedBlock? _proof;
+
+    /// <summary>The block on which this replica is locked (lockedQC in the paper); see <see cref="IsSafe"/>.</summary>
     private ChainBlock? _locked;
+
+    /// <summary>The last block that this replica voted for.</summary>
     private ChainBlock? _voted;
 
     /// <summary>The latest block accepted in the current view; null if there is none yet.</summary>
-    private ChainBlock? _tip;
+    private ChainBlock? _lastAccepted;
     private bool _hasRequest;
 
     public ChainedHotStuff(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
@@ -46,6 +54,8 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         _votes = new VoteSet(settings.Replicas);
         _deferred = new DeferredMessages(settings with { Heights = int.MaxValue }); // Includes the empty blocks.
         _handle = Handle;
+
+        // This field belongs to the view change: the highest view that each replica has announced.
         _latestViews = new int[settings.Replicas];
         _hasRequest = !settings.HasClient;
     }
@@ -96,13 +106,14 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         }
     }
 
+    /// <summary>Returns the leader of a block: by height in view 0, and by view afterwards.</summary>
     private int GetLeader(int view, int height) => _settings.LeaderOf(view == 0 ? height : view);
 
     private void ProposeFirst()
     {
-        if (_hasRequest && _view == 0 && _tip is null && GetLeader(view: 0, height: 0) == _settings.Index)
+        if (_hasRequest && _view == 0 && _lastAccepted is null && GetLeader(view: 0, height: 0) == _settings.Index)
         {
-            Propose(null);
+            Propose(parent: null);
         }
     }
 
@@ -184,8 +195,9 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     /// <summary>Votes for a block and sends the vote to the leader of the next block.</summary>
     private void Accept(ChainBlock block)
     {
+        // The view is open, i.e. in normal operation, once it has its first block.
         _isOpen = true;
-        _tip = block;
+        _lastAccepted = block;
         _voted = block;
         _votes.Clear();
         _deferred.MarkDue();
@@ -209,11 +221,11 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             return;
         }
 
-        if (message.View > _view || _tip is null || message.Height > _tip.Height)
+        if (message.View > _view || _lastAccepted is null || message.Height > _lastAccepted.Height)
         {
             _deferred.Add(message);
         }
-        else if (message.Height == _tip.Height && IsSigned(message))
+        else if (message.Height == _lastAccepted.Height && IsSigned(message))
         {
             CountVote(message.From, message);
         }
@@ -221,10 +233,11 @@ internal partial class ChainedHotStuff : IConsensusProtocol
 
     private void CountVote(int voter, in ConsensusMessage vote)
     {
-        if (_votes.Add(voter, vote.Value, vote.Signature) && _votes.Count(_tip!.Vote) >= _settings.Quorum)
+        if (_votes.Add(voter, vote.Value, vote.Signature) && _votes.Count(_lastAccepted!.Vote) >= _settings.Quorum)
         {
+            var block = _lastAccepted;
             var certified = new CertifiedBlock(
-                _tip, _votes.ToCertificate(VotePhase.Prepare, _tip.Height, _tip.View, _tip.Vote));
+                block, _votes.ToCertificate(VotePhase.Prepare, block.Height, block.View, block.Vote));
             ProcessCertificate(certified);
             Propose(certified);
         }
@@ -245,7 +258,8 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             _locked = locked;
         }
 
-        // Search the ancestors too: the deciding certificates may precede views that failed.
+        // Search the ancestors too: the deciding certificates may precede views that failed. The search ends at
+        // _startView, the latest view that is known to have decided a block.
         for (var tip = certified; tip is not null && tip.Block.View >= _startView; tip = tip.Block.Parent)
         {
             if (GetDecidedBlock(tip) is { } decided)

@@ -30,14 +30,17 @@ internal partial class ChainedHotStuff
     {
         _view = view;
         _isOpen = false;
-        _tip = null;
+        _lastAccepted = null;
         _sawQuorumOfViewChanges = false;
+
+        // Discard the old view's votes, and replay the messages that arrived too early for it.
         _votes.Clear();
         _deferred.MarkDue();
         SetTimer();
         _latestViews[_settings.Index] = view;
 
-        // The paper's NEW-VIEW message with the highest certificate. Its height tells how far this replica has decided.
+        // This is the paper's NEW-VIEW message. It carries the highest certified block known, and its height field is
+        // the number of heights that this replica has decided.
         _context.Broadcast(new ConsensusMessage(
             MessageKind.ViewChange, _decisions.Height, view, _highest?.Block.Vote ?? default, Body: _highest));
         OpenViewIfLeader();
@@ -47,14 +50,16 @@ internal partial class ChainedHotStuff
     {
         if (message.Body is CertifiedBlock highest && highest.IsValid(_settings))
         {
+            // Update the highest certificate and the lock, and decide any blocks that the certificate completes.
             ProcessCertificate(highest);
         }
         else if (message.Body is not null)
         {
+            // The message carries an invalid certificate.
             return;
         }
 
-        // Send the proof of the latest decision to a replica that has fallen behind.
+        // Send a replica that has fallen behind the certified block that proves the latest decision.
         if (message.Height < _decisions.Height)
         {
             _context.Send(message.From, new ConsensusMessage(
@@ -74,7 +79,7 @@ internal partial class ChainedHotStuff
         }
 
         OpenViewIfLeader();
-        if (!_isOpen && !_sawQuorumOfViewChanges && HasQuorum())
+        if (!_isOpen && !_sawQuorumOfViewChanges && HasQuorumOfViewChanges())
         {
             // A quorum now waits for the same leader, so the leader's timeout restarts.
             _sawQuorumOfViewChanges = true;
@@ -92,16 +97,18 @@ internal partial class ChainedHotStuff
         return later.Length > _settings.Faults ? later.Min() : null;
     }
 
-    private bool HasQuorum() => _latestViews.Count(view => view == _view) >= _settings.Quorum;
+    /// <summary>Returns true if a quorum has announced the current view.</summary>
+    private bool HasQuorumOfViewChanges() => _latestViews.Count(view => view == _view) >= _settings.Quorum;
 
     private void OpenViewIfLeader()
     {
-        if (!_isOpen && _settings.LeaderOf(_view) == _settings.Index && HasQuorum())
+        if (!_isOpen && _settings.LeaderOf(_view) == _settings.Index && HasQuorumOfViewChanges())
         {
             _isOpen = true;
             Propose(ChooseBlockToExtend(_highest));
         }
     }
 
+    /// <summary>Restarts the view timer. Its timeout grows with the number of views since the last decision.</summary>
     private void SetTimer() => _context.SetTimer(ViewTimer, _settings.Timeout(Math.Max(0, _view - _startView)));
 }

@@ -18,7 +18,10 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
     private readonly (int Height, Digest State, ulong Signature)[] _latest =
         [.. Enumerable.Repeat((-1, default(Digest), 0UL), settings.Replicas)];
 
+    /// <summary>The hash chain over all decided values so far.</summary>
     private Digest _state;
+
+    /// <summary>The height of the last checkpoint that made this replica fetch decisions.</summary>
     private int _lastFetchedHeight = -1;
 
     /// <summary>The votes that prove the last stable checkpoint; null before the first one.</summary>
@@ -57,6 +60,8 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
         if (isBehind && message.Height > _lastFetchedHeight)
         {
             _lastFetchedHeight = message.Height;
+
+            // Ask every replica that voted for this checkpoint to send the decisions from this replica's height on.
             for (var replica = 0; replica < settings.Replicas; replica++)
             {
                 if (_latest[replica].Height == message.Height && _latest[replica].State == message.Value)
@@ -67,6 +72,7 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
         }
     }
 
+    /// <summary>Returns true if a checkpoint follows the decision of a height.</summary>
     private bool IsDue(int height) => settings.CheckpointInterval > 0
         && (height + 1) % settings.CheckpointInterval == 0 && height + 1 < settings.Heights;
 
@@ -90,13 +96,14 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
                     .Where(voter => _latest[voter].Height == height && _latest[voter].State == state),
             ];
             Stable = new VoteCertificate(
-                VotePhase.Checkpoint, height, 0, state, [.. voters],
+                VotePhase.Checkpoint, height, View: 0, state, [.. voters],
                 [.. voters.Select(voter => _latest[voter].Signature)]);
         }
 
         return votes;
     }
 
+    /// <summary>Returns the hash that a checkpoint vote signs. Checkpoints do not depend on the view.</summary>
     private static ulong Statement(int height, in Digest state) =>
         VoteSigner.Statement(VotePhase.Checkpoint, height, view: 0, state);
 }

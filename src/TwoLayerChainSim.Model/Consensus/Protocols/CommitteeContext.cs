@@ -5,7 +5,10 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// committee, and the leader of a decision forwards it to the other replicas.
 /// </summary>
 /// <param name="settings">The replica's settings; <see cref="ReplicaSettings.Leaders"/> is the committee.</param>
-/// <param name="getLeaderTurn">Returns the position in the leader rotation at which a decision was made.</param>
+/// <param name="getLeaderTurn">
+/// Returns the turn in the leader rotation of the leader that made a decision: its view in PBFT, or its height plus its
+/// view in IBFT.
+/// </param>
 internal sealed class CommitteeContext(
     IReplicaContext inner, ReplicaSettings settings, Func<Decision, long> getLeaderTurn)
     : ReplicaContextDecorator(inner), IReplicaContext
@@ -17,6 +20,8 @@ internal sealed class CommitteeContext(
 
     public override void Broadcast(in ConsensusMessage message) => Multicast(_otherMembers, message);
 
+    // IReplicaContext is listed again above so that this method replaces the interface's default, which would send to
+    // one receiver at a time.
     public void Multicast(ReadOnlySpan<int> receivers, in ConsensusMessage message) =>
         Decorated.Multicast(receivers, message);
 

@@ -11,7 +11,10 @@ internal class DecisionFollower : IConsensusProtocol
     private readonly ReplicaSettings _settings;
     private readonly IReplicaContext _context;
     private readonly DecisionLog _decisions;
+
+    /// <summary>Decisions that arrived before those of lower heights. MarkDue requests their replay.</summary>
     private readonly DeferredMessages _deferred;
+
     private readonly MessageHandler _handle;
     private readonly int[] _committee;
     private int _fetchAttempts;
@@ -41,7 +44,7 @@ internal class DecisionFollower : IConsensusProtocol
         // The message's view field carries the number of the attempt.
         _fetchAttempts++;
         _context.Multicast(
-            _committee, new ConsensusMessage(MessageKind.Fetch, _decisions.Height, _fetchAttempts, default));
+            _committee, new ConsensusMessage(MessageKind.Fetch, _decisions.Height, _fetchAttempts, Value: default));
         UpdateTimer();
     }
 
@@ -52,6 +55,7 @@ internal class DecisionFollower : IConsensusProtocol
     {
         if (message.Kind == MessageKind.Request)
         {
+            // Forward the client's request to the committee's first leader.
             _context.Send(_settings.LeaderOf(0), message);
         }
         else if (message.Kind == MessageKind.Decision && message.Height > _decisions.Height)
@@ -75,6 +79,7 @@ internal class DecisionFollower : IConsensusProtocol
         }
         else
         {
+            // The timeout grows with each unanswered attempt.
             _context.SetTimer(FetchTimer, _settings.Timeout(_fetchAttempts));
         }
     }

@@ -8,16 +8,19 @@ public delegate void MessageHandler(in ConsensusMessage message);
 /// </summary>
 public sealed class DeferredMessages(ReplicaSettings settings)
 {
-    private const int MaxMessagesPerReplica = 64;
+    /// <summary>The buffer's capacity is this number times the committee size. All senders share it.</summary>
+    private const int CapacityPerReplica = 64;
 
     private List<ConsensusMessage> _waiting = [];
     private List<ConsensusMessage> _replayed = [];
+
+    /// <summary>True if the replica's state has advanced since the last replay.</summary>
     private bool _isDue;
 
     /// <summary>Buffers a message, unless the buffer is full or the message is for a height beyond the last.</summary>
     public void Add(in ConsensusMessage message)
     {
-        if (_waiting.Count < MaxMessagesPerReplica * settings.Replicas && message.Height < settings.Heights)
+        if (_waiting.Count < CapacityPerReplica * settings.Replicas && message.Height < settings.Heights)
         {
             _waiting.Add(message);
         }

@@ -13,7 +13,10 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </remarks>
 internal static class Dpos
 {
-    /// <summary>Returns the number of delegates, which equals the committee size of reduced BFT.</summary>
+    /// <summary>
+    /// Returns the number of delegates among n replicas: about n/2, but at least 4 and at most n, as in
+    /// <see cref="ReducedBft"/>.
+    /// </summary>
     public static int Delegates(int replicas) => ReducedBft.CommitteeSize(replicas);
 
     /// <summary>
@@ -29,6 +32,8 @@ internal static class Dpos
     public static IConsensusProtocol Create(
         ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
+        // In these settings, Leaders lists the delegates. A delegate runs IBFT, whose leader's turn is height + view;
+        // its context confines broadcasts to the delegates. Any other replica only learns the decisions.
         var committeeSettings = settings.ForCommittee(Delegates(settings.Replicas));
         return committeeSettings.Leaders.Contains(settings.Index)
             ? new Ibft(

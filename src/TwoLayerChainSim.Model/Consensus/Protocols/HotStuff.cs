@@ -8,16 +8,19 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// which broadcasts a quorum certificate. The commit certificate decides. The leader rotates with each height.
 /// </summary>
 /// <remarks>
-/// Each height begins at view 0. From the second height on, the leader first waits for the NEW-VIEW messages of a
-/// quorum, which are sent as view changes. There are three deviations from the paper. The pacemaker, which the paper
-/// leaves open, is that of <see cref="ViewReplica"/>, so a NEW-VIEW after a failed view is broadcast. A certificate is
-/// a list of signatures rather than a threshold signature. A replica that missed the proposal learns the decision from
-/// the others when it abandons the view.
+/// Each height begins at view 0. From the second height on, the leader first waits for the paper's NEW-VIEW messages
+/// from a quorum; here they are sent as view-change messages. There are three deviations from the paper. The pacemaker,
+/// which the paper leaves open, is that of <see cref="ViewReplica"/>, so a NEW-VIEW after a failed view is broadcast. A
+/// certificate is a list of signatures rather than a threshold signature. A replica that missed the proposal learns the
+/// decision from the others when it abandons the view.
 /// </remarks>
 internal class HotStuff : ViewReplica
 {
     private readonly Round[] _rounds;
+
+    /// <summary>The pre-commit certificate on which this replica is locked (lockedQC in the paper).</summary>
     private VoteCertificate? _locked;
+
     private Proposal? _proposal;
 
     public HotStuff(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
@@ -54,10 +57,12 @@ internal class HotStuff : ViewReplica
     {
         if (Height == 0)
         {
+            // Propose if this replica leads and the client's request, if there is a client, has arrived.
             ProposeIfAsked();
         }
         else
         {
+            // Stay in the view, and send the NEW-VIEW message to its leader only.
             MoveTo(View, tellAll: false);
         }
     }
@@ -76,7 +81,7 @@ internal class HotStuff : ViewReplica
         {
             OnProposal(message);
         }
-        else if (IsDue(message))
+        else if (IsDue(message)) // True for the current view; a message for a later view is deferred.
         {
             if (message.Kind == MessageKind.Certificate)
             {
@@ -112,6 +117,7 @@ internal class HotStuff : ViewReplica
             return;
         }
 
+        // After a view change, the leader's proposal opens the view for normal operation.
         if (!IsOpen)
         {
             EnterView(View);
@@ -139,6 +145,8 @@ internal class HotStuff : ViewReplica
     private void Accept(Proposal proposal)
     {
         _proposal = proposal;
+
+        // Replay the certificates that arrived before the proposal.
         ResumePostponed();
         Vote(PrepareRound);
     }

@@ -16,9 +16,13 @@ internal class Ibft(ReplicaSettings settings, IReplicaContext context, IReplicaA
 {
     protected override bool LeaderPrepares => true;
 
+    /// <summary>
+    /// False: a replica needs no second view-change message, because all begin each height in view 0.
+    /// </summary>
     protected override bool RepeatsViewChange => false;
 
     protected override int LeaderOf(int view) => Settings.LeaderOf((long)Height + view);
 
+    /// <summary>Returns the view in which the height after a decision begins.</summary>
     protected override int FirstViewAfter(Decision last) => 0;
 }

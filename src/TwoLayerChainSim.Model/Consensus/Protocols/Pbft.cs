@@ -37,6 +37,9 @@ internal class Pbft : ViewReplica
     protected virtual PreparedValue? FindRequiredValue(ImmutableArray<ViewChange> viewChanges) =>
         ViewChange.Highest(viewChanges);
 
+    /// <summary>
+    /// True: a replica that is ahead of the others repeats its view-change message before it moves on.
+    /// </summary>
     protected override bool RepeatsViewChange => true;
 
     protected override int FirstViewAfter(Decision last) => last.View;
@@ -47,6 +50,7 @@ internal class Pbft : ViewReplica
 
     protected override void ForgetHeight() => _isPrepared = false;
 
+    /// <summary>Clears the view's state, after saving a prepared value for the next view change.</summary>
     protected override void ForgetView()
     {
         if (_isPrepared)
@@ -61,6 +65,7 @@ internal class Pbft : ViewReplica
         _commits.Clear();
     }
 
+    /// <summary>Proposes if this replica leads, at the first height only after a client's request.</summary>
     protected override void BeginHeight() => ProposeIfAsked();
 
     protected override void Propose()
@@ -89,6 +94,7 @@ internal class Pbft : ViewReplica
         }
         else if (message.Kind is MessageKind.PrePrepare or MessageKind.Prepare or MessageKind.Commit && IsDue(message))
         {
+            // IsDue has confirmed that the message is for the current view; it defers those for later views.
             switch (message.Kind)
             {
                 case MessageKind.PrePrepare:
@@ -106,7 +112,8 @@ internal class Pbft : ViewReplica
 
     private void OnPrePrepare(in ConsensusMessage message)
     {
-        // A later view is opened by NEW-VIEW only, which must be justified.
+        // A plain pre-prepare is valid only in the view in which the height began. A later view must be opened by a
+        // NEW-VIEW message, whose view changes justify the value.
         var isExpected = View == StartView && _proposal is null && message.From == LeaderOf(View);
         if (!isExpected || message.Body is not Proposal proposal || proposal.Value != message.Value
             || !IsSigned(VotePhase.Prepare, message))
@@ -126,6 +133,7 @@ internal class Pbft : ViewReplica
 
     private void OnNewView(in ConsensusMessage message)
     {
+        // Accept it for a later view, or for the current view while this replica still waits for its leader.
         var isAwaited = message.View == View && !IsOpen;
         if ((message.View <= View && !isAwaited) || message.From != LeaderOf(message.View))
         {

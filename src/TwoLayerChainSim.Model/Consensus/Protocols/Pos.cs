@@ -14,14 +14,15 @@ internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IRe
     : Ibft(settings, context, application)
 {
     /// <summary>
-    /// Practical bound on consecutive faulty proposers. With equal stakes and fewer than a third of the replicas
-    /// faulty, 20 in a row have a probability below 3^-20.
+    /// The number of consecutive faulty proposers that a liveness check allows for. With equal stakes and fewer than a
+    /// third of the replicas faulty, 20 in a row have a probability below 3^-20.
     /// </summary>
     public const int MaxConsecutiveFaultyLeaders = 20;
 
     /// <summary>
-    /// Returns the proposer of a view, identically at all replicas. A hash of seed, height and view selects a point in
-    /// the cumulative stakes, which start with the first leader's.
+    /// Returns the proposer of a view, identically at all replicas. The stakes are laid end to end in index order,
+    /// starting at <see cref="ReplicaSettings.FirstLeader"/>. A hash of seed, height and view selects a point on that
+    /// line, and the replica whose stake contains the point proposes.
     /// </summary>
     public static int DrawProposer(ReplicaSettings settings, int height, int view)
     {
@@ -36,15 +37,15 @@ internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IRe
             total += GetStake(offset);
         }
 
-        var drawn = 0;
+        var drawnOffset = 0;
         var remaining = (share * total) - GetStake(0);
-        while (remaining >= 0 && drawn < settings.Replicas - 1)
+        while (remaining >= 0 && drawnOffset < settings.Replicas - 1)
         {
-            drawn++;
-            remaining -= GetStake(drawn);
+            drawnOffset++;
+            remaining -= GetStake(drawnOffset);
         }
 
-        return (settings.FirstLeader + drawn) % settings.Replicas;
+        return (settings.FirstLeader + drawnOffset) % settings.Replicas;
     }
 
     /// <summary>Returns the drawn proposer, unless the settings list the leaders, which then rotate.</summary>

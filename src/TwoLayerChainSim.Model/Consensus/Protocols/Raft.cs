@@ -21,7 +21,10 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </remarks>
 internal partial class Raft : IConsensusProtocol
 {
+    /// <summary>The only timer: the heartbeat timer of a leader, or the election timer of any other replica.</summary>
     private const int Timer = 0;
+
+    /// <summary>Maximum number of buffered AppendEntries messages that arrived before their predecessors.</summary>
     private const int MaxOutOfOrder = 64;
 
     private readonly ReplicaSettings _settings;
@@ -42,6 +45,8 @@ internal partial class Raft : IConsensusProtocol
         _application = application;
         _hasRequest = !settings.HasClient;
         _decisions = new DecisionLog(settings, context);
+
+        // These fields belong to replication and election, and are described in those files.
         _acknowledgements = new VoteSet(settings.Replicas);
         _matchIndex = new int[settings.Replicas];
         _sentIndex = new int[settings.Replicas];
@@ -66,6 +71,7 @@ internal partial class Raft : IConsensusProtocol
 
     public void Start()
     {
+        // Term 0 needs no election: every replica acts as if it had voted for the first leader.
         _votedFor = _settings.FirstLeader;
         _followsLog = true;
         if (_votedFor == _settings.Index)
@@ -99,6 +105,8 @@ internal partial class Raft : IConsensusProtocol
             case MessageKind.VoteReply:
                 OnVote(message);
                 break;
+
+            // Proved returns the message's decision if it is the next one and its certificate is valid.
             case MessageKind.Decision when _decisions.Proved(message) is { } decision:
                 Decide(decision);
                 break;
@@ -136,14 +144,15 @@ internal partial class Raft : IConsensusProtocol
     {
         if (message.View < Term)
         {
-            // A stale leader may have missed decisions, and replicas that have them all would start no election against
-            // it.
+            // Send a stale leader the decisions that it has missed. Replicas that have decided all heights start no
+            // election, so it might not learn them otherwise.
             _decisions.SendFrom(message.Height, message.From);
-            SendAppendReply(message.From, index: 0, fits: false, leaderHeight: 0);
+            SendAppendReply(message.From, index: 0, isMatch: false, leaderHeight: 0);
         }
         else if (!IsLeader && message.Body is AppendEntries body)
         {
-            // Only an elected leader sends entries, so a candidate withdraws.
+            // Only an elected leader sends entries, so a candidate withdraws by clearing the votes that it has
+            // collected.
             Array.Clear(_supporters);
             ResetElectionTimer();
             ProcessEntries(message, body);
@@ -157,6 +166,7 @@ internal partial class Raft : IConsensusProtocol
     {
         if (!_log.Matches(body.PreviousIndex, body.PreviousTerm))
         {
+            // A gap after an otherwise matching log means that earlier entries are probably still in transit.
             if (_followsLog && body.PreviousIndex > _log.LastIndex && !body.IsHeartbeat
                 && _outOfOrder.Count < MaxOutOfOrder)
             {
@@ -164,8 +174,9 @@ internal partial class Raft : IConsensusProtocol
             }
             else
             {
+                // Reject the entries and name the index from which the leader should retry.
                 SendAppendReply(
-                    message.From, Math.Min(_log.LastIndex, body.PreviousIndex - 1), fits: false, message.Height);
+                    message.From, Math.Min(_log.LastIndex, body.PreviousIndex - 1), isMatch: false, message.Height);
             }
 
             return;
@@ -174,6 +185,8 @@ internal partial class Raft : IConsensusProtocol
         _followsLog = true;
         var isNew = _log.Merge(body.PreviousIndex, body.Entries);
         var matchIndex = body.PreviousIndex + body.Entries.Length;
+
+        // The leader's last decision replaces the paper's commit index. Adopt it if the log has its entry.
         if (body.Decided is { } decided)
         {
             var index = _log.IndexOf(decided.Height);
@@ -186,7 +199,9 @@ internal partial class Raft : IConsensusProtocol
 
         if (isNew || body.IsHeartbeat)
         {
-            SendAppendReply(message.From, matchIndex, fits: true, message.Height);
+            SendAppendReply(message.From, matchIndex, isMatch: true, message.Height);
+
+            // If this replica has decided more heights than the leader, send those decisions.
             _decisions.SendFrom(message.Height, message.From);
         }
 
@@ -218,12 +233,14 @@ internal partial class Raft : IConsensusProtocol
     /// <summary>
     /// Tells the leader how far the logs match, with this replica's signed vote for the next value to decide.
     /// </summary>
-    private void SendAppendReply(int leader, int index, bool fits, int leaderHeight)
+    /// <param name="index">The index up to which the logs match or, without a match, the index to retry from.</param>
+    /// <param name="leaderHeight">The number of heights that the leader has decided.</param>
+    private void SendAppendReply(int leader, int index, bool isMatch, int leaderHeight)
     {
-        var pending = fits ? FindPendingValue(index) : null;
+        var pending = isMatch ? FindPendingValue(index) : null;
         _context.Send(leader, new ConsensusMessage(
             MessageKind.AppendReply, Height, Term, pending?.Value ?? default, pending is null ? 0 : SignVote(pending),
-            new AppendReply(index, fits, LagsBehind: Height < leaderHeight)));
+            new AppendReply(index, isMatch, LagsBehind: Height < leaderHeight)));
     }
 
     /// <summary>Returns the next value to decide if the log has it at or before an index; otherwise null.</summary>
@@ -240,6 +257,8 @@ internal partial class Raft : IConsensusProtocol
     private void Decide(Decision decision)
     {
         _decisions.Add(decision);
+
+        // Timeouts grow with the number of terms since this one.
         _startTerm = decision.View;
         if (_decisions.IsDone)
         {

@@ -13,11 +13,13 @@ internal partial class Raft
     /// The term of the last decision. Timeouts grow from it, so replicas that know the decision use the same timeout.
     /// </summary>
     private int _startTerm;
+
+    /// <summary>True if the running election timer was shortened after rejecting an outdated candidate.</summary>
     private bool _isTimerShortened;
 
     /// <summary>
-    /// The base timeout, which grows one step for every two terms since the last decision. It thus adapts to unknown
-    /// delays without making split votes too expensive.
+    /// The election timeout before its pseudorandom stretch. It grows by one step for every two terms since the last
+    /// decision. It thus adapts to unknown message delays, while a term lost to a split vote does not lengthen it much.
     /// </summary>
     private SimDuration Timeout => _settings.Timeout((Term - _startTerm) / 2);
 
@@ -36,6 +38,8 @@ internal partial class Raft
     {
         Term = term;
         _votedFor = null;
+
+        // This replica's log is not yet known to match that of the new leader.
         _followsLog = false;
         Array.Clear(_supporters);
         if (IsLeader)
@@ -51,8 +55,8 @@ internal partial class Raft
     }
 
     /// <summary>
-    /// Sets the election timer to between one and two timeouts. The value is a hash of replica, height and term, which
-    /// makes split votes rare without random numbers.
+    /// Sets the election timer to between one and two timeouts. The value comes from a hash of replica, height and
+    /// term, so replicas rarely time out together and split the vote.
     /// </summary>
     /// <param name="isShortened">
     /// True to wait at most half a timeout; ignored if the timer is already shortened.
@@ -85,6 +89,7 @@ internal partial class Raft
 
     private void OnVoteRequest(in ConsensusMessage message)
     {
+        // If the candidate has decided fewer heights, send it the missing decisions.
         _decisions.SendFrom(message.Height, message.From);
         var isOfThisTerm = message.View == Term;
         var isUpToDate = message.Body is VoteRequest candidate && IsUpToDate(candidate);
@@ -107,6 +112,7 @@ internal partial class Raft
 
     private void OnVote(in ConsensusMessage message)
     {
+        // If the voter has decided fewer heights, send it the missing decisions.
         _decisions.SendFrom(message.Height, message.From);
         var isCandidate = _supporters[_settings.Index];
         if (message.View == Term && isCandidate && message.Body is VoteReply { IsGranted: true })

@@ -30,7 +30,7 @@ internal sealed class RaftLog
     /// </summary>
     public bool Matches(int index, int term) => index >= 0 && index <= LastIndex && GetTerm(index) == term;
 
-    /// <summary>Returns the index of the value for a height; 0 if there is none.</summary>
+    /// <summary>Returns the log index of the last entry with a value for a height; 0 if there is none.</summary>
     public int IndexOf(int height) =>
         1 + _entries.FindLastIndex(entry => entry.Height == height && entry.Proposal is not null);
 
@@ -64,7 +64,7 @@ internal sealed class RaftLog
 
 /// <summary>An entry of the replicated log.</summary>
 /// <param name="Term">Term of the leader that made it.</param>
-/// <param name="Height">The height that its leader was about to decide.</param>
+/// <param name="Height">The index of the decision that the leader was working on when it made the entry.</param>
 /// <param name="Proposal">
 /// The value; null for the no-op entry with which a new leader commits inherited entries.
 /// </param>

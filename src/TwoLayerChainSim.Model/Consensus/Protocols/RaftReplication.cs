@@ -11,14 +11,20 @@ internal partial class Raft
     /// </summary>
     private const int HeartbeatsWithoutMajority = 4;
 
+    /// <summary>The signed votes for the pending value, from which the decision's certificate is made.</summary>
     private readonly VoteSet _acknowledgements;
+
     private readonly int[] _others;
 
-    // Per follower: the last log index known to match, the last one sent, and the lowest one retried since then.
+    // Per follower: the last log index known to match, the last index sent, and the lowest index from which entries
+    // were resent since the last regular send.
     private readonly int[] _matchIndex;
     private readonly int[] _sentIndex;
     private readonly int[] _probedIndex;
+
+    /// <summary>Per follower, whether it has replied since the last check for a majority.</summary>
     private readonly bool[] _hasReplied;
+
     private int _heartbeats;
 
     /// <summary>
@@ -59,6 +65,7 @@ internal partial class Raft
         }
         else
         {
+            // The first leader still waits for the client's request.
             SetHeartbeat();
         }
     }
@@ -123,6 +130,7 @@ internal partial class Raft
     /// </summary>
     private void SendEntries(bool isHeartbeat)
     {
+        // For each follower, the index after which its entries start.
         var previousIndices = isHeartbeat ? _matchIndex : _sentIndex;
         var commonIndex = _others.Length == 0 ? _log.LastIndex : previousIndices[_others[0]];
         if (Array.TrueForAll(_others, replica => previousIndices[replica] == commonIndex))
@@ -136,6 +144,8 @@ internal partial class Raft
         }
 
         Array.Fill(_sentIndex, _log.LastIndex);
+
+        // Allow ProbeFrom to try every index again.
         Array.Fill(_probedIndex, int.MaxValue);
         SetHeartbeat();
     }
@@ -183,8 +193,8 @@ internal partial class Raft
     }
 
     /// <summary>
-    /// Resends from an earlier index after a follower's log did not match. Each index is tried once between regular
-    /// sends.
+    /// Resends entries from an earlier index after a follower's log did not match. Until the next regular send, it
+    /// resends only for indices lower than any that it has already tried.
     /// </summary>
     private void ProbeFrom(int follower, int index)
     {
@@ -195,6 +205,10 @@ internal partial class Raft
         }
     }
 
+    /// <summary>
+    /// Raises the commit index to the last entry that a majority has stored, and decides the pending value if it is
+    /// committed and has the signed votes of a majority.
+    /// </summary>
     private void AdvanceCommitIndex()
     {
         for (var index = _log.LastIndex; index > CommitIndex; index--)

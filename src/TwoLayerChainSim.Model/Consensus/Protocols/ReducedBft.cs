@@ -11,7 +11,10 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </remarks>
 internal static class ReducedBft
 {
-    /// <summary>Returns the committee size m = max(4, 3⌊n/6⌋ + 1), at most n.</summary>
+    /// <summary>
+    /// Returns the committee size m = max(4, 3⌊n/6⌋ + 1), at most n. It is about half of the replicas and has the form
+    /// 3f+1.
+    /// </summary>
     public static int CommitteeSize(int replicas) => Math.Min(replicas, Math.Max(4, (3 * (replicas / 6)) + 1));
 
     /// <summary>
@@ -26,6 +29,8 @@ internal static class ReducedBft
     public static IConsensusProtocol Create(
         ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
+        // In these settings, Leaders lists the committee. A member runs PBFT, whose leader's turn is the view; its
+        // context confines broadcasts to the committee. Any other replica only learns the decisions.
         var committeeSettings = settings.ForCommittee(CommitteeSize(settings.Replicas));
         return committeeSettings.Leaders.Contains(settings.Index)
             ? new Pbft(

@@ -13,7 +13,10 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </remarks>
 internal class RedundantBft : IConsensusProtocol
 {
+    /// <summary>The timer for the master to catch up. Timer 0 is the master's view timer.</summary>
     private const int ThroughputTimer = 1;
+
+    /// <summary>The master's time to catch up with a faster instance, as a fraction of the view timeout.</summary>
     private const double CatchUpShare = 0.25;
 
     private readonly ReplicaSettings _settings;
@@ -26,7 +29,7 @@ internal class RedundantBft : IConsensusProtocol
     /// <summary>The highest height that each replica has propagated; -1 for none.</summary>
     private readonly int[] _propagated;
 
-    /// <summary>The last height at which the throughput timer expired.</summary>
+    /// <summary>The last height at which the throughput timer expired. The timer runs only once per height.</summary>
     private int _lastTimedOutHeight = -1;
     private bool _isThroughputTimerSet;
 
@@ -50,7 +53,7 @@ internal class RedundantBft : IConsensusProtocol
     {
         if (!_settings.HasClient)
         {
-            Propagate(0, view: 0);
+            Propagate(height: 0, view: 0);
         }
 
         foreach (var instance in _instances)
@@ -65,7 +68,7 @@ internal class RedundantBft : IConsensusProtocol
         {
             OnPropagate(message);
         }
-        else if ((uint)message.Instance < (uint)_instances.Length)
+        else if (message.Instance >= 0 && message.Instance < _instances.Length)
         {
             if (message.Kind == MessageKind.Request)
             {
@@ -85,7 +88,7 @@ internal class RedundantBft : IConsensusProtocol
         }
 
         // Either timer makes the master abandon its view.
-        _instances[0].TimerExpired(0);
+        _instances[0].TimerExpired(timer: 0);
     }
 
     /// <summary>
@@ -100,11 +103,12 @@ internal class RedundantBft : IConsensusProtocol
         ProposePending();
     }
 
+    /// <summary>Broadcasts the PROPAGATE message for height 0, unless this replica has already sent one.</summary>
     private void PropagateFirst()
     {
         if (_propagated[_settings.Index] < 0)
         {
-            Propagate(0, view: 0);
+            Propagate(height: 0, view: 0);
         }
     }
 
@@ -123,6 +127,7 @@ internal class RedundantBft : IConsensusProtocol
         }
     }
 
+    /// <summary>Returns true if f+1 replicas have propagated a height, so that a leader may propose for it.</summary>
     private bool IsReady(int height) => _propagated.Count(known => known >= height) > _settings.Faults;
 
     private void OnOrdered(int instance, Decision decision)
@@ -147,6 +152,7 @@ internal class RedundantBft : IConsensusProtocol
         }
     }
 
+    /// <summary>Moves the other unfinished instances to the master's new view.</summary>
     private void OnMasterViewChange(int view)
     {
         for (var number = 1; number < _instances.Length; number++)
@@ -171,6 +177,7 @@ internal class RedundantBft : IConsensusProtocol
         new InstanceContext(replica, number),
         application)
     {
+        /// <summary>True if this instance leads and waits for enough PROPAGATE messages to propose.</summary>
         private bool _isPending;
 
         public void ProposeIfPending()

@@ -5,9 +5,10 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// message delays instead of 7 (Gelashvili et al., "Jolteon and Ditto", FC 2022, Sec. 3).
 /// </summary>
 /// <remarks>
-/// A replica locks on the highest certified block that it has seen, and rejects proposals of a leader that does not
-/// know this block. In the paper, the leader instead proves which certificate is the highest that it has received. Here
-/// the rejecting replicas broadcast the certificate in their view-change messages.
+/// A replica locks on the highest certified block that it has seen, and rejects a proposal that extends a lower block.
+/// In the paper, a new leader avoids such a rejection by proving that its certificate is the highest that a quorum
+/// reported. Here the rejecting replicas broadcast their higher certificate in view-change messages, so the next leader
+/// learns it.
 /// </remarks>
 internal sealed class TwoChainHotStuff(
     ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)

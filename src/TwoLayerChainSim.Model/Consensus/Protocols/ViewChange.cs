@@ -18,8 +18,8 @@ public sealed record PreparedValue(VoteCertificate Certificate, Proposal Proposa
 /// A replica's signed statement that it abandons all views below <paramref name="View"/> at one height.
 /// </summary>
 /// <remarks>
-/// PBFT fetches the body of a prepared request separately. Here it is included by reference, and its size is counted
-/// when the new leader proposes it.
+/// In PBFT, a view change holds only the digest of the prepared value, and the value is fetched separately. Here the
+/// message holds the value itself, but its size is counted only when the new leader proposes it.
 /// </remarks>
 /// <param name="Prepared">The value that the sender prepared in the highest view; null if there is none.</param>
 public sealed record ViewChange(int Sender, int Height, int View, PreparedValue? Prepared, ulong Signature)
@@ -45,6 +45,9 @@ public sealed record ViewChange(int Sender, int Height, int View, PreparedValue?
     public static PreparedValue? Highest(ImmutableArray<ViewChange> viewChanges) =>
         viewChanges.Select(change => change.Prepared).MaxBy(prepared => prepared?.Certificate.View ?? -1);
 
+    /// <summary>
+    /// Returns the hash that a view change signs. It covers the prepared value and the view of its certificate.
+    /// </summary>
     private static ulong Statement(int height, int view, PreparedValue? prepared)
     {
         var statement = VoteSigner.Statement(VotePhase.ViewChange, height, view, prepared?.Proposal.Value ?? default);
@@ -75,6 +78,8 @@ public sealed record NewView(int Height, int View, ImmutableArray<ViewChange> Vi
         for (var i = 0; i < ViewChanges.Length; i++)
         {
             var change = ViewChanges[i];
+
+            // Strictly ascending senders are distinct.
             var isOrdered = i == 0 || change.Sender > ViewChanges[i - 1].Sender;
             if (!isOrdered || change.Height != Height || change.View != View || !change.IsValid(settings))
             {

@@ -16,11 +16,16 @@ public abstract partial class ViewReplica : IConsensusProtocol
 {
     private const int ViewTimer = 0;
 
+    /// <summary>Messages that arrived too early. MarkDue requests their replay after the current input.</summary>
     private readonly DeferredMessages _deferred;
+
     private readonly DecisionLog _decisions;
     private readonly ViewChangeLog _viewChanges;
     private readonly MessageHandler _handle;
+
+    /// <summary>True if this replica has sent its view change for the current view a second time.</summary>
     private bool _hasRepeatedViewChange;
+
     private bool _sawQuorumOfViewChanges;
     private bool _hasRequest;
 
@@ -93,9 +98,9 @@ public abstract partial class ViewReplica : IConsensusProtocol
     }
 
     /// <summary>
-    /// True if a replica that is ahead of others repeats its view change before it moves on. Protocols need this if
-    /// replicas may begin a height in different views, because one replica may then have a longer timeout than the
-    /// others in every view.
+    /// True if a replica that times out while others are still in an earlier view sends its view change again and waits
+    /// once more, instead of moving on. Protocols need this if replicas may begin a height in different views: their
+    /// timeouts then differ, and one replica could otherwise stay ahead of the others forever.
     /// </summary>
     protected virtual bool RepeatsViewChange => false;
 
@@ -177,6 +182,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
     /// <summary>Announces a decision and begins the next height.</summary>
     protected void Decide(Decision decision)
     {
+        // Replicas that have already abandoned the view would not reach this decision themselves.
         SendToViewChangers(decision);
         _decisions.Add(decision);
         OnDecided(decision);
@@ -246,6 +252,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
         }
         else if (message.Kind == MessageKind.ViewChange)
         {
+            // The sender is stuck at a height that this replica has decided; send it the missing decisions.
             _decisions.SendFrom(message.Height, message.From);
         }
     }
@@ -299,5 +306,6 @@ public abstract partial class ViewReplica : IConsensusProtocol
         _deferred.MarkDue();
     }
 
+    /// <summary>Restarts the view timer. Its timeout grows with the number of failed views at this height.</summary>
     private void SetTimer() => Context.SetTimer(ViewTimer, Settings.Timeout(View - StartView));
 }

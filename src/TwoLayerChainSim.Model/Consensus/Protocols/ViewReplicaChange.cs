@@ -35,8 +35,10 @@ public abstract partial class ViewReplica
         change.Signature, change);
 
     /// <summary>
-    /// Abandons the view after a timeout. If a correct replica is known to be in an earlier view, first repeats the
-    /// view change, which may have been lost, and waits for the next longer timeout.
+    /// Abandons the view after a timeout. There is one exception, in protocols that set
+    /// <see cref="RepeatsViewChange"/>: if this replica still waits for the view's leader and more than f replicas, and
+    /// thus a correct one, are in earlier views, it sends its view change once more and waits for the next longer
+    /// timeout.
     /// </summary>
     /// <remarks>
     /// Without the repetition, a replica could stay one view ahead forever while Byzantine replicas help the others to
@@ -64,6 +66,7 @@ public abstract partial class ViewReplica
             return;
         }
 
+        // Join a later view once more than f replicas, and thus a correct one, have announced later views.
         if (_viewChanges.FindViewToJoin(View, Settings.Faults) is { } view)
         {
             MoveTo(view, tellAll: true);

@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Model.Incentives.PbftTiming;
 /// </summary>
 /// <remarks>
 /// There are n = 3f+1 replicas. The leader (replica 0) verifies and aggregates the updates of the edge servers and
-/// hashes the block. Blocks and votes are sent to one receiver after another. Processors and uplinks are FIFO queues;
-/// the delay grows faster than linearly when replicas share them. Replies to the task's requestor use a separate
-/// channel and cost the replicas nothing.
+/// hashes the block. Blocks and votes are sent to one receiver after another. Processors and uplinks are FIFO queues.
+/// When all replicas run on one host they share a single queue, and the delay grows faster than n. Replies to the
+/// task's requestor use a separate channel and cost the replicas nothing.
 /// </remarks>
 public sealed class PbftRound
 {
@@ -46,10 +46,13 @@ public sealed class PbftRound
         var votesCarryBlock = options.Mode == PbftTimingMode.SingleHostFullVotes;
         var handling = isShared ? options.HandlingTimeSeconds : 0;
         var hash = block / HashBitsPerSecond;
+
+        // Checking a block means hashing it and verifying the signatures of the edge servers and the leader.
         _block = (
-            Sending(block), SimDuration.FromSeconds(handling + hash + ((edgeServers + 1) * options.VerifyTimeSeconds)));
+            SendingTime(block),
+            SimDuration.FromSeconds(handling + hash + ((edgeServers + 1) * options.VerifyTimeSeconds)));
         _vote = (
-            Sending(options.VoteSizeBits + (votesCarryBlock ? block : 0)),
+            SendingTime(options.VoteSizeBits + (votesCarryBlock ? block : 0)),
             SimDuration.FromSeconds(handling + options.VerifyTimeSeconds + (votesCarryBlock ? hash : 0)));
     }
 
@@ -78,6 +81,8 @@ public sealed class PbftRound
             (edgeServers * _options.VerifyTimeSeconds)
             + (edgeServers * _options.UpdateSizeBits / AggregationBitsPerSecond)
             + (_options.BlockBits(edgeServers) / HashBitsPerSecond));
+
+        // Enter queues a job and returns the time at which it ends.
         ScheduleAt(_processors[0].Enter(leaderWork), () =>
         {
             _progress[0].HasBlock = true;
@@ -85,6 +90,7 @@ public sealed class PbftRound
         });
         _simulator.Run();
 
+        // After sorting, the reply at index f is the (f+1)-th.
         _replies.Sort();
         var commits = _progress.Select(replica => replica.CommittedAt ?? SimTime.MaxValue).ToArray();
         return new PbftTimes(
@@ -138,19 +144,21 @@ public sealed class PbftRound
             Broadcast(replica, Phase.Commit);
         }
 
-        // A replica commits once it has 2f+1 commits, including its own. The leader's commit queues behind its blocks.
+        // A replica commits once it has 2f+1 commits, including its own.
         if (progress.IsPrepared && progress.CommittedAt is null && progress.Commits >= (2 * Faults) + 1)
         {
             progress.CommittedAt = _simulator.Now;
+
+            // The replica sends its reply to the requestor.
             _messages++;
-            _replies.Add(_simulator.Now + Sending(_options.VoteSizeBits)
+            _replies.Add(_simulator.Now + SendingTime(_options.VoteSizeBits)
                 + SimDuration.FromSeconds(_options.PropagationSeconds));
         }
     }
 
     private void ScheduleAt(SimTime time, Action action) => _simulator.After(time - _simulator.Now, action);
 
-    private SimDuration Sending(long bits) => SimDuration.FromSeconds(bits / _options.UplinkBitsPerSecond);
+    private SimDuration SendingTime(long bits) => SimDuration.FromSeconds(bits / _options.UplinkBitsPerSecond);
 
     private FifoServer[] CreateQueues(bool isShared)
     {

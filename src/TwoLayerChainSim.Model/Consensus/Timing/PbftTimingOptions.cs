@@ -11,6 +11,7 @@ public enum PbftTimingMode
     [Choice("All nodes run on one host with one queue", "Hu 2021, Fig. 6 (a laptop)")]
     SingleHost,
 
+    // The source tag means that this project added the mode to model an unoptimized implementation.
     [Choice("As single-host, and every vote carries the block", "[P] naive code")]
     SingleHostFullVotes,
 }
@@ -21,7 +22,9 @@ public enum PbftTimingMode
 /// </summary>
 public sealed record PbftTimingOptions
 {
+    /// <summary>The source citation of the settings that come from the paper.</summary>
     private const string Hu = "Hu et al. 2021, Fig. 6";
+
     private const long HeaderBits = 8_000;
     private const long SignatureBits = 512;
 

@@ -17,11 +17,20 @@ namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> isCorrect) : ICommitteeObserver
 {
     private readonly bool[] _isCorrect = [.. Enumerable.Range(0, replicas).Select(isCorrect)];
+
+    /// <summary>The value that the first correct replica decided, by height.</summary>
     private readonly List<Digest> _decided = [];
+
     private readonly int[] _nextHeights = new int[replicas];
+
+    /// <summary>The height and view of each correct replica's latest message.</summary>
     private readonly (int Height, int View)[] _lastPositions = new (int, int)[replicas];
+
     private readonly HashSet<Digest> _proposed = [];
+
+    /// <summary>The <see cref="VoteKey"/> of every signed vote that was observed.</summary>
     private readonly HashSet<ulong> _votes = [];
+
     private readonly PrepareVotes _prepares = new(quorum);
     private readonly Promises _promises = new();
     private readonly List<Violation> _violations = [];
@@ -51,6 +60,9 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     {
         SentCount++;
         CheckTime(now);
+
+        // Skip the client (its index equals the replica count), parallel protocol instances that do not decide (all
+        // except instance 0), and the further receivers of a broadcast.
         if (message.From < replicas && message.Instance == 0 && !IsRepeated(message))
         {
             _lastSent = message;
@@ -123,7 +135,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             _prepares.RecordProposal(message);
         }
 
+        // Raft proposes its values as log entries.
         _proposed.UnionWith(message.Body is AppendEntries append ? append.Values : []);
+
+        // A signature of 0 marks an unsigned message.
         if (message.Signature != 0)
         {
             _votes.Add(VoteKey(message.From, message.Height, message.View, message.Value, message.Signature));
@@ -138,6 +153,7 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
                 message.From, certificate.Phase, certificate.Height, certificate.View, certificate.Value);
         }
 
+        // Vote() gives the voting phase of a message kind, or null if the kind is no vote.
         if (message.Kind.Vote() is { } phase)
         {
             _prepares.RecordVote(message.From, phase, message.Height, message.View, message.Value);
@@ -194,6 +210,8 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             }
 
             distinct++;
+
+            // The deciding replica counts its own vote without sending it.
             cast += signer == replica || WasCast(certificate, i) ? 1 : 0;
         }
 
@@ -227,7 +245,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         return Verifier.Verifies(signer, statement, signature);
     }
 
-    /// <summary>Checks that a correct replica does not contradict earlier messages of correct replicas.</summary>
+    /// <summary>
+    /// Checks that a correct replica does not contradict earlier messages of correct replicas: by voting for a second
+    /// value, by leading a Raft term that has a leader, or by announcing another checkpoint digest.
+    /// </summary>
     private void CheckPromise(in ConsensusMessage message)
     {
         if (_promises.RecordAndCheck(message) is { } problem)
@@ -287,6 +308,11 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         _now = now;
     }
 
+    /// <summary>
+    /// Records a violation unless the condition holds. The details are formatted only for a violation.
+    /// </summary>
+    /// <param name="checker">The name of the checked property, e.g. "validity".</param>
+    /// <param name="clause">The description of the violation, without run-specific numbers.</param>
     private void Check(
         bool holds, string checker, string clause,
         [InterpolatedStringHandlerArgument(nameof(holds))] ref InvariantMessage details)

@@ -9,8 +9,13 @@ namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 /// </remarks>
 internal sealed class Promises
 {
-    private readonly Dictionary<ulong, Digest> _votes = [];
+    /// <summary>The value voted for, by hash of voter, message kind, height and view.</summary>
+    private readonly Dictionary<ulong, Digest> _votesSeen = [];
+
+    /// <summary>The leader of each Raft term. A message carries the term as its view.</summary>
     private readonly Dictionary<int, int> _leaders = [];
+
+    /// <summary>The announced state digest of each checkpoint, by height.</summary>
     private readonly Dictionary<int, Digest> _states = [];
 
     /// <summary>
@@ -21,9 +26,10 @@ internal sealed class Promises
     {
         MessageKind.AppendEntries when !TryRecord(_leaders, message.View, message.From) =>
             ("election", "two correct replicas lead one term"),
+        // The reported rule means that two correct replicas announced different digests for one checkpoint.
         MessageKind.Checkpoint when !TryRecord(_states, message.Height, message.Value) =>
             ("checkpoint", "correct replicas tell two states at one height"),
-        _ when message.Kind.Vote() is not null && !TryRecord(_votes, Key(message), message.Value) =>
+        _ when message.Kind.Vote() is not null && !TryRecord(_votesSeen, Key(message), message.Value) =>
             ("promise", "a correct replica votes for two values in one view"),
         _ => null,
     };
@@ -43,12 +49,15 @@ internal sealed class Promises
 /// </summary>
 /// <remarks>
 /// A prepare vote must be for a proposal of the view's leader. A pre-commit or commit vote needs the prepare votes of a
-/// quorum. A proposal counts as its sender's prepare vote. The checker does not know the leader: it requires that at
-/// least one replica proposed every value for which correct replicas voted in the view.
+/// quorum. A proposal counts as its sender's prepare vote. The checker does not know the leader. It therefore requires
+/// that some single replica proposed all the values for which correct replicas voted in the view.
 /// </remarks>
 internal sealed class PrepareVotes(int quorum)
 {
-    private readonly HashSet<ulong> _votes = [];
+    /// <summary>The prepare votes already counted, as hashes of height, view, value and voter.</summary>
+    private readonly HashSet<ulong> _votesSeen = [];
+
+    /// <summary>The number of prepare votes, by hash of height, view and value.</summary>
     private readonly Dictionary<ulong, int> _counts = [];
 
     /// <summary>Bit set of the replicas that proposed a value, by hash of height, view and value.</summary>
@@ -68,7 +77,7 @@ internal sealed class PrepareVotes(int quorum)
     public void RecordVote(int voter, VotePhase phase, int height, int view, in Digest value)
     {
         var key = Key(height, view, value);
-        if (phase == VotePhase.Prepare && _votes.Add(StableHash.Combine(key, (ulong)voter)))
+        if (phase == VotePhase.Prepare && _votesSeen.Add(StableHash.Combine(key, (ulong)voter)))
         {
             _counts[key] = _counts.GetValueOrDefault(key) + 1;
         }

@@ -9,5 +9,6 @@ internal static class DelaySpike
         name: "delay-spike",
         meaning: "Adds the given delay to consensus messages",
         needs: ["delay"],
-        (fault, _) => new MessageVerdict(MessageFate.Hold, fault.Delay));
+        // The verdict for each message: Hold delivers it late by the fault's delay.
+        judge: (fault, _) => new MessageVerdict(MessageFate.Hold, fault.Delay));
 }

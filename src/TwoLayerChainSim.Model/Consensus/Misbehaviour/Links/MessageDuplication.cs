@@ -11,5 +11,6 @@ internal static class MessageDuplication
         name: "duplication",
         meaning: "Duplicates consensus messages with the given probability; the copy arrives up to delay later",
         needs: ["probability", "delay"],
-        (fault, stream) => MessageReordering.Draw(MessageFate.Duplicate, fault, stream));
+        // With the fault's probability, duplicate the message and draw the copy's delay uniformly.
+        judge: (fault, stream) => MessageReordering.Draw(MessageFate.Duplicate, fault, stream));
 }

@@ -9,5 +9,5 @@ internal static class MessageLoss
         name: "loss",
         meaning: "Drops consensus messages with the given probability",
         needs: ["probability"],
-        (fault, stream) => stream.NextDouble() < fault.Probability ? MessageVerdict.Drop : MessageVerdict.Pass);
+        judge: (fault, stream) => stream.NextDouble() < fault.Probability ? MessageVerdict.Drop : MessageVerdict.Pass);
 }

@@ -9,16 +9,19 @@ internal static class MessageReordering
         name: "reordering",
         meaning: "Holds consensus messages for up to delay with the given probability, so that others overtake them",
         needs: ["probability", "delay"],
-        (fault, stream) => Draw(MessageFate.Hold, fault, stream));
+        judge: (fault, stream) => Draw(MessageFate.Hold, fault, stream));
 
     /// <summary>
-    /// Draws a verdict: with the fault's probability, the given fate and a uniform delay up to the fault's delay;
-    /// otherwise pass.
+    /// Draws what happens to one message. With the fault's probability, it gets the given fate (held or duplicated) and
+    /// a delay that is uniform up to the fault's delay. Otherwise it passes unchanged.
     /// </summary>
     public static MessageVerdict Draw(MessageFate fate, FaultSpec fault, RandomStream stream)
     {
+        // Both numbers are always drawn, so that the probability does not shift the draws of later messages.
         var chance = stream.NextDouble();
-        var share = stream.NextDouble();
-        return chance < fault.Probability ? new MessageVerdict(fate, fault.Delay.Scale(share)) : MessageVerdict.Pass;
+        var delayShare = stream.NextDouble();
+        return chance < fault.Probability
+            ? new MessageVerdict(fate, fault.Delay.Scale(delayShare))
+            : MessageVerdict.Pass;
     }
 }

@@ -14,12 +14,15 @@ internal static class NetworkPartition
         "[P] network partition that heals")
     {
         Apply = ApplyFault,
+        // The optional parameters in a scenario.
         Takes = ["one-way"],
     };
 
     private static void ApplyFault(FaultScene scene)
     {
         var victims = scene.Replicas;
+
+        // Add a network rule that decides on each message while the fault is active.
         scene.Judge((from, receiver) =>
         {
             var crossesPartition = victims.Contains(from) != victims.Contains(receiver);

@@ -8,6 +8,6 @@ public static class Amnesia
 {
     /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
-        "amnesia", "Crashes and restarts with no memory", MisbehaviourEntry.Byzantine,
-        scene => CrashedReplica.FromFault(scene.Fault, forgets: true));
+        "amnesia", "Crashes and restarts with no memory", Source: MisbehaviourEntry.Byzantine,
+        Behaviour: scene => CrashedReplica.FromFault(scene.Fault, forgets: true));
 }

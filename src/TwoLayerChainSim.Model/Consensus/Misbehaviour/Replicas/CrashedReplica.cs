@@ -4,7 +4,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>A replica that is down for a period and then resumes with its state, as if it had stable storage.</summary>
 /// <remarks>
-/// Messages that arrive during the outage are lost. A timer that expires during it restarts at recovery.
+/// Messages that arrive during the outage are lost. A timer that expires during it restarts at recovery. The outage
+/// begins at the start of the window, or after a given number of inputs (messages and timer expiries) or sent messages.
+/// The misbehaviour "amnesia" uses this class for a replica that restarts without its state.
 /// </remarks>
 /// <param name="window">The period of the outage.</param>
 /// <param name="pauses">True to deliver the outage's messages and timer expiries at recovery instead.</param>
@@ -26,6 +28,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
     {
         Apply = scene =>
         {
+            // Wrap the victims in this behaviour, and stop waiting for their decisions once the crash begins.
             scene.Behave();
             scene.GiveUp(scene.Replicas, scene.Fault.Window.Start);
         },
@@ -38,6 +41,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
     /// <summary>Number of sent messages after which the outage begins; 0 if unused.</summary>
     private int AfterOutputs { get; init; }
 
+    /// <summary>True if the replica restarts without its state.</summary>
     private bool Forgets { get; init; }
 
     /// <summary>Creates the outage that a fault describes.</summary>
@@ -55,8 +59,8 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
 
     /// <summary>The replica's context, which suppresses its output during the outage and records its timers.</summary>
     /// <remarks>
-    /// A timer's generation counts how often it was set or cancelled. Timers that would expire after a permanent crash
-    /// are not set.
+    /// A timer's generation counts how often it was set or cancelled, so that a postponed expiry can be recognized as
+    /// outdated. Timers that would expire after a permanent crash are not set.
     /// </remarks>
     private sealed class Context(ReplicaParts parts, CrashedReplica fault, FaultWindow window)
         : ReplicaContextDecorator(parts.Context)
@@ -72,6 +76,9 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
         public override void Send(int receiver, in ConsensusMessage message)
         {
             _outputs++;
+
+            // Only a crash that is triggered by a send can begin while the state machine is running. In any other
+            // outage, the state machine gets no input and sends nothing.
             if (fault.AfterOutputs == 0 || !IsDown)
             {
                 base.Send(receiver, message);
@@ -86,6 +93,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
                 return;
             }
 
+            // Send to one receiver at a time, so that the crash can interrupt the broadcast.
             for (var receiver = 0; receiver < parts.Settings.Replicas; receiver++)
             {
                 if (receiver != parts.Settings.Index)
@@ -149,6 +157,9 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
         private readonly Queue<Action> _postponed = new();
         private IConsensusProtocol _inner = parts.BuildWith(context);
 
+        /// <summary>
+        /// True if the replica is running and has handled all inputs that were postponed during the outage.
+        /// </summary>
         private bool IsUp => !context.IsDown && _postponed.Count == 0;
 
         public void Start()
@@ -177,6 +188,8 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
             }
             else if (pauses || !context.IsDown)
             {
+                // Either the outage is a pause, or it has just ended and earlier inputs are still waiting. The lambda
+                // needs a copy of the "in" parameter.
                 var waiting = message;
                 Postpone(() => _inner.Receive(waiting));
             }
@@ -211,6 +224,9 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
             });
         }
 
+        /// <summary>
+        /// Queues an input for the end of the outage; discards it if the replica never recovers its state.
+        /// </summary>
         private void Postpone(Action action)
         {
             if (window.End == FaultWindow.Never || fault.Forgets)

@@ -13,8 +13,10 @@ internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool 
         "delayed-leader", "As leader, proposes late by the given delay", "[P] performance attack",
         scene => new DelayedLeader(scene.Fault.Delay, scene.Fault.Window))
     {
+        // Only wrap the victims in this behaviour. Unlike Byzantine replicas, they still count as correct.
         Apply = scene => scene.Behave(),
         Needs = ["delay"],
+        // A fault of strength 0 is skipped.
         Strength = fault => fault.Delay.TotalSeconds,
     };
 
@@ -25,10 +27,12 @@ internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool 
     {
         if (!everything && message.Body is not IProposalBody)
         {
+            // Pass sends the message unchanged.
             outbox.Pass(receiver, message);
             return;
         }
 
+        // The lambda needs a copy of the "in" parameter.
         var late = message;
         outbox.Parts.Simulator.After(delay, () => outbox.Pass(receiver, late));
     }

@@ -4,8 +4,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>A Byzantine replica that casts every vote twice, for two conflicting values.</summary>
 /// <remarks>
-/// The conflicting value is the other value of an equivocation by its coalition, or else a value that nobody proposed.
-/// The two halves of the committee receive the votes in opposite order.
+/// If the replica's coalition has proposed two different values to the two halves of the committee, the replica votes
+/// for both. Otherwise its second vote is for a value that nobody proposed. The two halves receive the votes in
+/// opposite order.
 /// </remarks>
 /// <param name="coalition">The colluding replicas, which this replica joins.</param>
 internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow window) : TamperingReplica(window)
@@ -31,8 +32,11 @@ internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow windo
             return;
         }
 
+        // Halves returns the coalition's two proposed values, if any. Corrupt derives a digest that nobody proposed.
         var (first, second) = coalition.Halves(message.Value)
             ?? (message.Value, WrongProposal.Corrupt(new Proposal(message.Value, SizeBits: 0)).Value);
+
+        // Each expands a broadcast into its receivers. Restate signs the vote again for another value.
         foreach (var recipient in outbox.Each(receiver))
         {
             var (sooner, later) = coalition.IsInSecondHalf(recipient) ? (second, first) : (first, second);

@@ -18,9 +18,12 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
         "equivocating-leader",
         "As leader, proposes a different valid block to each half; its accomplices vote for both",
         MisbehaviourEntry.Byzantine,
+        // Variant derives a second valid proposal from the original one.
         scene => new EquivocatingReplica(scene.Coalition, scene.Committee.Variant, scene.Fault.Window))
     {
+        // The replica sends false messages, which a protocol that tolerates only crashes cannot withstand.
         Lies = true,
+        // The name of this misbehaviour in the command "stress".
         Verb = "equivocate",
     };
 
@@ -35,6 +38,8 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
         var (first, second) = CreateVersions(outbox, message);
+
+        // Each expands a broadcast into its receivers.
         foreach (var recipient in outbox.Each(receiver))
         {
             outbox.Pass(recipient, coalition.IsInSecondHalf(recipient) ? second : first);
@@ -46,11 +51,13 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
     {
         if (message.Body is IProposalBody body)
         {
+            // Vote is the digest that replicas vote for. Restate signs the message again with the new content.
             var replaced = body.Replace(other(body.Proposal));
             coalition.Remember(message.Value, replaced.Vote);
             return (message, outbox.Signer.Restate(message, replaced));
         }
 
+        // For a vote on a value that the coalition equivocated on, Halves returns the value that each half received.
         return outbox.IsVote(message) && coalition.Halves(message.Value) is { } halves
             ? (outbox.Signer.Restate(message, halves.First), outbox.Signer.Restate(message, halves.Second))
             : (message, message);

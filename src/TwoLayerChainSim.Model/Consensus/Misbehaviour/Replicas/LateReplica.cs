@@ -5,9 +5,11 @@ internal static class LateReplica
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "late", "Sends everything late by the given delay", MisbehaviourEntry.Byzantine,
+        // With "everything", DelayedLeader delays all messages instead of only proposals.
         scene => new DelayedLeader(scene.Fault.Delay, scene.Fault.Window, everything: true))
     {
         Needs = ["delay"],
+        // A fault of strength 0 is skipped.
         Strength = fault => fault.Delay.TotalSeconds,
     };
 }

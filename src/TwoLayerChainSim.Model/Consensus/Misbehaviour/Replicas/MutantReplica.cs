@@ -5,14 +5,16 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>A Byzantine replica that runs a modified protocol.</summary>
 /// <remarks>
-/// Variants 0 to 3 change its settings: a quorum of one, a quorum that is one too small, a short timeout, or itself as
-/// first leader. Variants 4 and above propose its own value after a view change, ignoring the prepared value. The even
-/// ones among them also omit the prepared value from their view-change messages.
+/// Variants 0 to 3 change its settings: a quorum of one, a quorum that is one too small and no tolerated faults, a
+/// short timeout, or itself as first leader. Variants 4 and above propose its own value after a view change, ignoring
+/// the prepared value. The even ones among them also omit the prepared value from their view-change messages.
 /// </remarks>
 /// <param name="window">The period in which its messages are changed. Its settings are changed throughout.</param>
 internal sealed class MutantReplica(FaultWindow window, int variant) : TamperingReplica(window)
 {
     private const int TimeoutDivisor = 16;
+
+    /// <summary>The first of the variants that change messages instead of settings.</summary>
     private const int FirstMessageVariant = 4;
 
     public static MisbehaviourEntry Entry { get; } = new(
@@ -47,11 +49,12 @@ internal sealed class MutantReplica(FaultWindow window, int variant) : Tampering
         var changesMessages = variant >= FirstMessageVariant;
         if (changesMessages && variant % 2 == 0 && message.Body is ViewChange change)
         {
-            var forgetful = ViewChange.Sign(outbox.Signer, change.Height, change.View, null);
+            var forgetful = ViewChange.Sign(outbox.Signer, change.Height, change.View, prepared: null);
             outbox.Pass(receiver, message with { Value = default, Signature = forgetful.Signature, Body = forgetful });
         }
         else if (changesMessages && message.Body is IProposalBody body && message.View > 0)
         {
+            // Restate signs the message again with the replaced proposal.
             var ownProposal = outbox.Parts.Application.Propose(message.Height);
             outbox.Pass(receiver, outbox.Signer.Restate(message, body.Replace(ownProposal)));
         }

@@ -17,8 +17,11 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
+        // Each expands a broadcast into its receivers.
         foreach (var recipient in outbox.Each(receiver))
         {
+            // Every call gives a new pseudorandom number. Mix derives an independent one for the choice of the
+            // mutation, and Restate signs the mutated message.
             var draw = outbox.Draw(seed);
             var sent = draw % MessagesPerMutation == 0
                 ? outbox.Signer.Restate(message, Mutate(message, StableHash.Mix(draw)))
@@ -35,6 +38,7 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
         {
             0 => message with { View = Math.Max(0, message.View + step) },
             1 => message with { Height = Math.Max(0, message.Height + step) },
+            // Corrupt derives a digest that nobody proposed.
             2 => message with { Value = WrongProposal.Corrupt(new Proposal(message.Value, SizeBits: 0)).Value },
             3 => message with { Kind = message.Kind == MessageKind.Prepare ? MessageKind.Commit : MessageKind.Prepare },
             _ => message with { Body = null },

@@ -8,6 +8,7 @@ public sealed class SilentReplica(FaultWindow window) : TamperingReplica(window)
         "silent", "Listens but sends no consensus messages", MisbehaviourEntry.Byzantine,
         scene => new SilentReplica(scene.Fault.Window))
     {
+        // The name of this misbehaviour in the command "stress".
         Verb = "silent",
     };
 

@@ -75,12 +75,17 @@ public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
             ? [receiver]
             : Enumerable.Range(0, Parts.Settings.Replicas).Where(other => other != Parts.Settings.Index);
 
-        /// <summary>Returns true if a message is a signed vote for a value and carries no proposal.</summary>
+        /// <summary>
+        /// Returns true if a message is a signed vote for a value and carries no proposal. The signer finds the phase
+        /// that the message was signed for, if any.
+        /// </summary>
         public bool IsVote(in ConsensusMessage message) =>
             message.Body is not IProposalBody && message.Value != default(Digest)
             && Signer.PhaseOf(message) is { } phase && phase != VotePhase.ViewChange;
 
-        /// <summary>Returns this replica's next pseudorandom number for a seed.</summary>
+        /// <summary>
+        /// Returns a new pseudorandom number on each call: a hash of the seed, the replica's index and the call count.
+        /// </summary>
         public ulong Draw(ulong seed) =>
             StableHash.Combine(StableHash.Combine(seed, (ulong)Parts.Settings.Index), ++_draws);
     }

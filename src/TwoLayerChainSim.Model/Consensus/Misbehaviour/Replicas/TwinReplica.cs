@@ -16,6 +16,7 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
     public static MisbehaviourEntry Entry { get; } = new(
         "twin", "Runs two correct validators under one identity; the variant sets who talks to whom",
         "Bano et al. 2021: Twins",
+        // The fault's Variant is a number that selects the links; the committee's Variant derives a second proposal.
         scene => new TwinReplica(
             new HalvedTwinLinks(scene.Fault.Variant, scene.Seed), scene.Committee.Variant, scene.Coalition.Twins))
     {
@@ -33,13 +34,13 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
         private readonly ITwinLinks _links;
         private readonly IConsensusProtocol _first;
         private readonly IConsensusProtocol _second;
-        private readonly TwinPost _post;
+        private readonly TwinPost _routing;
 
         public Pair(ReplicaParts parts, ITwinLinks links, Func<Proposal, Proposal> variant, TwinPost post)
         {
             _parts = parts;
             _links = links;
-            _post = post;
+            _routing = post;
             post.Join(parts.Settings.Index);
             _first = parts.BuildWith(new TwinContext(this, isSecond: false));
             _second = parts.Protocol.Create(
@@ -55,12 +56,14 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
 
         public void Receive(in ConsensusMessage message)
         {
-            if (_post.Take(_parts.Settings.Index, message) is { } isForSecond)
+            // A message from a twin has a routing entry that says which of the two twins receives it.
+            if (_routing.Take(_parts.Settings.Index, message) is { } isForSecond)
             {
                 (isForSecond ? _second : _first).Receive(message);
                 return;
             }
 
+            // Any other replica's message reaches each twin that is linked to the sender.
             var isFromTwin = message.From == _parts.Settings.Index;
             if (!isFromTwin && _links.AreLinked(second: false, message.From, isToTwin: true, message))
             {
@@ -104,10 +107,10 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             public void Send(int receiver, in ConsensusMessage message)
             {
                 var parts = pair._parts;
-                if (receiver < parts.Settings.Replicas && pair._post.Has(receiver))
+                if (receiver < parts.Settings.Replicas && pair._routing.Has(receiver))
                 {
                     // Between two twin replicas, first twins talk to each other, and so do second twins.
-                    pair._post.Add(receiver, message with { From = parts.Settings.Index }, isSecond);
+                    pair._routing.Add(receiver, message with { From = parts.Settings.Index }, isSecond);
                     parts.Context.Send(receiver, message);
                 }
                 else if (pair._links.AreLinked(isSecond, receiver, isToTwin: false, message))
@@ -127,7 +130,8 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
                     }
                     else if (pair._links.AreTwinsLinked(message))
                     {
-                        pair._post.Add(receiver, message with { From = settings.Index }, !isSecond);
+                        // The message goes to the replica's own index and is routed to the other twin.
+                        pair._routing.Add(receiver, message with { From = settings.Index }, !isSecond);
                         pair._parts.Context.Send(receiver, message);
                     }
                 }
@@ -172,15 +176,16 @@ internal sealed class HalvedTwinLinks(int variant, ulong seed) : ITwinLinks
     public bool AreLinked(bool second, int other, bool isToTwin, in ConsensusMessage message) => (variant % 4) switch
     {
         0 => true,
-        1 => IsInSecondHalf(other, 0) == second,
-        2 => IsInSecondHalf(other, message.View + 1) == second,
-        _ => second || IsInSecondHalf(other, 0),
+        1 => IsInSecondHalf(other, split: 0) == second,
+        2 => IsInSecondHalf(other, split: message.View + 1) == second,
+        _ => second || IsInSecondHalf(other, split: 0),
     };
 
     public bool AreTwinsLinked(in ConsensusMessage message) => variant >= 4;
 
-    private bool IsInSecondHalf(int other, int view) =>
-        (StableHash.Combine(seed, ((ulong)(uint)view << 32) | (uint)other) & 1) != 0;
+    /// <summary>Returns the half of a replica. Each split number gives another division into halves.</summary>
+    private bool IsInSecondHalf(int other, int split) =>
+        (StableHash.Combine(seed, ((ulong)(uint)split << 32) | (uint)other) & 1) != 0;
 }
 
 /// <summary>
@@ -210,6 +215,7 @@ public sealed class TwinPost
     {
         for (var i = 0; i < _pending.Count; i++)
         {
+            // The signatures are compared first only because that is cheaper than comparing the messages.
             if (_pending[i].Receiver == receiver && _pending[i].Message.Signature == message.Signature
                 && _pending[i].Message == message)
             {

@@ -14,6 +14,7 @@ internal sealed class WithholdingReplica(FaultWindow window) : TamperingReplica(
     {
         if (message.Body is not Decision && !outbox.IsVote(message))
         {
+            // Send the message unchanged. A message that is not passed on is dropped.
             outbox.Pass(receiver, message);
         }
     }

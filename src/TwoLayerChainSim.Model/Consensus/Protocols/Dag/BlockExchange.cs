@@ -11,16 +11,22 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// </remarks>
 /// <param name="height">The index of the decision that the graph is for.</param>
 /// <param name="isForOneCommit">
-/// True if the graph ends with its first commit. Blocks after round 0 then need certificates only if the first leader
-/// fails, so their echoes are held back until a failure shows.
+/// True if the graph ends when its first leader block is committed. If the leader of round 0 is correct, only the
+/// blocks of round 0 must be certified for that. The echoes of later blocks are therefore held back until there is a
+/// sign that this leader has failed.
 /// </param>
 internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int height, bool isForOneCommit)
 {
     private readonly BlockGraph _graph = rules.Graph;
     private readonly VoteSigner _signer = rules.Settings.Signer;
+
+    /// <summary>The echo that this replica has sent for each round and author.</summary>
     private readonly Dictionary<(int Round, int Author), ConsensusMessage> _echoed = [];
+
     private bool _holdsEchoes = isForOneCommit;
-    private int _requests;
+
+    /// <summary>Number of requests for missing parents so far, which rotates the author that is asked.</summary>
+    private int _requestCount;
 
     /// <summary>
     /// Broadcasts an echo of another replica's block, at most one per author and round. Does nothing in an uncertified
@@ -28,6 +34,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     /// </summary>
     public void Echo(DagBlock block)
     {
+        // A graph that needs only one echo, the author's own, is uncertified.
         if (rules.RequiredEchoes == 1 || block.Author == _signer.Replica
             || _echoed.ContainsKey((block.Round, block.Author)))
         {
@@ -64,13 +71,15 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     /// </summary>
     public void AskForParents(int view)
     {
+        // Orphans are blocks whose parents are missing. Their authors are listed newest first, without this replica.
         int[] authors = [.. _graph.Orphans.Select(vertex => vertex.Block.Author).Reverse().Except([_signer.Replica])];
         if (authors.Length > 0)
         {
-            context.Send(authors[_requests++ % authors.Length], CreateSyncRequest(view));
+            context.Send(authors[_requestCount++ % authors.Length], CreateSyncRequest(view));
         }
     }
 
+    /// <summary>Asks all replicas for the blocks and echoes that this replica lacks.</summary>
     public void AskAll(int view) => context.Broadcast(CreateSyncRequest(view));
 
     /// <summary>
@@ -121,8 +130,11 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
         {
             var block = vertex.Block;
             var relay = new ConsensusMessage(MessageKind.Relay, height, block.Round, default);
+
+            // The inventory lists the requester's blocks, each with a flag that is true if it is certified there.
             if (!inventory.Blocks.TryGetValue(block.Id, out var isCertified))
             {
+                // Another author's block is wrapped, so that it keeps that author's signature.
                 context.Send(requester, block.Author == _signer.Replica
                     ? vertex.Message with { Kind = MessageKind.Relay }
                     : relay with { Body = new RelayedBlock(vertex.Message) });

@@ -13,7 +13,8 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
     public int Round => block.Round;
 
     /// <summary>
-    /// The referenced blocks that have been admitted so far, in reference order. The block voted for comes last.
+    /// The referenced blocks that have been admitted to the graph so far, in the order of the block's references. Its
+    /// vote, if any, is the last reference.
     /// </summary>
     public List<Vertex> Parents { get; } = new(block.References.Length);
 
@@ -36,13 +37,14 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
     /// </summary>
     public List<Vertex> CollectAncestry(HashSet<Vertex> seen, int fromRound = 0)
     {
-        List<Vertex> past = seen.Add(this) ? [this] : [];
-        for (var i = 0; i < past.Count; i++)
+        // A breadth-first search, with the result list as its queue.
+        List<Vertex> ancestry = seen.Add(this) ? [this] : [];
+        for (var i = 0; i < ancestry.Count; i++)
         {
-            past.AddRange(past[i].Parents.Where(parent => parent.Round >= fromRound && seen.Add(parent)));
+            ancestry.AddRange(ancestry[i].Parents.Where(parent => parent.Round >= fromRound && seen.Add(parent)));
         }
 
-        return [.. past.OrderBy(vertex => (vertex.Round, vertex.Block.Author))];
+        return [.. ancestry.OrderBy(vertex => (vertex.Round, vertex.Block.Author))];
     }
 }
 
@@ -58,7 +60,9 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     private readonly OrderedDictionary<Digest, Vertex> _held = [];
     private readonly List<Vertex> _waiting = [];
     private readonly List<List<Vertex>> _rounds = [];
-    private readonly Dictionary<(VotePhase, int, Digest), VoteSet> _signatures = [];
+
+    /// <summary>The signed votes (phase Commit) and echoes (phase Prepare), by phase, round and block.</summary>
+    private readonly Dictionary<(VotePhase, int, Digest), VoteSet> _voteSets = [];
 
     /// <summary>All blocks, admitted or not, in order of arrival.</summary>
     public IEnumerable<Vertex> Held => _held.Values;
@@ -85,6 +89,7 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         Span<bool> isAuthor = stackalloc bool[settings.Replicas];
         foreach (var vertex in blocks)
         {
+            // Mark the author only if the block belongs to the round.
             isAuthor[vertex.Block.Author] |= vertex.Round == round;
         }
 
@@ -112,6 +117,8 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         var vertex = new Vertex(block, message);
         _held[block.Id] = vertex;
         _waiting.Add(vertex);
+
+        // A block's Certificate is its author's vote, with that one signature.
         GetVotes(block.Round, block.VotesFor).Add(block.Author, block.VotesFor, block.Certificate.Signatures[0]);
         if (echoes > 1 || block is LeaderBlock)
         {
@@ -131,6 +138,7 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
             _waiting.Remove(vertex);
             if (IsWellFormed(vertex))
             {
+                // A block references the previous round, so its round is at most the first one without a list.
                 if (vertex.Round == _rounds.Count)
                 {
                     _rounds.Add([]);
@@ -171,10 +179,10 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
 
     private VoteSet GetOrCreateVotes(VotePhase phase, int round, in Digest value)
     {
-        if (!_signatures.TryGetValue((phase, round, value), out var votes))
+        if (!_voteSets.TryGetValue((phase, round, value), out var votes))
         {
             votes = new VoteSet(settings.Replicas);
-            _signatures[(phase, round, value)] = votes;
+            _voteSets[(phase, round, value)] = votes;
         }
 
         return votes;

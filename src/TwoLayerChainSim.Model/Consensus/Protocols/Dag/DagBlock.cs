@@ -11,7 +11,10 @@ internal class DagBlock : IMessageBody
     /// <summary>Size in bits of a reference to another block.</summary>
     public const long ReferenceBits = 8 * Digest.Bytes;
 
-    /// <param name="ballot">The author's signed vote, which also names the height and the round.</param>
+    /// <param name="ballot">
+    /// The author's signed vote for the previous round's leader block, or for none. It also names the height and the
+    /// round.
+    /// </param>
     /// <param name="others">The references other than the vote.</param>
     /// <param name="payload">Digest of the value that the block carries, if any.</param>
     public DagBlock(VoteCertificate ballot, ImmutableArray<Digest> others, in Digest payload = default)
@@ -19,6 +22,8 @@ internal class DagBlock : IMessageBody
         Certificate = ballot;
         Others = others;
         References = ballot.Value == default ? others : others.Add(ballot.Value);
+
+        // The ballot's signature identifies author, height, round and vote. A Prefix is a digest's first 64 bits.
         ulong[] words = [ballot.Signatures[0], payload.Prefix, .. others.Select(other => other.Prefix)];
         Id = Digest.Of(System.Runtime.InteropServices.MemoryMarshal.AsBytes(words.AsSpan()));
     }
@@ -59,6 +64,7 @@ internal class DagBlock : IMessageBody
             return null;
         }
 
+        // A leader signs its block's id as a prepare vote. Any other author signs only its vote.
         var (phase, value) = block is LeaderBlock ? (VotePhase.Prepare, block.Id) : (VotePhase.Commit, message.Value);
         var statement = VoteSigner.Statement(phase, message.Height, message.View, value);
         if (!verifier.Verifies(message.From, statement, message.Signature))
@@ -71,7 +77,8 @@ internal class DagBlock : IMessageBody
             return block;
         }
 
-        // The signed header overrides the vote in the body, so an author that votes twice has made two blocks.
+        // The signed vote in the message header differs from the vote in the body, which happens when a Byzantine
+        // author votes twice. The header counts, so the message is read as a second block of that author.
         return new DagBlock(block.Certificate with { Value = value, Signatures = [message.Signature] }, block.Others);
     }
 
@@ -82,7 +89,8 @@ internal class DagBlock : IMessageBody
 
 /// <summary>The block of a round's leader. Only leader blocks propose a value.</summary>
 /// <param name="isRepeated">
-/// True if the block voted for has the same value, so that its size is not counted again.
+/// True if the previous leader's block, which this block votes for, proposed the same value. The value's size is then
+/// not counted again.
 /// </param>
 /// <param name="noVotes">The proof that a quorum did not vote for the previous leader; null if not required.</param>
 internal sealed class LeaderBlock(

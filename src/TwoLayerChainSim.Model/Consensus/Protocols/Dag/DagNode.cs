@@ -26,6 +26,8 @@ internal sealed class DagNode(
 
     private readonly ReplicaSettings _settings = rules.Settings;
     private readonly BlockGraph _graph = rules.Graph;
+
+    /// <summary>The sender of echoes (acknowledgements of blocks) and of requests for missing blocks.</summary>
     private readonly BlockExchange _exchange = new(rules, context, height, isForOneCommit: commits == 1);
 
     /// <summary>Admitted blocks that none of this replica's blocks references yet.</summary>
@@ -36,21 +38,25 @@ internal sealed class DagNode(
     private int _round = -1;
 
     /// <summary>The round after that of the last committed leader.</summary>
-    private int _firstOpenRound;
+    private int _firstUncommittedRound;
     private int _commits;
 
-    /// <summary>Number of timeouts without progress since the last commit.</summary>
+    /// <summary>Number of round timeouts since the last commit after which the round still could not end.</summary>
     private int _stalls;
+
+    /// <summary>
+    /// True if the round's timer expired when it had blocks of a quorum, so the leader is no longer awaited.
+    /// </summary>
     private bool _isOverdue;
 
     private bool IsDone => _commits == commits;
 
     /// <summary>
-    /// The round timeout. It grows with each stall and with each full rotation of leaders without a commit, but not for
-    /// a single missing leader.
+    /// The round timeout. It grows by one step with each stall, and with each full rotation of leaders plus one wave
+    /// (the three rounds of a commit) without a commit. A single missing leader does not increase it.
     /// </summary>
     private SimDuration Timeout =>
-        _settings.Timeout(_stalls + ((_round - _firstOpenRound) / (_settings.Replicas + Mysticeti.Wave)));
+        _settings.Timeout(_stalls + ((_round - _firstUncommittedRound) / (_settings.Replicas + Mysticeti.Wave)));
 
     public void Start()
     {
@@ -79,7 +85,8 @@ internal sealed class DagNode(
             return;
         }
 
-        // Towards the limit on views, a stall counts as the rounds of one failed commit (a wave).
+        // The run is abandoned after too many views, which it reads from the view field of messages. So that a stalled
+        // graph also reaches that limit, its requests report one more wave for each stall.
         var round = _round;
         var view = _round + (_stalls * Mysticeti.Wave);
         if (timer != RoundTimer)
@@ -89,6 +96,8 @@ internal sealed class DagNode(
         }
 
         _isOverdue = _graph.HasQuorum(round);
+
+        // Echoes that were held back to save messages may be needed now.
         _exchange.ReleaseEchoes();
         Advance();
         if (_round == round && !IsDone)
@@ -124,7 +133,8 @@ internal sealed class DagNode(
     }
 
     /// <summary>
-    /// Returns true if a leader with this ballot skips the previous leader and must prove that a quorum did so too.
+    /// Returns true if a leader with this ballot (signed vote) skips the previous leader, and the protocol requires it
+    /// to prove that a quorum did so too. A ballot's View is its round; the default digest is a vote for no leader.
     /// </summary>
     private bool NeedsNoVotes(VoteCertificate ballot) =>
         rules.NeedsNoVotes && ballot.View > 0 && ballot.Value == default;
@@ -156,9 +166,9 @@ internal sealed class DagNode(
                 _unreferenced.Add(vertex);
             }
 
-            while (!IsDone && rules.FindNextCommittedLeader(_firstOpenRound, _round) is { } leader)
+            while (!IsDone && rules.FindNextCommittedLeader(_firstUncommittedRound, _round) is { } leader)
             {
-                _firstOpenRound = leader.Round + 1;
+                _firstUncommittedRound = leader.Round + 1;
                 _stalls = 0;
                 if (++_commits == commits)
                 {
@@ -178,9 +188,13 @@ internal sealed class DagNode(
     private bool IsRoundOver() =>
         _graph.HasQuorum(_round) && (_isOverdue || _graph.HasQuorum(_round + 1) || IsLeaderHandled());
 
+    /// <summary>
+    /// Returns true if the round's leader block was admitted or rejected, and the protocol lets the round end.
+    /// </summary>
     private bool IsLeaderHandled() =>
         (_graph.FindLeader(_round) is not null || _rejectedRounds.Contains(_round)) && rules.IsSettled(_round);
 
+    /// <summary>Creates and broadcasts this replica's block of the next round. Returns false if it must wait.</summary>
     private bool TryMakeBlock()
     {
         var round = _round + 1;

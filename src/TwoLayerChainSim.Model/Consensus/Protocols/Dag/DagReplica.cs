@@ -23,9 +23,11 @@ internal sealed class DagReplica(
             BftQuorum.Size,
             messages)
         {
+            // A commit takes a wave of three rounds, which counts as one view towards the run's limit on views.
             RoundsPerView = Mysticeti.Wave,
 
-            // No replica can vote in a stalled graph, so a missing vote must not be blamed on the voter.
+            // Votes are broadcast, but this flag is false because it also decides who is blamed for a failed run. No
+            // replica can vote in a stalled graph, so a missing vote is not the voter's fault.
             VotesGoToAll = false,
         };
 
@@ -33,9 +35,9 @@ internal sealed class DagReplica(
     {
         if (settings.HasClient && settings.LeaderOf(0) == settings.Index)
         {
-            // The first leader waits for the request, but at most one timeout: the client would have repeated it by
-            // then.
-            context.SetTimer(0, settings.BaseTimeout);
+            // The first leader waits for the client's request, but for at most one timeout: the client would have
+            // repeated a lost request by then.
+            context.SetTimer(timer: 0, settings.BaseTimeout);
         }
         else
         {
@@ -73,6 +75,7 @@ internal sealed class DagReplica(
         }
         else if (message.Kind != MessageKind.Sync)
         {
+            // Keep a message for a later height. A request for missing blocks (Sync) is dropped: it will be repeated.
             _deferred.Add(message);
         }
     }
@@ -92,6 +95,8 @@ internal sealed class DagReplica(
 
             _nodes.Add(new DagNode(rules, context, application, _decisions.Height, commits: 1, Decide));
             _nodes[^1].Start();
+
+            // Have the messages that arrived too early replayed.
             _deferred.MarkDue();
         }
     }

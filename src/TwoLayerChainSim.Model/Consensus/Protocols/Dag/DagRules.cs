@@ -24,7 +24,10 @@ internal abstract class DagRules(ReplicaSettings settings, int echoes)
     /// </summary>
     public virtual bool NeedsNoVotes => false;
 
-    /// <summary>Returns true if a round that has a quorum of blocks and its leader block may end.</summary>
+    /// <summary>
+    /// Returns true if the protocol lets a round end that already has its leader block and the blocks of a quorum. A
+    /// protocol overrides this to wait for more, e.g. for votes.
+    /// </summary>
     public virtual bool IsSettled(int round) => true;
 
     /// <summary>Returns the first committed leader block from a round on; null if that is not yet determined.</summary>

@@ -26,12 +26,16 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     /// </summary>
     public static long Messages(int replicas) => (long)Wave * replicas * (replicas - 1);
 
-    /// <summary>Returns true if the previous round's leader is skipped or has enough votes.</summary>
+    /// <summary>
+    /// Returns true if a round may end: a quorum has skipped the previous round's leader, or enough blocks of this
+    /// round vote for it.
+    /// </summary>
     public override bool IsSettled(int round) =>
         IsSkipped(round - 1) || FindLeaderWithVotes(Graph.GetBlocks(round), round - 1) is not null;
 
     public override Vertex? FindNextCommittedLeader(int fromRound, int lastRound)
     {
+        // A leader needs two later rounds. Go backwards, because an indirect verdict depends on later verdicts.
         for (var round = lastRound - 2; round >= fromRound; round--)
         {
             if (!_verdicts.ContainsKey(round))
@@ -48,8 +52,8 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
             .ToCertificate(VotePhase.Commit, leader.Certificate.Height, leader.Round + 1, leader.Id);
 
     /// <summary>
-    /// Applies the indirect rule: returns the round's leader block if the anchor has one of its supporters as an
-    /// ancestor; otherwise null. A directly committed leader always has such a supporter.
+    /// Applies the indirect rule: returns the round's leader block if a block that supports it is among the anchor's
+    /// ancestors; otherwise null. If any replica committed the leader directly, every anchor has such an ancestor.
     /// </summary>
     protected virtual Vertex? DecideIndirectly(Vertex anchor, int round) =>
         anchor.CollectAncestry(seen: [], fromRound: round + 2)
@@ -77,6 +81,7 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     private Vertex? FindFirstCommitted(int round) =>
         _verdicts.TryGetValue(round, out var leader) ? leader ?? FindFirstCommitted(round + 1) : null;
 
+    /// <summary>Returns true if a quorum of the next round's blocks vote for no leader (the default digest).</summary>
     private bool IsSkipped(int round) => Graph.GetVotes(round + 1, default).Count(default) >= Settings.Quorum;
 
     /// <summary>Returns the leader block, two rounds earlier, that a block supports; null for none.</summary>
@@ -102,8 +107,9 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
         FindChosenLeader(blocks, round + 1, vertex => vertex.Vote, VotesNeeded);
 
     /// <summary>
-    /// Returns the leader block that the blocks of at least <paramref name="needed"/> authors in a round choose; null
-    /// if there is none.
+    /// Groups the blocks by the leader block that <paramref name="choice"/> returns for each, i.e. the one that it
+    /// votes for or supports. Returns the leader block whose group has at least <paramref name="needed"/> authors in
+    /// the round; null if there is none.
     /// </summary>
     private Vertex? FindChosenLeader(
         IReadOnlyList<Vertex> blocks, int round, Func<Vertex, Vertex?> choice, int needed) =>

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// </remarks>
 internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(settings, echoes)
 {
+    /// <summary>True: a leader that skips the previous leader must prove that a quorum did not vote for it.</summary>
     public override bool NeedsNoVotes => true;
 
     /// <summary>
@@ -20,6 +21,7 @@ internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(setting
     {
         for (var round = fromRound; round < lastRound; round++)
         {
+            // A leader block is committed directly once a quorum of the next round's blocks vote for it.
             if (Graph.FindLeader(round) is { Block.Id: var id } leader
                 && Graph.GetVotes(round + 1, id).Count(id) >= Settings.Quorum)
             {
@@ -33,8 +35,9 @@ internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(setting
     public override VoteCertificate GetCertificate(DagBlock leader) => Graph.CreateEchoCertificate(leader);
 
     /// <summary>
-    /// Applies the indirect rule: a committed leader (the anchor) also commits the latest leader among its ancestors,
-    /// recursively. Returns the earliest leader of that chain from a round on.
+    /// Applies the indirect rule: a committed leader block (the anchor) also commits the latest leader block among its
+    /// ancestors, and so on recursively. Returns the earliest block of that sequence whose round is at least
+    /// <paramref name="fromRound"/>.
     /// </summary>
     protected virtual Vertex DecideIndirectly(Vertex anchor, int fromRound)
     {
