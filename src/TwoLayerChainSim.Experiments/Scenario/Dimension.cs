@@ -1,13 +1,17 @@
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>A unit: its value in the SI unit of its dimension is 10^<paramref name="PowerOfTen"/> × <paramref name="Factor"/>.</summary>
+/// <summary>
+/// A unit: its value in the SI unit of its dimension is 10^<paramref name="PowerOfTen"/> × <paramref name="Factor"/>.
+/// </summary>
 /// <param name="Symbol">As written after a number, such as <c>ms</c>.</param>
-/// <param name="PowerOfTen">Decimal exponent, applied to the text of the number so that <c>100 ms</c> is exactly <c>0.1 s</c>.</param>
+/// <param name="PowerOfTen">
+/// Decimal exponent, applied to the text of the number so that <c>100 ms</c> is exactly <c>0.1 s</c>.
+/// </param>
 /// <param name="Factor">Remaining whole factor, such as 8 for bytes in bits.</param>
 internal sealed record Unit(string Symbol, int PowerOfTen = 0, int Factor = 1)
 {
-    /// <summary>The value of <paramref name="number"/> of this unit in the SI unit.</summary>
-    /// <param name="number">A decimal number to which <see cref="NumberText"/> has no objection.</param>
+    /// <summary>Converts <paramref name="number"/> from this unit to the SI unit.</summary>
+    /// <param name="number">A decimal number that <see cref="NumberText"/> accepts.</param>
     /// <param name="timeUnitSeconds">Seconds in one <c>t</c>.</param>
     public double ToSi(string number, double timeUnitSeconds)
     {
@@ -17,11 +21,15 @@ internal sealed record Unit(string Symbol, int PowerOfTen = 0, int Factor = 1)
     }
 }
 
-/// <summary>What a quantity measures, with the units in which it may be written.</summary>
+/// <summary>A physical dimension, such as time, with the units that a scenario may use for it.</summary>
 internal sealed class Dimension
 {
-    private Dimension(string name, string siUnit, params ReadOnlySpan<Unit> units) =>
-        (Name, SiUnit, Units) = (name, siUnit, [.. units]);
+    private Dimension(string name, string siUnit, params ReadOnlySpan<Unit> units)
+    {
+        Name = name;
+        SiUnit = siUnit;
+        Units = [.. units];
+    }
 
     public static Dimension Time { get; } = new("time", "s",
         new("ns", -9), new("us", -6), new("ms", -3), new("s"), new("min", 0, 60), new("h", 0, 3600));
@@ -57,15 +65,21 @@ internal sealed class Dimension
     public static Dimension DataRate { get; } = new("data rate", "bit/s",
         new("bit/s"), new("kbit/s", 3), new("Mbit/s", 6), new("Gbit/s", 9));
 
-    /// <summary>The dimension of a value with unit; null without unit.</summary>
+    /// <summary>Returns the dimension that the unit of a quantity belongs to; null if the text has no unit.</summary>
     /// <param name="quantity">Such as <c>10 ms</c>.</param>
-    public static Dimension? OfQuantity(string quantity) =>
-        ((Dimension[])[Time, Delay, Frequency, Power, Gain, NoiseDensity, Length, Speed, DataSize, DataRate]).FirstOrDefault(
-            dimension => dimension.Units.Any(unit => quantity.EndsWith(" " + unit.Symbol, StringComparison.Ordinal)));
+    public static Dimension? OfQuantity(string quantity)
+    {
+        Dimension[] all = [Time, Delay, Frequency, Power, Gain, NoiseDensity, Length, Speed, DataSize, DataRate];
+        return all.FirstOrDefault(dimension => dimension.Units.Any(IsUsed));
 
-    /// <summary>The initial value of a setting with its unit, in the shortest way unless the setting says which one.</summary>
+        bool IsUsed(Unit unit) => quantity.EndsWith(" " + unit.Symbol, StringComparison.Ordinal);
+    }
+
+    /// <summary>
+    /// Formats the default of a setting in the setting's unit, or else in the unit that gives the shortest text.
+    /// </summary>
     /// <param name="value">The value in the SI unit.</param>
-    /// <param name="setting">The setting; its range in <c>t</c> asks for <c>t</c>.</param>
+    /// <param name="setting">The setting. If its range is in <c>t</c>, so is the result.</param>
     public string Write(double value, SettingAttribute setting)
     {
         var symbol = setting.Unit ?? (setting.Minimum.EndsWith(" t", StringComparison.Ordinal) ? "t" : null);

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>The description of all keys, <c>topologies/README.md</c>.</summary>
+/// <summary>The generator of <c>topologies/README.md</c>, the reference of all scenario keys.</summary>
 internal static class KeyDocument
 {
     private const string Introduction = """
@@ -57,7 +57,9 @@ internal static class KeyDocument
 
         """;
 
-    /// <summary>The document; generated, so that it cannot differ from the table.</summary>
+    /// <summary>
+    /// Returns the reference in Markdown: keys by section, choices, network attributes and environments.
+    /// </summary>
     public static string ToMarkdown()
     {
         var text = new StringBuilder(Introduction);
@@ -71,8 +73,8 @@ internal static class KeyDocument
                 text.Append("| key | default | allowed | meaning | source |\n|---|---|---|---|---|\n");
             }
 
-            var initial = key.Default.Length == 0 ? "" : $"`{key.Default}`";
-            text.Append(Row($"`{key.Path}`", initial, key.Allowed, key.Description, key.Source));
+            var defaultValue = key.Default.Length == 0 ? "" : $"`{key.Default}`";
+            text.Append(FormatRow($"`{key.Path}`", defaultValue, key.Allowed, key.Description, key.Source));
         }
 
         text.Append("\n## Choices\n\n| key | word | meaning | source |\n|---|---|---|---|\n");
@@ -80,23 +82,27 @@ internal static class KeyDocument
         {
             foreach (var choice in key.Choices)
             {
-                text.Append(Row($"`{key.Path}`", $"`{choice.Name}`", choice.Description, choice.Source));
+                text.Append(FormatRow($"`{key.Path}`", $"`{choice.Name}`", choice.Description, choice.Source));
             }
         }
 
         text.Append(NetworkFiles);
         foreach (var attribute in NetworkAttribute.All)
         {
-            text.Append(Row($"{attribute.Domain}", string.Join(", ", attribute.Names.Select(name => $"`{name}`")), attribute.Meaning));
+            text.Append(FormatRow(
+                $"{attribute.Domain}", string.Join(", ", attribute.Names.Select(name => $"`{name}`")),
+                attribute.Meaning));
         }
 
         text.Append("\n## Environments\n\n| environment | key | value | source |\n|---|---|---|---|\n");
         foreach (var environment in EnvironmentCatalog.Entries)
         {
-            foreach (var value in environment.Values.Where(value => EnvironmentCatalog.Metro.Find(value.Key) != value
-                || environment == EnvironmentCatalog.Metro))
+            // The other environments list only the values in which they differ from metro-5g.
+            var metro = EnvironmentCatalog.Metro;
+            var listed = environment.Values.Where(value => environment == metro || metro.Find(value.Key) != value);
+            foreach (var value in listed)
             {
-                text.Append(Row($"`{environment.Name}`", $"`{value.Key}`", $"`{value.Value}`", value.Source));
+                text.Append(FormatRow($"`{environment.Name}`", $"`{value.Key}`", $"`{value.Value}`", value.Source));
             }
         }
 
@@ -109,6 +115,6 @@ internal static class KeyDocument
         return text.ToString();
     }
 
-    private static string Row(params IEnumerable<string> cells) =>
+    private static string FormatRow(params IEnumerable<string> cells) =>
         $"| {string.Join(" | ", cells.Select(cell => cell.Replace("|", "\\|", StringComparison.Ordinal)))} |\n";
 }

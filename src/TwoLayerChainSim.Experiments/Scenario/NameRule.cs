@@ -3,19 +3,23 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// What may stand in a text cell of a result file. The rule keeps separators, quotes, line ends and spreadsheet formulas
+/// The validation of text cells in result files. It keeps separators, quotes, line ends and spreadsheet formulas
 /// (<c>=cmd</c>) out of the CSV files, so no cell ever needs quoting.
 /// </summary>
 internal static partial class NameRule
 {
     public const int MostCharacters = 64;
 
-    /// <summary>True for 1 to 64 letters, digits, <c>_</c>, <c>.</c> or <c>-</c>, the first a letter or digit.</summary>
+    /// <summary>
+    /// Returns whether the text is 1 to 64 letters, digits, <c>_</c>, <c>.</c> or <c>-</c> and starts with a letter or
+    /// digit.
+    /// </summary>
     public static bool IsName(string text) => NamePattern().IsMatch(text);
 
-    /// <summary>True for a name or a finite number in invariant culture, e.g. <c>-3</c> or <c>1E-05</c>.</summary>
+    /// <summary>Returns whether the text is a name or a finite number, such as <c>-3</c> or <c>1E-05</c>.</summary>
     public static bool IsValue(string text) =>
-        IsName(text) || (NumberPattern().IsMatch(text) && double.IsFinite(double.Parse(text, CultureInfo.InvariantCulture)));
+        IsName(text)
+            || (NumberPattern().IsMatch(text) && double.IsFinite(double.Parse(text, CultureInfo.InvariantCulture)));
 
     internal static void RequireName(string text, string what) =>
         Require.That(IsName(text), $"{what} '{text}' is not 1 to 64 letters, digits, '_', '.' or '-'");

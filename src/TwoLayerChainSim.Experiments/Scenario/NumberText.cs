@@ -3,12 +3,17 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// The one grammar of numbers in scenarios: decimal digits, a point, an exponent. YAML's octal <c>010</c>, <c>0x10</c>,
-/// <c>1_000</c>, <c>.5</c>, <c>.nan</c> and <c>1e400</c> are refused, because readers of YAML disagree about them.
+/// The grammar of numbers in scenarios: decimal digits, an optional fraction and an optional exponent.
 /// </summary>
+/// <remarks>
+/// YAML's octal <c>010</c>, <c>0x10</c>, <c>1_000</c>, <c>.5</c>, <c>.nan</c> and <c>1e400</c> are rejected, because
+/// YAML parsers disagree about them.
+/// </remarks>
 internal static partial class NumberText
 {
-    /// <summary>Says why <paramref name="text"/> is not a finite decimal number; null when it is one.</summary>
+    /// <summary>
+    /// Returns the reason why <paramref name="text"/> is not a finite decimal number; null if it is one.
+    /// </summary>
     /// <param name="text">Text without its unit.</param>
     public static string? Objection(string text)
     {
@@ -20,14 +25,16 @@ internal static partial class NumberText
                 return "too large for a number";
             }
 
-            return value == 0 && Mantissa(text).IndexOfAnyInRange('1', '9') >= 0 ? "too small for a number" : null;
+            var hasUnderflowed = value == 0 && Mantissa(text).IndexOfAnyInRange('1', '9') >= 0;
+            return hasUnderflowed ? "too small for a number" : null;
         }
 
         var lower = text.TrimStart('+', '-').ToLowerInvariant();
         return lower switch
         {
             ".nan" or "nan" or ".inf" or "inf" or "infinity" => "not a finite number",
-            _ when lower.StartsWith("0x", StringComparison.Ordinal) || lower.StartsWith("0o", StringComparison.Ordinal) =>
+            _ when lower.StartsWith("0x", StringComparison.Ordinal)
+                || lower.StartsWith("0o", StringComparison.Ordinal) =>
                 "only decimal numbers are read",
             _ when lower.Contains('_', StringComparison.Ordinal) => "digits must not be separated by '_'",
             _ when LeadingZero().IsMatch(lower) => "leading zeros are refused (octal in some readers)",
@@ -37,20 +44,25 @@ internal static partial class NumberText
         };
     }
 
-    /// <summary>The number times 10^<paramref name="power"/>, by moving the exponent in the text (exact).</summary>
-    /// <param name="number">A decimal number without objection.</param>
+    /// <summary>Multiplies a number by 10^<paramref name="power"/> exactly, by changing its written exponent.</summary>
+    /// <param name="number">A valid decimal number.</param>
     public static string ShiftExponent(string number, int power)
     {
-        var at = number.AsSpan().IndexOfAny('e', 'E');
-        var exponent = at < 0 ? 0 : int.Parse(number.AsSpan(at + 1), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture);
-        return string.Create(CultureInfo.InvariantCulture, $"{(at < 0 ? number : number[..at])}e{exponent + power}");
+        var exponentMark = number.AsSpan().IndexOfAny('e', 'E');
+        var exponent = exponentMark < 0
+            ? 0
+            : int.Parse(number.AsSpan(exponentMark + 1), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture);
+        return string.Create(
+            CultureInfo.InvariantCulture, $"{(exponentMark < 0 ? number : number[..exponentMark])}e{exponent + power}");
     }
 
-    /// <summary>The shortest text that reads back as <paramref name="value"/>.</summary>
+    /// <summary>Returns the shortest text that parses back to <paramref name="value"/>.</summary>
     public static string Shortest(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 
     private static ReadOnlySpan<char> Mantissa(string text) =>
-        text.AsSpan().IndexOfAny('e', 'E') is var at && at >= 0 ? text.AsSpan(0, at) : text;
+        text.AsSpan().IndexOfAny('e', 'E') is var exponentMark && exponentMark >= 0
+            ? text.AsSpan(0, exponentMark)
+            : text;
 
     [GeneratedRegex(@"\A[+-]?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]{1,4})?\z", RegexOptions.CultureInvariant)]
     private static partial Regex DecimalNumber();

@@ -3,23 +3,24 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>A word that has another name now.</summary>
 /// <param name="Old">The old name; one that ends with a dot is a section, whose keys all moved.</param>
 /// <param name="Name">The new name.</param>
-/// <param name="Adds">A field that says what the old word said beside it, such as <c>pause: true</c>; empty for none.</param>
+/// <param name="Adds">An extra field that the old name implied, such as <c>pause: true</c>; empty for none.</param>
 internal sealed record RenamedWord(string Old, string Name, string Adds = "");
 
-/// <summary>A value whose old meaning is said by another value now.</summary>
-/// <param name="Before">A key that came with the new meaning: a configuration with all keys but this one has the old meaning.</param>
+/// <summary>
+/// A value whose meaning has changed: <paramref name="Value"/> now means what <paramref name="Old"/> did.
+/// </summary>
+/// <param name="Before">A key added with the change. A config.yaml that lacks it has the old meaning.</param>
 internal sealed record RefinedValue(string Key, string Old, string Value, string Before);
 
 /// <summary>
-/// Every word of a scenario, a result or a campaign record that was renamed: keys, choices, metrics and fields. Whoever renames one adds
-/// a line to <see cref="All"/>, at the end, and files, scripts and results with the old name keep working, with a remark that names
-/// the new one.
+/// The renamed keys, choices, metrics and campaign record fields. Files, scripts and results with an old name keep
+/// working, with a warning that gives the new name. To rename a word, append a line to <see cref="All"/>:
 /// <code>
 /// new("two-layer.roni-tolerance", "aggregation.roni-tolerance")    a key, with its section
 /// new("gmuc.", "global-chain.")                                    all keys of a section
 /// new("equivocate", "equivocating-leader")                         a choice, a metric or a field of a record
 /// </code>
-/// A line counts only where the old word means nothing and the new one does, so the same short word may go on to live elsewhere.
+/// A line applies only where the old word is unknown and the new one is known, so other keys may keep the old word.
 /// A word that is renamed again gets a second line; the first one stays.
 /// </summary>
 internal static class RenamedWords
@@ -37,34 +38,41 @@ internal static class RenamedWords
     /// <summary>Values that had a wider meaning in configurations that a run wrote.</summary>
     internal static ImmutableArray<RefinedValue> Refined { get; } =
     [
-        // Every stall through malicious devices was called safe and live.
+        // This verdict used to include stalls caused by malicious devices.
         new("expect.verdicts", "[safe-and-live]", "[safe-and-live, outvoted]", Before: "sweep.axes"),
     ];
 
-    /// <summary>What an unknown word is called now; null when it never was a word.</summary>
-    /// <param name="isKnown">Whether a word means something at this place.</param>
-    public static RenamedWord? Find(string word, Func<string, bool> isKnown) => isKnown(word) ? null : Find(word, isKnown, 0);
+    /// <summary>Returns the renaming of an outdated word; null if the word is current or never existed.</summary>
+    /// <param name="isKnown">The test for whether a word is valid in the caller's context.</param>
+    public static RenamedWord? Find(string word, Func<string, bool> isKnown) =>
+        isKnown(word) ? null : Find(word, isKnown, 0);
 
-    /// <summary>A word, or what it is called now.</summary>
+    /// <summary>Returns the current name of a word, or the word itself if it was not renamed.</summary>
     public static string NameOf(string word, Func<string, bool> isKnown) => Find(word, isKnown)?.Name ?? word;
 
-    /// <summary>The old names of words, for options that accept listed words only.</summary>
+    /// <summary>Returns the old names of the known words, for options that accept listed words only.</summary>
     public static IEnumerable<string> OldNames(IReadOnlyCollection<string> known) =>
         All.Select(word => word.Old).Where(old => Find(old, known.Contains) is not null);
 
-    /// <summary>Whether a section of this name had keys that are elsewhere now.</summary>
-    public static bool WasSection(string name) => All.Any(word => word.Old.StartsWith(name + ".", StringComparison.Ordinal));
+    /// <summary>Returns whether the name is that of a section whose keys have moved.</summary>
+    public static bool WasSection(string name) =>
+        All.Any(word => word.Old.StartsWith(name + ".", StringComparison.Ordinal));
 
-    /// <summary>Later lines only: a chain of renamings ends.</summary>
+    /// <summary>Follows a chain of renamings. Each step searches only later lines, so the chain always ends.</summary>
     private static RenamedWord? Find(string word, Func<string, bool> isKnown, int from)
     {
         for (var i = from; i < All.Length; i++)
         {
             var (old, name, adds) = All[i];
-            var now = old == word ? name
-                : old.EndsWith('.') && word.StartsWith(old, StringComparison.Ordinal) ? name + word[old.Length..]
-                : null;
-            if (now is not null && (isKnown(now) ? new(word, now, adds) : Find(now, isKnown, i + 1)) is { } found)
+            var isInMovedSection = old.EndsWith('.') && word.StartsWith(old, StringComparison.Ordinal);
+            if (old != word && !isInMovedSection)
+            {
+                continue;
+            }
+
+            var newWord = name + word[old.Length..];
+            var found = isKnown(newWord) ? new RenamedWord(word, newWord, adds) : Find(newWord, isKnown, i + 1);
+            if (found is not null)
             {
                 return found with { Old = word, Adds = found.Adds.Length > 0 ? found.Adds : adds };
             }

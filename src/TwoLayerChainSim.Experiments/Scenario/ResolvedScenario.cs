@@ -5,18 +5,23 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>A complete, valid, immutable configuration: every key of the table with a checked value in SI units.</summary>
+/// <summary>
+/// A complete, valid, immutable configuration: every key of the table with a checked value in SI units.
+/// </summary>
 internal sealed class ResolvedScenario
 {
-    /// <summary>How <see cref="ToYaml"/> begins.</summary>
+    /// <summary>The first line of <see cref="ToYaml"/>, which marks a file as written by the tool.</summary>
     public const string FirstLine = "# Effective scenario: every key with its value.";
 
     private readonly ProgramFacts? _program;
 
-    internal ResolvedScenario(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null) =>
-        (Values, _program) = (values, program);
+    internal ResolvedScenario(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null)
+    {
+        Values = values;
+        _program = program;
+    }
 
-    /// <summary>What a scenario without any key is.</summary>
+    /// <summary>The scenario in which every key has its default.</summary>
     public static ResolvedScenario Default => field ??= ScenarioReader.ReadText("{}", "scenario.yaml").Scenario!;
 
     /// <summary>All keys in the order of the table.</summary>
@@ -33,17 +38,17 @@ internal sealed class ResolvedScenario
     public bool Trains => Settings.World.Learning.Mode == LearningMode.Real;
 
     /// <summary>
-    /// SHA-256 over the keys of <see cref="ToYaml"/> and their values in SI units, in lower-case hexadecimal; where values came
-    /// from does not matter.
+    /// SHA-256 over the keys of <see cref="ToYaml"/> and their values in SI units, in lower-case hexadecimal; where
+    /// values came from does not matter.
     /// </summary>
     public string ConfigHash => field ??= Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
         string.Concat(Portable.Select(value => $"{value.Key.Path}={value.Value.SiText(value.Key)}\n")))));
 
-    /// <summary>The first digits of the hash, with which the ids of runs begin.</summary>
+    /// <summary>The first 12 digits of the hash, which prefix the ids of runs.</summary>
     public string Configuration => ConfigHash[..12];
 
     /// <summary>
-    /// All values but folders: where data lie differs between machines; their name and hash are keys of their own.
+    /// All values except folders, whose paths differ between machines. Other keys identify the data in them.
     /// </summary>
     private IEnumerable<ResolvedValue> Portable => Values.Where(value => value.Key.Kind != KeyKind.Folder);
 
@@ -59,10 +64,10 @@ internal sealed class ResolvedScenario
         }
     }
 
-    /// <summary>The same scenario with other values, checked like the first one.</summary>
+    /// <summary>Applies overrides and validates the resulting scenario.</summary>
     public ScenarioReadResult With(params IEnumerable<ScenarioOverride> overrides) => WithChanges([], overrides);
 
-    /// <summary>The same with the changes of a variant, then other values.</summary>
+    /// <summary>Applies the changes of a variant, then overrides, and validates the resulting scenario.</summary>
     public ScenarioReadResult WithChanges(IEnumerable<ResolvedValue> changes, IEnumerable<ScenarioOverride> overrides)
     {
         var diagnostics = new DiagnosticList();
@@ -73,17 +78,19 @@ internal sealed class ResolvedScenario
         return _program is null ? read : read with { Scenario = read.Scenario?.Knowing(_program) };
     }
 
-    /// <summary>The same scenario with what its program said of itself.</summary>
+    /// <summary>
+    /// Returns a copy that includes the facts that the user's training program reported, such as its model size.
+    /// </summary>
     public ResolvedScenario Knowing(ProgramFacts program) => new(Values, program);
 
     /// <summary>
-    /// The effective configuration: every key but folders, as YAML that reads back to the same values and is then the same text.
+    /// Returns the text of config.yaml: every key except folders. Reading and writing it again gives the same text.
     /// </summary>
     public string ToYaml()
     {
         var yaml = new StringBuilder($"{FirstLine}\n{ModelRevision.Comment}\n");
         var section = "";
-        var varies = Settings.Compare is not { Variants.IsEmpty: true, WhatIf.IsEmpty: true, HasEdge: false };
+        var hasVariants = Settings.Compare is not { Variants.IsEmpty: true, WhatIf.IsEmpty: true, HasEdge: false };
         foreach (var (key, value, origin) in Portable)
         {
             if (key.Section != section)
@@ -92,9 +99,10 @@ internal sealed class ResolvedScenario
                 yaml.Append(section).Append(":\n");
             }
 
-            // Written out, such a default would no longer follow what a variant changes.
-            var follows = varies && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path);
-            yaml.Append(section.Length == 0 ? "" : "  ").Append(follows ? "# " : "")
+            // Comment out a dependent default. As a written value, it would no longer follow a variant's changes.
+            var isCommentedOut =
+                hasVariants && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path);
+            yaml.Append(section.Length == 0 ? "" : "  ").Append(isCommentedOut ? "# " : "")
                 .Append(key.Leaf).Append(": ").Append(value.Yaml).Append('\n');
         }
 

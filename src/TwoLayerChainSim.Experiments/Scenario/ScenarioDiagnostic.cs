@@ -1,12 +1,12 @@
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>Where a value came from.</summary>
+/// <summary>The source location of a scenario value.</summary>
 /// <param name="Source">A file as the user named it, an option such as <c>--set</c>, or <c>default</c>.</param>
 /// <param name="Line">Line in the file from 1; 0 when the source is no file.</param>
 /// <param name="Column">Column in the file from 1; 0 when the source is no file.</param>
 public readonly record struct ValueOrigin(string Source, int Line = 0, int Column = 0)
 {
-    /// <summary>The table's default.</summary>
+    /// <summary>The origin of a value that the user did not set.</summary>
     public static ValueOrigin Default { get; } = new("default");
 
     /// <inheritdoc/>
@@ -23,12 +23,13 @@ public enum Severity
     Warning,
 }
 
-/// <summary>One thing that is wrong or remarkable about a scenario.</summary>
-/// <param name="Key">Dotted key; empty when the whole file is concerned.</param>
-/// <param name="Allowed">What may be written; null when there is nothing to list.</param>
-/// <param name="Suggestion">What was probably meant; null when nothing is close.</param>
+/// <summary>An error or warning about a scenario.</summary>
+/// <param name="Key">The dotted key; empty if the diagnostic concerns the whole file.</param>
+/// <param name="Allowed">A description of the valid values; null if there is none.</param>
+/// <param name="Suggestion">The probably intended spelling; null if no valid one is close.</param>
 public sealed record ScenarioDiagnostic(
-    Severity Severity, ValueOrigin Origin, string Key, string Problem, string? Allowed = null, string? Suggestion = null)
+    Severity Severity, ValueOrigin Origin, string Key, string Problem, string? Allowed = null,
+    string? Suggestion = null)
 {
     /// <summary>The only scheme that is concerned; null for all.</summary>
     internal string? Scheme { get; init; }
@@ -44,10 +45,10 @@ public sealed record ScenarioDiagnostic(
         $"{Origin}: {(Severity == Severity.Warning ? "warning: " : "")}{(Key.Length == 0 ? "" : Key + ": ")}{Message}";
 }
 
-/// <summary>Collects diagnostics, up to a limit, and sorts them by place.</summary>
+/// <summary>A collector of diagnostics, up to a limit, that sorts them by source location.</summary>
 internal sealed class DiagnosticList
 {
-    /// <summary>More errors than this are not read by anybody.</summary>
+    /// <summary>The maximum number of diagnostics to keep. Further ones are only counted.</summary>
     private const int Limit = 100;
 
     private readonly List<ScenarioDiagnostic> _items = [];
@@ -59,13 +60,14 @@ internal sealed class DiagnosticList
 
     public bool HasErrors => _items.Exists(item => item.Severity == Severity.Error);
 
-    /// <summary>Where the keys that are being read stand, such as <c>clients[0].</c>; it begins their names in errors.</summary>
+    /// <summary>The prefix for key names in messages while a nested item is read, such as <c>clients[0].</c>.</summary>
     public string Around { get; set; } = "";
 
-    public void Error(ValueOrigin origin, string key, string problem, string? allowed = null, string? suggestion = null) =>
-        Add(new(Severity.Error, origin, Around + key, problem, allowed, suggestion));
+    public void Error(
+        ValueOrigin origin, string key, string problem, string? allowed = null, string? suggestion = null) =>
+            Add(new(Severity.Error, origin, Around + key, problem, allowed, suggestion));
 
-    /// <summary>Remarks, once for each word, that a word has another name now.</summary>
+    /// <summary>Warns, once per word, that a word has been renamed.</summary>
     public void Renamed(ValueOrigin origin, string key, RenamedWord word)
     {
         if (_renamed.Add(word.Old))
@@ -88,7 +90,7 @@ internal sealed class DiagnosticList
         }
     }
 
-    /// <summary>All errors by place; the warnings when there are none.</summary>
+    /// <summary>Returns the errors, or the warnings if there is no error, sorted by source location.</summary>
     public IReadOnlyList<ScenarioDiagnostic> Sorted()
     {
         var severity = HasErrors ? Severity.Error : Severity.Warning;

@@ -2,13 +2,13 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>A fault of a scenario with the places where it was written.</summary>
-/// <param name="Path">Its place in the list, such as <c>faults[0]</c>.</param>
+/// <summary>An item of a scenario's list <c>faults</c>, with its source locations for messages.</summary>
+/// <param name="Path">The item's position in the list, such as <c>faults[0]</c>.</param>
 /// <param name="Yaml">The fault as it is written into a scenario file.</param>
-/// <param name="Fields">Places of the values by field.</param>
+/// <param name="Fields">The source location of each written field.</param>
 internal sealed record ScenarioFault(
     string Path, FaultSpec Spec, string Yaml, ValueOrigin Origin, ImmutableDictionary<string, ValueOrigin> Fields)
 {
-    /// <summary>Place of a field, or of the item when the field was not written.</summary>
+    /// <summary>Returns the source location of a field, or of the item if the field is not written.</summary>
     public ValueOrigin PlaceOf(string field) => Fields.GetValueOrDefault(field, Origin);
 }

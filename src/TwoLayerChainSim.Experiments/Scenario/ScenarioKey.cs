@@ -3,7 +3,7 @@ using TwoLayerChainSim.Experiments.Scenario.Keys;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>What kind of value a key takes.</summary>
+/// <summary>The type of a key's value. <see cref="ScenarioKey.Allowed"/> describes each type.</summary>
 internal enum KeyKind
 {
     Quantity,
@@ -25,7 +25,9 @@ internal enum KeyKind
     Variants,
 }
 
-/// <summary>One line of the table of scenario keys; reader, validator, <c>--set</c>, <c>list</c> and documents are fed by it.</summary>
+/// <summary>
+/// The definition of a scenario key. Reading, validation, <c>--set</c>, <c>list</c> and the key reference all use it.
+/// </summary>
 internal sealed record ScenarioKey
 {
     /// <summary>Dotted kebab-case name, such as <c>network.mec-nodes</c>.</summary>
@@ -37,7 +39,7 @@ internal sealed record ScenarioKey
     public required string Default { get; init; }
 
     /// <summary>
-    /// The value of a key that came after the first release with which runs are as if it did not exist; null for older keys.
+    /// The value that gives the results of the releases before this key was added; null for a key of the first release.
     /// </summary>
     public string? Before { get; init; }
 
@@ -46,7 +48,9 @@ internal sealed record ScenarioKey
 
     public required string Description { get; init; }
 
-    /// <summary>Paper and place, or <c>[P]</c> and the reason of this project.</summary>
+    /// <summary>
+    /// The paper and section that the default comes from, or <c>[P]</c> and the reason for this project's choice.
+    /// </summary>
     public required string Source { get; init; }
 
     public Dimension? Dimension { get; init; }
@@ -59,21 +63,27 @@ internal sealed record ScenarioKey
 
     public ImmutableArray<KeyChoice> Choices { get; init; } = [];
 
-    /// <summary>The word that a whole number may be instead, where it may be missing.</summary>
+    /// <summary>
+    /// The word that a <see cref="KeyKind.WholeOrWord"/> key accepts in place of a number. It stands for null.
+    /// </summary>
     public string Unset { get; init; } = "all";
 
-    /// <summary>Why a known word makes no sense here; null for others.</summary>
+    /// <summary>
+    /// A function that returns why a value is not allowed for this key; null if it has no specific reason.
+    /// </summary>
     public Func<string, string?> Objection { get; init; } = _ => null;
 
-    /// <summary>When it changes anything.</summary>
+    /// <summary>The condition under which the key has an effect.</summary>
     public KeyCondition When { get; init; } = KeyCondition.Always;
 
     /// <summary>The part before the first dot; empty for a key of the top level.</summary>
-    public string Section => Path.Contains('.', StringComparison.Ordinal) ? Path[..Path.IndexOf('.', StringComparison.Ordinal)] : "";
+    public string Section =>
+        Path.Contains('.', StringComparison.Ordinal) ? Path[..Path.IndexOf('.', StringComparison.Ordinal)] : "";
 
+    /// <summary>The name without the section.</summary>
     public string Leaf => Section.Length == 0 ? Path : Path[(Section.Length + 1)..];
 
-    /// <summary>What may be written, for messages and documents.</summary>
+    /// <summary>A description of the valid values, for messages and documents.</summary>
     public string Allowed => Kind switch
     {
         KeyKind.Quantity => $"{Minimum} to {Maximum} (unit: {Dimension!.UnitList})",
@@ -97,10 +107,11 @@ internal sealed record ScenarioKey
     };
 
     /// <summary>Whether a value is a list in brackets.</summary>
-    public bool IsList => Kind is KeyKind.ChoiceList or KeyKind.TextList or KeyKind.WholeList or KeyKind.NumberList or KeyKind.FaultList
-        or KeyKind.Command;
+    public bool IsList =>
+        Kind is KeyKind.ChoiceList or KeyKind.TextList or KeyKind.WholeList or KeyKind.NumberList or KeyKind.FaultList
+            or KeyKind.Command;
 
-    /// <summary>Whether a word is one of those to choose from.</summary>
+    /// <summary>Returns whether a word is one of the key's choices.</summary>
     public bool IsChoice(string word) => Choices.Any(choice => choice.Name == word);
 
     private string ChoiceNames => string.Join(", ", Choices.Select(choice => choice.Name));
@@ -115,31 +126,36 @@ internal static class ScenarioKeys
     /// <summary>All keys, and the fields of the items of the list <c>faults</c> as if these were a section.</summary>
     public static ImmutableArray<ScenarioKey> WithFaultFields { get; } = [.. All, .. FaultKeys.All];
 
-    /// <summary>The same as a table.</summary>
+    /// <summary>The keys of <see cref="All"/> with an index by name.</summary>
     internal static KeyTable Table { get; } = new(All);
 
-    /// <summary>Position of a key in <see cref="All"/>; -1 when there is no such key.</summary>
+    /// <summary>Returns the position of a key in <see cref="All"/>; -1 if there is no such key.</summary>
     public static int IndexOf(string path) => Table.IndexOf(path);
 
-    /// <summary>A key, or what it is called now.</summary>
+    /// <summary>Returns the current name of a key that may have been renamed.</summary>
     public static string NameOf(string path) => RenamedWords.NameOf(path, IsKey);
 
-    /// <summary>The value of a key as it is written, with the names that its words have now.</summary>
+    /// <summary>Returns the text of a key's value with renamed choices replaced by their current names.</summary>
     public static string WordOf(string path, string value)
     {
-        if (IndexOf(path) is not (>= 0 and var index) || All[index] is not { Kind: KeyKind.Choice or KeyKind.ChoiceList } key)
+        var index = IndexOf(path);
+        if (index < 0 || All[index] is not { Kind: KeyKind.Choice or KeyKind.ChoiceList } key)
         {
             return value;
         }
 
-        return key.IsList
-            ? $"[{string.Join(", ", value.Trim('[', ']').Split(", ").Select(word => RenamedWords.NameOf(word, key.IsChoice)))}]"
-            : RenamedWords.NameOf(value, key.IsChoice);
+        if (!key.IsList)
+        {
+            return RenamedWords.NameOf(value, key.IsChoice);
+        }
+
+        var words = value.Trim('[', ']').Split(", ").Select(word => RenamedWords.NameOf(word, key.IsChoice));
+        return $"[{string.Join(", ", words)}]";
     }
 
     internal static bool IsKey(string path) => IndexOf(path) >= 0;
 
-    /// <summary>A key that exists.</summary>
+    /// <summary>Returns the key with this path, which must exist.</summary>
     public static ScenarioKey Of(string path)
     {
         var index = IndexOf(path);
@@ -160,6 +176,6 @@ internal sealed class KeyTable(ImmutableArray<ScenarioKey> keys)
     public ImmutableArray<string> Sections { get; } =
         [.. keys.Select(key => key.Section).Where(section => section.Length > 0).Distinct()];
 
-    /// <summary>Position of a key; -1 when there is no such key.</summary>
+    /// <summary>Returns the position of a key; -1 if there is no such key.</summary>
     public int IndexOf(string path) => _index.GetValueOrDefault(path, -1);
 }

@@ -16,68 +16,74 @@ internal static class ScenarioSchema
     /// <summary>The first line of a scenario, by which editors find the schema.</summary>
     public const string Modeline = $"# yaml-language-server: $schema={FileName}";
 
-    private const string Number = @"[+-]?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?";
+    private const string NumberPattern = @"[+-]?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?";
 
-    private static readonly JsonSerializerOptions Readable =
+    private static readonly JsonSerializerOptions IndentedJson =
         new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static string ToJson()
     {
-        var root = Section(ScenarioKeys.All.Where(key => key.Section.Length == 0));
+        var root = DescribeSection(ScenarioKeys.All.Where(key => key.Section.Length == 0));
         foreach (var section in ScenarioKeys.Table.Sections)
         {
-            root["properties"]![section] = Section(ScenarioKeys.All.Where(key => key.Section == section));
+            root["properties"]![section] = DescribeSection(ScenarioKeys.All.Where(key => key.Section == section));
         }
 
         root.Insert(0, "$schema", "http://json-schema.org/draft-07/schema#");
         root.Insert(1, "title", "Scenario of TwoLayerChainSim");
-        return root.ToJsonString(Readable) + "\n";
+        return root.ToJsonString(IndentedJson) + "\n";
     }
 
-    private static JsonObject Section(IEnumerable<ScenarioKey> keys) => new()
+    private static JsonObject DescribeSection(IEnumerable<ScenarioKey> keys) => new()
     {
         ["type"] = "object",
         ["additionalProperties"] = false,
-        ["properties"] = new JsonObject(keys.Select(key => KeyValuePair.Create(key.Leaf, (JsonNode?)Property(key)))),
+        ["properties"] =
+            new JsonObject(keys.Select(key => KeyValuePair.Create(key.Leaf, (JsonNode?)DescribeProperty(key)))),
     };
 
-    private static JsonObject Property(ScenarioKey key)
+    private static JsonObject DescribeProperty(ScenarioKey key)
     {
         var words = key.Choices.Select(choice => $"\n- {choice.Name}: {choice.Description}");
-        var initial = key.Default.Length == 0 ? "" : $" Default: {key.Default}.";
-        var property = Value(key);
-        property["description"] = $"{key.Description}.{initial} Allowed: {key.Allowed}. Source: {key.Source}{string.Concat(words)}";
+        var defaultText = key.Default.Length == 0 ? "" : $" Default: {key.Default}.";
+        var property = DescribeValue(key);
+        property["description"] =
+            $"{key.Description}.{defaultText} Allowed: {key.Allowed}. Source: {key.Source}{string.Concat(words)}";
         return property;
     }
 
-    private static JsonObject Value(ScenarioKey key) => key.Kind switch
+    private static JsonObject DescribeValue(ScenarioKey key) => key.Kind switch
     {
         KeyKind.Quantity => new()
         {
             ["type"] = "string",
-            ["pattern"] = $"^{Number} ({string.Join('|', key.Dimension!.Units.Select(unit => unit.Symbol))})$",
+            ["pattern"] = $"^{NumberPattern} ({string.Join('|', key.Dimension!.Units.Select(unit => unit.Symbol))})$",
             ["patternErrorMessage"] = $"Allowed: {key.Allowed}", // Editors show it instead of the pattern.
         },
-        KeyKind.Number => Range("number", key),
-        KeyKind.Whole => Range("integer", key),
-        KeyKind.WholeOrWord => new() { ["anyOf"] = new JsonArray(Range("integer", key), new JsonObject { ["const"] = key.Unset }) },
+        KeyKind.Number => DescribeRange("number", key),
+        KeyKind.Whole => DescribeRange("integer", key),
+        KeyKind.WholeOrWord => new()
+        {
+            ["anyOf"] = new JsonArray(DescribeRange("integer", key), new JsonObject { ["const"] = key.Unset }),
+        },
         KeyKind.Boolean => new() { ["type"] = "boolean" },
-        KeyKind.Choice => Words(key),
-        KeyKind.ChoiceList => List(Words(key)),
-        KeyKind.WholeList => List(Range("integer", key)),
-        KeyKind.NumberList => List(Range("number", key)),
-        KeyKind.TextList or KeyKind.Command => List(new() { ["type"] = "string" }),
-        KeyKind.Variants => new() { ["type"] = "object", ["additionalProperties"] = new JsonObject { ["type"] = "object" } },
-        KeyKind.FaultList => List(Section(Keys.FaultKeys.All)),
+        KeyKind.Choice => DescribeChoices(key),
+        KeyKind.ChoiceList => DescribeList(DescribeChoices(key)),
+        KeyKind.WholeList => DescribeList(DescribeRange("integer", key)),
+        KeyKind.NumberList => DescribeList(DescribeRange("number", key)),
+        KeyKind.TextList or KeyKind.Command => DescribeList(new() { ["type"] = "string" }),
+        KeyKind.Variants =>
+            new() { ["type"] = "object", ["additionalProperties"] = new JsonObject { ["type"] = "object" } },
+        KeyKind.FaultList => DescribeList(DescribeSection(Keys.FaultKeys.All)),
         _ => new() { ["type"] = new JsonArray("string", "number") }, // A name may consist of digits.
     };
 
-    private static JsonObject List(JsonObject item) => new() { ["type"] = "array", ["items"] = item };
+    private static JsonObject DescribeList(JsonObject item) => new() { ["type"] = "array", ["items"] = item };
 
-    private static JsonObject Words(ScenarioKey key) =>
+    private static JsonObject DescribeChoices(ScenarioKey key) =>
         new() { ["enum"] = new JsonArray([.. key.Choices.Select(choice => JsonValue.Create(choice.Name))]) };
 
-    private static JsonObject Range(string type, ScenarioKey key) => new()
+    private static JsonObject DescribeRange(string type, ScenarioKey key) => new()
     {
         ["type"] = type,
         ["minimum"] = JsonNode.Parse(key.Minimum),

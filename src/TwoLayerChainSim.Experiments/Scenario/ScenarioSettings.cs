@@ -6,10 +6,12 @@ using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>
-/// Every setting of a scenario, as a tree of records. The order of properties is that of the keys in lists, documents and written
-/// scenarios; a property of the top level is a key without section.
-/// </summary>
+/// <summary>Every setting of a scenario, as a tree of records.</summary>
+/// <remarks>
+/// The order of the properties is the order of the keys in lists, documents and config.yaml. A top-level property is a
+/// key without a section. A <c>[Setting]</c> gives the meaning, the source ([P] marks a decision of this project), the
+/// minimum and the maximum.
+/// </remarks>
 internal sealed record ScenarioSettings
 {
     [Setting("Name of the study and its result folder; defaults to the file name", "[P]")]
@@ -23,7 +25,8 @@ internal sealed record ScenarioSettings
         "[P] one seed a study", 0, 9_007_199_254_740_991)]
     public ulong Seed { get; init; } = 1;
 
-    [EnvironmentSetting("Preset of measured values for links, radio, processors and the model; a scenario can override each of them",
+    [EnvironmentSetting(
+        "Preset of measured values for links, radio, processors and the model; a scenario can override each of them",
         "[P]", Before = "feng2022")]
     public string Environment { get; init; } = EnvironmentCatalog.Feng2022.Name;
 
@@ -50,7 +53,8 @@ internal sealed record ScenarioSettings
     [Setting("Faults to inject on top of the attacks section; their fields are listed below", "[P]")]
     public ImmutableArray<ScenarioFault> Faults { get; init; } = [];
 
-    [Setting("SHA-256 and name of each input file, recorded by a run; changed files are refused; [] accepts any", "[P]")]
+    [Setting(
+        "SHA-256 and name of each input file, recorded by a run; changed files are refused; [] accepts any", "[P]")]
     public ImmutableArray<string> InputFiles { get; init; } = [];
 
     [Section]
@@ -81,14 +85,15 @@ internal sealed record ScenarioSettings
     [Setting("Acceptable ledger verdicts; any other ends the run with exit code 3", "[P]")]
     public ImmutableArray<VerdictKind> Verdicts { get; init; } = [VerdictKind.SafeAndLive, VerdictKind.Outvoted];
 
-    /// <summary>The schemes of the verbs run and compare.</summary>
-    internal IEnumerable<string> NamedSchemes => Compare.AccuracySchemes.Concat(Compare.DelaySchemes).Append(Scheme).Distinct();
+    /// <summary>The schemes that the commands <c>run</c> and <c>compare</c> simulate.</summary>
+    internal IEnumerable<string> NamedSchemes =>
+        Compare.AccuracySchemes.Concat(Compare.DelaySchemes).Append(Scheme).Distinct();
 
     internal static ImmutableArray<Setting> All { get; } = Setting.Of(new ScenarioSettings());
 
-    /// <summary>The settings with the values of a scenario.</summary>
+    /// <summary>Builds the settings from the resolved values of a scenario.</summary>
     /// <param name="values">A value for each of <see cref="All"/>.</param>
-    /// <param name="program">What the program that trains said of itself; null when there is none or it was not asked.</param>
+    /// <param name="program">The facts that the user's training program reported; null if there are none yet.</param>
     internal static ScenarioSettings Of(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null)
     {
         var settings = new ScenarioSettings();
@@ -97,6 +102,7 @@ internal sealed record ScenarioSettings
             All[i].Set(settings, values[i].Value, settings.TimeUnit);
         }
 
+        // Derive the values that combine several keys, such as delays that are given in time units.
         var unit = settings.TimeUnit;
         var world = settings.Delays == CountedDelays.Stated ? StatedDelays.In(settings.World) : settings.World;
         return settings with
@@ -104,7 +110,8 @@ internal sealed record ScenarioSettings
             World = world with
             {
                 TimeUnit = unit,
-                Learning = world.Learning with { ProgramFacts = program?.Command == world.Learning.Program ? program : null },
+                Learning =
+                    world.Learning with { ProgramFacts = program?.Command == world.Learning.Program ? program : null },
                 Gmuc = settings.Schemes.TwoLayer.Gmuc,
                 Backbone = world.Backbone with { Delay = world.Backbone.DelayIn(unit) },
                 Radio = world.Radio with { Access = world.Radio.AccessIn(unit, world.Backbone.Truncation) },

@@ -3,7 +3,9 @@ using TwoLayerChainSim.Experiments.Scenario.Environments;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>A first scenario to change: the keys that most studies change, with their defaults and what they mean.</summary>
+/// <summary>
+/// The starter scenario for a new study: the keys that most studies change, with their defaults and meanings.
+/// </summary>
 internal static class ScenarioTemplate
 {
     private static readonly ImmutableArray<string> Keys =
@@ -15,12 +17,13 @@ internal static class ScenarioTemplate
         "compare.accuracy-schemes", "compare.delay-schemes", "compare.delay-devices",
     ];
 
-    /// <summary>The text of a scenario.</summary>
+    /// <summary>Returns the YAML of a starter scenario.</summary>
     /// <param name="name">Name of the study.</param>
-    /// <param name="command">What runs it.</param>
+    /// <param name="command">The command name to show in the usage comments.</param>
     /// <param name="program">The program that trains; null for the built-in model.</param>
     /// <param name="scheme">A scheme that is compared too; null for none.</param>
-    public static string Write(string name, string command = "twolayerchain", string? program = null, string? scheme = null)
+    public static string Write(
+        string name, string command = "twolayerchain", string? program = null, string? scheme = null)
     {
         var text = new StringBuilder($"""
             {ScenarioSchema.Modeline}
@@ -37,15 +40,21 @@ internal static class ScenarioTemplate
             {
                 section = key.Section;
                 text.Append(CultureInfo.InvariantCulture, $"\n{section}:\n");
-                text.Append(section == "learning" && program is not null ? $"  # What trains and scores\n  program: {program}\n" : "");
+                text.Append(section == "learning" && program is not null
+                    ? $"  # What trains and scores\n  program: {program}\n"
+                    : "");
             }
 
             var indent = section.Length == 0 ? "" : "  ";
             text.Append(CultureInfo.InvariantCulture, $"{indent}# {key.Description}: {key.Allowed}\n");
-            var initial = scheme is not null && key.Path is "compare.accuracy-schemes" or "compare.delay-schemes"
-                ? key.Default.Replace("]", $", {scheme}]", StringComparison.Ordinal)
-                : key.Path == "environment" ? EnvironmentCatalog.Metro.Name : key.Default;
-            text.Append(CultureInfo.InvariantCulture, $"{indent}{key.Leaf}: {initial}\n");
+            var value = key.Path switch
+            {
+                "compare.accuracy-schemes" or "compare.delay-schemes" when scheme is not null =>
+                    key.Default.Replace("]", $", {scheme}]", StringComparison.Ordinal),
+                "environment" => EnvironmentCatalog.Metro.Name,
+                _ => key.Default,
+            };
+            text.Append(CultureInfo.InvariantCulture, $"{indent}{key.Leaf}: {value}\n");
         }
 
         return text.ToString();

@@ -5,59 +5,72 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>A setting of a tree of records: the key that its attribute, name, type and initial value make, and how it is set.</summary>
+/// <summary>
+/// The link between a scenario key and the property that holds its value in a tree of settings records.
+/// </summary>
+/// <remarks>
+/// Reflection derives the key from the property's attribute, name, type and initial value. The unit <c>t</c> is the
+/// scenario's time unit; a number whose range is given in <c>t</c> is stored in that unit.
+/// </remarks>
 /// <param name="Property">The property that holds the value.</param>
-/// <param name="Owner">The record with this property in a tree.</param>
+/// <param name="Owner">A function that leads from the root of a tree to the record with this property.</param>
 internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, Func<object, object> Owner)
 {
-    /// <summary>All settings in the order in which they are declared.</summary>
-    public static ImmutableArray<Setting> Of(object defaults) => [.. Of(defaults, "", "", root => root)];
+    /// <summary>Returns all settings of a tree of default values, in declaration order.</summary>
+    public static ImmutableArray<Setting> Of(object defaults) =>
+        [.. Collect(defaults, outerSection: "", outerCondition: "", findRecord: root => root)];
 
     public static IEnumerable<ScenarioKey> KeysOf(object defaults) => Of(defaults).Select(setting => setting.Key);
 
-    /// <summary>Puts a value into a tree.</summary>
-    /// <param name="root">The tree; its records are new, since they are changed.</param>
-    public void Set(object root, ScenarioValue value, SimDuration timeUnit) => Property.SetValue(Owner(root), Key.Kind switch
-    {
-        KeyKind.Choice when Property.PropertyType.IsEnum => Member(Property.PropertyType, value.Text),
-        KeyKind.Choice or KeyKind.Name or KeyKind.Text => value.Text,
-        KeyKind.File or KeyKind.Folder => value.Text == "none" ? null : value.Text,
-        KeyKind.Boolean => value.Number != 0,
-        KeyKind.WholeOrWord => value.Text == Key.Unset ? null : (int)value.Number,
-        KeyKind.FaultList => value.Faults,
-        KeyKind.Variants => value.Variants,
-        KeyKind.Command => new ProgramCommand(value.Items, value.Folder),
-        KeyKind.WholeList => value.Items.Select(item => int.Parse(item, CultureInfo.InvariantCulture)).ToImmutableArray(),
-        KeyKind.NumberList => value.Items.Select(item => double.Parse(item, CultureInfo.InvariantCulture)).ToImmutableArray(),
-        KeyKind.ChoiceList when ItemType(Property) is { IsEnum: true } type => typeof(Setting)
-            .GetMethod(nameof(Members), BindingFlags.NonPublic | BindingFlags.Static)!.MakeGenericMethod(type).Invoke(null, [value.Items]),
-        KeyKind.ChoiceList or KeyKind.TextList => value.Items,
-        _ when Property.PropertyType == typeof(SimDuration) => SimDuration.FromSeconds(value.Number),
-        _ when Property.PropertyType == typeof(SimTime) => SimTime.Zero + SimDuration.FromSeconds(value.Number),
-        _ when Property.PropertyType == typeof(long) => (long)value.Number,
-        _ when IsInTimeUnits(Key.Minimum) => value.Number / timeUnit.TotalSeconds,
-        _ => Convert.ChangeType(value.Number, Property.PropertyType, CultureInfo.InvariantCulture),
-    });
+    /// <summary>Converts a value to the property's type and assigns it.</summary>
+    /// <param name="root">The root of the tree. It is changed in place, so its records must not be shared.</param>
+    public void Set(object root, ScenarioValue value, SimDuration timeUnit) =>
+        Property.SetValue(Owner(root), Key.Kind switch
+        {
+            KeyKind.Choice when Property.PropertyType.IsEnum => ParseEnum(Property.PropertyType, value.Text),
+            KeyKind.Choice or KeyKind.Name or KeyKind.Text => value.Text,
+            KeyKind.File or KeyKind.Folder => value.Text == "none" ? null : value.Text,
+            KeyKind.Boolean => value.Number != 0,
+            KeyKind.WholeOrWord => value.Text == Key.Unset ? null : (int)value.Number,
+            KeyKind.FaultList => value.Faults,
+            KeyKind.Variants => value.Variants,
+            KeyKind.Command => new ProgramCommand(value.Items, value.Folder),
+            KeyKind.WholeList =>
+                value.Items.Select(item => int.Parse(item, CultureInfo.InvariantCulture)).ToImmutableArray(),
+            KeyKind.NumberList =>
+                value.Items.Select(item => double.Parse(item, CultureInfo.InvariantCulture)).ToImmutableArray(),
+            KeyKind.ChoiceList when ItemType(Property) is { IsEnum: true } type => typeof(Setting)
+                .GetMethod(nameof(ParseEnums), BindingFlags.NonPublic | BindingFlags.Static)!.MakeGenericMethod(type)
+                .Invoke(null, [value.Items]),
+            KeyKind.ChoiceList or KeyKind.TextList => value.Items,
+            _ when Property.PropertyType == typeof(SimDuration) => SimDuration.FromSeconds(value.Number),
+            _ when Property.PropertyType == typeof(SimTime) => SimTime.Zero + SimDuration.FromSeconds(value.Number),
+            _ when Property.PropertyType == typeof(long) => (long)value.Number,
+            _ when IsInTimeUnits(Key.Minimum) => value.Number / timeUnit.TotalSeconds,
+            _ => Convert.ChangeType(value.Number, Property.PropertyType, CultureInfo.InvariantCulture),
+        });
 
-    private static IEnumerable<Setting> Of(object record, string around, string when, Func<object, object> find)
+    private static IEnumerable<Setting> Collect(
+        object record, string outerSection, string outerCondition, Func<object, object> findRecord)
     {
-        // Those of a base class come first.
+        // The properties of a base class come first.
         foreach (var property in record.GetType().GetProperties()
             .OrderBy(property => property.DeclaringType == record.GetType()).ThenBy(property => property.MetadataToken))
         {
-            var place = property.GetCustomAttribute<SectionAttribute>();
-            var section = place?.Name ?? around;
-            var condition = Both(when, place?.When ?? "");
+            var sectionAttribute = property.GetCustomAttribute<SectionAttribute>();
+            var section = sectionAttribute?.Name ?? outerSection;
+            var condition = JoinConditions(outerCondition, sectionAttribute?.When ?? "");
             if (property.GetCustomAttribute<SettingAttribute>() is { } setting)
             {
-                var key = KeyOf(setting, property, section, property.GetValue(record));
-                var acts = new KeyCondition(Both(condition, setting.When));
-                var described = acts.Text.Length == 0 ? key.Description : $"{key.Description}; only where {acts}";
-                yield return new(key with { When = acts, Description = described }, property, find);
+                var key = CreateKey(setting, property, section, property.GetValue(record));
+                var when = new KeyCondition(JoinConditions(condition, setting.When));
+                var description = when.Text.Length == 0 ? key.Description : $"{key.Description}; only where {when}";
+                yield return new Setting(key with { When = when, Description = description }, property, findRecord);
             }
-            else if (place is not null)
+            else if (sectionAttribute is not null)
             {
-                foreach (var inner in Of(property.GetValue(record)!, section, condition, root => property.GetValue(find(root))!))
+                var child = property.GetValue(record)!;
+                foreach (var inner in Collect(child, section, condition, root => property.GetValue(findRecord(root))!))
                 {
                     yield return inner;
                 }
@@ -65,33 +78,24 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         }
     }
 
-    private static string Both(string one, string other) =>
-        one.Length == 0 ? other : other.Length == 0 ? one : $"{one} and {other}";
+    private static string JoinConditions(string one, string other) =>
+        one.Length == 0 || other.Length == 0 ? one + other : $"{one} and {other}";
 
-    private static ScenarioKey KeyOf(SettingAttribute setting, PropertyInfo property, string section, object? initial)
+    private static ScenarioKey CreateKey(
+        SettingAttribute setting, PropertyInfo property, string section, object? initial)
     {
         var type = ItemType(property);
         var choices = type.IsEnum ? KeyChoice.Of(type) : setting.Choices;
         var dimension = type == typeof(SimTime) ? Dimension.Delay : Dimension.OfQuantity(setting.Minimum);
-        var leaf = setting.Name ?? KeyChoice.Word(dimension is null ? property.Name : Unit().Replace(property.Name, ""));
-        return new()
+        var leaf =
+            setting.Name ?? KeyChoice.Word(dimension is null ? property.Name : UnitSuffix().Replace(property.Name, ""));
+        return new ScenarioKey
         {
             Path = section.Length == 0 ? leaf : $"{section}.{leaf}",
             Kind = type != property.PropertyType
-                ? type == typeof(ScenarioFault) ? KeyKind.FaultList
-                    : type == typeof(Variant) ? KeyKind.Variants
-                    : type == typeof(int) ? KeyKind.WholeList
-                    : type == typeof(double) ? KeyKind.NumberList
-                    : choices.IsEmpty ? KeyKind.TextList : KeyKind.ChoiceList
-                : type == typeof(ProgramCommand) ? KeyKind.Command
-                : setting is Model.Schemes.WordOrNameAttribute ? KeyKind.Name
-                : !choices.IsEmpty ? KeyKind.Choice
-                : dimension is not null ? KeyKind.Quantity
-                : type == typeof(bool) ? KeyKind.Boolean
-                : type == typeof(int?) ? KeyKind.WholeOrWord
-                : type == typeof(string) ? KindOf(setting.Form)
-                : type == typeof(double) || type == typeof(float) ? KeyKind.Number : KeyKind.Whole,
-            Default = Text(initial, dimension, setting),
+                ? GetListKind(type, hasChoices: !choices.IsEmpty)
+                : GetScalarKind(type, setting, hasChoices: !choices.IsEmpty, hasUnit: dimension is not null),
+            Default = FormatDefault(initial, dimension, setting),
             Before = setting.Before,
             SinceRevision = setting.SinceRevision,
             Description = setting.Meaning,
@@ -105,7 +109,30 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         };
     }
 
-    private static KeyKind KindOf(TextForm form) => form switch
+    private static KeyKind GetListKind(Type itemType, bool hasChoices) => itemType switch
+    {
+        _ when itemType == typeof(ScenarioFault) => KeyKind.FaultList,
+        _ when itemType == typeof(Variant) => KeyKind.Variants,
+        _ when itemType == typeof(int) => KeyKind.WholeList,
+        _ when itemType == typeof(double) => KeyKind.NumberList,
+        _ => hasChoices ? KeyKind.ChoiceList : KeyKind.TextList,
+    };
+
+    private static KeyKind GetScalarKind(Type type, SettingAttribute setting, bool hasChoices, bool hasUnit) =>
+        type switch
+        {
+            _ when type == typeof(ProgramCommand) => KeyKind.Command,
+            _ when setting is Model.Schemes.WordOrNameAttribute => KeyKind.Name,
+            _ when hasChoices => KeyKind.Choice,
+            _ when hasUnit => KeyKind.Quantity,
+            _ when type == typeof(bool) => KeyKind.Boolean,
+            _ when type == typeof(int?) => KeyKind.WholeOrWord,
+            _ when type == typeof(string) => GetTextKind(setting.Form),
+            _ when type == typeof(double) || type == typeof(float) => KeyKind.Number,
+            _ => KeyKind.Whole,
+        };
+
+    private static KeyKind GetTextKind(TextForm form) => form switch
     {
         TextForm.Line => KeyKind.Text,
         TextForm.File => KeyKind.File,
@@ -113,16 +140,17 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         _ => KeyKind.Name,
     };
 
-    /// <summary>The initial value as it would be written.</summary>
-    private static string Text(object? value, Dimension? dimension, SettingAttribute setting) => value switch
+    /// <summary>Formats the initial value of a property in the syntax of a scenario file.</summary>
+    private static string FormatDefault(object? value, Dimension? dimension, SettingAttribute setting) => value switch
     {
         null => setting.Form == TextForm.Name ? setting.Unset : "none",
         bool flag => flag ? "true" : "false",
         Enum member => KeyChoice.Word(member.ToString()),
         string text => text,
-        ProgramCommand command => Text(command.Words, null, setting),
+        ProgramCommand command => FormatDefault(command.Words, null, setting),
         ImmutableArray<Variant> => "{}",
-        IEnumerable list => $"[{string.Join(", ", list.Cast<object>().Select(item => Text(item, null, setting)))}]",
+        IEnumerable list =>
+            $"[{string.Join(", ", list.Cast<object>().Select(item => FormatDefault(item, null, setting)))}]",
         SimDuration time => dimension!.Write(time.TotalSeconds, setting),
         SimTime time => dimension!.Write(time.TotalSeconds, setting),
         _ when dimension is null => Convert.ToString(value, CultureInfo.InvariantCulture)!,
@@ -132,20 +160,24 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
             setting),
     };
 
-    /// <summary>The type of the items of a list, else that of the property.</summary>
+    /// <summary>Returns the item type of a list property, or else the property's own type.</summary>
     private static Type ItemType(PropertyInfo property) =>
-        property.PropertyType is { IsGenericType: true } type && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>)
+        property.PropertyType is { IsGenericType: true } type
+            && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>)
             ? type.GenericTypeArguments[0]
             : property.PropertyType;
 
-    /// <summary>Whether a number counts in <c>t</c>, as its range does.</summary>
+    /// <summary>Returns whether a setting's minimum, and therefore its stored number, is in <c>t</c>.</summary>
     private static bool IsInTimeUnits(string minimum) => minimum.EndsWith(" t", StringComparison.Ordinal);
 
-    private static object Member(Type type, string word) =>
+    private static object ParseEnum(Type type, string word) =>
         Enum.Parse(type, word.Replace("-", "", StringComparison.Ordinal), ignoreCase: true);
 
-    private static ImmutableArray<T> Members<T>(ImmutableArray<string> words) => [.. words.Select(word => (T)Member(typeof(T), word))];
+    private static ImmutableArray<T> ParseEnums<T>(ImmutableArray<string> words) =>
+        [.. words.Select(word => (T)ParseEnum(typeof(T), word))];
 
-    [GeneratedRegex("(DbmPerHertz|BitsPerSecond|MetresPerSecond|Hz|Metres|Dbm|Db|Bits|Seconds|Units)$", RegexOptions.CultureInvariant)]
-    private static partial Regex Unit();
+    [GeneratedRegex(
+        "(DbmPerHertz|BitsPerSecond|MetresPerSecond|Hz|Metres|Dbm|Db|Bits|Seconds|Units)$",
+        RegexOptions.CultureInvariant)]
+    private static partial Regex UnitSuffix();
 }

@@ -9,20 +9,28 @@ using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>How the compared schemes judge updates.</summary>
+/// <summary>The check that the compared schemes apply to model updates.</summary>
 internal enum CompareDefence
 {
     [Choice("Each uses its own check: two-layer.quality-check or aggregation.check", "[P]")]
     Own,
 
-    [Choice("All use two-layer.quality-check, unless aggregation.check is set", "[P] so that designs are compared and not defences")]
+    [Choice(
+        "All use two-layer.quality-check, unless aggregation.check is set",
+        "[P] so that designs are compared and not defences")]
     Same,
 
     [Choice("No scheme checks updates", "[P] ablation")]
     None,
 }
 
-/// <summary>The verb compare: the two figures of Feng et al. 2022.</summary>
+/// <summary>
+/// The settings of the command <c>compare</c>, which draws the accuracy and delay figures of Feng et al. 2022.
+/// </summary>
+/// <remarks>
+/// In this file, an attribute gives a key's meaning, source ([P] marks a decision of this project), minimum and
+/// maximum. <c>Before</c> is the value that gives the results of the releases without the key.
+/// </remarks>
 internal sealed record CompareSettings
 {
     [SchemeSetting("Schemes in the accuracy figure", "Feng 2022, Fig. 5a")]
@@ -32,10 +40,12 @@ internal sealed record CompareSettings
     [SchemeSetting("Schemes in the delay figure", "Feng 2022, Fig. 5b")]
     public ImmutableArray<string> DelaySchemes { get; init; } =
     [
-        TwoLayerScheme.Entry.Name, TwoLayerScheme.Capped.Name, FlChainScheme.Entry.Name, BlockFlBft.Entry.Name, VanillaFl.Ideal.Name,
+        TwoLayerScheme.Entry.Name, TwoLayerScheme.Capped.Name, FlChainScheme.Entry.Name, BlockFlBft.Entry.Name,
+        VanillaFl.Ideal.Name,
     ];
 
-    [IncentiveSetting("Incentives to compare; two or more replace both figures and run compare.accuracy-schemes under each",
+    [IncentiveSetting(
+        "Incentives to compare; two or more replace both figures and run compare.accuracy-schemes under each",
         "[P]")]
     public ImmutableArray<string> Incentives { get; init; } = ["none"];
 
@@ -65,21 +75,25 @@ internal sealed record CompareSettings
         "Feng 2022, Fig. 5b")]
     public bool StatedDelays { get; init; }
 
-    [Setting("Named curves that replace the lists of schemes in compare, sweep, stress, map and why", "[P]", Before = "{}")]
+    [Setting(
+        "Named curves that replace the lists of schemes in compare, sweep, stress, map and why", "[P]", Before = "{}")]
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
     [EnvironmentSetting(
-        "Environment that compare uses in place of feng2022; the figure of stated delays then keeps the paper's conditions", "[P]",
+        "Environment that compare uses in place of feng2022; the figure of stated delays then keeps the "
+            + "paper's conditions", "[P]",
         Before = "feng2022")]
     public string Edge { get; init; } = EnvironmentCatalog.Feng2022.Name;
 
-    [Setting("Named changes that compare tries one by one, to say which of them change the winner", "[P]", Before = "{}")]
+    [Setting(
+        "Named changes that compare tries one by one, to say which of them change the winner", "[P]", Before = "{}")]
     public ImmutableArray<Variant> WhatIf { get; init; } = [];
 
+    /// <summary>Whether <see cref="Edge"/> names an environment other than the paper's.</summary>
     public bool HasEdge => Edge != EnvironmentCatalog.Feng2022.Name;
 }
 
-/// <summary>The verb sweep: what varies.</summary>
+/// <summary>The settings of the command <c>sweep</c>: the keys to vary and the metrics to plot.</summary>
 internal sealed record SweepSettings
 {
     [Setting("Keys to sweep, each as key=a,b,c; the first is the x axis", "[P]")]
@@ -89,7 +103,7 @@ internal sealed record SweepSettings
     public ImmutableArray<string> Metrics { get; init; } = [];
 }
 
-/// <summary>What the verb map calls best.</summary>
+/// <summary>The criterion by which the command <c>map</c> picks the winner of a cell.</summary>
 internal enum MapGoal
 {
     [Choice("Shortest mean episode", "[P]")]
@@ -105,7 +119,7 @@ internal enum MapGoal
     Cost,
 }
 
-/// <summary>The verb map: what competes, and over which keys.</summary>
+/// <summary>The settings of the command <c>map</c>: its two axes and the competitors.</summary>
 internal sealed record MapSettings
 {
     [Setting("Key and values of the horizontal axis: key=a,b,c", "[P]", Form = TextForm.Line)]
@@ -122,14 +136,19 @@ internal sealed record MapSettings
     public MapGoal By { get; init; }
 }
 
-/// <summary>The verb plan: what may vary, and what the answer must keep.</summary>
+/// <summary>
+/// The settings of the command <c>plan</c>: the keys that it may vary and the targets that it must meet.
+/// </summary>
 internal sealed record PlanSettings
 {
-    [Setting("Devices to plan for; plan then varies the shards and assumes what the scenario leaves open; 0 to ask with plan.vary",
+    [Setting(
+        "Devices to plan for; plan then varies the shards and assumes what the scenario leaves open; 0 to ask "
+            + "with plan.vary",
         "[P]", 0, 10_000_000, Before = "0")]
     public int Devices { get; init; }
 
-    [Setting("Edge sites that serve these devices; 0 for network.mec-nodes if written, else one per node of backbone.file",
+    [Setting(
+        "Edge sites that serve these devices; 0 for network.mec-nodes if written, else one per node of backbone.file",
         "[P]", 0, 1000, Before = "0")]
     public int Sites { get; init; }
 
@@ -140,7 +159,8 @@ internal sealed record PlanSettings
         "[P]", 0, 1000, Before = "0")]
     public int Outages { get; init; }
 
-    [Setting("Size of their model; 0 for the model in the section learning if written, else 100 kB", "[P]", "0 B", "4 GB",
+    [Setting(
+        "Size of their model; 0 for the model in the section learning if written, else 100 kB", "[P]", "0 B", "4 GB",
         Unit = "B", Before = "0 B")]
     public long ModelSizeBits { get; init; }
 
@@ -161,7 +181,7 @@ internal sealed record PlanSettings
     public int Runs { get; init; } = 2000;
 }
 
-/// <summary>The verb stress: how many misbehave, and how.</summary>
+/// <summary>The settings of the command <c>stress</c>: the numbers of faulty nodes and their misbehaviours.</summary>
 internal sealed record StressSettings
 {
     [Setting("Numbers of Byzantine MEC nodes to try; those above network.mec-nodes are skipped", "[P]", 0, 1000)]
@@ -178,7 +198,9 @@ internal sealed record StressSettings
         "[P]")]
     public ImmutableArray<FaultTarget> Targets { get; init; } = [];
 
-    [Setting("How many to corrupt: in total for devices and MEC nodes, per cell on average for malicious devices, otherwise per committee",
+    [Setting(
+        "How many to corrupt: in total for devices and MEC nodes, per cell on average for malicious devices, otherwise "
+            + "per committee",
         "[P]", 0, 1000)]
     public ImmutableArray<int> Taken { get; init; } = [0, 1, 2, 3];
 
@@ -200,7 +222,7 @@ internal sealed class SchemeSettingAttribute(string meaning, string source) : Se
         [.. SchemeCatalog.Entries.Select(entry => new KeyChoice(entry.Name, entry.Description, entry.Source))];
 }
 
-/// <summary>A setting that names what Byzantine members of tried committees do.</summary>
+/// <summary>A setting that names the misbehaviours of Byzantine members in simulated committees.</summary>
 internal sealed class TrialSettingAttribute(string meaning, string source) : SettingAttribute(meaning, source)
 {
     public override ImmutableArray<KeyChoice> Choices { get; } =

@@ -2,7 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>The unit that somebody meant who wrote it in another way: never one of another size.</summary>
+/// <summary>
+/// The source of suggestions for misspelt units, such as <c>ms</c> for <c>msec</c>. It never suggests a unit of another
+/// size.
+/// </summary>
 internal static partial class UnitHint
 {
     private static readonly Dictionary<string, string> Words = new(StringComparer.OrdinalIgnoreCase)
@@ -36,16 +39,27 @@ internal static partial class UnitHint
         ["mps"] = "m/s",
     };
 
-    /// <summary>The symbol of the unit; null when none is meant without doubt.</summary>
+    /// <summary>Returns the symbol of the intended unit; null if the spelling is unknown or ambiguous.</summary>
     public static string? For(string written, Dimension dimension)
     {
-        var bits = Bits().Match(written);
-        var meant = Words.GetValueOrDefault(written)
-            ?? (bits.Success ? bits.Groups[1].Value + (bits.Groups[2].Value is "b" or "bit" or "bits" ? "bit" : "bit/s") : written);
+        var meant = Words.GetValueOrDefault(written) ?? NormaliseBitUnit(written);
         return dimension.Units.Select(unit => unit.Symbol).FirstOrDefault(symbol => IsSame(meant, symbol));
     }
 
-    /// <summary>True when only letters differ in case that mean the same: K and k do, m and M or b and B do not.</summary>
+    /// <summary>Rewrites spellings such as <c>Mb</c> and <c>Mbps</c> as <c>Mbit</c> and <c>Mbit/s</c>.</summary>
+    private static string NormaliseBitUnit(string written)
+    {
+        var match = Bits().Match(written);
+        if (!match.Success)
+        {
+            return written;
+        }
+
+        var prefix = match.Groups[1].Value;
+        return prefix + (match.Groups[2].Value is "b" or "bit" or "bits" ? "bit" : "bit/s");
+    }
+
+    /// <summary>Compares two symbols, ignoring case except where it matters: m and M, b and B.</summary>
     private static bool IsSame(string written, string symbol) =>
         written.Equals(symbol, StringComparison.OrdinalIgnoreCase)
         && (symbol[0] is not ('m' or 'M') || written[0] == symbol[0])

@@ -3,36 +3,40 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>A named set of changes to a scenario: one curve of a comparison.</summary>
-/// <param name="Id">What stands for it in tables and file names.</param>
-/// <param name="Name">What people read.</param>
-/// <param name="Changes">The keys that it sets.</param>
+/// <param name="Id">The identifier in tables and file names.</param>
+/// <param name="Name">The label in figures and reports.</param>
+/// <param name="Changes">The keys that the variant sets.</param>
 internal sealed partial record Variant(string Id, string Name, ImmutableArray<ResolvedValue> Changes)
 {
     /// <summary>The key that lists the compared variants.</summary>
     public const string Key = "compare.variants";
 
-    /// <summary>As many as there are pairs of a colour and a marker.</summary>
+    /// <summary>The maximum number of variants: the number of distinct pairs of a colour and a marker.</summary>
     public const int MaxCount = 25;
 
     public const int MaxNameLength = 48;
 
-    /// <summary>Its changes as YAML.</summary>
-    public string Settings => $"{{{string.Join(", ", Changes.Select(change => $"{change.Key.Path}: {change.Value.Yaml}"))}}}";
+    /// <summary>The changes as a YAML mapping.</summary>
+    public string Settings =>
+        $"{{{string.Join(", ", Changes.Select(change => $"{change.Key.Path}: {change.Value.Yaml}"))}}}";
 
     public bool Sets(string key) => Changes.Any(change => change.Key.Path == key);
 
-    /// <summary>The name in lower case with hyphens; unique, and never what pandas or R would read as a number or as missing.</summary>
+    /// <summary>
+    /// Returns a unique id for a name, in lower case with hyphens. An id that pandas or R would read as a number,
+    /// boolean or missing value gets the prefix <c>variant-</c>.
+    /// </summary>
     public static string IdOf(string name, IReadOnlyCollection<Variant> earlier)
     {
-        var stem = Others().Replace(name.ToLowerInvariant(), "-").Trim('-');
-        stem = NoText().IsMatch(stem) ? $"variant-{stem}".TrimEnd('-') : stem;
+        var stem = NonAlphanumeric().Replace(name.ToLowerInvariant(), "-").Trim('-');
+        stem = NonTextValue().IsMatch(stem) ? $"variant-{stem}".TrimEnd('-') : stem;
         return Enumerable.Range(2, MaxCount).Select(number => $"{stem}-{number}").Prepend(stem)
             .First(id => earlier.All(other => other.Id != id));
     }
 
     [GeneratedRegex("[^a-z0-9]+")]
-    private static partial Regex Others();
+    private static partial Regex NonAlphanumeric();
 
     [GeneratedRegex("^([0-9e-]*|na|nan|null|none|true|false|inf|infinity)$")]
-    private static partial Regex NoText();
+    private static partial Regex NonTextValue();
 }

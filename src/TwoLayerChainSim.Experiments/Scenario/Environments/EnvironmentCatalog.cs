@@ -1,9 +1,15 @@
 namespace TwoLayerChainSim.Experiments.Scenario.Environments;
 
-/// <summary>The environments with their measured values; a scenario chooses one by the key <c>environment</c>.</summary>
+/// <summary>
+/// The environments: presets of measured values, of which a scenario selects one with the key <c>environment</c>.
+/// </summary>
+/// <remarks>
+/// Each value is a key, its text and its source. The mark [P] stands for a decision of this project.
+/// topologies/README.md has the full references.
+/// </remarks>
 internal static class EnvironmentCatalog
 {
-    private const string Measured = "Measurements of 2017 to 2024, cited with each value";
+    private const string MeasuredSource = "Measurements of 2017 to 2024, cited with each value";
 
     private static readonly ImmutableArray<EnvironmentValue> PublicFiveG =
     [
@@ -20,8 +26,10 @@ internal static class EnvironmentCatalog
         new("d2d.delay-deviation", "5 ms", "Kutila; 5GAA 2019"),
     ];
 
-    /// <summary>What does not depend on the place: phones, the model, signatures and stores.</summary>
-    private static readonly ImmutableArray<EnvironmentValue> Everywhere =
+    /// <summary>
+    /// The values that do not depend on the location: phones, the model, signatures and block storage.
+    /// </summary>
+    private static readonly ImmutableArray<EnvironmentValue> CommonValues =
     [
         new("devices.cpu-shares", "[0.63 GHz=53, 1.76 GHz=46, 5.8 GHz=0.4]",
             "Yang 2021 (FLASH): phones that train a small convolutional network; 1 GHz stands for 1 GFLOP/s")
@@ -45,28 +53,33 @@ internal static class EnvironmentCatalog
         new("consensus.processing", "0.086 ms", "Ed25519 verified by OpenSSL on a server, measured in 2026"),
         new("consensus.device-processing", "2.8", "lib25519 2024: 0.24 ms on a Cortex-A72 at 1.8 GHz"),
         new("consensus.relay-processing", "0", "[P] a relay verifies nothing"),
-        new("consensus.store", "20 ms", "Median of 18 commits in public logs of Hyperledger Fabric peers, 2019 to 2023"),
-        new("two-layer.reference-trainer", "mec-node", "[P] the samples are its own; a phone would take as long as for training"),
+        new("consensus.store", "20 ms",
+            "Median of 18 commits in public logs of Hyperledger Fabric peers, 2019 to 2023"),
+        new("two-layer.reference-trainer", "mec-node",
+            "[P] the samples are its own; a phone would take as long as for training"),
     ];
 
     /// <summary>
-    /// Delay, storing and processing as Feng et al. have them or as this project set them first: the defaults of the keys, and the
-    /// environment of a scenario that does not say otherwise.
+    /// The default environment. It sets no key, because the keys' own defaults are the values of Feng et al. 2022 or,
+    /// where the paper gives none, of this project.
     /// </summary>
     public static EnvironmentEntry Feng2022 { get; } = new(
-        "feng2022", "The values of Feng et al., with this project's defaults for the rest: 0.2 s between MEC nodes, 25,450 parameters",
+        "feng2022",
+        "The values of Feng et al., with this project's defaults for the rest: 0.2 s between MEC nodes, "
+            + "25,450 parameters",
         "Feng 2022, Simulation setting; [P]");
 
-    /// <summary>The environment with which the others have most values in common.</summary>
+    /// <summary>The city environment, from which the other measured environments differ in a few values.</summary>
     public static EnvironmentEntry Metro { get; } = new(
-        "metro-5g", "An operator's edge sites in one city, public 5G below 6 GHz, phones that train a convolutional network",
-        Measured,
+        "metro-5g",
+        "An operator's edge sites in one city, public 5G below 6 GHz, phones that train a convolutional network",
+        MeasuredSource,
         [
             new("backbone.delay-mean", "0.79 ms", "IBM Cloud 2024: half of 1.57 ms between zones of ten cities"),
             new("backbone.delay-deviation", "0.29 ms", "IBM Cloud 2024"),
             .. PublicFiveG,
             .. PhoneToPhone,
-            .. Everywhere,
+            .. CommonValues,
         ]);
 
     /// <summary>All environments.</summary>
@@ -74,32 +87,38 @@ internal static class EnvironmentCatalog
     [
         Metro,
         new(
-            "rural-lte", "Edge sites some 300 km apart, LTE with a slow uplink; otherwise like metro-5g", Measured,
+            "rural-lte", "Edge sites some 300 km apart, LTE with a slow uplink; otherwise like metro-5g",
+            MeasuredSource,
             [
-                new("backbone.delay-mean", "4 ms", "Narayanan 2021: a server 320 km away answers 8 ms later than one near by"),
+                new("backbone.delay-mean", "4 ms",
+                    "Narayanan 2021: a server 320 km away answers 8 ms later than one near by"),
                 new("backbone.delay-deviation", "1.5 ms", "[P] a guess"),
-                new("radio.uplink-bandwidth", "0.43 MHz", "gives 4.5 Mbit/s: Opensignal 2019, rural USA, 3.7 to 5.4 Mbit/s"),
-                new("radio.downlink-bandwidth", "1.04 MHz", "gives 15 Mbit/s: Opensignal 2019, rural USA, 12 to 20 Mbit/s"),
+                new("radio.uplink-bandwidth", "0.43 MHz",
+                    "gives 4.5 Mbit/s: Opensignal 2019, rural USA, 3.7 to 5.4 Mbit/s"),
+                new("radio.downlink-bandwidth", "1.04 MHz",
+                    "gives 15 Mbit/s: Opensignal 2019, rural USA, 12 to 20 Mbit/s"),
                 new("radio.access-mean", "11.1 ms", "Narayanan 2021, LTE: half of a round trip of 22.2 ms"),
                 new("radio.access-deviation", "1.2 ms", "Narayanan 2021, LTE"),
                 .. PhoneToPhone,
-                .. Everywhere,
+                .. CommonValues,
             ]),
         new(
-            "wide-area", "Organisations in five regions of the world, each with devices in its city; otherwise like metro-5g",
-            Measured,
+            "wide-area",
+            "Organisations in five regions of the world, each with devices in its city; otherwise like metro-5g",
+            MeasuredSource,
             [
                 new("backbone.regions", "[us-east-1, eu-north-1, ap-southeast-2, us-west-1, ap-northeast-1]",
                     "Round trips of AWS by cloudping; the regions in which asonnino/hotstuff was measured")
                 {
-                    Unless = ["backbone.delay-mean", "backbone.delay-deviation", "backbone.file", "backbone.round-trips"],
+                    Unless =
+                        ["backbone.delay-mean", "backbone.delay-deviation", "backbone.file", "backbone.round-trips"],
                 },
                 .. PublicFiveG,
                 .. PhoneToPhone,
-                .. Everywhere,
+                .. CommonValues,
             ]),
         new(
-            "campus", "A factory or campus with private 5G and its servers in one building", Measured,
+            "campus", "A factory or campus with private 5G and its servers in one building", MeasuredSource,
             [
                 new("backbone.delay-mean", "0.045 ms", "IBM Cloud 2024: half of 0.09 ms within a zone"),
                 new("backbone.delay-deviation", "0.01 ms", "[P] a guess; the table has two digits"),
@@ -107,7 +126,7 @@ internal static class EnvironmentCatalog
                 new("radio.access-deviation", "1.5 ms", "Rischke 2021"),
                 new("d2d.delay-mean", "5 ms", "[P] a guess from Wi-Fi 6: 99 % below 10 ms"),
                 new("d2d.delay-deviation", "2 ms", "[P] a guess"),
-                .. Everywhere,
+                .. CommonValues,
             ]),
         Feng2022,
     ];

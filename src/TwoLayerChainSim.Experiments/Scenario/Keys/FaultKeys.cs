@@ -2,10 +2,12 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Keys;
 
-/// <summary>What may be written in an item of the list <c>faults</c>: the settings of a fault.</summary>
+/// <summary>
+/// The fields of an item of the list <c>faults</c>, derived from the settings of <see cref="FaultSpec"/>.
+/// </summary>
 internal static class FaultKeys
 {
-    /// <summary>Each kind has its own target, and kind and nodes cannot be left out: their initial values say nothing.</summary>
+    /// <summary>The fields that have no default. The default of <c>on</c> depends on the kind of fault.</summary>
     private static readonly ImmutableArray<string> WithoutDefault = ["kind", "on", "nodes"];
 
     public static ImmutableArray<Setting> Settings { get; } =
@@ -20,9 +22,9 @@ internal static class FaultKeys
         }),
     ];
 
-    /// <summary>The field of a name; null when there is none.</summary>
+    /// <summary>Returns the field with this name, given without <c>faults.</c>; null if there is none.</summary>
     public static ScenarioKey? Find(string leaf) => All.FirstOrDefault(key => key.Leaf == leaf);
 
-    /// <summary>The word of a target.</summary>
+    /// <summary>Returns the name of a target in a scenario file, such as <c>mec-nodes</c>.</summary>
     public static string Word(FaultTarget target) => KeyChoice.Word(target.ToString());
 }

@@ -5,8 +5,17 @@ using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Rules between the keys of the scheme crowdsensing and of its payment game: what has no strategy or no optimum.</summary>
-internal sealed class CrowdsensingRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
+/// <summary>
+/// The rules across the keys of the crowdsensing scheme. They report parameters for which its two games have no
+/// solution, or with which no data is traded.
+/// </summary>
+/// <remarks>
+/// In the submission game, a device sells one data item to a server. In the payment game, the leader may play a
+/// zero-determinant strategy, which enforces a linear relation between both payoffs; chi is the slope of that relation
+/// and phi its scale.
+/// </remarks>
+internal sealed class CrowdsensingRules(
+    ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
     private const string Chi = "payment-game.chi";
@@ -29,44 +38,52 @@ internal sealed class CrowdsensingRules(ResolvedScenario scenario, IReadOnlySet<
             Demand(false, $"payment-game.{name}", "no zero-determinant strategy", allowed, Chi, Phi, Leader);
         }
 
-        CheckMechanism(Market.Submission);
+        CheckSubmissionGame(Market.Submission);
         if (!Diagnostics.HasErrors && IsUsed)
         {
-            WarnWhereAllDecline();
+            WarnIfAllOffersAreDeclined();
         }
 
         if (IsUsed && !HaveFailed("incentive") && Settings.Incentive != NoIncentive.Entry.Name)
         {
-            WarnOfScheme("incentive", "has no effect on crowdsensing, where devices do not learn and are paid for data");
+            WarnForCrowdsensing(
+                "incentive", "has no effect on crowdsensing, where devices do not learn and are paid for data");
         }
     }
 
-    private void WarnOfScheme(string key, string problem) => Diagnostics.Add(
+    private void WarnForCrowdsensing(string key, string problem) => Diagnostics.Add(
         WarningOf(key, problem) with { Scheme = CrowdsensingFl.Entry.Name });
 
-    private void CheckMechanism(DataSubmissionOptions datum)
+    private void CheckSubmissionGame(DataSubmissionOptions datum)
     {
+        // The paper's closed-form solution exists only for these parameters.
         var isDefined = datum.LossPerValue > 1 && datum.ValueWeight > 0;
         Demand(
-            isDefined || Market.Solution != SubmissionSolution.Published, datum.LossPerValue > 1 ? Weight : Loss,
-            "the published solution is undefined", $"{Loss} above 1 and {Weight} above 0, or {Solution}: exact",
+            isDefined || Market.Solution != SubmissionSolution.Published,
+            key: datum.LossPerValue > 1 ? Weight : Loss,
+            problem: "the published solution is undefined",
+            allowed: $"{Loss} above 1 and {Weight} above 0, or {Solution}: exact",
             Solution, Loss, Weight, MaxValue);
+
+        // An item is worth most at full privacy leakage. Devices may ask for more than even that.
         var worth = (datum with { PrivacyLeakage = 1 }).Worth;
-        if (datum.LossPerValue <= 1 && Market.Solution == SubmissionSolution.Exact && IsUsed && worth <= datum.MaxValue
-            && !HaveFailed(Solution, Loss, Weight, MaxValue))
+        var asksForMaximum = datum.LossPerValue <= 1 && Market.Solution == SubmissionSolution.Exact;
+        if (IsUsed && asksForMaximum && worth <= datum.MaxValue && !HaveFailed(Solution, Loss, Weight, MaxValue))
         {
-            WarnOfScheme(Loss, FormattableString.Invariant(
+            WarnForCrowdsensing(Loss, FormattableString.Invariant(
                 $"at {datum.LossPerValue} devices ask for {MaxValue}, and no datum is worth more than {worth}: no server answers"));
         }
     }
 
-    /// <summary>Data that leak fully are paid best: a device that declines the offer for them declines every offer.</summary>
-    private void WarnWhereAllDecline()
+    /// <summary>
+    /// Warns if devices decline even the best offer, which is that for data with full privacy leakage.
+    /// </summary>
+    private void WarnIfAllOffersAreDeclined()
     {
         var best = new SubmissionGame(Market.Submission with { PrivacyLeakage = 1 }).Solve();
         if (Market.Solution == SubmissionSolution.Exact && best is { IsOffered: true, IsAccepted: false })
         {
-            WarnOfScheme("crowdsensing.sensing-cost", FormattableString.Invariant(
+            WarnForCrowdsensing("crowdsensing.sensing-cost", FormattableString.Invariant(
                 $"at {Market.Submission.SensingCost} devices would lose by every offer, the best is {best.Payment:g4}: no datum is sold"));
         }
     }

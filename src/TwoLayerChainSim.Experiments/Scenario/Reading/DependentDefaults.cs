@@ -5,49 +5,66 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>
-/// Defaults that follow what they depend on where they would not fit it, so that nobody is sent to a key that he did not write: limits
-/// in pairs, the number of generated samples, and the hot spot of a small cell. Whatever is valid without it stays as it is.
+/// The adjustment of defaults that would conflict with values that the user set, so that no error points to a key that
+/// the user did not write.
 /// </summary>
+/// <remarks>
+/// It covers minimum and maximum pairs, link delay deviations, the number of generated samples, and the hot spot (the
+/// disc in which a cell's devices cluster). A scenario that is already valid stays unchanged.
+/// </remarks>
 internal sealed class DependentDefaults
 {
-    private const string Cell = "network.cell-radius", Radius = "network.hot-spot-radius", Nearest = "network.min-distance";
-    private const string From = "network.hot-spot-distance-min", To = "network.hot-spot-distance-max";
+    private const string CellRadius = "network.cell-radius";
+    private const string HotSpotRadius = "network.hot-spot-radius";
+    private const string MinDistance = "network.min-distance";
+    private const string HotSpotDistanceMin = "network.hot-spot-distance-min";
+    private const string HotSpotDistanceMax = "network.hot-spot-distance-max";
+
     private readonly Dictionary<string, double> _changed = [];
     private readonly ResolvedScenario _scenario;
 
     private DependentDefaults(ResolvedScenario scenario)
     {
         _scenario = scenario;
-        InOrder("devices.cpu-min", "devices.cpu-max");
-        InOrder("reputation.success-probability-min", "reputation.success-probability-max");
+        FitLimits("devices.cpu-min", "devices.cpu-max");
+        FitLimits("reputation.success-probability-min", "reputation.success-probability-max");
         FitDeviation("backbone");
         FitDeviation("d2d");
         FitHotSpot(scenario.Settings.World.Placement.Kind == PlacementKind.HotSpot);
         var learning = scenario.Settings.World.Learning;
         if (learning.Data == ImageOrigin.Generated && learning.Mode == LearningMode.Real
-            && ScenarioWork.SamplesNeeded(scenario.Settings.World) is var needed && needed <= ScenarioWork.MostGeneratedSamples)
+            && ScenarioWork.SamplesNeeded(scenario.Settings.World) is var needed
+            && needed <= ScenarioWork.MostGeneratedSamples)
         {
             Set("learning.train-samples", Math.Max(Number("learning.train-samples"), needed));
         }
     }
 
-    /// <summary>The keys whose defaults follow other keys or the environment, and those that keep an environment from acting.</summary>
+    /// <summary>
+    /// The keys whose defaults depend on other keys or on the environment, and the keys that disable a value of an
+    /// environment.
+    /// </summary>
     public static ImmutableHashSet<string> Keys { get; } =
     [
-        Radius, Nearest, From, To, "learning.train-samples", "reputation.success-probability-min", "reputation.success-probability-max",
-        .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values).SelectMany(value => value.Unless.Add(value.Key)),
+        HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, "learning.train-samples",
+        "reputation.success-probability-min", "reputation.success-probability-max",
+        .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
+            .SelectMany(value => value.Unless.Add(value.Key)),
     ];
 
-    /// <summary>The scenario with such defaults as fit.</summary>
+    /// <summary>Returns the scenario with its conflicting defaults adjusted.</summary>
     public static ResolvedScenario In(ResolvedScenario scenario)
     {
         var changed = new DependentDefaults(scenario)._changed;
-        return changed.Count == 0 ? scenario : new([.. scenario.Values.Select(
-            value => changed.TryGetValue(value.Key.Path, out var number) ? value with { Value = ValueOf(value.Key, number) } : value)]);
+        return changed.Count == 0 ? scenario : new ResolvedScenario([.. scenario.Values.Select(Adjust)]);
+
+        ResolvedValue Adjust(ResolvedValue value) => changed.TryGetValue(value.Key.Path, out var number)
+            ? value with { Value = CreateValue(value.Key, number) }
+            : value;
     }
 
-    /// <summary>A limit that was not written gives way to the other one.</summary>
-    private void InOrder(string smaller, string larger)
+    /// <summary>Moves a default limit to the other limit if the minimum exceeds the maximum.</summary>
+    private void FitLimits(string smaller, string larger)
     {
         if (Number(smaller) > Number(larger))
         {
@@ -56,7 +73,10 @@ internal sealed class DependentDefaults
         }
     }
 
-    /// <summary>A small mean delay has half of it as deviation, and a large deviation a mean of twice as much.</summary>
+    /// <summary>
+    /// Sets the deviation to half the mean if it is too large for the mean. If the user set the deviation, raises the
+    /// mean instead.
+    /// </summary>
     private void FitDeviation(string section)
     {
         var (mean, deviation) = ($"{section}.delay-mean", $"{section}.delay-deviation");
@@ -71,24 +91,29 @@ internal sealed class DependentDefaults
         }
     }
 
+    /// <summary>Shrinks the minimum distance and the hot spot until they fit into the cell.</summary>
     private void FitHotSpot(bool isUsed)
     {
-        var cell = Number(Cell);
-        if (Number(Nearest) > cell || (isUsed && (Number(To) + Number(Radius) > cell || Number(From) > Number(To))))
+        var cell = Number(CellRadius);
+        var hotSpotIsInvalid = isUsed
+            && (Number(HotSpotDistanceMax) + Number(HotSpotRadius) > cell
+                || Number(HotSpotDistanceMin) > Number(HotSpotDistanceMax));
+        if (Number(MinDistance) > cell || hotSpotIsInvalid)
         {
-            Set(Nearest, Math.Min(Number(Nearest), cell / 2));
+            Set(MinDistance, Math.Min(Number(MinDistance), cell / 2));
             if (isUsed)
             {
-                Set(Radius, Math.Min(Number(Radius), (cell - Number(Nearest)) / 4));
-                Set(To, Math.Min(Number(To), cell - Number(Radius)));
-                Set(From, Math.Min(Number(From), Number(To)));
+                Set(HotSpotRadius, Math.Min(Number(HotSpotRadius), (cell - Number(MinDistance)) / 4));
+                Set(HotSpotDistanceMax, Math.Min(Number(HotSpotDistanceMax), cell - Number(HotSpotRadius)));
+                Set(HotSpotDistanceMin, Math.Min(Number(HotSpotDistanceMin), Number(HotSpotDistanceMax)));
             }
         }
     }
 
-    private double Number(string key) => _changed.TryGetValue(key, out var number) ? number : _scenario[key].Value.Number;
+    private double Number(string key) =>
+        _changed.TryGetValue(key, out var number) ? number : _scenario[key].Value.Number;
 
-    /// <summary>Changes a default; what was written stays.</summary>
+    /// <summary>Changes the value of a key, unless the user set it.</summary>
     private void Set(string key, double number)
     {
         if (_scenario[key].Origin == ValueOrigin.Default && number != Number(key))
@@ -97,9 +122,10 @@ internal sealed class DependentDefaults
         }
     }
 
-    private static ScenarioValue ValueOf(ScenarioKey key, double number)
+    private static ScenarioValue CreateValue(ScenarioKey key, double number)
     {
         var text = NumberText.Shortest(number);
-        return key.Dimension is { } dimension ? new($"{text} {dimension.SiUnit}", text, number, []) : new(text, text, number, []);
+        var yaml = key.Dimension is { } dimension ? $"{text} {dimension.SiUnit}" : text;
+        return new ScenarioValue(yaml, text, number, Items: []);
     }
 }

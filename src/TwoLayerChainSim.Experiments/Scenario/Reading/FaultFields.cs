@@ -4,12 +4,12 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>The fields of one item of the list <c>faults</c>, as far as they could be read.</summary>
-/// <param name="path">Its place in the list, such as <c>faults[0]</c>.</param>
+/// <param name="path">The item's position in the list, such as <c>faults[0]</c>.</param>
 internal sealed class FaultFields(string path, ValueOrigin origin)
 {
     public string Path { get; } = path;
 
-    /// <summary>True when nothing is wrong with it so far.</summary>
+    /// <summary>Whether no error has been reported for this item so far.</summary>
     public bool IsValid { get; set; } = true;
 
     public ValueOrigin Origin { get; } = origin;
@@ -17,41 +17,52 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
     /// <summary>Values by field.</summary>
     public Dictionary<string, ScenarioValue> Values { get; } = [];
 
-    /// <summary>Places of all fields, also of those that could not be read.</summary>
+    /// <summary>The source locations of all written fields, including the invalid ones.</summary>
     public Dictionary<string, ValueOrigin> Origins { get; } = [];
 
-    /// <summary>The kind; null when it could not be read.</summary>
+    /// <summary>
+    /// The catalogue entry that the field <c>kind</c> names; null if the field is missing or invalid.
+    /// </summary>
     public MisbehaviourEntry? Entry => Values.TryGetValue("kind", out var kind)
         ? MisbehaviourCatalog.Entries.First(entry => entry.Name == kind.Text)
         : null;
 
-    /// <summary>Among whom the fault chooses: what is written, else the first target of the kind.</summary>
+    /// <summary>
+    /// The group that the fault affects: the field <c>on</c>, or else the first target of the fault's kind.
+    /// </summary>
     public FaultTarget Target => Values.TryGetValue("on", out var on)
         ? Enum.GetValues<FaultTarget>().First(target => FaultKeys.Word(target) == on.Text)
         : Entry?.Targets[0] ?? FaultTarget.Validators;
 
-    /// <summary>Place of a field, or of the item when the field was not written.</summary>
+    /// <summary>Returns the source location of a field, or of the item if the field is not written.</summary>
     public ValueOrigin PlaceOf(string field) => Origins.GetValueOrDefault(field, Origin);
 
-    /// <summary>The fields in the order of the table, as YAML that reads back to the same values.</summary>
+    /// <summary>
+    /// The fields in the order of <see cref="FaultKeys.All"/>, as YAML that parses back to the same values.
+    /// </summary>
     public string Yaml => Write((_, value) => value.Yaml);
 
-    /// <summary>The same with quantities in SI units.</summary>
+    /// <summary>The fields like <see cref="Yaml"/>, but with quantities in SI units.</summary>
     public string SiText => Write((key, value) => value.SiText(key));
 
-    /// <summary>The fault; all its fields are valid.</summary>
+    /// <summary>Creates the fault. All fields must be valid.</summary>
     public ScenarioFault ToFault()
     {
         var spec = new FaultSpec { Kind = Entry!, On = Target, Select = new() };
-        foreach (var setting in FaultKeys.Settings.Where(setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path)))
+        foreach (var setting in FaultKeys.Settings.Where(
+            setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path)))
         {
             setting.Set(spec, Values[setting.Key.Path], DelayDistribution.UsualUnit);
         }
 
-        return new(Path, spec, Yaml, Origin, Origins.ToImmutableDictionary());
+        return new ScenarioFault(Path, spec, Yaml, Origin, Origins.ToImmutableDictionary());
     }
 
-    private string Write(Func<ScenarioKey, ScenarioValue, string> text) => "{" + string.Join(", ",
-        FaultKeys.All.Where(field => Values.ContainsKey(field.Leaf))
-            .Select(field => $"{field.Leaf}: {text(field, Values[field.Leaf])}")) + "}";
+    private string Write(Func<ScenarioKey, ScenarioValue, string> format)
+    {
+        var pairs = FaultKeys.All
+            .Where(field => Values.ContainsKey(field.Leaf))
+            .Select(field => $"{field.Leaf}: {format(field, Values[field.Leaf])}");
+        return "{" + string.Join(", ", pairs) + "}";
+    }
 }

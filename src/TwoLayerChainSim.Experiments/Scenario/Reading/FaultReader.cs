@@ -3,29 +3,35 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Reads the list <c>faults</c>: each item strictly by the table of its fields, all errors at once.</summary>
+/// <summary>
+/// The reader of the list <c>faults</c>. It validates each item against <see cref="FaultKeys"/> and reports all errors
+/// at once.
+/// </summary>
 internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser)
 {
-    private const int FaultsMax = 1_000;
+    private const int MaxFaults = 1_000;
     private static readonly ImmutableArray<string> Selectors = ["count", "fraction", "nodes"];
     private static readonly ImmutableArray<string> Times = ["start", "stop"];
     private static readonly ImmutableArray<string> Episodes = ["from-episode", "to-episode"];
 
     private readonly Dictionary<string, ValueOrigin> _names = [];
 
-    /// <summary>The valid items of the list, so that rules across keys can look at them; null after an error of the list.</summary>
+    /// <summary>
+    /// Returns the valid items, so that rules across keys can still check them; null if the list is too long.
+    /// </summary>
     public ScenarioValue? Read(ScenarioKey key, ListNode list)
     {
-        if (list.Items.Length > FaultsMax)
+        if (list.Items.Length > MaxFaults)
         {
-            diagnostics.Error(list.Origin, key.Path, $"found more than {FaultsMax} faults", key.Allowed);
+            diagnostics.Error(list.Origin, key.Path, $"found more than {MaxFaults} faults", key.Allowed);
             return null;
         }
 
-        var items = list.Items.Select((item, index) => ReadItem(FormattableString.Invariant($"{key.Path}[{index}]"), item, key.Allowed))
+        var items = list.Items.Select(
+            (item, index) => ReadItem(FormattableString.Invariant($"{key.Path}[{index}]"), item, key.Allowed))
             .Where(item => item.IsValid).ToArray();
         var yaml = $"[{string.Join(", ", items.Select(item => item.Yaml))}]";
-        return new(yaml, yaml, 0, [.. items.Select(item => item.SiText)])
+        return new ScenarioValue(Yaml: yaml, Text: yaml, Number: 0, [.. items.Select(item => item.SiText)])
         {
             Faults = [.. items.Select(item => item.ToFault())],
         };
@@ -36,7 +42,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         var fields = new FaultFields(path, item.Origin);
         if (item is not SectionNode section)
         {
-            Error(fields, item.Origin, "", $"found {item.Quoted}", allowed);
+            ReportError(fields, item.Origin, "", $"found {item.Quoted}", allowed);
             return fields;
         }
 
@@ -60,19 +66,23 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
             name = name with { Value = renamed.Name };
         }
 
-        var place = "." + TextNode.Printable(name.Value);
+        var fieldSuffix = "." + TextNode.Printable(name.Value);
         if (FaultKeys.Find(name.Value) is not { } field)
         {
-            Error(fields, name.Origin, place, "unknown key", null, Suggestion.For(name.Value, FaultKeys.All.Select(known => known.Leaf)));
+            ReportError(
+                fields, name.Origin, fieldSuffix, "unknown key", null,
+                Suggestion.For(name.Value, FaultKeys.All.Select(known => known.Leaf)));
         }
         else if (fields.Origins.TryGetValue(field.Leaf, out var first))
         {
-            Error(fields, name.Origin, place, first.Line > 0 ? $"duplicate key, first at {first}" : "duplicate key");
+            ReportError(fields, name.Origin, fieldSuffix, first.Line > 0
+                ? $"duplicate key, first at {first}"
+                : "duplicate key");
         }
         else
         {
             fields.Origins[field.Leaf] = node.Origin;
-            if (parser.Parse(field with { Path = fields.Path + place }, node, folder: null) is { } value)
+            if (parser.Parse(field with { Path = fields.Path + fieldSuffix }, node, folder: null) is { } value)
             {
                 fields.Values[field.Leaf] = value;
             }
@@ -88,16 +98,17 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         var selectors = Selectors.Where(fields.Origins.ContainsKey).ToArray();
         if (selectors.Length != 1)
         {
-            Error(
-                fields, selectors.Length == 0 ? fields.Origin : fields.Origins[selectors[1]], "",
-                selectors.Length == 0 ? "names no victims" : $"found {string.Join(" and ", selectors)}",
-                "exactly one of count, fraction, nodes");
+            var origin = selectors.Length == 0 ? fields.Origin : fields.Origins[selectors[1]];
+            var problem = selectors.Length == 0 ? "names no victims" : $"found {string.Join(" and ", selectors)}";
+            ReportError(fields, origin, field: "", problem, allowed: "exactly one of count, fraction, nodes");
         }
 
         CheckTime(fields);
         if (!fields.Origins.ContainsKey("kind"))
         {
-            Error(fields, fields.Origin, "", "without kind", string.Join(", ", MisbehaviourCatalog.Entries.Select(entry => entry.Name)));
+            ReportError(
+                fields, fields.Origin, "", "without kind",
+                string.Join(", ", MisbehaviourCatalog.Entries.Select(entry => entry.Name)));
         }
         else if (fields.Entry is { } entry)
         {
@@ -112,7 +123,9 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         var episode = Episodes.FirstOrDefault(fields.Origins.ContainsKey);
         if (time is not null && episode is not null)
         {
-            Error(fields, fields.Origins[episode], $".{episode}", $"found together with {time}", "times or episodes, not both");
+            ReportError(
+                fields, fields.Origins[episode], $".{episode}", $"found together with {time}",
+                "times or episodes, not both");
         }
 
         foreach (var (first, last) in ((string, string)[])[("start", "stop"), ("from-episode", "to-episode")])
@@ -120,47 +133,56 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
             if (fields.Values.TryGetValue(first, out var from) && fields.Values.TryGetValue(last, out var to)
                 && from.Number > to.Number)
             {
-                Error(
+                ReportError(
                     fields, fields.Origins[last], $".{last}", $"found {to.Yaml} (before {first}, which is {from.Yaml})",
                     $"from {from.Yaml} on");
             }
         }
     }
 
+    /// <summary>
+    /// Checks the required (Needs) and optional (Takes) parameters of the fault's kind, and its target.
+    /// </summary>
     private void CheckParameters(FaultFields fields, MisbehaviourEntry entry)
     {
-        foreach (var parameter in MisbehaviourCatalog.Entries.SelectMany(other => other.Needs.Concat(other.Takes)).Distinct())
+        foreach (var parameter in MisbehaviourCatalog.Entries.SelectMany(other => other.Needs.Concat(other.Takes))
+            .Distinct())
         {
             var isGiven = fields.Origins.TryGetValue(parameter, out var origin);
             if (isGiven && !entry.Needs.Contains(parameter) && !entry.Takes.Contains(parameter))
             {
                 var known = entry.Needs.Concat(entry.Takes).ToArray();
-                Error(
+                ReportError(
                     fields, origin, $".{parameter}", $"{entry.Name} does not take it",
                     known.Length == 0 ? "no parameter" : string.Join(", ", known));
             }
             else if (!isGiven && entry.Needs.Contains(parameter))
             {
-                Error(fields, fields.Origin, "", $"{entry.Name} needs {parameter}", FaultKeys.Find(parameter)!.Allowed);
+                ReportError(
+                    fields, fields.Origin, "", $"{entry.Name} needs {parameter}", FaultKeys.Find(parameter)!.Allowed);
             }
         }
 
         if (!entry.Targets.Contains(fields.Target))
         {
-            Error(
-                fields, fields.Origins["on"], ".on", $"found '{FaultKeys.Word(fields.Target)}' ({entry.Name} does not happen there)",
+            ReportError(
+                fields, fields.Origins["on"], ".on",
+                $"found '{FaultKeys.Word(fields.Target)}' ({entry.Name} does not happen there)",
                 string.Join(", ", entry.Targets.Select(FaultKeys.Word)));
         }
         else if (fields.Target == FaultTarget.Links
             && Selectors.FirstOrDefault(name => name != "fraction" && fields.Origins.ContainsKey(name)) is { } selector)
         {
-            Error(
+            ReportError(
                 fields, fields.Origins[selector], $".{selector}", "links have no numbers",
                 "fraction; or on: validators, mec-nodes, devices");
         }
     }
 
-    /// <summary>Names are different, so that the draws of faults are.</summary>
+    /// <summary>
+    /// Gives an unnamed fault a name and rejects duplicates. Names must be unique, because they select the faults'
+    /// random streams.
+    /// </summary>
     private void CheckName(FaultFields fields, MisbehaviourEntry entry)
     {
         if (!fields.Origins.ContainsKey("name"))
@@ -171,19 +193,22 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
                 name = FormattableString.Invariant($"{entry.Name}-{number}");
             }
 
-            fields.Values["name"] = parser.Parse(FaultKeys.Find("name")!, new TextNode(name, true, fields.Origin), folder: null)!;
+            fields.Values["name"] =
+                parser.Parse(FaultKeys.Find("name")!, new TextNode(name, true, fields.Origin), folder: null)!;
         }
 
         if (fields.Values.TryGetValue("name", out var named) && !_names.TryAdd(named.Text, fields.Origin))
         {
-            Error(
-                fields, fields.PlaceOf("name"), ".name", $"found '{named.Text}' (taken by the fault at {_names[named.Text]})",
+            ReportError(
+                fields, fields.PlaceOf("name"), ".name",
+                $"found '{named.Text}' (taken by the fault at {_names[named.Text]})",
                 "another name");
         }
     }
 
-    private void Error(
-        FaultFields fields, ValueOrigin origin, string field, string problem, string? allowed = null, string? suggestion = null)
+    private void ReportError(
+        FaultFields fields, ValueOrigin origin, string field, string problem, string? allowed = null,
+        string? suggestion = null)
     {
         fields.IsValid = false;
         diagnostics.Error(origin, fields.Path + field, problem, allowed, suggestion);

@@ -2,11 +2,15 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Rules between the list <c>faults</c> and the rest of a scenario: who exists, and when.</summary>
+/// <summary>
+/// The rules between the list <c>faults</c> and the rest of a scenario: the nodes and episodes must exist.
+/// </summary>
 internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
-    /// <summary>Reports what a fault names and does not exist, and warns of faults that begin too late.</summary>
+    /// <summary>
+    /// Reports faults that name missing nodes, and warns of faults that begin after the last episode.
+    /// </summary>
     public override void Check()
     {
         foreach (var fault in Settings.Faults)
@@ -22,34 +26,39 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
 
     private void CheckCandidates(ScenarioFault fault)
     {
-        var (candidates, who) = Candidates(fault.Spec.On);
+        var (candidates, population) = CountCandidates(fault.Spec.On);
         var select = fault.Spec.Select;
         if (select.Count > candidates)
         {
             Diagnostics.Error(
-                fault.PlaceOf("count"), $"{fault.Path}.count", FormattableString.Invariant($"found {select.Count} of {candidates} {who}"),
+                fault.PlaceOf("count"), $"{fault.Path}.count",
+                FormattableString.Invariant($"found {select.Count} of {candidates} {population}"),
                 FormattableString.Invariant($"a whole number from 0 to {candidates}"));
         }
 
         foreach (var node in select.Nodes.Where(node => node >= candidates))
         {
             Diagnostics.Error(
-                fault.PlaceOf("nodes"), $"{fault.Path}.nodes", FormattableString.Invariant($"found {node}, which does not exist"),
-                FormattableString.Invariant($"0 to {candidates - 1} ({who})"));
+                fault.PlaceOf("nodes"), $"{fault.Path}.nodes",
+                FormattableString.Invariant($"found {node}, which does not exist"),
+                FormattableString.Invariant($"0 to {candidates - 1} ({population})"));
         }
     }
 
-    /// <summary>How many there are to choose from; of validators, in the largest committee of any scheme.</summary>
-    private (int Count, string Who) Candidates(FaultTarget target)
+    /// <summary>
+    /// Returns the size of a target's population and its name for messages. For validators, this is the largest
+    /// committee of any scheme.
+    /// </summary>
+    private (int Count, string Population) CountCandidates(FaultTarget target)
     {
         var world = Settings.World;
         var devices = world.Tasks * world.CellsPerTask * world.DevicesPerMec;
+        var largestCommittee = Math.Max(Math.Max(world.MecNodes, world.DevicesPerMec + 1), devices);
         return Among(target) switch
         {
             FaultTarget.MecNodes => (world.MecNodes, "MEC nodes"),
             FaultTarget.Devices => (devices, "devices"),
-            FaultTarget.Validators => (
-                Math.Max(Math.Max(world.MecNodes, world.DevicesPerMec + 1), devices), "members of the largest committee"),
+            FaultTarget.Validators => (largestCommittee, "members of the largest committee"),
             _ => (int.MaxValue, "links"),
         };
     }
@@ -66,7 +75,9 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
         }
     }
 
-    /// <summary>Where those are whom a target picks.</summary>
+    /// <summary>
+    /// Returns the population that a fault target draws from, such as all devices for the malicious ones.
+    /// </summary>
     internal static FaultTarget Among(FaultTarget target) => target switch
     {
         FaultTarget.MaliciousDevices => FaultTarget.Devices,

@@ -1,22 +1,30 @@
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>What was written for a key.</summary>
+/// <summary>The YAML node that a file or an option gives for a key, before validation.</summary>
 /// <param name="Folder">Folder to which paths are relative; null for the working directory.</param>
-/// <param name="Known">What it was read as before; null for what is still to be read.</param>
+/// <param name="Known">The value from an earlier parse; null if the node still has to be parsed.</param>
 internal sealed record WrittenValue(ScenarioNode Node, ValueOrigin Origin, string? Folder, ScenarioValue? Known = null);
 
-/// <summary>Finds the table's keys in a document and in <c>--set</c> options.</summary>
+/// <summary>
+/// The step of scenario reading that assigns YAML nodes from a document and from <c>--set</c> options to keys. It
+/// reports unknown and duplicate keys. A later source overrides an earlier one.
+/// </summary>
 internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 {
-    /// <summary>Nobody writes so many keys by hand: a file with more is the configuration of a result, which has every key.</summary>
+    /// <summary>
+    /// The maximum number of keys expected in a handwritten file. A file with more is taken to be a result's
+    /// config.yaml, which lists every key.
+    /// </summary>
     public const int KeysOfPeople = 100;
 
     private readonly WrittenValue?[] _written = new WrittenValue?[table.Keys.Length];
 
-    /// <summary>What was written for each key of the table; null where nothing was.</summary>
+    /// <summary>The written value of each key, in table order; null for a key that is not set.</summary>
     public IReadOnlyList<WrittenValue?> Written => _written;
 
-    /// <summary>Takes the values of a scenario that are no defaults.</summary>
+    /// <summary>
+    /// Binds the non-default values of a resolved scenario, so that they can be resolved again with changes.
+    /// </summary>
     public void BindResolved(IEnumerable<ResolvedValue> values)
     {
         foreach (var (key, value, origin) in values.Where(value => value.Origin != ValueOrigin.Default))
@@ -24,18 +32,22 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             var node = value.Yaml.StartsWith('"')
                 ? YamlTree.Parse(value.Yaml, origin.Source, isFile: false, diagnostics)
                 : YamlTree.ParseValue(value.Yaml, origin.Source, diagnostics, key.Path);
+            // Paths and variants depend on the folder of their file, so they are not parsed again.
             var known = key.Kind is KeyKind.File or KeyKind.Folder or KeyKind.Variants ? value : null;
-            _written[table.IndexOf(key.Path)] = new(node!, origin, value.Folder.Length > 0 ? value.Folder : null, known);
+            var folder = value.Folder.Length > 0 ? value.Folder : null;
+            _written[table.IndexOf(key.Path)] = new WrittenValue(node!, origin, folder, known);
         }
     }
 
-    /// <summary>Names a study after its file when it has no name yet and that of the file can be one.</summary>
+    /// <summary>Names an unnamed study after its file, if the file name is a valid name.</summary>
     public void BindName(string file)
     {
-        var (name, origin) = (Path.GetFileNameWithoutExtension(file), new ValueOrigin("file name"));
+        var name = Path.GetFileNameWithoutExtension(file);
+        var origin = new ValueOrigin("file name");
         if (NameRule.IsName(name))
         {
-            _written[table.IndexOf("name")] ??= new(new TextNode(name, true, origin), origin, null);
+            var node = new TextNode(name, IsPlain: true, origin);
+            _written[table.IndexOf("name")] ??= new WrittenValue(node, origin, Folder: null);
         }
     }
 
@@ -64,7 +76,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 
             if (table.Sections.Contains(key.Value) || (value is SectionNode && RenamedWords.WasSection(key.Value)))
             {
-                IsFirst(key.Value, key, seen);
+                CheckUnique(key.Value, key, seen);
                 BindSection(key.Value, value, seen, folder);
             }
             else
@@ -75,26 +87,34 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 
         if (seen.Count > KeysOfPeople)
         {
-            KeepMeanings();
+            TranslateOldValues();
         }
     }
 
-    /// <summary>Takes the values of an old configuration for what they said then.</summary>
-    private void KeepMeanings()
+    /// <summary>Translates values of an old config.yaml whose meaning has changed since, with a warning.</summary>
+    private void TranslateOldValues()
     {
-        foreach (var (key, old, now, before) in RenamedWords.Refined)
+        foreach (var (key, old, now, newerKey) in RenamedWords.Refined)
         {
-            if (table.IndexOf(key) is >= 0 and var index && _written[index] is { Node: ListNode list } written
-                && _written[table.IndexOf(before)] is null
-                && $"[{string.Join(", ", list.Items.OfType<TextNode>().Select(item => item.Value))}]" == old)
+            var index = table.IndexOf(key);
+            if (index < 0 || _written[index] is not { Node: ListNode list } written)
             {
-                diagnostics.Add(new(Severity.Warning, written.Origin, key, $"{old} of an earlier version is {now} now"));
-                _written[index] = written with { Node = YamlTree.ParseValue(now, written.Origin.Source, diagnostics, key)! };
+                continue;
+            }
+
+            var isOldFile = _written[table.IndexOf(newerKey)] is null;
+            var text = $"[{string.Join(", ", list.Items.OfType<TextNode>().Select(item => item.Value))}]";
+            if (isOldFile && text == old)
+            {
+                diagnostics.Add(
+                    new(Severity.Warning, written.Origin, key, $"{old} of an earlier version is {now} now"));
+                _written[index] =
+                    written with { Node = YamlTree.ParseValue(now, written.Origin.Source, diagnostics, key)! };
             }
         }
     }
 
-    /// <summary>Takes <c>key=value</c> pairs, each of which replaces what the file says.</summary>
+    /// <summary>Binds <c>key=value</c> pairs, which override the file.</summary>
     /// <param name="overrides">The pairs, with the option that gave each.</param>
     public void BindOverrides(IEnumerable<ScenarioOverride> overrides)
     {
@@ -130,7 +150,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
     }
 
-    private void Bind(string path, TextNode key, ScenarioNode value, Dictionary<string, ValueOrigin> seen, string? folder)
+    private void Bind(
+        string path, TextNode key, ScenarioNode value, Dictionary<string, ValueOrigin> seen, string? folder)
     {
         if (RenamedWords.Find(path, known => table.IndexOf(known) >= 0) is { } renamed)
         {
@@ -143,13 +164,13 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         {
             diagnostics.Error(key.Origin, TextNode.Printable(path), "unknown key", null, SuggestKey(path));
         }
-        else if (IsFirst(path, key, seen))
+        else if (CheckUnique(path, key, seen))
         {
             _written[index] = new(value, value.Origin, folder);
         }
     }
 
-    private bool IsFirst(string path, TextNode key, Dictionary<string, ValueOrigin> seen)
+    private bool CheckUnique(string path, TextNode key, Dictionary<string, ValueOrigin> seen)
     {
         if (seen.TryAdd(path, key.Origin))
         {
@@ -161,7 +182,9 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         return false;
     }
 
-    /// <summary>The key with a similar name, or one with the same last part in another section.</summary>
+    /// <summary>
+    /// Returns a key with the same last part in another section, or else a similar name; null if there is none.
+    /// </summary>
     private string? SuggestKey(string path)
     {
         var leaf = path[(path.LastIndexOf('.') + 1)..];

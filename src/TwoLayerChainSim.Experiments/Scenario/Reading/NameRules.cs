@@ -1,10 +1,10 @@
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>What names mean to other programs, and which of them have changed.</summary>
+/// <summary>Warnings about outdated keys, and about study names that analysis tools would misread.</summary>
 internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
-    /// <summary>What pandas or R read as missing unless they are told otherwise, as far as a name may be so.</summary>
+    /// <summary>The valid names that pandas or R read as a missing value by default.</summary>
     private static readonly ImmutableArray<string> MissingValues = ["NA", "N-A", "NULL", "null", "NaN", "nan", "None"];
 
     public override void Check()
@@ -13,18 +13,22 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
         WarnOfName();
     }
 
-    /// <summary>A column of such names is no column of texts for who reads it.</summary>
+    /// <summary>Warns if the study's name would not be read as text from the CSV files.</summary>
     private void WarnOfName()
     {
         var name = Settings.Name;
-        if (double.TryParse(name, NumberStyles.Float, CultureInfo.InvariantCulture, out _) || MissingValues.Contains(name))
+        if (double.TryParse(name, NumberStyles.Float, CultureInfo.InvariantCulture, out _)
+            || MissingValues.Contains(name))
         {
-            Warn("name", $"found '{name}', which pandas, R and spreadsheets take for {(MissingValues.Contains(name)
-                ? "a missing value" : "a number")} in the column scenario of the tables; write another name");
+            var misreading = MissingValues.Contains(name) ? "a missing value" : "a number";
+            Warn("name", $"found '{name}', which pandas, R and spreadsheets take for {misreading} "
+                + "in the column scenario of the tables; write another name");
         }
     }
 
-    /// <summary>A key that does nothing any more, and old names in a value that is a text with a key in it, as <c>key=a,b,c</c>.</summary>
+    /// <summary>
+    /// Warns of a key that no longer has an effect, and of renamed keys inside values such as <c>key=a,b,c</c>.
+    /// </summary>
     private void WarnOfOldNames()
     {
         if (Written("consensus.fidelity") != "auto")
@@ -32,19 +36,20 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
             Warn("consensus.fidelity", "has no effect: every message is simulated");
         }
 
-        IEnumerable<(string Place, string Text)> texts =
+        IEnumerable<(string Holder, string Text)> texts =
         [
-            .. Settings.Sweep.Axes.Select(text => ("sweep.axes", text)), .. Settings.Plan.Vary.Select(text => ("plan.vary", text)),
+            .. Settings.Sweep.Axes.Select(text => ("sweep.axes", text)),
+            .. Settings.Plan.Vary.Select(text => ("plan.vary", text)),
             .. Settings.Plan.Prices.Select(text => ("plan.prices", text)),
             ("map.x", Settings.Map.X), ("map.y", Settings.Map.Y), ("map.between", Settings.Map.Between),
         ];
-        foreach (var (place, text) in texts)
+        foreach (var (holder, text) in texts)
         {
             foreach (var key in text.Split('=')[0].Split('+', StringSplitOptions.TrimEntries))
             {
                 if (RenamedWords.Find(key, ScenarioKeys.IsKey) is { } renamed)
                 {
-                    Diagnostics.Renamed(Origin(place), place, renamed);
+                    Diagnostics.Renamed(Origin(holder), holder, renamed);
                 }
             }
         }

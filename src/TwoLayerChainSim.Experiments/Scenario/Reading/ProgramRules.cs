@@ -8,10 +8,11 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
 {
     private const string Program = "learning.program";
 
-    /// <summary>What the program decides for itself.</summary>
+    /// <summary>The training keys that have no effect, because the program controls its own training.</summary>
     private static readonly string[] WithoutEffect =
     [
-        "learning.model", "learning.hidden-units", "learning.learning-rate", "learning.batch-size", "learning.local-epochs",
+        "learning.model", "learning.hidden-units", "learning.learning-rate", "learning.batch-size",
+        "learning.local-epochs",
         "learning.proximal",
     ];
 

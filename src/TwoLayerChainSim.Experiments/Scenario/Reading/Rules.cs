@@ -1,8 +1,10 @@
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Rules across keys. A rule is skipped when one of its keys is already in error.</summary>
-/// <param name="scenario">Values; defaults stand in for keys in error.</param>
-/// <param name="failed">The keys in error.</param>
+/// <summary>
+/// The base of the validation rules that relate several scenario keys. A rule is skipped if one of its keys is invalid.
+/// </summary>
+/// <param name="scenario">The values to check, with defaults in place of invalid values.</param>
+/// <param name="failed">The keys whose values are invalid.</param>
 internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
 {
     protected ScenarioSettings Settings => scenario.Settings;
@@ -12,34 +14,39 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
     /// <summary>Reports every broken rule.</summary>
     public abstract void Check();
 
-    /// <summary>Reports a key unless something holds.</summary>
-    /// <param name="problem">What is wrong with its value.</param>
-    /// <param name="others">The other keys of the rule, those first that more likely were written.</param>
+    /// <summary>Reports an error for <paramref name="key"/> unless <paramref name="holds"/> is true.</summary>
+    /// <param name="problem">The reason why the value is invalid.</param>
+    /// <param name="allowed">A description of the valid values.</param>
+    /// <param name="others">The other keys of the rule, starting with the one that the user most likely set.</param>
     protected void Demand(bool holds, string key, string problem, string allowed, params IEnumerable<string> others)
     {
         string[] keys = [key, .. others];
         if (!holds && !HaveFailed(keys))
         {
-            // A default is not where the user looks: report at the key that was written.
-            var origin = keys.Select(one => scenario[one].Origin).FirstOrDefault(one => one != ValueOrigin.Default, ValueOrigin.Default);
+            // Point to the first key that the user wrote, because a default has no source location.
+            var origin = keys.Where(IsWritten).Select(Origin).FirstOrDefault(ValueOrigin.Default);
             diagnostics.Error(origin, key, $"found {Written(key)} ({problem})", allowed);
         }
     }
 
     protected void Warn(string key, string problem) => diagnostics.Add(WarningOf(key, problem));
 
-    protected ScenarioDiagnostic WarningOf(string key, string problem) => new(Severity.Warning, Origin(key), key, problem);
+    protected ScenarioDiagnostic WarningOf(string key, string problem) =>
+        new(Severity.Warning, Origin(key), key, problem);
 
     protected ValueOrigin Origin(string key) => scenario[key].Origin;
 
     protected void Warn(string key, string problem, ValueOrigin origin) =>
         diagnostics.Add(new(Severity.Warning, origin, key, problem));
 
+    /// <summary>Returns whether any of the keys has an invalid value.</summary>
     protected bool HaveFailed(params IEnumerable<string> keys) => failed.Overlaps(keys);
 
     protected bool IsWritten(string key) => scenario[key].Origin != ValueOrigin.Default;
 
+    /// <summary>Returns the numeric value of a key in SI units.</summary>
     protected double Number(string key) => scenario[key].Value.Number;
 
+    /// <summary>Returns the value of a key as YAML, for messages.</summary>
     protected string Written(string key) => scenario[key].Value.Yaml;
 }

@@ -2,40 +2,60 @@ using TwoLayerChainSim.Experiments.Scenario.Environments;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>The values of keys that a scenario does not write: those of its environment, else the defaults of the keys.</summary>
+/// <summary>
+/// The values of the keys that a scenario omits. They come from its environment (a preset of measured values), or else
+/// from the keys' own defaults.
+/// </summary>
 internal sealed class ScenarioDefaults
 {
     private const string EnvironmentKey = "environment";
 
-    /// <summary>More keys than this stand only in the effective scenario of a result, which names all that its release had.</summary>
-    private const int MostByHand = 200;
+    /// <summary>
+    /// The maximum number of keys expected in a handwritten file. A file with more keys and no environment is a
+    /// config.yaml of the first release, which needs that release's values for newer keys.
+    /// </summary>
+    private const int MaxHandwrittenKeys = 200;
 
     private readonly KeyTable _table;
     private readonly IReadOnlyList<WrittenValue?> _written;
     private readonly EnvironmentEntry _environment;
     private readonly bool _isOfFirstRelease;
 
-    /// <param name="written">What was written for each key of the table; null where nothing was.</param>
+    /// <param name="written">The written value of each key, in table order; null for a key that is not set.</param>
     public ScenarioDefaults(KeyTable table, IReadOnlyList<WrittenValue?> written)
     {
-        (_table, _written) = (table, written);
+        _table = table;
+        _written = written;
 
-        _isOfFirstRelease = TextOf(EnvironmentKey) is null && written.Count(value => value is not null) > MostByHand;
-        _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == TextOf(EnvironmentKey))
+        _isOfFirstRelease =
+            GetWrittenText(EnvironmentKey) is null && written.Count(value => value is not null) > MaxHandwrittenKeys;
+        _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == GetWrittenText(EnvironmentKey))
             ?? EnvironmentCatalog.Feng2022;
     }
 
-    /// <summary>What the environment sets a key to; null where the default of the key counts, or what was written.</summary>
-    public EnvironmentValue? OfEnvironment(ScenarioKey key) =>
-        !_isOfFirstRelease && _environment.Find(key.Path) is { } value && value.Unless.All(other => TextOf(other) is null) ? value : null;
+    /// <summary>
+    /// Returns the environment's value for a key; null if it has none, or if a written key disables it.
+    /// </summary>
+    public EnvironmentValue? OfEnvironment(ScenarioKey key)
+    {
+        var value = _isOfFirstRelease ? null : _environment.Find(key.Path);
+        return value is not null && value.Unless.All(other => GetWrittenText(other) is null) ? value : null;
+    }
 
-    /// <summary>The value of a key for which nothing is written, as text.</summary>
-    public string Of(ScenarioKey key) => key.Path == EnvironmentKey ? _environment.Name
-        : _isOfFirstRelease ? key.Before ?? key.Default
-        : OfEnvironment(key)?.Value ?? key.Default;
+    /// <summary>Returns the text of the value that an omitted key takes.</summary>
+    public string Of(ScenarioKey key)
+    {
+        if (key.Path == EnvironmentKey)
+        {
+            return _environment.Name;
+        }
 
-    /// <summary>What is written for a key, a list as something that is no text; null where nothing is.</summary>
-    private string? TextOf(string key) => _written[_table.IndexOf(key)]?.Node switch
+        var replacement = _isOfFirstRelease ? key.Before : OfEnvironment(key)?.Value;
+        return replacement ?? key.Default;
+    }
+
+    /// <summary>Returns the written text of a key: empty for a list or mapping, null if the key is not set.</summary>
+    private string? GetWrittenText(string key) => _written[_table.IndexOf(key)]?.Node switch
     {
         null => null,
         TextNode text => text.Value,

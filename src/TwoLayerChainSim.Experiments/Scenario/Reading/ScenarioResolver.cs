@@ -2,18 +2,25 @@ using System.Collections.Concurrent;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Checks what was written for each key, fills defaults, and applies the rules across keys.</summary>
+/// <summary>
+/// The last step of scenario reading: it validates each written value, fills in defaults and applies the rules across
+/// keys.
+/// </summary>
 internal static class ScenarioResolver
 {
-    /// <summary>Defaults by all that they follow from: a study resolves a scenario for each of its points.</summary>
-    private static readonly ConcurrentDictionary<(string Path, KeyKind Kind, string Text, double TimeUnit), ScenarioValue> Defaults = new();
+    /// <summary>
+    /// The cache of parsed defaults. It saves time, because a study resolves a scenario for each of its points.
+    /// </summary>
+    private static readonly ConcurrentDictionary<(string Path, KeyKind Kind, string Text,
+        double TimeUnit), ScenarioValue> Defaults = new();
 
-    /// <param name="written">What was written for each key of the table; null means the default.</param>
+    /// <summary>Returns the complete scenario with its warnings, or all errors.</summary>
+    /// <param name="written">The written value of each key, in table order; null for a key that is not set.</param>
     public static ScenarioReadResult Resolve(IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics)
     {
         var failed = new HashSet<string>();
-        var scenario = new ResolvedScenario(
-            Values(ScenarioKeys.All, written, diagnostics, failed, new(ScenarioKeys.Table, written)));
+        var defaults = new ScenarioDefaults(ScenarioKeys.Table, written);
+        var scenario = new ResolvedScenario(Values(ScenarioKeys.All, written, diagnostics, failed, defaults));
         scenario = failed.Count == 0 ? DependentDefaults.In(scenario) : scenario;
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();
@@ -21,15 +28,16 @@ internal static class ScenarioResolver
         new LoadRules(scenario, failed, diagnostics).Check();
         new CrowdsensingRules(scenario, failed, diagnostics).Check();
         new FaultRules(scenario, failed, diagnostics).Check();
-        return new(diagnostics.HasErrors ? null : scenario, [.. diagnostics.Sorted()]);
+        return new ScenarioReadResult(diagnostics.HasErrors ? null : scenario, [.. diagnostics.Sorted()]);
     }
 
-    /// <summary>The value of each key, its default where nothing valid was written.</summary>
-    /// <param name="written">What was written for each key; null means the default.</param>
-    /// <param name="failed">Takes the keys in error.</param>
-    /// <param name="defaults">What counts where nothing is written; null for the defaults of the keys.</param>
+    /// <summary>Parses the value of each key. A key that is omitted or invalid gets its default.</summary>
+    /// <param name="written">The written value of each key; null for a key that is not set.</param>
+    /// <param name="failed">The set to which the invalid keys are added.</param>
+    /// <param name="defaults">The values of omitted keys; null for the keys' own defaults.</param>
     public static ImmutableArray<ResolvedValue> Values(
-        ImmutableArray<ScenarioKey> keys, IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics, HashSet<string> failed,
+        ImmutableArray<ScenarioKey> keys, IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics,
+        HashSet<string> failed,
         ScenarioDefaults? defaults = null)
     {
         var parser = new ValueParser(diagnostics);
@@ -42,11 +50,13 @@ internal static class ScenarioResolver
                 failed.Add(key.Path);
             }
 
-            value ??= Default(parser, key, defaults?.Of(key) ?? key.Default);
-            values.Add(new(key, value, given?.Origin ?? ValueOrigin.Default)
+            value ??= ParseDefault(parser, key, defaults?.Of(key) ?? key.Default);
+            values.Add(new ResolvedValue(key, value, given?.Origin ?? ValueOrigin.Default)
             {
                 Environment = given is null ? defaults?.OfEnvironment(key) : null,
             });
+
+            // Later keys need these two values in order to be parsed.
             if (key.Path == "time-unit")
             {
                 parser.TimeUnitSeconds = value.Number;
@@ -60,7 +70,7 @@ internal static class ScenarioResolver
         return values.MoveToImmutable();
     }
 
-    private static ScenarioValue Default(ValueParser parser, ScenarioKey key, string text) => Defaults.GetOrAdd(
+    private static ScenarioValue ParseDefault(ValueParser parser, ScenarioKey key, string text) => Defaults.GetOrAdd(
         (key.Path, key.Kind, text, parser.TimeUnitSeconds),
         _ => parser.Parse(key, YamlTree.ParseValue(text, "default", new DiagnosticList(), key.Path)!, folder: null)
             ?? throw new InvalidOperationException($"The default '{text}' of {key.Path} is not valid."));

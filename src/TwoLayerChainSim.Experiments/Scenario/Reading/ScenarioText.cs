@@ -2,34 +2,43 @@ using System.Text;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Turns the bytes of a scenario file into text, or says why they are none.</summary>
+/// <summary>
+/// The loader of scenario files. It checks their size and encoding, and also finds the built-in scenarios.
+/// </summary>
 internal static class ScenarioText
 {
     /// <summary>Largest scenario file in bytes.</summary>
     public const int SizeLimit = 16 << 20;
 
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+    private static readonly UTF8Encoding StrictUtf8 =
+        new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    /// <summary>Text of the file, or of the built-in scenario or game of this name; null after an error was reported.</summary>
+    /// <summary>
+    /// Returns the text of a file, or of the built-in scenario or game of this name; null after an error was reported.
+    /// </summary>
     public static string? LoadOrShipped(string file, bool isGame, DiagnosticList diagnostics)
     {
-        var own = $"{file}.yaml";
+        var localCopy = $"{file}.yaml";
         if (ShippedScenario.For(file, isGame) is not { } shipped)
         {
-            return Load(file, diagnostics, File.Exists(own) ? own : ShippedScenario.Closest(file, isGame));
+            return Load(file, diagnostics, File.Exists(localCopy) ? localCopy : ShippedScenario.Closest(file, isGame));
         }
 
-        if (File.Exists(own) && Load(own, new()) is var text && text != shipped.Text && text != shipped.CopyNamed(file))
+        // A changed local copy must not be silently replaced by the built-in scenario.
+        if (File.Exists(localCopy) && Load(localCopy, new DiagnosticList()) is var text
+            && text != shipped.Text && text != shipped.CopyNamed(file))
         {
-            diagnostics.Error(new(file), "", "is a built-in name, but this folder has a file that differs from it", suggestion: own);
+            diagnostics.Error(
+                new(file), "", "is a built-in name, but this folder has a file that differs from it",
+                suggestion: localCopy);
             return null;
         }
 
         return shipped.Text;
     }
 
-    /// <summary>Text of the file; null after an error was reported.</summary>
-    /// <param name="suggestion">What was probably meant if there is no such file.</param>
+    /// <summary>Returns the text of a file; null after an error was reported.</summary>
+    /// <param name="suggestion">The name to suggest if the file does not exist.</param>
     public static string? Load(string file, DiagnosticList diagnostics, string? suggestion = null)
     {
         var origin = new ValueOrigin(file);
@@ -44,21 +53,26 @@ internal static class ScenarioText
         {
             diagnostics.Error(origin, "", "no such file", suggestion: suggestion);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
-            diagnostics.Error(origin, "", Directory.Exists(file) ? "is a folder, not a file" : $"cannot be read: {e.Message}");
+            diagnostics.Error(
+                origin, "", Directory.Exists(file) ? "is a folder, not a file" : $"cannot be read: {e.Message}");
         }
 
         return null;
     }
 
-    /// <summary>Text of the bytes without byte order mark; null after an error was reported.</summary>
+    /// <summary>Decodes UTF-8 and drops a byte order mark; returns null after an error was reported.</summary>
     public static string? Decode(ReadOnlySpan<byte> bytes, ValueOrigin origin, DiagnosticList diagnostics)
     {
-        var problem = bytes.Length > SizeLimit ? "larger than 16 MB; a scenario has a few hundred lines"
-            : IsUtf16(bytes) ? "is UTF-16; save it as UTF-8"
-            : bytes.Contains((byte)0) ? "contains NUL bytes; a scenario is a text file"
-            : null;
+        var problem = bytes switch
+        {
+            { Length: > SizeLimit } => "larger than 16 MB; a scenario has a few hundred lines",
+            _ when IsUtf16(bytes) => "is UTF-16; save it as UTF-8",
+            _ when bytes.Contains((byte)0) => "contains NUL bytes; a scenario is a text file",
+            _ => null,
+        };
         if (problem is null)
         {
             try

@@ -3,38 +3,49 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>How much there is to compute, by the keys alone.</summary>
+/// <summary>
+/// Estimates of a run's training cycles, samples and memory, computed from the settings without simulating.
+/// </summary>
 internal static class ScenarioWork
 {
-    private const int Pixels = 784;
+    private const int PixelsPerSample = 784;
     private const int BytesPerValue = 4;
 
     /// <summary>The largest training set that is generated.</summary>
     public const double MostGeneratedSamples = 1e6;
 
-    /// <summary>Models held for each device: its update, that of the episode before, and one in the making.</summary>
+    /// <summary>
+    /// The models in memory per device: its update, the previous episode's update, and the one in training.
+    /// </summary>
     private const int ModelsPerDevice = 3;
 
-    /// <summary>Processor cycles in which a mean device trains in an episode: 6 operations for each multiply-add of a sample.</summary>
+    /// <summary>
+    /// Returns the processor cycles that an average device trains per episode, at 6 operations for each multiply-add of
+    /// a sample.
+    /// </summary>
     public static double TrainingCycles(WorldOptions world) => 6.0 * world.Learning.SizeOfModel().OperationCount
         * world.Learning.SamplesPerDevice * world.Learning.Passes * world.Devices.CyclesPerOperation;
 
-    /// <summary>Samples that devices and validation sets need together; each is used once.</summary>
+    /// <summary>
+    /// Returns the samples that the devices and validation sets need together. No sample is used twice.
+    /// </summary>
     public static double SamplesNeeded(WorldOptions world)
     {
-        var devices = (double)world.DevicesPerMec * (world.Load.Tasks > 0 ? world.Tasks * world.CellsPerTask : world.MecNodes);
-        return (devices * world.Learning.SamplesPerDevice) + ((double)world.MecNodes * world.Learning.ValidationSamples);
+        var devices =
+            (double)world.DevicesPerMec * (world.Load.Tasks > 0 ? world.Tasks * world.CellsPerTask : world.MecNodes);
+        return (devices * world.Learning.SamplesPerDevice)
+            + ((double)world.MecNodes * world.Learning.ValidationSamples);
     }
 
     public static int Parameters(LearningOptions learning) => learning.SizeOfModel().ParameterCount;
 
-    /// <summary>Bytes of the generated set and of the models of a run that trains.</summary>
+    /// <summary>Returns the bytes that the generated data set and the models of a training run occupy.</summary>
     public static double MemoryBytes(LearningOptions learning, int devices)
     {
         var samples = learning.Data == ImageOrigin.Generated
             ? (double)learning.TrainSamples + learning.TestSamples
             : 0;
         var trained = learning.ProgramFacts?.ParameterCount ?? learning.CreateModel().ParameterCount;
-        return BytesPerValue * ((samples * Pixels) + ((double)ModelsPerDevice * devices * trained));
+        return BytesPerValue * ((samples * PixelsPerSample) + ((double)ModelsPerDevice * devices * trained));
     }
 }

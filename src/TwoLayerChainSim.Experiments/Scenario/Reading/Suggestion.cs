@@ -1,9 +1,11 @@
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Finds the known word closest to one that is unknown.</summary>
+/// <summary>The source of "did you mean" hints: it finds the known word that is closest to a misspelt one.</summary>
 internal static class Suggestion
 {
-    /// <summary>The closest of <paramref name="known"/>; null when none is close.</summary>
+    /// <summary>
+    /// Returns the closest of <paramref name="known"/>; null if more than about a third of the word differs.
+    /// </summary>
     /// <param name="known">Words that exist, in order of preference.</param>
     public static string? For(string word, IEnumerable<string> known)
     {
@@ -13,13 +15,17 @@ internal static class Suggestion
         }
 
         var best = known
-            .Select(candidate => (Candidate: candidate, Distance: Distance(word.ToLowerInvariant(), candidate.ToLowerInvariant())))
+            .Select(candidate =>
+                (Candidate: candidate, Distance: Distance(word.ToLowerInvariant(), candidate.ToLowerInvariant())))
             .DefaultIfEmpty((Candidate: "", Distance: int.MaxValue))
             .MinBy(pair => pair.Distance);
         return best.Distance <= Math.Max(1, word.Length / 3) ? best.Candidate : null;
     }
 
-    /// <summary>Edits (insert, delete, replace, swap of neighbours) between two words (optimal string alignment).</summary>
+    /// <summary>
+    /// Returns the optimal string alignment distance: the number of insertions, deletions, substitutions and swaps of
+    /// adjacent characters.
+    /// </summary>
     public static int Distance(string a, string b)
     {
         var cost = new int[a.Length + 1, b.Length + 1];

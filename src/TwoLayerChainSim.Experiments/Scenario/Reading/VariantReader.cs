@@ -2,7 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Reads named variants from a scenario or from <c>--variant</c>.</summary>
+/// <summary>
+/// The reader of variants, from a scenario or from <c>--variant</c>. A variant is a named set of key changes that forms
+/// one curve of a comparison.
+/// </summary>
 internal sealed partial class VariantReader(DiagnosticList diagnostics, ValueParser parser, ScenarioKey key)
 {
     public const string Option = "--variant";
@@ -10,27 +13,37 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     private readonly List<Variant> _variants = [];
     private readonly List<string> _yaml = [];
 
-    private ScenarioValue Value => new($"{{{string.Join(", ", _yaml)}}}", "", 0, []) { Variants = [.. _variants] };
+    /// <summary>The variants read so far, as the value of their key.</summary>
+    private ScenarioValue Value => new(Yaml: $"{{{string.Join(", ", _yaml)}}}", Text: "", Number: 0, Items: [])
+    {
+        Variants = [.. _variants],
+    };
 
-    /// <summary>The scenario with the variants of the command line in place of its own.</summary>
+    /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
     /// <param name="texts">Each <c>NAME: key=value, ...</c>, or the name of one of the scenario's variants.</param>
     public static ScenarioReadResult Replace(ResolvedScenario scenario, IEnumerable<string> texts)
     {
-        var (diagnostics, origin, own) = (new DiagnosticList(), new ValueOrigin(Option), scenario[Variant.Key]);
-        var reader = new VariantReader(diagnostics, new(diagnostics) { TimeUnitSeconds = scenario["time-unit"].Value.Number }, own.Key);
+        var diagnostics = new DiagnosticList();
+        var origin = new ValueOrigin(Option);
+        var own = scenario[Variant.Key];
+        var parser = new ValueParser(diagnostics) { TimeUnitSeconds = scenario["time-unit"].Value.Number };
+        var reader = new VariantReader(diagnostics, parser, own.Key);
         foreach (var text in texts)
         {
             if (own.Value.Variants.FirstOrDefault(variant => variant.Name == text || variant.Id == text) is { } known)
             {
-                reader.Add(new(known.Name, false, origin), known.Changes);
+                reader.Add(new TextNode(known.Name, IsPlain: false, origin), known.Changes);
             }
             else if (NameAndChanges().Match(text) is { Success: true, Groups: var parts })
             {
                 var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
-                binder.BindOverrides(BetweenChanges().Split(parts["changes"].Value.TrimEnd(',', ' ')).Where(pair => pair.Length > 0)
+                var overrides = ChangeSeparator().Split(parts["changes"].Value.TrimEnd(',', ' '))
+                    .Where(pair => pair.Length > 0)
                     .Select(pair => pair.Split('=', 2, StringSplitOptions.TrimEntries))
-                    .Select(pair => new ScenarioOverride(pair[0], pair[1], Option)));
-                reader.Add(new(parts["name"].Value.Trim(), false, origin), reader.ChangesOf(binder));
+                    .Select(pair => new ScenarioOverride(pair[0], pair[1], Option));
+                binder.BindOverrides(overrides);
+                reader.Add(
+                    new TextNode(parts["name"].Value.Trim(), IsPlain: false, origin), reader.ParseChanges(binder));
             }
             else
             {
@@ -41,11 +54,12 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             }
         }
 
-        return diagnostics.HasErrors ? new(null, [.. diagnostics.Sorted()])
-            : scenario.WithChanges([new(own.Key, reader.Value, origin)], []);
+        return diagnostics.HasErrors
+            ? new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()])
+            : scenario.WithChanges([new ResolvedValue(own.Key, reader.Value, origin)], overrides: []);
     }
 
-    /// <summary>The variants of a mapping from names to keys; null after an error was reported.</summary>
+    /// <summary>Reads a mapping from variant names to key changes; returns null after an error was reported.</summary>
     public ScenarioValue? Read(ScenarioNode node, string? folder)
     {
         var mapping = node is TextNode { Value: ['{', ..] yaml }
@@ -57,7 +71,9 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             return null;
         }
 
-        foreach (var (name, changes) in ((mapping as SectionNode)?.Entries ?? []).Take(Variant.MaxCount + 1))
+        // One entry more than the maximum is read, so that the excess is reported once.
+        var entries = (mapping as SectionNode)?.Entries ?? [];
+        foreach (var (name, changes) in entries.Take(Variant.MaxCount + 1))
         {
             var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
             if (changes is SectionNode section)
@@ -66,10 +82,11 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             }
             else if (changes is not TextNode { IsEmpty: true })
             {
-                diagnostics.Error(changes.Origin, key.Path, $"found {changes.Quoted}", "keys such as {scheme: flchain}");
+                diagnostics.Error(
+                    changes.Origin, key.Path, $"found {changes.Quoted}", "keys such as {scheme: flchain}");
             }
 
-            Add(name, ChangesOf(binder));
+            Add(name, ParseChanges(binder));
         }
 
         return Value;
@@ -77,11 +94,15 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
     private void Add(TextNode name, ImmutableArray<ResolvedValue> changes)
     {
-        var problem = name.Value.Trim().Length == 0 || name.Value.Length > Variant.MaxNameLength
-                ? $"must have 1 to {Variant.MaxNameLength} characters"
-            : _variants.Exists(other => other.Name == name.Value) ? "is used twice; rename one"
-            : _variants.Count == Variant.MaxCount ? $"is one too many: a figure tells {Variant.MaxCount} variants apart; use sweep"
-            : null;
+        var problem = name.Value switch
+        {
+            var label when label.Trim().Length == 0 || label.Length > Variant.MaxNameLength =>
+                $"must have 1 to {Variant.MaxNameLength} characters",
+            var label when _variants.Exists(other => other.Name == label) => "is used twice; rename one",
+            _ when _variants.Count == Variant.MaxCount =>
+                $"is one too many: a figure tells {Variant.MaxCount} variants apart; use sweep",
+            _ => null,
+        };
         if (problem is not null)
         {
             diagnostics.Error(name.Origin, key.Path, $"the name {name.Quoted} {problem}");
@@ -93,14 +114,15 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         }
     }
 
-    private ImmutableArray<ResolvedValue> ChangesOf(KeyBinder binder)
+    private ImmutableArray<ResolvedValue> ParseChanges(KeyBinder binder)
     {
         var changes = new List<ResolvedValue>();
         foreach (var (changed, written) in ScenarioKeys.All.Zip(binder.Written).Where(pair => pair.Second is not null))
         {
-            if (IsOfTheStudy(changed))
+            if (IsStudyWide(changed))
             {
-                diagnostics.Error(written!.Origin, changed.Path, $"applies to the whole study; set it outside {key.Path}");
+                diagnostics.Error(
+                    written!.Origin, changed.Path, $"applies to the whole study; set it outside {key.Path}");
             }
             else if (parser.Parse(changed, written!.Node, written.Folder) is { } value)
             {
@@ -111,14 +133,19 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         return [.. changes];
     }
 
-    /// <summary>Variants share their runs' number and length; a what-if is a small comparison of its own.</summary>
-    private bool IsOfTheStudy(ScenarioKey changed) => changed.Path switch
+    /// <summary>Returns whether a key applies to the whole study, so that a variant must not change it.</summary>
+    /// <remarks>
+    /// Entries of <c>compare.variants</c> share the number and length of their runs. An entry of <c>compare.what-if</c>
+    /// is a comparison of its own: it may change those, but not the scheme.
+    /// </remarks>
+    private bool IsStudyWide(ScenarioKey changed) => changed.Path switch
     {
         "seed" or "name" or "description" or InputFiles.Key => true,
         "episodes" or "replications" or "learning.mode" or "compare.defence" => key.Path == Variant.Key,
         "scheme" => key.Path != Variant.Key,
         "compare.capped-committee" => false,
-        _ => changed.Kind == KeyKind.Folder || changed.Section is "compare" or "sweep" or "map" or "plan" or "stress" or "expect",
+        _ => changed.Kind == KeyKind.Folder
+            || changed.Section is "compare" or "sweep" or "map" or "plan" or "stress" or "expect",
     };
 
     [GeneratedRegex(@"\A(?<name>.*?):\s*(?<changes>[\w.-]+\s*=.*)?\z")]
@@ -126,5 +153,5 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
     /// <summary>A comma before the next key, unless it is inside a list.</summary>
     [GeneratedRegex(@",\s*(?=[\w.-]+\s*=)(?![^\[]*\])")]
-    private static partial Regex BetweenChanges();
+    private static partial Regex ChangeSeparator();
 }

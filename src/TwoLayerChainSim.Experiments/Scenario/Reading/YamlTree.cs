@@ -4,10 +4,10 @@ using YamlDotNet.Core.Events;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>A node of a YAML document with its place.</summary>
+/// <summary>A node of a YAML document with its source location.</summary>
 internal abstract record ScenarioNode(ValueOrigin Origin)
 {
-    /// <summary>The node as a reader of a message would quote it, in one short line.</summary>
+    /// <summary>A short, one-line description of the node for error messages.</summary>
     public abstract string Quoted { get; }
 }
 
@@ -21,11 +21,19 @@ internal sealed record TextNode(string Value, bool IsPlain, ValueOrigin Origin) 
 
     public override string Quoted => IsEmpty ? "nothing" : $"'{Printable(Value)}'";
 
-    /// <summary>The text on one line, without control characters, shortened.</summary>
+    /// <summary>
+    /// Shortens a text and replaces its control characters, so that it fits on one line of a message.
+    /// </summary>
     public static string Printable(string text, int length = QuotedLength)
     {
-        var cut = text.Length > length ? text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)] + "..." : text;
-        return string.Concat(cut.EnumerateRunes().Select(rune => Rune.IsControl(rune) || rune == Rune.ReplacementChar ? "?" : $"{rune}"));
+        if (text.Length > length)
+        {
+            var splitsSurrogatePair = char.IsHighSurrogate(text[length - 1]);
+            text = text[..(splitsSurrogatePair ? length - 1 : length)] + "...";
+        }
+
+        return string.Concat(text.EnumerateRunes().Select(
+            rune => Rune.IsControl(rune) || rune == Rune.ReplacementChar ? "?" : $"{rune}"));
     }
 }
 
@@ -42,10 +50,8 @@ internal sealed record SectionNode(ImmutableArray<(TextNode Key, ScenarioNode Va
     public override string Quoted => "a section of keys";
 }
 
-/// <summary>
-/// Builds the node tree from YamlDotNet's event parser with limits on depth and size. Its own tree builder overflows the stack
-/// at some 6,000 levels, which ends the process; the event parser does not.
-/// </summary>
+/// <summary>The builder of the node tree, based on YamlDotNet's event parser, with limits on depth and size.</summary>
+/// <remarks>YamlDotNet's own tree builder overflows the stack at about 6,000 levels, which ends the process.</remarks>
 internal sealed class YamlTree
 {
     private const int DepthLimit = 64;
@@ -57,16 +63,27 @@ internal sealed class YamlTree
     private readonly bool _isFile;
     private int _nodes;
 
-    private YamlTree(string text, string source, bool isFile) =>
-        (_parser, _source, _isFile) = (new Parser(new StringReader(text)), source, isFile);
+    private YamlTree(string text, string source, bool isFile)
+    {
+        _parser = new Parser(new StringReader(text));
+        _source = source;
+        _isFile = isFile;
+    }
 
-    /// <summary>A value outside a file: a list is YAML, anything else stands for itself. Null after an error was reported.</summary>
-    /// <param name="key">Key whose value it is.</param>
-    public static ScenarioNode? ParseValue(string text, string source, DiagnosticList diagnostics, string key) => text.StartsWith('[')
-        ? Parse(text, source, isFile: false, diagnostics, key)
-        : new TextNode(text, IsPlain: true, new(source));
+    /// <summary>
+    /// Parses a value from outside a file: a list as YAML, anything else as literal text. Returns null after an error
+    /// was reported.
+    /// </summary>
+    /// <param name="key">The key that error messages name.</param>
+    public static ScenarioNode? ParseValue(string text, string source, DiagnosticList diagnostics, string key) =>
+        text.StartsWith('[')
+            ? Parse(text, source, isFile: false, diagnostics, key)
+            : new TextNode(text, IsPlain: true, new(source));
 
-    /// <summary>The one document in <paramref name="text"/>; null when it is empty or after an error was reported.</summary>
+    /// <summary>
+    /// Parses the single document in <paramref name="text"/>; returns null if it is empty or after an error was
+    /// reported.
+    /// </summary>
     /// <param name="isFile">Whether line and column mean something to the user.</param>
     /// <param name="key">Key whose value the text is; empty for a whole file.</param>
     public static ScenarioNode? Parse(
@@ -75,107 +92,117 @@ internal sealed class YamlTree
         var tree = new YamlTree(text, source, isFile);
         try
         {
-            return tree.Document();
+            return tree.ReadDocument();
         }
-        catch (RefusedException e)
+        catch (UnsupportedYamlException e)
         {
             diagnostics.Error(e.Origin, key, e.Message);
         }
         catch (YamlException e)
         {
-            diagnostics.Error(tree.At(e.Start), key, $"not YAML: {TextNode.Printable(FirstSentence(e.Message), MessageLength)}"
-                + InvisibleCause(text));
+            diagnostics.Error(
+                tree.GetOrigin(e.Start), key,
+                $"not YAML: {TextNode.Printable(StripLocationPrefix(e.Message), MessageLength)}"
+                    + DescribeBadWhitespace(text));
         }
-        catch (Exception e) when (e is ArgumentException or InvalidOperationException or FormatException or OverflowException)
+        catch (Exception e)
+            when (e is ArgumentException or InvalidOperationException or FormatException or OverflowException)
         {
             // YamlDotNet throws these without a place on some open brackets, malformed escapes and directives.
             var last = tree._parser.Current?.End ?? Mark.Empty;
-            diagnostics.Error(tree.At(last), key, "not YAML from here on; a bracket or a quote may be open");
+            diagnostics.Error(tree.GetOrigin(last), key, "not YAML from here on; a bracket or a quote may be open");
         }
 
         return null;
     }
 
-    /// <summary>Names characters that look like spaces where YAML needs real ones.</summary>
-    private static string InvisibleCause(string text)
+    /// <summary>
+    /// Returns a hint if a tab or non-breaking space stands where YAML needs a space; otherwise an empty text.
+    /// </summary>
+    private static string DescribeBadWhitespace(string text)
     {
         var line = Array.FindIndex(
-            text.Split('\n'), one => one.TrimStart(' ') is ['\t' or '\u00A0', ..] || one.Contains(":\u00A0", StringComparison.Ordinal));
+            text.Split('\n'),
+            one => one.TrimStart(' ') is ['\t' or '\u00A0', ..] || one.Contains(":\u00A0", StringComparison.Ordinal));
         return line < 0 ? "" : $" Line {line + 1} has a tab or a non-breaking space; replace it with ordinary spaces.";
     }
 
-    private ScenarioNode? Document()
+    private ScenarioNode? ReadDocument()
     {
-        Next();
+        Next(); // The start of the stream.
         if (Next() is StreamEnd)
         {
             return null;
         }
 
-        Next();
-        var root = Node(0);
-        Next();
+        Next(); // The first event of the root node.
+        var root = ReadNode(depth: 0);
+        Next(); // The end of the document.
         if (Next() is DocumentStart second)
         {
-            throw new RefusedException(At(second.Start), "a second document ('---'); a scenario file holds one");
+            throw new UnsupportedYamlException(
+                GetOrigin(second.Start), "a second document ('---'); a scenario file holds one");
         }
 
         return root;
     }
 
     /// <summary>Reads the node that starts at the current event and leaves its last event current.</summary>
-    private ScenarioNode Node(int depth)
+    private ScenarioNode ReadNode(int depth)
     {
         var start = Current;
-        var origin = At(start.Start);
+        var origin = GetOrigin(start.Start);
         if (depth > DepthLimit || ++_nodes > NodeLimit)
         {
-            var limit = depth > DepthLimit ? $"nested deeper than {DepthLimit} levels" : $"more than {NodeLimit} values";
-            throw new RefusedException(origin, limit);
+            var limit =
+                depth > DepthLimit ? $"nested deeper than {DepthLimit} levels" : $"more than {NodeLimit} values";
+            throw new UnsupportedYamlException(origin, limit);
         }
 
         if (start is AnchorAlias alias)
         {
-            throw new RefusedException(origin, $"an alias (*{TextNode.Printable(alias.Value.Value)}); write the value out");
+            throw new UnsupportedYamlException(
+                origin, $"an alias (*{TextNode.Printable(alias.Value.Value)}); write the value out");
         }
 
         if (start is NodeEvent { Tag.IsEmpty: false } tagged)
         {
-            throw new RefusedException(origin, $"a tag ({TextNode.Printable(tagged.Tag.ToString())}); write the value without it");
+            throw new UnsupportedYamlException(
+                origin, $"a tag ({TextNode.Printable(tagged.Tag.ToString())}); write the value without it");
         }
 
         return start switch
         {
             Scalar scalar => new TextNode(scalar.Value, scalar.Style == ScalarStyle.Plain, origin),
-            SequenceStart => List(origin, depth),
-            MappingStart => Section(origin, depth),
-            _ => throw new RefusedException(origin, "not YAML: a value is missing"),
+            SequenceStart => ReadList(origin, depth),
+            MappingStart => ReadSection(origin, depth),
+            _ => throw new UnsupportedYamlException(origin, "not YAML: a value is missing"),
         };
     }
 
-    private ListNode List(ValueOrigin origin, int depth)
+    private ListNode ReadList(ValueOrigin origin, int depth)
     {
         var items = ImmutableArray.CreateBuilder<ScenarioNode>();
         while (Next() is not SequenceEnd)
         {
-            items.Add(Node(depth + 1));
+            items.Add(ReadNode(depth + 1));
         }
 
         return new(items.DrainToImmutable(), origin);
     }
 
-    private SectionNode Section(ValueOrigin origin, int depth)
+    private SectionNode ReadSection(ValueOrigin origin, int depth)
     {
         var entries = ImmutableArray.CreateBuilder<(TextNode, ScenarioNode)>();
         while (Next() is not MappingEnd)
         {
-            if (Node(depth + 1) is not TextNode key)
+            if (ReadNode(depth + 1) is not TextNode key)
             {
-                throw new RefusedException(origin, "a key that is a list or a section; keys are words");
+                throw new UnsupportedYamlException(origin, "a key that is a list or a section; keys are words");
             }
 
             Next();
-            entries.Add((key, Node(depth + 1)));
+            entries.Add((key, ReadNode(depth + 1)));
         }
 
         return new(entries.DrainToImmutable(), origin);
@@ -186,16 +213,18 @@ internal sealed class YamlTree
     private ParsingEvent Next() =>
         _parser.MoveNext() ? Current : throw new InvalidOperationException("the document ends early");
 
-    private ValueOrigin At(Mark mark) =>
-        _isFile ? new(_source, (int)Math.Max(1, mark.Line), (int)Math.Max(1, mark.Column)) : new(_source);
+    private ValueOrigin GetOrigin(Mark mark) =>
+        _isFile
+            ? new ValueOrigin(_source, (int)Math.Max(1, mark.Line), (int)Math.Max(1, mark.Column))
+            : new ValueOrigin(_source);
 
-    private static string FirstSentence(string message) =>
+    private static string StripLocationPrefix(string message) =>
         message.Contains("): ", StringComparison.Ordinal)
             ? message[(message.LastIndexOf("): ", StringComparison.Ordinal) + 3)..]
             : message;
 
-    /// <summary>YAML that is valid but not read here.</summary>
-    private sealed class RefusedException(ValueOrigin origin, string problem) : Exception(problem)
+    /// <summary>The error for YAML that scenarios do not support, such as aliases and tags.</summary>
+    private sealed class UnsupportedYamlException(ValueOrigin origin, string problem) : Exception(problem)
     {
         public ValueOrigin Origin { get; } = origin;
     }
