@@ -3,75 +3,110 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>An accuracy that runs should reach, and the metrics that say when: they join accuracy and delay.</summary>
-/// <param name="Value">The accuracy itself, so that tables say what the times are about.</param>
-/// <param name="Time">The time until it is reached.</param>
-/// <param name="Censored">Whether it never is.</param>
+/// <summary>
+/// The three metrics that record when a run reaches one of the accuracies in <c>compare.target-accuracy</c>.
+/// </summary>
+/// <param name="Value">The target accuracy itself, so that the tables are self-contained.</param>
+/// <param name="Time">
+/// The simulated time until the target is reached, or the run's whole duration if it never is.
+/// </param>
+/// <param name="Censored">The flag that is 1 if the run never reaches the target.</param>
 internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric Censored)
 {
-    /// <summary>The target at a place of <c>compare.target-accuracy</c>; the names of all but the first end with their place.</summary>
-    /// <param name="place">From 1.</param>
-    public static AccuracyTarget At(int place)
+    /// <summary>
+    /// Creates the metrics of a target. From the second target on, their names end with its position.
+    /// </summary>
+    /// <param name="position">The position in <c>compare.target-accuracy</c>, from 1.</param>
+    public static AccuracyTarget At(int position)
     {
-        var ending = place == 1 ? string.Empty : string.Create(CultureInfo.InvariantCulture, $"_{place}");
-        return new(
-            new($"accuracy_target{ending}", "1", "The accuracy that a run should reach.") { IsShare = true },
-            new(
-                $"time_to_accuracy{ending}", "s",
-                "The global model first reaches that accuracy after this time; where it never does, the whole run took this time."),
-            new($"time_to_accuracy_censored{ending}", "1", "A run that never reaches that accuracy has 1, any other one has 0."));
+        var suffix = position == 1 ? string.Empty : string.Create(CultureInfo.InvariantCulture, $"_{position}");
+        var value = new Metric($"accuracy_target{suffix}", "1", "The accuracy that a run should reach.")
+        {
+            IsShare = true,
+        };
+        var time = new Metric(
+            $"time_to_accuracy{suffix}",
+            "s",
+            "The global model first reaches that accuracy after this time; "
+                + "where it never does, the whole run took this time.");
+        var censored = new Metric(
+            $"time_to_accuracy_censored{suffix}",
+            "1",
+            "A run that never reaches that accuracy has 1, any other one has 0.");
+        return new AccuracyTarget(value, time, censored);
     }
 
-    /// <summary>The target to which a metric belongs; null for any other metric.</summary>
-    public static AccuracyTarget? Of(string metric) => Name().Match(metric) is { Success: true } match
-        ? At(match.Groups["place"] is { Success: true } place ? int.Parse(place.Value, CultureInfo.InvariantCulture) : 1)
-        : null;
+    /// <summary>Returns the target that a metric name belongs to; null for any other metric.</summary>
+    public static AccuracyTarget? Of(string metric)
+    {
+        var match = MetricName().Match(metric);
+        if (!match.Success)
+        {
+            return null;
+        }
+
+        var position = match.Groups["position"];
+        return At(position.Success ? int.Parse(position.Value, CultureInfo.InvariantCulture) : 1);
+    }
 
     /// <summary>All three metrics.</summary>
     public ImmutableArray<Metric> Metrics => [Value, Time, Censored];
 
-    /// <summary>The numbers of a run; none where nothing is learned.</summary>
-    public static IEnumerable<Measurement> Measure(IEnumerable<EpisodeReport> reports, ImmutableArray<double> accuracies) =>
-        from task in reports.Where(report => report.Accuracy is not null).GroupBy(report => report.Task)
-        from target in accuracies.Index()
-        from number in At(target.Index + 1).Measure([.. task.OrderBy(report => report.Episode)], target.Item)
-        select number with { Task = task.Key.ToString(CultureInfo.InvariantCulture) };
+    /// <summary>Returns a run's measurements for each task and target; none for a run without training.</summary>
+    public static IEnumerable<Measurement> Measure(
+        IEnumerable<EpisodeReport> reports, ImmutableArray<double> accuracies) =>
+            from task in reports.Where(report => report.Accuracy is not null).GroupBy(report => report.Task)
+            from target in accuracies.Index()
+            from number in At(target.Index + 1).Measure([.. task.OrderBy(report => report.Episode)], target.Item)
+            select number with { Task = task.Key.ToString(CultureInfo.InvariantCulture) };
 
     private IEnumerable<Measurement> Measure(EpisodeReport[] episodes, double accuracy)
     {
         var reached = Array.FindIndex(episodes, report => report.Accuracy >= accuracy);
-        var time = episodes.Take(reached < 0 ? episodes.Length : reached + 1).Sum(report => report.Delay.Total.TotalSeconds);
-        return [new(Value, accuracy), new(Time, time), new(Censored, reached < 0 ? 1 : 0)];
+        var time =
+            episodes.Take(reached < 0 ? episodes.Length : reached + 1).Sum(report => report.Delay.Total.TotalSeconds);
+        return
+        [
+            new Measurement(Value, accuracy),
+            new Measurement(Time, time),
+            new Measurement(Censored, reached < 0 ? 1 : 0),
+        ];
     }
 
-    [GeneratedRegex("^(accuracy_target|time_to_accuracy|time_to_accuracy_censored)(_(?<place>[2-9]|[1-9][0-9]{1,3}))?$")]
-    private static partial Regex Name();
+    [GeneratedRegex(
+        "^(accuracy_target|time_to_accuracy|time_to_accuracy_censored)(_(?<position>[2-9]|[1-9][0-9]{1,3}))?$")]
+    private static partial Regex MetricName();
 }
 
-/// <summary>When the runs of a scheme reach an accuracy.</summary>
-/// <param name="Reached">The times of those that do, ascending.</param>
-/// <param name="Lengths">How long the others took altogether.</param>
+/// <summary>The times, in seconds, at which the runs of a scheme reach a target accuracy.</summary>
+/// <param name="Reached">The times of the runs that reach it, in ascending order.</param>
+/// <param name="Lengths">The total durations of the runs that never reach it.</param>
 internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArray<double> Lengths)
 {
     public int Runs => Reached.Length + Lengths.Length;
 
-    /// <summary>The median, runs that never reach it counting as the longest; null when it is one of those.</summary>
+    /// <summary>
+    /// The median time, with unsuccessful runs counted as the longest; null if the median falls on such a run.
+    /// </summary>
     public double? Median
     {
         get
         {
-            var (low, high) = ((Runs - 1) / 2, Runs / 2);
+            var low = (Runs - 1) / 2;
+            var high = Runs / 2;
             return high < Reached.Length ? (Reached[low] + Reached[high]) / 2 : null;
         }
     }
 
-    /// <summary>The times of some runs of one task.</summary>
+    /// <summary>Collects the times of some runs of one task.</summary>
     /// <param name="rows">Rows of the metrics of a target.</param>
     public static TargetTimes Of(AccuracyTarget target, IEnumerable<MetricRow> rows)
     {
-        var runs = rows.GroupBy(row => row.Run).ToLookup(
+        var timesByCensored = rows.GroupBy(row => row.Run).ToLookup(
             run => run.Any(row => row.Measurement.Metric == target.Censored && row.Measurement.Value == 1),
             run => run.FirstOrDefault(row => row.Measurement.Metric == target.Time)?.Measurement.Value);
-        return new([.. runs[false].OfType<double>().Order()], [.. runs[true].OfType<double>()]);
+        return new TargetTimes(
+            Reached: [.. timesByCensored[false].OfType<double>().Order()],
+            Lengths: [.. timesByCensored[true].OfType<double>()]);
     }
 }

@@ -1,42 +1,50 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
-/// What answers and figures ask of the rows of a run, or of a point of a study: the numbers of the whole, and of each metric the last
-/// episode and the last one with a value. All others are in files only, so that a study may have more rows than fit into memory.
+/// A filter that reduces the rows of one run, or of one point of a study, to those that reports need. The others stay
+/// in files only, so a study may have more rows than fit in memory.
 /// </summary>
-/// <param name="numberOf">The number of a row.</param>
-internal sealed class LastRows<TRow>(Func<TRow, Measurement> numberOf)
+/// <remarks>
+/// It keeps all rows without an episode. For each metric and task, it also keeps the row of the last episode and the
+/// last row that has a value.
+/// </remarks>
+internal sealed class LastRows<TRow>(Func<TRow, Measurement> getMeasurement)
 {
-    private readonly List<TRow> _ofWhole = [];
-    private readonly Dictionary<(string Metric, string Task), Last> _ofEpisodes = [];
+    private readonly List<TRow> _wholeRunRows = [];
+    private readonly Dictionary<(string Metric, string Task), SeriesEnd> _seriesEnds = [];
 
-    /// <summary>Takes the next row; those of a task come in the order of their episodes.</summary>
+    /// <summary>Adds the next row. The rows of a task must come in episode order.</summary>
     public void Add(TRow row)
     {
-        var (metric, value, episode, task) = numberOf(row);
+        var (metric, value, episode, task) = getMeasurement(row);
+        var series = (metric.Name, task);
         if (episode is null)
         {
-            _ofWhole.Add(row);
+            _wholeRunRows.Add(row);
+        }
+        else if (value is null && _seriesEnds.TryGetValue(series, out var earlier))
+        {
+            _seriesEnds[series] = earlier with { Last = row, IsOneRow = false };
         }
         else
         {
-            _ofEpisodes[(metric.Name, task)] = value is not null
-                ? new(row, row, IsValued: true)
-                : _ofEpisodes.TryGetValue((metric.Name, task), out var before) ? before with { Row = row, IsValued = false }
-                : new(row, row, IsValued: true);
+            _seriesEnds[series] = new SeriesEnd(Last: row, LastWithValue: row, IsOneRow: true);
         }
     }
 
-    /// <summary>The rows, which are forgotten here.</summary>
+    /// <summary>Returns the kept rows and empties the filter.</summary>
     public TRow[] Take()
     {
-        TRow[] rows =
-            [.. _ofWhole, .. _ofEpisodes.Values.SelectMany(last => last.IsValued ? (TRow[])[last.Row] : [last.WithValue, last.Row])];
-        _ofWhole.Clear();
-        _ofEpisodes.Clear();
+        TRow[] rows = [.. _wholeRunRows, .. _seriesEnds.Values.SelectMany(end => end.Rows)];
+        _wholeRunRows.Clear();
+        _seriesEnds.Clear();
         return rows;
     }
 
-    /// <param name="IsValued">Whether the last row is also the last one with a value, or there is none with one.</param>
-    private readonly record struct Last(TRow Row, TRow WithValue, bool IsValued);
+    /// <param name="LastWithValue">The last row that has a value, or the first row if none has.</param>
+    /// <param name="IsOneRow">Whether the two rows are the same.</param>
+    private readonly record struct SeriesEnd(TRow Last, TRow LastWithValue, bool IsOneRow)
+    {
+        public TRow[] Rows => IsOneRow ? [Last] : [LastWithValue, Last];
+    }
 }

@@ -8,26 +8,29 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <param name="Task">Name of the learning task; empty for a number of all tasks together.</param>
 internal readonly record struct Measurement(Metric Metric, double? Value, int? Episode = null, string Task = "")
 {
-    /// <summary>The numbers of a run: those of its episodes, and the means over them that files have too.</summary>
+    /// <summary>
+    /// Returns the measurements of a run: the values of each episode, then the means over the episodes.
+    /// </summary>
     public static IEnumerable<Measurement> Of(IReadOnlyList<EpisodeReport> reports)
     {
-        var ofEpisodes = reports
+        var perEpisode = reports
             .SelectMany(report => OfTask(MetricCatalog.OfEpisodes, report)
                 .Select(number => number with { Episode = report.Episode }))
             .ToArray();
         var means =
-            from number in ofEpisodes
+            from number in perEpisode
             where number.Metric is Metric<EpisodeReport> { HasMean: true }
             group number.Value by (number.Metric, number.Task) into values
             select new Measurement(values.Key.Metric, values.Average(), Task: values.Key.Task);
-        return ofEpisodes.Concat(means);
+        return perEpisode.Concat(means);
     }
 
-    /// <summary>The numbers of a report about one task.</summary>
+    /// <summary>Returns the measurements of an episode report, labelled with its task.</summary>
     public static IEnumerable<Measurement> OfTask(IEnumerable<Metric<EpisodeReport>> metrics, EpisodeReport report) =>
         Of(metrics, report).Select(number => number with { Task = report.Task.ToString(CultureInfo.InvariantCulture) });
 
-    /// <param name="metrics">What is asked for; a quantity that the report does not have is left out.</param>
+    /// <summary>Reads metrics from a report. NaN and infinite values become null.</summary>
+    /// <param name="metrics">The metrics to read. A metric that the report does not have is left out.</param>
     public static IEnumerable<Measurement> Of<TReport>(IEnumerable<Metric<TReport>> metrics, TReport report) =>
         from metric in metrics
         let value = metric.Of(report)

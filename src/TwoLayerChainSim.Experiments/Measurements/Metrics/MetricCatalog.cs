@@ -4,33 +4,39 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>Every metric that result files know.</summary>
+/// <summary>
+/// The catalogue of all metrics that result files can contain, including those of user-defined parts.
+/// </summary>
 internal static class MetricCatalog
 {
     private static readonly FrozenDictionary<string, Metric> ByName;
 
     static MetricCatalog()
     {
-        var ofSchemes = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>();
+        var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>();
         OfEpisodes =
         [
             .. Metrics.Shown.Concat(Metrics.ShownOfIncentives).Concat(Metrics.Others)
-                .Concat(ofSchemes.SelectMany(own => own.Shown.Concat(own.Others)))
+                .Concat(schemeMetrics.SelectMany(own => own.Shown.Concat(own.Others)))
                 .Concat(OwnEntries.After<Metric<EpisodeReport>>())
                 .Distinct(),
         ];
         ByName = OfRuns.Concat(TrialMetrics.All).Append(Metrics.Completed).ToFrozenDictionary(metric => metric.Name);
     }
 
+    /// <summary>The metrics that are measured in each episode.</summary>
     public static ImmutableArray<Metric<EpisodeReport>> OfEpisodes { get; }
 
-    /// <summary>Those of runs of schemes: of their episodes, of what comes before, and of the nodes that tasks share.</summary>
+    /// <summary>
+    /// The metrics of scheme runs: per episode, of the set-up phase, and of MEC nodes that tasks share.
+    /// </summary>
     public static IEnumerable<Metric> OfRuns => OfEpisodes.Concat<Metric>(Metrics.SetUp).Concat(LoadMetrics.All);
 
-    /// <summary>The name of a metric, or what it is called now.</summary>
+    /// <summary>Returns the current name of a metric that may have been renamed.</summary>
     public static string NameOf(string name) => RenamedWords.NameOf(name, ByName.ContainsKey);
 
-    /// <exception cref="FormatException">There is none.</exception>
+    /// <summary>Returns the metric with this current or former name.</summary>
+    /// <exception cref="FormatException">There is no such metric.</exception>
     public static Metric Find(string name) =>
         ByName.GetValueOrDefault(NameOf(name))
         ?? AccuracyTarget.Of(name)?.Metrics.First(metric => metric.Name == name)
@@ -38,14 +44,16 @@ internal static class MetricCatalog
         ?? throw new FormatException($"there is no metric '{name}'");
 }
 
-/// <summary>How committees that were tried ended.</summary>
+/// <summary>
+/// The outcomes of a batch of trials. A trial simulates one consensus committee with Byzantine members.
+/// </summary>
 internal record TrialReport
 {
     public required int Trials { get; init; }
 
     public required int NoProgress { get; init; }
 
-    /// <summary>Trials in which the Byzantine members got what they want decided.</summary>
+    /// <summary>Trials in which the Byzantine members got their value decided.</summary>
     public required int Captured { get; init; }
 
     /// <summary>Trials in which correct members decided different values.</summary>
@@ -57,26 +65,29 @@ internal record TrialReport
     /// <summary>Members of the committee; null for several committees together.</summary>
     public int? Size { get; init; }
 
-    /// <summary>Byzantine members that it tolerates; null for several committees together.</summary>
+    /// <summary>Byzantine members that the committee tolerates; null for several committees together.</summary>
     public int? Tolerated { get; init; }
 
     public int Failures => NoProgress + Captured + Diverged;
 }
 
-/// <summary>The metrics of committees that are tried.</summary>
+/// <summary>The metrics of a <see cref="TrialReport"/>.</summary>
 internal static class TrialMetrics
 {
     public static readonly Metric<TrialReport> Trials = new(
         "trials", "1", "Committees simulated, each once.", report => report.Trials);
 
     public static readonly Metric<TrialReport> NoProgress = new(
-        "trials_no_progress", "1", "Trials in which the correct members reached no decision.", report => report.NoProgress);
+        "trials_no_progress", "1", "Trials in which the correct members reached no decision.",
+        report => report.NoProgress);
 
     public static readonly Metric<TrialReport> Captured = new(
-        "trials_captured", "1", "Trials in which the Byzantine members got their value decided.", report => report.Captured);
+        "trials_captured", "1", "Trials in which the Byzantine members got their value decided.",
+        report => report.Captured);
 
     public static readonly Metric<TrialReport> Diverged = new(
-        "trials_diverged", "1", "Trials in which two correct members decided different values.", report => report.Diverged);
+        "trials_diverged", "1", "Trials in which two correct members decided different values.",
+        report => report.Diverged);
 
     public static readonly Metric<TrialReport> FailureProbability = new(
         "failure_probability", "1", "Share of trials that stalled, were captured or diverged.",

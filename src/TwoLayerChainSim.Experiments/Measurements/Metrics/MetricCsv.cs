@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>metrics.csv, tidy: one number a row, and every row says where it comes from.</summary>
+/// <summary>The format of metrics.csv: one measurement per row, with the columns that identify its run.</summary>
 internal static class MetricCsv
 {
     private const int ColumnsBeforeSwept = 3;
@@ -28,11 +28,14 @@ internal static class MetricCsv
         return new MetricTable(Read(text, rows.Add), rows);
     }
 
-    /// <summary>The rows that reports are made of, of a table that may be longer than memory.</summary>
+    /// <summary>
+    /// Reads only the rows that reports need (see <see cref="LastRows{TRow}"/>), so the file may be larger than memory.
+    /// </summary>
     /// <exception cref="FormatException">The text is not a metrics table.</exception>
     public static MetricTable ReadLast(Stream text)
     {
-        var (rows, last) = (new List<MetricRow>(), new LastRows<MetricRow>(row => row.Measurement));
+        var rows = new List<MetricRow>();
+        var last = new LastRows<MetricRow>(row => row.Measurement);
         RunKey? run = null;
         var sweptKeys = Read(text, row =>
         {
@@ -42,14 +45,21 @@ internal static class MetricCsv
                 run = row.Run;
             }
 
-            // Of the delays of all episodes reports show the median.
-            (row.Measurement.Metric == Metrics.Delay ? rows.Add : (Action<MetricRow>)last.Add)(row);
+            // Reports show the median delay over all episodes, so every delay row is kept.
+            if (row.Measurement.Metric == Metrics.Delay)
+            {
+                rows.Add(row);
+            }
+            else
+            {
+                last.Add(row);
+            }
         });
         rows.AddRange(last.Take());
         return new MetricTable(sweptKeys, rows);
     }
 
-    /// <summary>Reads row by row.</summary>
+    /// <summary>Passes each row to <paramref name="take"/>.</summary>
     /// <returns>The swept keys.</returns>
     private static string[] Read(Stream text, Action<MetricRow> take)
     {
@@ -69,11 +79,13 @@ internal static class MetricCsv
 
     private static RunKey ReadRun(string[] cells, string[] sweptKeys)
     {
-        var after = ColumnsBeforeSwept + sweptKeys.Length;
+        var afterSwept = ColumnsBeforeSwept + sweptKeys.Length;
         var run = new RunKey(
-            cells[1], cells[2], RunColumns.Read(sweptKeys, cells.Skip(ColumnsBeforeSwept)),
-            int.Parse(cells[after + 1], CultureInfo.InvariantCulture),
-            ulong.Parse(cells[after + 2], CultureInfo.InvariantCulture))
+            scenario: cells[1],
+            scheme: cells[2],
+            swept: RunColumns.Read(sweptKeys, cells.Skip(ColumnsBeforeSwept)),
+            replication: int.Parse(cells[afterSwept + 1], CultureInfo.InvariantCulture),
+            seed: ulong.Parse(cells[afterSwept + 2], CultureInfo.InvariantCulture))
         {
             Configuration = RunKey.ConfigurationOf(cells[0]),
         };
@@ -82,6 +94,12 @@ internal static class MetricCsv
             : throw new FormatException($"run_id {cells[0]} does not belong to its row (expected {run.RunId})");
     }
 
-    private static Measurement ReadMeasurement(ReadOnlySpan<string> cells) =>
-        new(MetricCatalog.Find(cells[4]), CsvNumbers.Read(cells[6]), CsvNumbers.ReadWhole(cells[3]), cells[0]);
+    /// <param name="cells">
+    /// The cells after the swept keys: task, replication, seed, episode, metric, unit, value.
+    /// </param>
+    private static Measurement ReadMeasurement(ReadOnlySpan<string> cells) => new(
+        Metric: MetricCatalog.Find(cells[4]),
+        Value: CsvNumbers.Read(cells[6]),
+        Episode: CsvNumbers.ReadWhole(cells[3]),
+        Task: cells[0]);
 }

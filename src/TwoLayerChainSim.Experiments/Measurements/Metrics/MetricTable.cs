@@ -15,7 +15,8 @@ internal sealed record MetricRow
             $"{metric.Name} of {run.Scheme}, replication {run.Replication} is {value}, not a finite number");
         Require.That(episode is null or >= 0, $"episode {episode} of {metric.Name} is negative");
         Require.That(task.Length == 0 || NameRule.IsName(task), $"task '{task}' of {metric.Name} is not a name");
-        (Run, Measurement) = (run, measurement);
+        Run = run;
+        Measurement = measurement;
     }
 
     public RunKey Run { get; }
@@ -40,19 +41,21 @@ internal sealed class MetricTable
         }
 
         Array.Sort(runs, (a, b) => RowOrder.OfRuns(a.Key, b.Key, SweptKeys));
-        Rows = [.. runs.SelectMany(SortedRowsOf)];
+        Rows = [.. runs.SelectMany(SortRows)];
     }
 
     public IReadOnlyList<string> SweptKeys { get; }
 
-    /// <summary>The rows, sorted by <see cref="RowOrder.OfRuns"/>, then <see cref="RowOrder.OfMeasurements"/>.</summary>
+    /// <summary>
+    /// The rows, sorted by <see cref="RowOrder.OfRuns"/>, then <see cref="RowOrder.OfMeasurements"/>.
+    /// </summary>
     public IReadOnlyList<MetricRow> Rows { get; }
 
-    /// <summary>The rows of one metric, in the same order.</summary>
+    /// <summary>Returns the rows of one metric, in table order.</summary>
     public IEnumerable<MetricRow> Of(Metric metric) =>
         (_byMetric ??= Rows.ToLookup(row => row.Measurement.Metric.Name))[metric.Name];
 
-    private static MetricRow[] SortedRowsOf(IGrouping<RunKey, MetricRow> run)
+    private static MetricRow[] SortRows(IGrouping<RunKey, MetricRow> run)
     {
         MetricRow[] sorted = [.. run];
         Array.Sort(sorted, (a, b) => RowOrder.OfMeasurements(a.Measurement, b.Measurement));
@@ -61,17 +64,20 @@ internal sealed class MetricTable
             var (metric, _, episode, _) = sorted[i].Measurement;
             Require.That(
                 RowOrder.OfMeasurements(sorted[i - 1].Measurement, sorted[i].Measurement) < 0,
-                $"{metric.Name} of {run.Key.Scheme}, replication {run.Key.Replication}, episode {episode} was measured twice");
+                $"{metric.Name} of {run.Key.Scheme}, replication {run.Key.Replication}, episode {episode} was "
+                    + $"measured twice");
         }
 
         return sorted;
     }
 }
 
-/// <summary>The total orders of rows in files: they depend on the content only, never on which run finished first.</summary>
+/// <summary>
+/// The total orders of rows in files: they depend on the content only, never on which run finished first.
+/// </summary>
 internal static class RowOrder
 {
-    /// <summary>Order of runs: scheme, swept values in the order of the columns, replication, seed.</summary>
+    /// <summary>Compares runs by scheme, swept values in column order, replication and seed.</summary>
     public static int OfRuns(RunKey a, RunKey b, IReadOnlyList<string> sweptKeys)
     {
         var order = string.CompareOrdinal(a.Scheme, b.Scheme);
@@ -84,7 +90,7 @@ internal static class RowOrder
         return order != 0 ? order : a.Seed.CompareTo(b.Seed);
     }
 
-    /// <summary>Order within a run: task, episode (run level first), metric.</summary>
+    /// <summary>Compares the measurements of a run by task, episode (whole-run values first) and metric.</summary>
     public static int OfMeasurements(Measurement a, Measurement b)
     {
         var order = OfTexts(a.Task, b.Task);
@@ -92,7 +98,9 @@ internal static class RowOrder
         return order != 0 ? order : string.CompareOrdinal(a.Metric.Name, b.Metric.Name);
     }
 
-    /// <summary>Numbers by value and before names; equal numbers and names by their characters.</summary>
+    /// <summary>
+    /// Compares cells: empty ones first, then numbers by value, then names. Ties are broken ordinally.
+    /// </summary>
     public static int OfTexts(string a, string b)
     {
         if (a == b)
@@ -100,10 +108,10 @@ internal static class RowOrder
             return 0;
         }
 
-        var order = Number(a).CompareTo(Number(b));
+        var order = GetSortValue(a).CompareTo(GetSortValue(b));
         return order != 0 ? order : string.CompareOrdinal(a, b);
     }
 
-    private static double Number(string text) =>
+    private static double GetSortValue(string text) =>
         text.Length == 0 ? double.NegativeInfinity : CsvNumbers.TryParse(text) ?? double.PositiveInfinity;
 }

@@ -3,19 +3,29 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
-/// The numbers of all replications at one point of a study, which come run after run in the order of files. Runs that measured the same
-/// share the names of their numbers, so that a number takes 8 bytes.
+/// The measurements of all replications at one point of a study (one scheme and one set of swept values), from which
+/// the rows of summary.csv are computed.
 /// </summary>
-/// <param name="first">A run at this point.</param>
+/// <remarks>
+/// Each run is stored as a list of labels and an array of values. A label is a measurement without its value: metric,
+/// episode and task. Consecutive runs with equal labels share one list, so a value takes only 8 bytes. NaN stands for a
+/// missing value.
+/// </remarks>
+/// <param label="first">Any run at this point.</param>
 internal sealed class PointNumbers(RunKey first)
 {
-    private readonly List<(IReadOnlyList<Measurement> Names, double[] Values)> _runs = [];
+    private readonly List<(IReadOnlyList<Measurement> Labels, double[] Values)> _runs = [];
     private readonly List<double> _values = [];
     private readonly List<MetricRow> _targets = [];
-    private List<Measurement> _usual = [];
-    private List<Measurement>? _own;
+
+    /// <summary>The labels of the previous run.</summary>
+    private List<Measurement> _previousLabels = [];
+
+    /// <summary>The labels of the current run; null as long as they match those of the previous run.</summary>
+    private List<Measurement>? _currentLabels;
     private RunKey? _run;
 
+    /// <summary>Adds a row. Rows must come run by run, in the order of metrics.csv.</summary>
     public void Add(MetricRow row)
     {
         if (row.Run != _run)
@@ -29,78 +39,86 @@ internal sealed class PointNumbers(RunKey first)
             _targets.Add(row);
         }
 
-        var name = row.Measurement with { Value = null };
-        if (_own is null && !(_values.Count < _usual.Count && _usual[_values.Count] == name))
+        var label = row.Measurement with { Value = null };
+        var matchesPrevious = _values.Count < _previousLabels.Count && _previousLabels[_values.Count] == label;
+        if (_currentLabels is null && !matchesPrevious)
         {
-            _own = [.. _usual.Take(_values.Count)];
+            _currentLabels = [.. _previousLabels.Take(_values.Count)];
         }
 
-        _own?.Add(name);
+        _currentLabels?.Add(label);
         _values.Add(row.Measurement.Value ?? double.NaN);
     }
 
-    /// <summary>
-    /// One row for each number. The planned replications are the <see cref="Metrics.Completed"/> rows, which every planned run has; their
-    /// own interval is Clopper-Pearson's.
-    /// </summary>
+    /// <summary>Returns one summary row for each label.</summary>
     public IEnumerable<SummaryRow> Summarise()
     {
         EndRun();
-        var planned = _runs.CountBy(run => run.Names)
-            .Sum(alike => alike.Value * alike.Key.Count(name => name.Metric == Metrics.Completed));
-        foreach (var (name, values) in Joined())
+
+        // Every planned run has a row of the metric "completed", even if it failed.
+        var planned = _runs.CountBy(run => run.Labels)
+            .Sum(shared => shared.Value * shared.Key.Count(label => label.Metric == Metrics.Completed));
+        foreach (var (label, values) in MergeRuns())
         {
-            var (metric, _, episode, task) = name;
+            var (metric, _, episode, task) = label;
             Require.That(
                 values.Count <= planned,
-                $"{metric.Name} of {first.Scheme} {string.Join(", ", first.Swept)} has {values.Count} values of {planned} planned runs");
-            var row = new SummaryRow(
-                first.Scheme, first.Swept, task, metric, episode,
-                metric == Metrics.Completed ? Share(values) : Estimate.OfMean(values).CutTo(metric), planned)
+                $"{metric.Name} of {first.Scheme} {string.Join(", ", first.Swept)} has {values.Count} values of "
+                    + $"{planned} planned runs");
+            var estimate = metric == Metrics.Completed ? EstimateShare(values) : Estimate.OfMean(values).CutTo(metric);
+            var row = new SummaryRow(first.Scheme, first.Swept, task, metric, episode, estimate, planned)
             {
                 Median = values.Count == 0 ? null : new TargetTimes([.. values.Order()], []).Median,
             };
             yield return episode is null && AccuracyTarget.Of(metric.Name) is { } target && metric == target.Time
-                ? OfTimes(row, TargetTimes.Of(target, _targets.Where(other => other.Measurement.Task == task)))
+                ? SummariseTimes(row, TargetTimes.Of(target, _targets.Where(other => other.Measurement.Task == task)))
                 : row;
         }
     }
 
-    /// <summary>No mean: who never reaches an accuracy has no time, and those who do are the faster ones.</summary>
-    private static SummaryRow OfTimes(SummaryRow row, TargetTimes times) => row with
+    /// <summary>
+    /// Summarises times to an accuracy by their median only. A mean would be biased, because slow runs never reach the
+    /// target.
+    /// </summary>
+    private static SummaryRow SummariseTimes(SummaryRow row, TargetTimes times) => row with
     {
-        Estimate = new(times.Reached.Length, null, null, null, null),
+        Estimate = new Estimate(times.Reached.Length, Mean: null, StandardDeviation: null, Low: null, High: null),
         Median = times.Median,
     };
 
-    /// <summary>Each name with its values in the order of the runs; a value that does not exist is left out.</summary>
-    private IEnumerable<(Measurement Name, List<double> Values)> Joined()
+    /// <summary>
+    /// Merges the runs' sorted labels. Yields each label with its values in run order, without missing values.
+    /// </summary>
+    private IEnumerable<(Measurement Name, List<double> Values)> MergeRuns()
     {
         var at = new int[_runs.Count];
         while (true)
         {
+            // Find the smallest label at any cursor.
             Measurement? next = null;
             for (var run = 0; run < at.Length; run++)
             {
-                // Alike runs are at the same place, so only others need comparing.
-                var (names, _) = _runs[run];
-                if (at[run] < names.Count && !(run > 0 && names == _runs[run - 1].Names && at[run] == at[run - 1])
-                    && (next is null || RowOrder.OfMeasurements(names[at[run]], next.Value) < 0))
+                // A run with the same list and cursor as the one before it needs no comparison.
+                var (labels, _) = _runs[run];
+                var repeatsPrevious = run > 0 && labels == _runs[run - 1].Labels && at[run] == at[run - 1];
+                if (at[run] < labels.Count && !repeatsPrevious
+                    && (next is null || RowOrder.OfMeasurements(labels[at[run]], next.Value) < 0))
                 {
-                    next = names[at[run]];
+                    next = labels[at[run]];
                 }
             }
 
-            if (next is not { } name)
+            if (next is not { } label)
             {
                 yield break;
             }
 
+            // Collect the label's values and advance the cursors.
             var values = new List<double>(at.Length);
             for (var run = 0; run < at.Length; run++)
             {
-                var (names, numbers) = _runs[run];
-                if (at[run] < names.Count && names[at[run]] == name)
+                var (labels, numbers) = _runs[run];
+                if (at[run] < labels.Count && labels[at[run]] == label)
                 {
                     var value = numbers[at[run]++];
                     if (!double.IsNaN(value))
@@ -110,7 +128,7 @@ internal sealed class PointNumbers(RunKey first)
                 }
             }
 
-            yield return (name, values);
+            yield return (label, values);
         }
     }
 
@@ -121,17 +139,19 @@ internal sealed class PointNumbers(RunKey first)
             return;
         }
 
-        if (_own is not null || _values.Count < _usual.Count)
+        if (_currentLabels is not null || _values.Count < _previousLabels.Count)
         {
-            _usual = _own ?? [.. _usual.Take(_values.Count)];
+            _previousLabels = _currentLabels ?? [.. _previousLabels.Take(_values.Count)];
         }
 
-        _runs.Add((_usual, [.. _values]));
+        _runs.Add((_previousLabels, [.. _values]));
         _values.Clear();
-        (_own, _run) = (null, null);
+        _currentLabels = null;
+        _run = null;
     }
 
-    private static Estimate Share(List<double> completed)
+    /// <summary>Estimates the share of completed runs, with a Clopper-Pearson interval.</summary>
+    private static Estimate EstimateShare(List<double> completed)
     {
         var share = Proportion.Of(completed.Count(value => value == 1), completed.Count);
         return Estimate.OfMean(completed) with { Low = share.Low, High = share.High };

@@ -1,21 +1,27 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>Columns that several files have.</summary>
+/// <summary>
+/// The columns that several CSV files of a result folder share. Each factory takes a function that reads the value from
+/// a row.
+/// </summary>
 internal static class RunColumns
 {
     public static Column<TRow> RunId<TRow>(Func<TRow, RunKey> run) => new(
-        "run_id", "string", "id of the run: same configuration, scheme, swept values and replication, same id", row => run(row).RunId);
+        "run_id", "string", "id of the run: same configuration, scheme, swept values and replication, same id",
+        row => run(row).RunId);
 
     public static Column<TRow> Replication<TRow>(Func<TRow, RunKey> run) => new(
-        "replication", "integer", "index of the replication, from 0; schemes of one replication share their random streams",
+        "replication", "integer",
+        "index of the replication, from 0; schemes of one replication share their random streams",
         row => run(row).Replication);
 
-    /// <summary>The scheme, then the swept keys.</summary>
+    /// <summary>Returns the columns that identify a point of a study: the scheme, then the swept keys.</summary>
     public static IEnumerable<Column<TRow>> Point<TRow>(
         IEnumerable<string> sweptKeys, Func<TRow, string> scheme, Func<TRow, string, string> valueOf) =>
         sweptKeys
             .Select(key => new Column<TRow>(
-                key, "string", "swept key of the scenario in its unit, or what the run was made for; empty where nothing is to say",
+                key, "string",
+                "swept key of the scenario in its unit, or what the run was made for; empty where nothing is to say",
                 row => valueOf(row, key)))
             .Prepend(new("scheme", "string", "name of the scheme", row => scheme(row)));
 
@@ -25,24 +31,28 @@ internal static class RunColumns
     public static Column<TRow> Episode<TRow>(Func<TRow, int?> episode) =>
         new("episode", "integer", "episode; empty for a number of the whole run", row => episode(row));
 
-    /// <summary>The metric, then its unit.</summary>
+    /// <summary>Returns the columns of the metric's name and unit.</summary>
     public static IEnumerable<Column<TRow>> Metric<TRow>(Func<TRow, Model.Schemes.Metric> metric) =>
     [
         new("metric", "string", "what was measured", row => metric(row).Name),
         new("unit", "string", "unit of the value; 1 for a number without dimension", row => metric(row).Unit),
     ];
 
-    /// <summary>The swept keys in a line of column names.</summary>
+    /// <summary>Extracts the swept keys from a file's header.</summary>
+    /// <param name="before">The number of columns before the swept keys.</param>
+    /// <param name="columns">A function that returns the file's columns for given swept keys.</param>
     /// <exception cref="FormatException">The columns are not those of the file.</exception>
-    public static string[] SweptKeys<TRow>(string[] names, int before, Func<string[], IReadOnlyList<Column<TRow>>> columns)
+    public static string[] SweptKeys<TRow>(
+        string[] names, int before, Func<string[], IReadOnlyList<Column<TRow>>> columns)
     {
-        string[] sweptKeys = [.. names.Skip(before).SkipLast(columns([]).Count - before)];
+        var after = columns([]).Count - before;
+        string[] sweptKeys = [.. names.Skip(before).SkipLast(after)];
         return names.SequenceEqual(columns(sweptKeys).Select(column => column.Name))
             ? sweptKeys
             : throw new FormatException($"'{string.Join(',', names)}' are not the columns of this file");
     }
 
-    /// <summary>The swept values of a line; a key without value is not swept there.</summary>
+    /// <summary>Reads the swept values of a line. An empty cell means that the run does not sweep that key.</summary>
     public static SweptValue[] Read(IEnumerable<string> sweptKeys, IEnumerable<string> cells) =>
         [.. sweptKeys.Zip(cells, (key, cell) => new SweptValue(key, cell)).Where(swept => swept.Value.Length > 0)];
 }

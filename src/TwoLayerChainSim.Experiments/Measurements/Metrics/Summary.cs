@@ -8,28 +8,31 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <param name="Estimate">Mean and interval over the replications that were used.</param>
 /// <param name="Planned">Number of replications that were planned: used plus censored.</param>
 internal sealed record SummaryRow(
-    string Scheme, IReadOnlyList<SweptValue> Swept, string Task, Metric Metric, int? Episode, Estimate Estimate, int Planned)
+    string Scheme, IReadOnlyList<SweptValue> Swept, string Task, Metric Metric, int? Episode, Estimate Estimate,
+    int Planned)
 {
     /// <summary>
-    /// Replications whose value is missing: failed, interrupted or without this number. When it is above 0 the mean is over
-    /// the survivors only and must be read with care.
+    /// Replications whose value is missing: failed, interrupted or without this number. When it is above 0 the mean is
+    /// over the survivors only and must be read with care.
     /// </summary>
     public int Censored => Planned - Estimate.Count;
 
     /// <summary>Median over the replications; see <see cref="TargetTimes.Median"/> for times to an accuracy.</summary>
     public double? Median { get; init; }
 
-    /// <summary>Value of a swept key, or an empty text when this row does not sweep it.</summary>
+    /// <summary>Returns the value of a swept key, or an empty text if this row does not sweep it.</summary>
     public string ValueOf(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
 }
 
-/// <summary>Condenses metrics.csv into summary.csv.</summary>
+/// <summary>
+/// The aggregation of metrics.csv into summary.csv. A point is one scheme with one set of swept values.
+/// </summary>
 internal static class Summary
 {
-    /// <summary>One row per (scheme, swept values, task, metric, episode), in the order of the table.</summary>
+    /// <summary>Returns one row per (scheme, swept values, task, metric, episode), in table order.</summary>
     public static IReadOnlyList<SummaryRow> Of(MetricTable table) => [.. Of(table.Rows)];
 
-    /// <summary>The same of rows in the order of the table, of which only those of one point of the study are in memory.</summary>
+    /// <summary>Summarises rows that come in table order, with only one point in memory at a time.</summary>
     public static IEnumerable<SummaryRow> Of(IEnumerable<MetricRow> rows)
     {
         (RunKey Run, PointNumbers Numbers)? point = null;
@@ -42,7 +45,7 @@ internal static class Summary
                     yield return summary;
                 }
 
-                point = new(row.Run, new PointNumbers(row.Run));
+                point = (row.Run, new PointNumbers(row.Run));
             }
 
             point.Value.Numbers.Add(row);
@@ -71,17 +74,21 @@ internal static class SummaryCsv
         new("mean", "number", "mean over the replications, in the unit of the same row", row => row.Estimate.Mean),
         new("sd", "number", "sample standard deviation, in the unit of the same row; empty for n < 2",
             row => row.Estimate.StandardDeviation),
-        new("ci95_low", "number", "lower end of the 95 % confidence interval (Student t; Clopper-Pearson for 'completed')",
+        new("ci95_low", "number",
+            "lower end of the 95 % confidence interval (Student t; Clopper-Pearson for 'completed')",
             row => row.Estimate.Low),
-        new("ci95_high", "number", "upper end of the 95 % confidence interval (Student t; Clopper-Pearson for 'completed')",
+        new("ci95_high", "number",
+            "upper end of the 95 % confidence interval (Student t; Clopper-Pearson for 'completed')",
             row => row.Estimate.High),
         new("planned", "integer", "replications planned: n + censored", row => row.Planned),
-        new("censored", "integer", "replications without a value; above 0 the mean is over the survivors only", row => row.Censored),
-        new("p50", "number", "median over the replications, in the unit of the same row; of a time to an accuracy censored ones count "
-            + "as the longest, and it is empty when they are the median", row => row.Median),
+        new("censored", "integer", "replications without a value; above 0 the mean is over the survivors only", row =>
+            row.Censored),
+        new("p50", "number",
+            "median over the replications, in the unit of the same row; of a time to an accuracy censored ones count "
+                + "as the longest, and it is empty when they are the median", row => row.Median),
     ];
 
-    /// <summary>Reads the rows one after the other.</summary>
+    /// <summary>Reads the rows lazily.</summary>
     /// <exception cref="FormatException">The text is not a summary table.</exception>
     public static IEnumerable<SummaryRow> Read(Stream text)
     {
@@ -99,45 +106,64 @@ internal static class SummaryCsv
         }
     }
 
-    /// <summary>The rows that reports show: of each point the last ones, all of the accuracy, and the first of few runs.</summary>
-    /// <param name="fewReplications">Counts of which the report has something to say when they occur, each a test of its own.</param>
-    public static IReadOnlyList<SummaryRow> ReadForReport(Stream text, params IReadOnlyList<Func<int, bool>> fewReplications)
+    /// <summary>
+    /// Reads the rows that reports need: the last rows of each point (see <see cref="LastRows{TRow}"/>), the accuracy
+    /// of every episode, and the first row that matches each of <paramref name="fewReplications"/>.
+    /// </summary>
+    /// <param name="fewReplications">Tests for replication counts so small that the report warns of them.</param>
+    public static IReadOnlyList<SummaryRow> ReadForReport(
+        Stream text, params IReadOnlyList<Func<int, bool>> fewReplications)
     {
-        var (shown, last) = (new List<(int Place, SummaryRow Row)>(), new LastRows<(int Place, SummaryRow Row)>(row => NumberOf(row.Row)));
-        var unseen = fewReplications.ToList();
-        SummaryRow? before = null;
-        foreach (var (place, row) in Read(text).Index())
+        var shown = new List<(int Index, SummaryRow Row)>();
+        var last = new LastRows<(int Index, SummaryRow Row)>(entry => ToMeasurement(entry.Row));
+        var unmatchedTests = fewReplications.ToList();
+        SummaryRow? previous = null;
+        foreach (var (index, row) in Read(text).Index())
         {
-            if (before is not null && !(before.Scheme == row.Scheme && before.Swept.SequenceEqual(row.Swept)))
+            var startsNewPoint = previous is not null
+                && !(previous.Scheme == row.Scheme && previous.Swept.SequenceEqual(row.Swept));
+            if (startsNewPoint)
             {
                 shown.AddRange(last.Take());
             }
 
-            before = row;
-            if (unseen.RemoveAll(test => row.Metric != Metrics.Completed && test(row.Estimate.Count)) > 0
-                || (row.Metric == Metrics.Accuracy && row.Episode is not null))
+            previous = row;
+            var isFirstMatch = row.Metric != Metrics.Completed
+                && unmatchedTests.RemoveAll(test => test(row.Estimate.Count)) > 0;
+            if (isFirstMatch || (row.Metric == Metrics.Accuracy && row.Episode is not null))
             {
-                shown.Add((place, row));
+                shown.Add((index, row));
             }
             else
             {
-                last.Add((place, row));
+                last.Add((index, row));
             }
         }
 
-        return [.. shown.Concat(last.Take()).OrderBy(row => row.Place).Select(row => row.Row)];
+        return [.. shown.Concat(last.Take()).OrderBy(row => row.Index).Select(row => row.Row)];
     }
 
-    private static Measurement NumberOf(SummaryRow row) => new(row.Metric, row.Estimate.Mean, row.Episode, row.Task);
+    private static Measurement ToMeasurement(SummaryRow row) =>
+        new(row.Metric, row.Estimate.Mean, row.Episode, row.Task);
 
     private static SummaryRow ReadRow(string[] cells, string[] sweptKeys)
     {
+        // The cells after the swept keys: task, metric, unit, episode, n, mean, sd, low, high, planned, censored, p50.
         var after = cells[(1 + sweptKeys.Length)..];
-        double?[] numbers = [.. after[5..9].Select(CsvNumbers.Read)];
+        var estimate = new Estimate(
+            Count: CsvNumbers.ReadWhole(after[4])!.Value,
+            Mean: CsvNumbers.Read(after[5]),
+            StandardDeviation: CsvNumbers.Read(after[6]),
+            Low: CsvNumbers.Read(after[7]),
+            High: CsvNumbers.Read(after[8]));
         return new SummaryRow(
-            cells[0], RunColumns.Read(sweptKeys, cells.Skip(1)), after[0], MetricCatalog.Find(after[1]), CsvNumbers.ReadWhole(after[3]),
-            new Estimate(CsvNumbers.ReadWhole(after[4])!.Value, numbers[0], numbers[1], numbers[2], numbers[3]),
-            CsvNumbers.ReadWhole(after[9])!.Value)
+            Scheme: cells[0],
+            Swept: RunColumns.Read(sweptKeys, cells.Skip(1)),
+            Task: after[0],
+            Metric: MetricCatalog.Find(after[1]),
+            Episode: CsvNumbers.ReadWhole(after[3]),
+            estimate,
+            Planned: CsvNumbers.ReadWhole(after[9])!.Value)
         {
             Median = CsvNumbers.Read(after[11]),
         };

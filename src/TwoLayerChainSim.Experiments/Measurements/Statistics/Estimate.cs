@@ -5,7 +5,9 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>A mean with its uncertainty, from independent replications. What does not exist is null, never NaN.</summary>
+/// <summary>
+/// A mean with its uncertainty, from n independent replications. An undefined value is null, never NaN.
+/// </summary>
 /// <param name="Mean">Mean; null when n = 0.</param>
 /// <param name="StandardDeviation">Sample standard deviation with n-1; null when n &lt; 2.</param>
 /// <param name="Low">Lower end of the confidence interval of the mean; null when n &lt; 2.</param>
@@ -15,13 +17,15 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
     /// <summary>Level of every confidence interval that is written: 95 %.</summary>
     public const double Level = 0.95;
 
-    /// <summary>Quantiles that were asked for: a table has thousands of intervals from equally many replications.</summary>
+    /// <summary>The cache of t quantiles. A table has thousands of intervals with the same replication count.</summary>
     private static readonly ConcurrentDictionary<(int Freedom, double Probability), double> Quantiles = new();
 
     /// <summary>Half the width of the confidence interval; null when n &lt; 2.</summary>
     public double? HalfWidth => (High - Low) / 2;
 
-    /// <summary>Mean, standard deviation and Student t interval: mean ± t(n-1, (1+level)/2) sd/√n.</summary>
+    /// <summary>
+    /// Computes the mean, standard deviation and Student t interval: mean ± t(n-1, (1+level)/2) sd/√n.
+    /// </summary>
     /// <remarks>Assumes independent values whose mean is near normal. Values are summed in the order given.</remarks>
     /// <param name="values">One finite value per replication; never several values of one run.</param>
     /// <param name="level">Confidence level in (0, 1).</param>
@@ -47,7 +51,8 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
             return new Estimate(1, mean, null, null, null);
         }
 
-        // Corrected two-pass algorithm (Chan, Golub and LeVeque 1983): the residual sum compensates the rounding of the mean.
+        // Corrected two-pass algorithm (Chan, Golub and LeVeque 1983): the residual sum compensates the rounding of the
+        // mean.
         double squares = 0, residual = 0;
         foreach (var value in values)
         {
@@ -61,36 +66,46 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
         return new Estimate(count, mean, deviation, mean - halfWidth, mean + halfWidth);
     }
 
-    /// <summary>The interval cut to what a metric can be: a share is at most 1, and only money and payoffs can be negative.</summary>
-    internal Estimate CutTo(Metric metric) => this with
+    /// <summary>
+    /// Clips the interval to the metric's range: a share is at most 1, and only money and payoffs can be negative.
+    /// </summary>
+    internal Estimate CutTo(Metric metric)
     {
-        Low = Low < 0 && Mean >= 0 && metric.Unit != "token" && !metric.Name.StartsWith("payoff", StringComparison.Ordinal) ? 0 : Low,
-        High = High > 1 && metric.IsShare ? 1 : High,
-    };
+        var canBeNegative = metric.Unit == "token" || metric.Name.StartsWith("payoff", StringComparison.Ordinal);
+        return this with
+        {
+            Low = Low < 0 && Mean >= 0 && !canBeNegative ? 0 : Low,
+            High = High > 1 && metric.IsShare ? 1 : High,
+        };
+    }
 
-    /// <summary>Quantile of Student's t.</summary>
+    /// <summary>Returns a quantile of Student's t distribution.</summary>
     /// <param name="freedom">Degrees of freedom, at least 1.</param>
     /// <param name="probability">Probability in (0, 1).</param>
     public static double StudentQuantile(int freedom, double probability) =>
-        Quantiles.GetOrAdd((freedom, probability), of => Quantile(of.Freedom, of.Probability));
+        Quantiles.GetOrAdd((freedom, probability), key => Quantile(key.Freedom, key.Probability));
 
-    /// <summary>
-    /// The library looks no farther than 800, where intervals from two or three replications that are simultaneous over a few points
-    /// already have their ends.
-    /// </summary>
+    /// <summary>Computes a t quantile, even far out in the tail.</summary>
+    /// <remarks>
+    /// Math.NET's inverse searches only up to 800. Simultaneous intervals from two or three replications can exceed
+    /// that.
+    /// </remarks>
     private static double Quantile(int freedom, double probability)
     {
-        const double reach = 800;
+        const double libraryLimit = 800;
         var tail = Math.Min(probability, 1 - probability);
-        if (StudentT.CDF(0, 1, freedom, -reach) < tail)
+        if (StudentT.CDF(0, 1, freedom, -libraryLimit) < tail)
         {
             return StudentT.InvCDF(0, 1, freedom, probability);
         }
 
-        // The tail falls with the power -freedom, so its logarithm is nearly a line over that of the distance.
-        var logarithm = Brent.FindRoot(
-            distance => Math.Log(StudentT.CDF(0, 1, freedom, -Math.Exp(distance)) / tail),
-            Math.Log(reach) - 1, Math.Log(double.MaxValue) / 8, 1e-14, 1000);
-        return Math.CopySign(Math.Exp(logarithm), probability - 0.5);
+        // The tail follows a power law, so the root is found on a log-log scale, where it is nearly linear.
+        var logQuantile = Brent.FindRoot(
+            logDistance => Math.Log(StudentT.CDF(0, 1, freedom, -Math.Exp(logDistance)) / tail),
+            lowerBound: Math.Log(libraryLimit) - 1,
+            upperBound: Math.Log(double.MaxValue) / 8,
+            accuracy: 1e-14,
+            maxIterations: 1000);
+        return Math.CopySign(Math.Exp(logQuantile), probability - 0.5);
     }
 }

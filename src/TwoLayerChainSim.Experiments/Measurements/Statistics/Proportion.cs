@@ -9,11 +9,13 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal readonly record struct Proportion(int Successes, int Trials, double Low, double High)
 {
     /// <summary>
-    /// The interval whose ends are quantiles of the beta distribution; it covers with at least the level for every share.
+    /// Computes the interval from quantiles of the beta distribution. Its coverage is at least <paramref name="level"/>
+    /// for every true share.
     /// </summary>
     public static Proportion Of(int successes, int trials, double level = Estimate.Level)
     {
-        Require.That(trials >= 1 && successes >= 0 && successes <= trials, $"{successes} of {trials} is not a proportion");
+        Require.That(
+            trials >= 1 && successes >= 0 && successes <= trials, $"{successes} of {trials} is not a proportion");
         var tail = (1 - level) / 2;
         var low = successes == 0 ? 0 : Beta.InvCDF(successes, trials - successes + 1, tail);
         var high = successes == trials ? 1 : Beta.InvCDF(successes + 1, trials - successes, 1 - tail);

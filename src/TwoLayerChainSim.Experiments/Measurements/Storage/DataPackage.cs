@@ -3,19 +3,22 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>A CSV file of a result folder.</summary>
-/// <param name="PrimaryKey">The columns that together are different in every row.</param>
+/// <summary>The description of a written CSV file for the data dictionary.</summary>
+/// <param name="PrimaryKey">The columns that together identify a row.</param>
 internal sealed record TableDescription(
     WrittenFile File, string Title, IReadOnlyList<Column> Columns, IReadOnlyList<string> PrimaryKey)
 {
-    /// <summary>Writes a table, which may be long.</summary>
+    /// <summary>Streams a table to a CSV file of the folder and returns its description.</summary>
     public static TableDescription Write<TRow>(
         ResultFolder folder, string path, string title, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows,
         params IReadOnlyList<string> primaryKey) =>
         new(folder.Write(path, text => Csv.Write(text, columns, rows)), title, columns, primaryKey);
 }
 
-/// <summary>datapackage.json: every column of every CSV file (Frictionless Data Package 1.0, Table Schema).</summary>
+/// <summary>
+/// The data dictionary datapackage.json, which describes every column of every CSV file (Frictionless Data Package 1.0,
+/// Table Schema).
+/// </summary>
 internal static partial class DataPackage
 {
     public const string FileName = "datapackage.json";
@@ -24,8 +27,8 @@ internal static partial class DataPackage
         ResultJson.Write(new
         {
             profile = "tabular-data-package",
-            name = NameOf(scenario),
-            resources = tables.Zip(NamesOf(tables), Resource),
+            name = ToPackageName(scenario),
+            resources = tables.Zip(NameTables(tables), DescribeResource),
             metrics = metrics.Distinct().OrderBy(metric => metric.Name, StringComparer.Ordinal).Select(metric => new
             {
                 name = metric.Name,
@@ -36,21 +39,27 @@ internal static partial class DataPackage
             }),
         });
 
-    /// <summary>A name for each table: that of its file, with the folder where another folder has such a file too.</summary>
-    private static IEnumerable<string> NamesOf(IReadOnlyList<TableDescription> tables)
+    /// <summary>
+    /// Returns a unique name for each table: its file name, with the folder added if file names collide.
+    /// </summary>
+    private static IEnumerable<string> NameTables(IReadOnlyList<TableDescription> tables)
     {
-        string[] names = [.. tables.Select(table => NameOf(Path.GetFileNameWithoutExtension(table.File.Path)))];
+        string[] names = [.. tables.Select(table => ToPackageName(Path.GetFileNameWithoutExtension(table.File.Path)))];
         return names.Zip(tables, (name, table) =>
-            names.Count(other => other == name) == 1 ? name : NameOf(Path.ChangeExtension(table.File.Path, null)));
+            names.Count(other => other == name) == 1
+                ? name
+                : ToPackageName(Path.ChangeExtension(table.File.Path, null)));
     }
 
-    /// <summary>A name as packages have it: lower case, without blanks and other characters.</summary>
-    private static string NameOf(string text) => Others().Replace(text.ToLowerInvariant(), "-");
+    /// <summary>
+    /// Converts a text to a valid package name: lower case, with hyphens in place of other characters.
+    /// </summary>
+    private static string ToPackageName(string text) => InvalidCharacter().Replace(text.ToLowerInvariant(), "-");
 
     [GeneratedRegex("[^a-z0-9._-]")]
-    private static partial Regex Others();
+    private static partial Regex InvalidCharacter();
 
-    private static object Resource(TableDescription table, string name) => new
+    private static object DescribeResource(TableDescription table, string name) => new
     {
         profile = "tabular-data-resource",
         name,

@@ -1,27 +1,34 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>The file system of this machine.</summary>
+/// <summary>The result store on the real file system.</summary>
 /// <remarks>
-/// .NET cannot flush a directory, so after a power loss a just renamed file may be missing; it is never half there.
+/// .NET cannot flush a directory. After a power loss, a file that was just renamed may be missing, but it is never
+/// incomplete.
 /// </remarks>
 internal sealed class DiskStore : IResultStore
 {
-    /// <summary>Largest file that is read as a whole, 1 GiB: its text fits into one string. Tables are read in pieces.</summary>
+    /// <summary>
+    /// The largest file that is read at once: 1 GiB, so that its text fits in one string. Tables are streamed.
+    /// </summary>
     private const long SizeLimit = 1L << 30;
 
     public EntryKind KindOf(string path) =>
         Directory.Exists(path) ? EntryKind.Folder : File.Exists(path) ? EntryKind.File : EntryKind.None;
 
     public IReadOnlyList<string> Entries(string folder) =>
-        [.. Directory.EnumerateFileSystemEntries(folder).Select(path => Path.GetFileName(path)).Order(StringComparer.Ordinal)];
+        [
+            .. Directory.EnumerateFileSystemEntries(folder).Select(path => Path.GetFileName(path))
+                .Order(StringComparer.Ordinal),
+        ];
 
     public byte[] Read(string path)
     {
-        // No more than the length is read: it is 0 for devices, some of which never end.
+        // Read no more than the length. It is 0 for device files, some of which never end.
         using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         if (file.Length > SizeLimit)
         {
-            throw new IOException(FormattableString.Invariant($"{path} has {file.Length} bytes; at most {SizeLimit} are read"));
+            throw new IOException(
+                FormattableString.Invariant($"{path} has {file.Length} bytes; at most {SizeLimit} are read"));
         }
 
         var content = new byte[file.Length];

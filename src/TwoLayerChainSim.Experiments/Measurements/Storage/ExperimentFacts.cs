@@ -3,13 +3,19 @@ using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>What a run found about one claim.</summary>
-/// <param name="Outcome">The finding in a word or two, e.g. <c>held</c>, <c>trend only</c>, <c>contradicted</c>.</param>
-/// <param name="IsAsExpected">False when the scenario expects another outcome (exit code 3); null when it expects nothing.</param>
+/// <summary>The outcome of testing one claim against the results.</summary>
+/// <param name="Outcome">
+/// The finding in a word or two, e.g. <c>held</c>, <c>trend only</c>, <c>contradicted</c>.
+/// </param>
+/// <param name="IsAsExpected">
+/// False when the scenario expects another outcome (exit code 3); null when it expects nothing.
+/// </param>
 /// <param name="Evidence">The numbers behind the outcome, in one sentence.</param>
 internal sealed record Verdict(string Claim, string Outcome, bool? IsAsExpected, string Evidence);
 
-/// <summary>What manifest.json and the report say beyond the tables. None of it may differ between two identical runs.</summary>
+/// <summary>
+/// The information that manifest.json and the report give besides the tables. It must be equal for identical runs.
+/// </summary>
 internal sealed record ExperimentFacts
 {
     /// <summary>Title of the report, e.g. the first line of the scenario's description.</summary>
@@ -17,7 +23,7 @@ internal sealed record ExperimentFacts
 
     public string ToolVersion { get; init; } = Measurements.ToolVersion.Text;
 
-    /// <summary>Who misbehaves and how the data lie, in a sentence; empty when nothing is learned.</summary>
+    /// <summary>A sentence about the attackers and the data partition; empty without training.</summary>
     public string Setting { get; init; } = string.Empty;
 
     /// <summary>Name of the data set, e.g. <c>generated digits</c>; empty when nothing is learned.</summary>
@@ -29,19 +35,21 @@ internal sealed record ExperimentFacts
     /// <summary>Findings about claims, the most important first.</summary>
     public IReadOnlyList<Verdict> Verdicts { get; init; } = [];
 
-    /// <summary>How each ledger of each finished run ended, in any order.</summary>
+    /// <summary>The final state of each ledger of each finished run, in any order.</summary>
     public IReadOnlyList<LedgerRow> Ledgers { get; init; } = [];
 
-    /// <summary>What a reader must know before trusting the numbers, e.g. that ergodic rates were used.</summary>
+    /// <summary>Caveats for the reader of the numbers, e.g. that ergodic rates were used.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     public IReadOnlyList<string> Limitations { get; init; } = [];
 
-    /// <summary>True when the user stopped the run; what was finished is kept and the rest counts as censored.</summary>
+    /// <summary>
+    /// Whether the user stopped the study. Finished runs are kept, and the others count as censored (without a value).
+    /// </summary>
     public bool IsInterrupted { get; init; }
 }
 
-/// <summary>Version of the tool as result folders name it.</summary>
+/// <summary>The tool's version as result folders record it.</summary>
 internal static class ToolVersion
 {
     private static readonly string[] Parts = typeof(ToolVersion).Assembly
@@ -53,14 +61,19 @@ internal static class ToolVersion
     public static ToolBuild Build { get; } = new(Parts.Length > 1 ? Parts[1] : string.Empty, ModelSources.Sha256);
 }
 
-/// <summary>What made numbers: builds of one version may have different models.</summary>
-/// <param name="Commit">The commit of the sources; empty where the build knew none.</param>
+/// <summary>
+/// The identity of the build that produced a result. Builds of one version may have different models.
+/// </summary>
+/// <param name="Commit">The commit of the sources; empty if it was unknown at build time.</param>
 /// <param name="Model">SHA-256 of the sources of the model, which may have been changed since the commit.</param>
 internal sealed record ToolBuild(string Commit, string Model)
 {
     private const int ShownDigits = 7;
 
-    /// <summary>The build in as few words as tell it from another one.</summary>
+    /// <summary>
+    /// Describes this build briefly. Adds the model hash if the commit does not distinguish it from
+    /// <paramref name="other"/>.
+    /// </summary>
     public string Beside(ToolBuild other)
     {
         var commit = Commit.Length == 0 ? "no commit" : $"commit {Commit[..Math.Min(ShownDigits, Commit.Length)]}";

@@ -2,12 +2,12 @@ using System.Security.Cryptography;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>The hash by which files are recognised.</summary>
+/// <summary>The hash that identifies a file's content in a result folder.</summary>
 internal static class FileHash
 {
-    /// <summary>SHA-256 in 64 lower-case hexadecimal digits.</summary>
+    /// <summary>Returns the SHA-256 as 64 lower-case hexadecimal digits.</summary>
     public static string Of(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
-    /// <summary>The same of a file, which may be long.</summary>
+    /// <summary>Returns the SHA-256 of a stream as 64 lower-case hexadecimal digits.</summary>
     public static string Of(Stream file) => Convert.ToHexStringLower(SHA256.HashData(file));
 }

@@ -1,28 +1,37 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>The lines of a file, one after the other, however long the file is.</summary>
+/// <summary>A streaming line reader that works on bytes and reports each line's file offset.</summary>
 internal static class FileLines
 {
-    private const int FirstBuffer = 1 << 18;
+    private const int InitialBufferBytes = 1 << 18;
 
-    /// <summary>Where each line that ends begins, and its bytes without the end, which are valid until the next one.</summary>
+    /// <summary>
+    /// Yields the offset and bytes of each line, without its line feed. An unterminated last line is skipped.
+    /// </summary>
+    /// <remarks>The bytes are valid only until the next line is requested.</remarks>
     public static IEnumerable<(long Start, ReadOnlyMemory<byte> Line)> Of(Stream file)
     {
-        var buffer = new byte[FirstBuffer];
-        long before = 0; // Bytes of the file before those in the buffer.
-        for (int begin = 0, searched = 0, filled = 0; ;)
+        var buffer = new byte[InitialBufferBytes];
+        long bufferOffset = 0; // The file offset of the buffer's first byte.
+        var begin = 0; // The start of the current line in the buffer.
+        var searched = 0; // The end of the part that was searched for a line feed.
+        var filled = 0; // The end of the valid bytes.
+        while (true)
         {
             var end = buffer.AsSpan(searched, filled - searched).IndexOf((byte)'\n');
             if (end >= 0)
             {
                 end += searched;
-                yield return (before + begin, buffer.AsMemory(begin, end - begin));
+                yield return (bufferOffset + begin, buffer.AsMemory(begin, end - begin));
                 begin = searched = end + 1;
                 continue;
             }
 
+            // Move the unfinished line to the front, grow the buffer if the line fills it, and read more.
             buffer.AsSpan(begin, filled - begin).CopyTo(buffer);
-            (before, filled, begin) = (before + begin, filled - begin, 0);
+            bufferOffset += begin;
+            filled -= begin;
+            begin = 0;
             searched = filled;
             if (filled == buffer.Length)
             {

@@ -1,29 +1,33 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>A result folder cannot be used or written. The message is one sentence for the user; no stack trace is needed.</summary>
-/// <param name="message">What went wrong, with the path, and what was kept.</param>
+/// <summary>
+/// A result folder cannot be used or written. The message is one sentence for the user; no stack trace is needed.
+/// </summary>
+/// <param name="message">The cause, with the path and any results that were kept.</param>
 internal sealed class ResultFolderException(string message, bool isBadInput, Exception? inner = null)
     : Exception(message, inner)
 {
-    /// <summary>True when the user named an unsuitable folder and nothing was changed (exit code 2); else exit code 1.</summary>
+    /// <summary>
+    /// True when the user named an unsuitable folder and nothing was changed (exit code 2); else exit code 1.
+    /// </summary>
     public bool IsBadInput { get; } = isBadInput;
 }
 
-/// <summary>How a run gets a folder of its own without harming what is there.</summary>
+/// <summary>The selection and locking of a run's result folder, without destroying existing files.</summary>
 internal static class FolderClaim
 {
-    private const int MostAttempts = 10_000;
+    private const int MaxAttempts = 10_000;
 
-    /// <summary>All that a run killed at its start leaves besides the lock file; later it has a journal.</summary>
-    private const string FirstTemporary = ReplicationJournal.FileName + ResultFolder.TemporaryEnding;
+    /// <summary>The only file, besides the lock, that a run leaves if it is killed before its journal exists.</summary>
+    private const string TemporaryJournal = ReplicationJournal.FileName + ResultFolder.TemporaryEnding;
 
-    /// <summary>The absolute path of the folder: as the user named it, or the first free one of the default layout.</summary>
+    /// <summary>Returns the absolute path of the user's folder, or else of the first unused default folder.</summary>
     public static string Choose(ResultLocation location, ResultPlan plan, DateTimeOffset started, IResultStore store)
     {
-        for (var attempt = 1; attempt < MostAttempts; attempt++)
+        for (var attempt = 1; attempt < MaxAttempts; attempt++)
         {
             var named = location.Output ?? location.DefaultFolder(plan.Scenario, plan.ConfigSha256, started, attempt);
-            var path = Attempt(named, () => Path.TrimEndingDirectorySeparator(Path.GetFullPath(named)));
+            var path = WrapDiskErrors(named, () => Path.TrimEndingDirectorySeparator(Path.GetFullPath(named)));
             if (location.Output is not null || store.KindOf(path) == EntryKind.None)
             {
                 return path;
@@ -33,43 +37,47 @@ internal static class FolderClaim
         throw new ResultFolderException($"no free folder name was found under {location.Root}", isBadInput: true);
     }
 
-    /// <summary>Makes the folder exist and locked; and empty, unless an earlier run is taken up.</summary>
-    public static IDisposable Claim(string path, ResultLocation location, IResultStore store) => Attempt(path, () =>
-    {
-        var kind = store.KindOf(path);
-        if (kind == EntryKind.File)
+    /// <summary>
+    /// Creates and locks the folder, and returns the lock. The folder must be empty unless a run is resumed;
+    /// <c>--force</c> moves earlier results aside.
+    /// </summary>
+    public static IDisposable Claim(string path, ResultLocation location, IResultStore store) =>
+        WrapDiskErrors(path, () =>
         {
-            throw new ResultFolderException($"the output folder {path} is a file", isBadInput: true);
-        }
+            var kind = store.KindOf(path);
+            if (kind == EntryKind.File)
+            {
+                throw new ResultFolderException($"the output folder {path} is a file", isBadInput: true);
+            }
 
-        if (kind == EntryKind.Folder && location.Force && !IsFree(path, store))
-        {
-            RequireMovable(path, store);
-            TakeLock(path, store).Dispose();
-            store.Move(path, FreeBackup(path, store));
-        }
-        else if (kind == EntryKind.Folder)
-        {
-            RequireUsable(path, location, store);
-        }
+            if (kind == EntryKind.Folder && location.Force && !IsFree(path, store))
+            {
+                RequireMovable(path, store);
+                TakeLock(path, store).Dispose(); // Fails if another run is still writing there.
+                store.Move(path, FindBackupPath(path, store));
+            }
+            else if (kind == EntryKind.Folder)
+            {
+                RequireUsable(path, location, store);
+            }
 
-        store.CreateFolder(path);
-        var held = TakeLock(path, store);
-        try
-        {
-            // Again, under the lock: another run may have come and gone since the first look.
-            RequireUsable(path, location, store);
-            store.Delete(Path.Combine(path, FirstTemporary));
-            return held;
-        }
-        catch
-        {
-            held.Dispose();
-            throw;
-        }
-    });
+            store.CreateFolder(path);
+            var folderLock = TakeLock(path, store);
+            try
+            {
+                // Check again under the lock, because another run may have used the folder since the first check.
+                RequireUsable(path, location, store);
+                store.Delete(Path.Combine(path, TemporaryJournal));
+                return folderLock;
+            }
+            catch
+            {
+                folderLock.Dispose();
+                throw;
+            }
+        });
 
-    /// <summary>True for the failures that a disk, its permissions or a path can cause.</summary>
+    /// <summary>Returns whether an exception comes from the disk, its permissions or an invalid path.</summary>
     public static bool IsOfTheDisk(Exception e) =>
         e is IOException or UnauthorizedAccessException or System.Security.SecurityException
             or ArgumentException or NotSupportedException;
@@ -83,11 +91,10 @@ internal static class FolderClaim
 
         if (EarlierRun.In(path, store) is not { } earlier)
         {
-            throw new ResultFolderException(
-                $"the output folder {path} holds " + (EarlierRun.IsOfAnEarlierVersion(path, store)
-                    ? "a run that an earlier version began and that cannot be continued; --force moves the folder aside"
-                    : "unrelated files; choose another"),
-                isBadInput: true);
+            var contents = EarlierRun.IsOfAnEarlierVersion(path, store)
+                ? "a run that an earlier version began and that cannot be continued; --force moves the folder aside"
+                : "unrelated files; choose another";
+            throw new ResultFolderException($"the output folder {path} holds {contents}", isBadInput: true);
         }
 
         if (!location.Resume)
@@ -98,7 +105,9 @@ internal static class FolderClaim
         }
     }
 
-    /// <summary>Only results are moved, and never the ground under the user's feet.</summary>
+    /// <summary>
+    /// Throws unless the folder holds results and is neither the working directory nor one of its parents.
+    /// </summary>
     private static void RequireMovable(string path, IResultStore store)
     {
         if (EarlierRun.In(path, store) is null && !EarlierRun.IsOfAnEarlierVersion(path, store))
@@ -108,7 +117,7 @@ internal static class FolderClaim
                 isBadInput: true);
         }
 
-        var moved = RealPath(path) + Path.DirectorySeparatorChar;
+        var moved = ResolveLinks(path) + Path.DirectorySeparatorChar;
         if ((Environment.CurrentDirectory + Path.DirectorySeparatorChar).StartsWith(moved, StringComparison.Ordinal))
         {
             throw new ResultFolderException(
@@ -116,22 +125,22 @@ internal static class FolderClaim
         }
     }
 
-    /// <summary>The path without symbolic links, as the operating system gives that of the current folder.</summary>
-    private static string RealPath(string path)
+    /// <summary>Resolves symbolic links, so that the path can be compared with the working directory.</summary>
+    private static string ResolveLinks(string path)
     {
         if (Path.GetDirectoryName(path) is not { } parent)
         {
             return path;
         }
 
-        var real = Path.Combine(RealPath(parent), Path.GetFileName(path));
+        var real = Path.Combine(ResolveLinks(parent), Path.GetFileName(path));
         return new DirectoryInfo(real).LinkTarget is { } target
-            ? RealPath(Path.GetFullPath(target, Path.GetDirectoryName(real)!))
+            ? ResolveLinks(Path.GetFullPath(target, Path.GetDirectoryName(real)!))
             : real;
     }
 
     private static bool IsFree(string path, IResultStore store) =>
-        store.Entries(path).All(name => name is ResultFolder.LockName or FirstTemporary);
+        store.Entries(path).All(name => name is ResultFolder.LockName or TemporaryJournal);
 
     private static IDisposable TakeLock(string path, IResultStore store)
     {
@@ -145,19 +154,19 @@ internal static class FolderClaim
         }
     }
 
-    private static string FreeBackup(string path, IResultStore store)
+    private static string FindBackupPath(string path, IResultStore store)
     {
         var number = 1;
         while (store.KindOf($"{path}.bak-{number}") != EntryKind.None)
         {
             number++;
-            Require.That(number < MostAttempts, $"{path} was moved aside {number} times");
+            Require.That(number < MaxAttempts, $"{path} was moved aside {number} times");
         }
 
         return $"{path}.bak-{number}";
     }
 
-    private static T Attempt<T>(string path, Func<T> step)
+    private static T WrapDiskErrors<T>(string path, Func<T> step)
     {
         try
         {
@@ -165,7 +174,8 @@ internal static class FolderClaim
         }
         catch (Exception e) when (IsOfTheDisk(e))
         {
-            throw new ResultFolderException($"cannot use the output folder {path}: {e.Message.TrimEnd('.')}", isBadInput: false, e);
+            throw new ResultFolderException(
+                $"cannot use the output folder {path}: {e.Message.TrimEnd('.')}", isBadInput: false, e);
         }
     }
 }

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>What a path leads to.</summary>
+/// <summary>The kind of file system entry at a path.</summary>
 internal enum EntryKind
 {
     None,
@@ -8,30 +8,35 @@ internal enum EntryKind
     Folder,
 }
 
-/// <summary>
-/// The few steps in which results reach a disk. Each is one step of the operating system, so that a test can stop a run, or
-/// cut the power, between any two of them. Paths are absolute. A step that fails throws what <see cref="System.IO"/> throws.
-/// </summary>
+/// <summary>The file system operations through which results are stored.</summary>
+/// <remarks>
+/// Each is one operating system step, so a test can simulate a kill or a power loss between any two. Paths are
+/// absolute. A failed step throws the exceptions of <see cref="System.IO"/>.
+/// </remarks>
 internal interface IResultStore
 {
     EntryKind KindOf(string path);
 
-    /// <summary>Names of the files and folders in a folder, in ordinal order.</summary>
+    /// <summary>Returns the names of the files and folders in a folder, in ordinal order.</summary>
     IReadOnlyList<string> Entries(string folder);
 
-    /// <summary>The whole content of a small file.</summary>
+    /// <summary>Reads the whole content of a small file.</summary>
     byte[] Read(string path);
 
-    /// <summary>A file from its start, however long it is; it may grow meanwhile.</summary>
+    /// <summary>Opens a file of any size for reading. The file may grow while it is open.</summary>
     Stream Open(string path);
 
     /// <summary>Creates a folder and its missing parents; an existing one is left as it is.</summary>
     void CreateFolder(string folder);
 
-    /// <summary>Creates or overwrites a file in place. Until <see cref="Sync"/> a power loss may take any part of it.</summary>
+    /// <summary>
+    /// Creates or overwrites a file in place. A power loss before <see cref="Sync"/> may lose any part of it.
+    /// </summary>
     void Write(string path, ReadOnlySpan<byte> content);
 
-    /// <summary>Adds to the end of a file, which is created when missing. Not durable until <see cref="Sync"/>.</summary>
+    /// <summary>
+    /// Adds to the end of a file, which is created when missing. Not durable until <see cref="Sync"/>.
+    /// </summary>
     void Append(string path, ReadOnlySpan<byte> content);
 
     /// <summary>Returns when the content of a file is on the disk.</summary>

@@ -1,10 +1,10 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>
-/// manifest.json: what the folder is, and the hash of every file but the PNG pictures, whose bytes depend on the fonts of a
-/// machine. It is written last, so a folder with a manifest is complete. It holds no time, path or machine: two identical runs
-/// give identical bytes.
-/// </summary>
+/// <summary>The content of manifest.json: a description of the result folder and the hashes of its files.</summary>
+/// <remarks>
+/// It is written last, so a folder with a manifest is complete. It holds no time, path or machine name, so identical
+/// runs give identical bytes. PNG files are not hashed, because their bytes depend on the machine's fonts.
+/// </remarks>
 internal sealed record Manifest
 {
     public const string FileName = "manifest.json";
@@ -20,7 +20,7 @@ internal sealed record Manifest
     /// <summary><c>complete</c>, or <c>interrupted</c> when the user stopped the run.</summary>
     public required string Status { get; init; }
 
-    /// <summary>Names of the swept columns of the tables; manifests of the first results do not have them.</summary>
+    /// <summary>Names of the tables' swept columns; absent from the oldest manifests.</summary>
     public IReadOnlyList<string> SweptKeys { get; init; } = [];
 
     public required string ConfigSha256 { get; init; }
@@ -43,12 +43,15 @@ internal sealed record Manifest
 
     public required IReadOnlyList<string> Notes { get; init; }
 
-    /// <summary>Every file of the folder but this one, timing.json and the PNG pictures, in ordinal order of their paths.</summary>
+    /// <summary>
+    /// Every file of the folder but this one, timing.json and the PNG pictures, in ordinal order of their paths.
+    /// </summary>
     public required IReadOnlyList<WrittenFile> Files { get; init; }
 
-    /// <summary>The manifest of a folder whose other files are all written.</summary>
+    /// <summary>Creates the manifest of a folder whose other files are all written.</summary>
     public static Manifest Of(
-        ResultPlan plan, IReadOnlyList<ReplicationResult> results, ExperimentFacts facts, IReadOnlyList<WrittenFile> files)
+        ResultPlan plan, IReadOnlyList<ReplicationResult> results, ExperimentFacts facts,
+        IReadOnlyList<WrittenFile> files)
     {
         var censored = results.Where(result => result.CensoredBecause is not null)
             .Select(result => new CensoredRun(
@@ -78,7 +81,7 @@ internal sealed record Manifest
     }
 }
 
-/// <summary>A planned run without numbers.</summary>
+/// <summary>A planned run that has no measurements, because it failed or was not finished.</summary>
 internal sealed record CensoredRun(string RunId, string Scheme, int Replication, string Reason);
 
 /// <summary>A file of a result folder as the manifest lists it.</summary>
@@ -86,7 +89,7 @@ internal sealed record CensoredRun(string RunId, string Scheme, int Replication,
 /// <param name="Rows">Number of data rows of a table; null for other files.</param>
 internal sealed record WrittenFile(string Path, long Bytes, string Sha256, int? Rows);
 
-/// <summary>timing.json: everything that may differ between two identical runs, and nothing else holds any of it.</summary>
+/// <summary>The content of timing.json, the only file with values that may differ between identical runs.</summary>
 internal sealed record RunTiming
 {
     public const string FileName = "timing.json";
@@ -101,7 +104,8 @@ internal sealed record RunTiming
 
     public string System { get; init; } = global::System.Runtime.InteropServices.RuntimeInformation.OSDescription;
 
-    public string Runtime { get; init; } = global::System.Runtime.InteropServices.RuntimeInformation.FrameworkDescription;
+    public string Runtime { get; init; } =
+        global::System.Runtime.InteropServices.RuntimeInformation.FrameworkDescription;
 
     /// <summary>Processors that this process may use.</summary>
     public int Cores { get; init; } = Environment.ProcessorCount;

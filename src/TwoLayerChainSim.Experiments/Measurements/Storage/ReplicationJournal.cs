@@ -5,56 +5,62 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>A run of a journal with its place there.</summary>
-/// <param name="Start">First byte of its line.</param>
-/// <param name="Length">Bytes of its line without the end.</param>
+/// <summary>A run in the journal, with the position of its line.</summary>
+/// <param name="Start">The file offset of the line.</param>
+/// <param name="Length">The length of the line in bytes, without the line feed.</param>
 internal sealed record KeptRun(ReplicationResult Result, long Start, int Length);
 
 /// <summary>
-/// The format of journal.ndjson, in which finished replications wait until the manifest is written: one JSON object a
-/// line, the first of which says what the others follow from. What a killed process or a power loss left half written
-/// is ignored.
+/// The format of journal.ndjson, which keeps finished runs until the manifest is written, so that a study can be
+/// resumed.
 /// </summary>
+/// <remarks>
+/// Each line is a JSON object: first a <see cref="JournalHead"/>, then one <see cref="JournalLine"/> per run. A line
+/// that a kill or power loss left incomplete is ignored.
+/// </remarks>
 internal static class ReplicationJournal
 {
     /// <summary>Name of the file in the result folder; it exists while runs are missing.</summary>
     public const string FileName = "journal.ndjson";
 
-    /// <summary>The first line, with its line end.</summary>
+    /// <summary>Encodes the first line, including its line feed.</summary>
     public static byte[] Head(string basis, ToolBuild? build) => Encode(new JournalHead(basis, build));
 
-    /// <summary>The line of one replication, with its line end.</summary>
+    /// <summary>Encodes the line of one run, including its line feed.</summary>
     public static byte[] Line(ReplicationResult result)
     {
         var run = result.Run;
         return Encode(new JournalLine(
             run.Configuration, run.Scenario, run.Scheme, run.Swept, run.Replication, run.Seed, result.CensoredBecause,
-            [.. result.Measurements.Select(m => new JournalValue(m.Task, m.Episode, m.Metric.Name, m.Value))],
+            [
+                .. result.Measurements.Select(measurement => new JournalValue(
+                    measurement.Task, measurement.Episode, measurement.Metric.Name, measurement.Value)),
+            ],
             result.Ledgers, result.Captured, result.Remark, result.Delays, result.Activity));
     }
 
-    /// <summary>The first line of a journal; null when this is none.</summary>
+    /// <summary>Reads the first line; returns null if it is missing or invalid.</summary>
     public static JournalHead? HeadOf(Stream journal) =>
         FileLines.Of(journal).Take(1).Select(first => TryDecode<JournalHead>(first.Line.Span)).FirstOrDefault();
 
-    /// <summary>The replications of a journal, one after the other, up to the first line that cannot be read.</summary>
+    /// <summary>Reads the runs lazily, up to the first invalid line.</summary>
     public static IEnumerable<KeptRun> RunsOf(Stream journal)
     {
         foreach (var (start, line) in FileLines.Of(journal).Skip(1))
         {
-            // A disk that was full or lost its power cut the file here; the runs behind are done again.
+            // A full disk or a power loss truncated the file here. Any later runs are repeated.
             if (TryDecode<JournalLine>(line.Span) is not { } run)
             {
                 yield break;
             }
 
-            yield return new(ResultOf(run), start, line.Length);
+            yield return new KeptRun(ToResult(run), start, line.Length);
         }
     }
 
     /// <summary>Copies replications to another journal.</summary>
-    /// <param name="from">Path of the journal in which they are; nothing is read for none.</param>
-    /// <returns>The same with their places there.</returns>
+    /// <param name="from">The path of the source journal, which is opened only if there are runs.</param>
+    /// <returns>The runs with their positions in the new journal.</returns>
     public static List<KeptRun> Copy(IReadOnlyCollection<KeptRun> runs, string from, IResultStore store, Stream to)
     {
         var copied = new List<KeptRun>(runs.Count);
@@ -77,13 +83,13 @@ internal static class ReplicationJournal
         return copied;
     }
 
-    /// <summary>The numbers of one replication.</summary>
+    /// <summary>Reads the measurements of the run whose line is at the given position.</summary>
     public static IReadOnlyList<Measurement> MeasurementsAt(Stream journal, long start, int length)
     {
         var line = new byte[length];
         journal.Position = start;
         journal.ReadExactly(line);
-        return ResultOf(Decode<JournalLine>(line)).Measurements;
+        return ToResult(Decode<JournalLine>(line)).Measurements;
     }
 
     private static byte[] Encode<T>(T line) =>
@@ -106,7 +112,7 @@ internal static class ReplicationJournal
         }
     }
 
-    private static ReplicationResult ResultOf(JournalLine line)
+    private static ReplicationResult ToResult(JournalLine line)
     {
         SweptValue[] swept = [.. line.Swept.Select(SweptValue.ByNewNames)];
         var run =
@@ -119,7 +125,8 @@ internal static class ReplicationJournal
             : ReplicationResult.Finished(run,
                 [
                     .. line.Values.Select(
-                        v => new Measurement(MetricCatalog.Find(v.Metric), v.Value, v.Episode, v.Task)),
+                        stored => new Measurement(
+                            MetricCatalog.Find(stored.Metric), stored.Value, stored.Episode, stored.Task)),
                 ]);
         return result with
         {
@@ -132,10 +139,14 @@ internal static class ReplicationJournal
     }
 }
 
-/// <param name="Basis">What the runs follow from; see <see cref="ResultPlan.Basis"/>.</param>
-/// <param name="Build">What made them; null in journals of the first release.</param>
+/// <summary>The first line of the journal.</summary>
+/// <param name="Basis">
+/// The version and configuration that determine the runs; see <see cref="ResultPlan.Basis"/>.
+/// </param>
+/// <param name="Build">The build that made the runs; null in journals of the first release.</param>
 internal sealed record JournalHead([property: JsonRequired] string Basis, ToolBuild? Build = null);
 
+/// <summary>The stored form of a <see cref="ReplicationResult"/>.</summary>
 internal sealed record JournalLine(
     string Configuration, string Scenario, string Scheme, IReadOnlyList<SweptValue> Swept, int Replication, ulong Seed,
     string? CensoredBecause, IReadOnlyList<JournalValue> Values,
@@ -144,7 +155,9 @@ internal sealed record JournalLine(
 
 internal readonly record struct JournalValue(string Task, int? Episode, string Metric, double? Value);
 
-/// <summary>How the lines are written and read, made when the program is built: every run writes some.</summary>
+/// <summary>
+/// The source-generated serializer of journal lines, which avoids reflection at the start of every study.
+/// </summary>
 [JsonSourceGenerationOptions(IgnoreReadOnlyProperties = true)]
 [JsonSerializable(typeof(JournalHead))]
 [JsonSerializable(typeof(JournalLine))]

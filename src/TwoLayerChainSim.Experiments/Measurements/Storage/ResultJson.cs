@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>How the JSON files of a result folder are written: indented, LF, camel case, a final line end.</summary>
+/// <summary>The JSON format of result folders: indented, camel case, LF line ends and a final line end.</summary>
 internal static class ResultJson
 {
     private static readonly JsonSerializerOptions Options = new()

@@ -1,24 +1,29 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>Where the results of a run go.</summary>
+/// <summary>The folder for a study's results, and the handling of results that are already there.</summary>
 public sealed record ResultLocation
 {
     /// <summary>
-    /// The exact folder; null (default) for <c>Root/scenario/UTC time-config hash</c>. A relative path starts at the working
-    /// directory.
+    /// The exact folder; null (default) for <c>Root/scenario/UTC time-config hash</c>. A relative path starts at the
+    /// working directory.
     /// </summary>
     public string? Output { get; init; }
 
     /// <summary>The folder of all results, for the default layout. Default <c>output</c>.</summary>
     public string Root { get; init; } = "output";
 
-    /// <summary>Moves an existing result folder aside to <c>.bak-N</c> instead of refusing it. Default false.</summary>
+    /// <summary>
+    /// Whether to move an existing result folder aside to <c>.bak-N</c> instead of failing. Default false.
+    /// </summary>
     public bool Force { get; init; }
 
-    /// <summary>Takes up what an earlier run left in <see cref="Output"/>, if anything. Default false.</summary>
+    /// <summary>Whether to resume an earlier run in <see cref="Output"/>, if there is one. Default false.</summary>
     public bool Resume { get; init; }
 
-    /// <summary>The folder of the default layout; a second run in the same second gets the next free <paramref name="attempt"/>.</summary>
+    /// <summary>
+    /// Returns the default folder. An <paramref name="attempt"/> above 1 adds a suffix, for runs that start in the same
+    /// second.
+    /// </summary>
     internal string DefaultFolder(string scenario, string configSha256, DateTimeOffset startedUtc, int attempt)
     {
         var time = startedUtc.UtcDateTime.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);

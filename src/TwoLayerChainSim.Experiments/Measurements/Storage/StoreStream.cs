@@ -2,16 +2,19 @@ using System.Security.Cryptography;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>Writes a new file piece by piece, so that it may be longer than memory, and knows its hash when it is done.</summary>
+/// <summary>
+/// A write-only stream that stores a new file in chunks and hashes it on the way, so the file may be larger than
+/// memory.
+/// </summary>
 internal sealed class StoreStream(IResultStore store, string path) : Stream
 {
-    private const int PieceBytes = 1 << 20;
+    private const int ChunkBytes = 1 << 20;
 
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-    private readonly MemoryStream _piece = new();
-    private bool _isBegun;
+    private readonly MemoryStream _chunk = new();
+    private bool _isCreated;
 
-    public override long Length => Written + _piece.Length;
+    public override long Length => StoredBytes + _chunk.Length;
 
     public override long Position
     {
@@ -25,25 +28,25 @@ internal sealed class StoreStream(IResultStore store, string path) : Stream
 
     public override bool CanWrite => true;
 
-    private long Written { get; set; }
+    private long StoredBytes { get; set; }
 
     public override void Write(ReadOnlySpan<byte> buffer)
     {
-        _piece.Write(buffer);
-        if (_piece.Length >= PieceBytes)
+        _chunk.Write(buffer);
+        if (_chunk.Length >= ChunkBytes)
         {
-            WritePiece();
+            WriteChunk();
         }
     }
 
     public override void Write(byte[] buffer, int offset, int count) => Write(buffer.AsSpan(offset, count));
 
-    /// <summary>Does nothing: a file counts when it is complete.</summary>
+    /// <summary>Does nothing; <see cref="Complete"/> writes the remaining bytes.</summary>
     public override void Flush()
     {
     }
 
-    /// <summary>Writes a file that is there as a whole or not at all: temporary file, flush to the disk, rename.</summary>
+    /// <summary>Writes a file atomically: it writes a temporary file, flushes it to the disk and renames it.</summary>
     public static (long Length, string Sha256) WriteWhole(IResultStore store, string path, Action<Stream> write)
     {
         var temporary = path + ResultFolder.TemporaryEnding;
@@ -56,13 +59,13 @@ internal sealed class StoreStream(IResultStore store, string path) : Stream
         return (file.Length, sha256);
     }
 
-    /// <summary>Writes what is left.</summary>
+    /// <summary>Writes the buffered bytes, and creates the file if nothing was written.</summary>
     /// <returns>SHA-256 of the whole file.</returns>
     public string Complete()
     {
-        if (_piece.Length > 0 || !_isBegun)
+        if (_chunk.Length > 0 || !_isCreated)
         {
-            WritePiece();
+            WriteChunk();
         }
 
         return Convert.ToHexStringLower(_hash.GetHashAndReset());
@@ -77,25 +80,25 @@ internal sealed class StoreStream(IResultStore store, string path) : Stream
     protected override void Dispose(bool disposing)
     {
         _hash.Dispose();
-        _piece.Dispose();
+        _chunk.Dispose();
         base.Dispose(disposing);
     }
 
-    private void WritePiece()
+    private void WriteChunk()
     {
-        var bytes = _piece.GetBuffer().AsSpan(0, (int)_piece.Length);
+        var bytes = _chunk.GetBuffer().AsSpan(0, (int)_chunk.Length);
         _hash.AppendData(bytes);
-        if (_isBegun)
+        if (_isCreated)
         {
             store.Append(path, bytes);
         }
         else
         {
             store.Write(path, bytes);
-            _isBegun = true;
+            _isCreated = true;
         }
 
-        Written += bytes.Length;
-        _piece.SetLength(0);
+        StoredBytes += bytes.Length;
+        _chunk.SetLength(0);
     }
 }

@@ -3,8 +3,8 @@ using CsvHelper;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
-/// CSV as all files have it: a line of column names, comma, LF, invariant culture, the same number of cells in every line, an
-/// empty cell for a missing value.
+/// The CSV format of all result files: a header line, commas, LF, invariant culture, the same number of cells in every
+/// line, and an empty cell for a missing value.
 /// </summary>
 internal static class Csv
 {
@@ -18,9 +18,9 @@ internal static class Csv
         TrackLineNumbers = true,
     };
 
-    /// <summary>Writes UTF-8 row by row, so that a table may be long.</summary>
+    /// <summary>Streams the header and the rows as UTF-8.</summary>
     /// <param name="rows">The rows, each with as many cells as there are columns.</param>
-    /// <returns>Their number.</returns>
+    /// <returns>The number of rows.</returns>
     public static int Write(Stream text, IReadOnlyList<Column> columns, IEnumerable<IEnumerable<ResultCell>> rows)
     {
         using var csv = CsvWriter.Create(text, WriteOptions, leaveOpen: true);
@@ -29,10 +29,10 @@ internal static class Csv
         var record = new string[columns.Count];
         foreach (var cells in rows)
         {
-            var place = 0;
+            var index = 0;
             foreach (var cell in cells)
             {
-                record[place++] = cell.ToString();
+                record[index++] = cell.ToString();
             }
 
             csv.WriteRecord(record);
@@ -42,8 +42,10 @@ internal static class Csv
         return count;
     }
 
-    /// <summary>The rows of a sequence as they are, each written when it is passed on; the text is complete with the last one.</summary>
-    /// <param name="written">Takes the number of rows at the end.</param>
+    /// <summary>
+    /// Yields the rows unchanged and writes each one as it passes. The text is complete after the last row.
+    /// </summary>
+    /// <param name="written">A callback that receives the number of rows at the end.</param>
     public static IEnumerable<TRow> Tee<TRow>(
         Stream text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows, Action<int> written)
     {
@@ -53,9 +55,9 @@ internal static class Csv
         var record = new string[columns.Count];
         foreach (var row in rows)
         {
-            for (var place = 0; place < record.Length; place++)
+            for (var index = 0; index < record.Length; index++)
             {
-                record[place] = columns[place].Cell(row).ToString();
+                record[index] = columns[index].Cell(row).ToString();
             }
 
             csv.WriteRecord(record);
@@ -66,12 +68,14 @@ internal static class Csv
         written(count);
     }
 
-    /// <summary>The same of rows that know their cells.</summary>
+    /// <summary>Streams rows whose cells the columns compute, and returns the number of rows.</summary>
     public static int Write<TRow>(Stream text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows) =>
         Write(text, columns, rows.Select(row => columns.Select(column => column.Cell(row))));
 
-    /// <summary>Reads UTF-8 line by line; the first line is that of the column names.</summary>
-    /// <exception cref="FormatException">A line has another number of cells or wrong quotes; the message names it.</exception>
+    /// <summary>Reads UTF-8 lazily, line by line, starting with the header.</summary>
+    /// <exception cref="FormatException">
+    /// A line has another number of cells or wrong quotes; the message names it.
+    /// </exception>
     public static IEnumerable<string[]> Read(Stream text)
     {
         using var csv = CsvReader.Create(text, ReadOptions);
@@ -83,13 +87,13 @@ internal static class Csv
         }
 
         yield return columns;
-        while (Next(csv))
+        while (ReadNext(csv))
         {
             yield return csv.Current.ToArray();
         }
     }
 
-    private static bool Next(CsvReader csv)
+    private static bool ReadNext(CsvReader csv)
     {
         try
         {
@@ -102,18 +106,22 @@ internal static class Csv
     }
 }
 
-/// <summary>Numbers as they stand in result files: invariant culture, shortest text that reads back to the same value.</summary>
+/// <summary>
+/// The number format of result files: invariant culture, and the shortest text that parses back to the same value.
+/// </summary>
 internal static class CsvNumbers
 {
-    /// <summary>Text of a number; empty when there is none.</summary>
+    /// <summary>Formats a number; returns an empty text for null.</summary>
     public static string Text(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? string.Empty;
 
-    /// <summary>The number of a cell; null for an empty one.</summary>
-    internal static double? Read(string cell) => cell.Length == 0 ? null : double.Parse(cell, CultureInfo.InvariantCulture);
+    /// <summary>Parses a cell; returns null for an empty one.</summary>
+    internal static double? Read(string cell) =>
+        cell.Length == 0 ? null : double.Parse(cell, CultureInfo.InvariantCulture);
 
-    internal static int? ReadWhole(string cell) => cell.Length == 0 ? null : int.Parse(cell, CultureInfo.InvariantCulture);
+    internal static int? ReadWhole(string cell) =>
+        cell.Length == 0 ? null : int.Parse(cell, CultureInfo.InvariantCulture);
 
-    /// <summary>The finite number that a text stands for, or null when it stands for none.</summary>
+    /// <summary>Parses a finite number; returns null for any other text.</summary>
     public static double? TryParse(string text) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
             ? value

@@ -1,27 +1,31 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>Something that took time.</summary>
-/// <param name="Resource">What did it, in words.</param>
-/// <param name="Follows">Number of the span that led to it; null when none that is kept did.</param>
+/// <summary>An interval of simulated time with its cause, for a trace viewer.</summary>
+/// <param name="Words">The description of the cause, such as "device 3 trained".</param>
+/// <param name="Kind">The name of the resource's kind, without node numbers.</param>
+/// <param name="Resource">The name of the resource that was busy.</param>
+/// <param name="Follows">The index of the span that led to this one; null if that span was not kept.</param>
 internal sealed record TraceSpan(string Words, string Kind, string Resource, SimTime Begin, SimTime End, int? Follows);
 
-/// <summary>Keeps what took time within a window.</summary>
-/// <param name="wanted">Words of which one must stand in what is kept; none for everything.</param>
+/// <summary>A collector of the spans within a time window, with the causal links between them.</summary>
+/// <param name="wanted">Node-name filters, of which a span must match one; empty to keep all spans.</param>
 internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IReadOnlyCollection<string> wanted)
 {
-    /// <summary>More than viewers of traces can open.</summary>
+    /// <summary>The maximum number of spans. Trace viewers cannot open more.</summary>
     public const int MostSpans = 300_000;
 
     private readonly List<TraceSpan> _spans = [];
-    private readonly Dictionary<CausalStep, int> _numbers = [];
+    private readonly Dictionary<CausalStep, int> _spanIndexes = [];
 
-    /// <summary>The spans in the order in which they were named.</summary>
+    /// <summary>The spans in the order in which their causes were recorded.</summary>
     public IReadOnlyList<TraceSpan> Spans => _spans;
 
     /// <summary>Spans that were left out because there were too many.</summary>
     public int LeftOut { get; private set; }
 
-    /// <summary>Keeps a step that has just got its name.</summary>
+    /// <summary>
+    /// Adds a step whose cause has just been recorded, if it lies in the window and matches the filters.
+    /// </summary>
     public void Add(CausalStep step, Cause cause)
     {
         var begin = step.Before!.At;
@@ -31,7 +35,7 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
         }
 
         var words = names.Of(cause);
-        if (wanted.Count > 0 && !wanted.Any(word => Concerns(words, word)))
+        if (wanted.Count > 0 && !wanted.Any(word => MentionsNode(words, word)))
         {
             return;
         }
@@ -42,21 +46,31 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
             return;
         }
 
-        _numbers[step] = _spans.Count;
+        _spanIndexes[step] = _spans.Count;
         var kind = new Cause(cause.Resource.What);
-        _spans.Add(new(words, names.Of(kind), names.Of(cause.Resource), begin, step.At, Predecessor(step.Before)));
+        _spans.Add(new TraceSpan(
+            words,
+            Kind: names.Of(kind),
+            Resource: names.Of(cause.Resource),
+            begin,
+            End: step.At,
+            Follows: FindPredecessor(step.Before)));
     }
 
-    /// <summary>Whether words name a node, so that <c>device 1</c> is not found in <c>device 12</c>.</summary>
-    private static bool Concerns(string words, string node) => $"{words} ".Contains($"{node} ", StringComparison.Ordinal);
+    /// <summary>Returns whether a description names a node. <c>device 1</c> does not match <c>device 12</c>.</summary>
+    private static bool MentionsNode(string words, string node) =>
+        $"{words} ".Contains($"{node} ", StringComparison.Ordinal);
 
-    private int? Predecessor(CausalStep? step)
+    /// <summary>
+    /// Returns the span index of the nearest step with a cause, going backwards; null if it was not kept.
+    /// </summary>
+    private int? FindPredecessor(CausalStep? step)
     {
         while (step is { Cause.What: null })
         {
             step = step.Before;
         }
 
-        return step is not null && _numbers.TryGetValue(step, out var number) ? number : null;
+        return step is not null && _spanIndexes.TryGetValue(step, out var number) ? number : null;
     }
 }

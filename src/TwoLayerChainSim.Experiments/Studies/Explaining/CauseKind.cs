@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>What the player tells apart: each has a colour and a lane on its timeline.</summary>
+/// <summary>The categories of the report's episode player. Each has a colour and a lane on the timeline.</summary>
 internal enum Activity
 {
     Training,
@@ -15,9 +15,13 @@ internal enum Activity
     Other,
 }
 
-/// <summary>A family of causes, recognised by their words. A test runs every scheme and fails on a cause without one.</summary>
-/// <param name="Noun">Completes "mainly because of".</param>
-/// <param name="Phrases">The words of a cause contain one of these.</param>
+/// <summary>A family of delay causes, recognised by phrases in their description templates.</summary>
+/// <remarks>
+/// <see cref="CauseNames"/> explains placeholders such as {0}, {n0} and {b0}. A test runs every scheme and fails on a
+/// cause that belongs to no family.
+/// </remarks>
+/// <param name="Noun">The text that completes "mainly because of".</param>
+/// <param name="Phrases">The phrases of which a cause's template contains at least one.</param>
 internal sealed record CauseKind(Activity Activity, string Noun, params ImmutableArray<string> Phrases)
 {
     private static readonly CauseKind[] All =
@@ -43,20 +47,30 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         new(Activity.Waiting, "devices that wait to copy updates", "waited to copy"),
     ];
 
+    /// <summary>The start of each resource's template, with the name for all resources of that kind.</summary>
     private static readonly (string Start, string Plural)[] Resources =
     [
         ("the processor of device", "computing on devices"), ("the processor of MEC", "computing on MEC nodes"),
-        ("edge server", "training on edge servers"), ("the message processor", "vote processing"), ("the way", "vote delivery"),
-        ("the radio link", "cellular links"), ("the access network", "cellular access"), ("the D2D link", "D2D propagation"),
-        ("the D2D radio", "D2D transfers"), ("the link from", "backbone links"), ("the transmitter", "backbone transfers"),
-        ("the port", "backbone transfers"), ("the relay", "relaying"), ("the stor", "block storage"), ("the checker", "entry checks"),
+        ("edge server", "training on edge servers"), ("the message processor", "vote processing"),
+        ("the way", "vote delivery"),
+        ("the radio link", "cellular links"), ("the access network", "cellular access"),
+        ("the D2D link", "D2D propagation"),
+        ("the D2D radio", "D2D transfers"), ("the link from", "backbone links"),
+        ("the transmitter", "backbone transfers"),
+        ("the port", "backbone transfers"), ("the relay", "relaying"), ("the stor", "block storage"),
+        ("the checker", "entry checks"),
     ];
 
-    /// <summary>Null for words that a user's scheme brings.</summary>
+    /// <summary>
+    /// Returns the first family that matches a cause; null for an unknown cause, such as one of a user's scheme.
+    /// </summary>
     public static CauseKind? Of(Cause cause) =>
-        Array.Find(All, kind => kind.Phrases.Any(phrase => cause.What?.Contains(phrase, StringComparison.Ordinal) == true));
+        Array.Find(
+            All, kind => kind.Phrases.Any(phrase => cause.What?.Contains(phrase, StringComparison.Ordinal) == true));
 
-    /// <summary>All resources of a kind, to complete "with instant"; null for an unknown kind.</summary>
+    /// <summary>
+    /// Returns the name for all resources of a kind, which completes "with instant"; null for an unknown kind.
+    /// </summary>
     public static string? PluralOf(Cause resource) =>
         Array.Find(Resources, known => resource.What!.StartsWith(known.Start, StringComparison.Ordinal)).Plural;
 }

@@ -4,14 +4,18 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// Writes causes with the names of a world. Their words have places for plain numbers ({0}), for nodes as ledgers number them
-/// ({n0}) and for nodes of the backbone ({b0}).
+/// The formatter that fills the description template of a <see cref="Cause"/> with the node names of a simulated world.
 /// </summary>
+/// <remarks>
+/// The placeholder {0} takes the cause's <c>Who</c> and {1} its <c>Whom</c> as a plain number. In {n0} the number is a
+/// ledger node (MEC nodes first, then devices), and in {b0} it is a backbone node.
+/// </remarks>
 internal sealed partial class CauseNames(SimulatedWorld world)
 {
-    private readonly ILookup<int, int> _cellsAt = world.Topology.Cells.ToLookup(cell => cell.BackboneNode, cell => cell.Id);
+    private readonly ILookup<int, int> _cellsByBackboneNode =
+        world.Topology.Cells.ToLookup(cell => cell.BackboneNode, cell => cell.Id);
 
-    /// <summary>The words of a cause; one without numbers stands for all of its kind.</summary>
+    /// <summary>Describes a cause. A cause without node numbers stands for all causes of its kind.</summary>
     public string Of(Cause cause)
     {
         if (cause.What is null)
@@ -20,32 +24,50 @@ internal sealed partial class CauseNames(SimulatedWorld world)
         }
 
         var isKind = cause is { Who: Cause.Any, Whom: Cause.Any };
-        var isPair = Place().Count(cause.What) > 1;
-        return Place().Replace(cause.What, place =>
+        var isPair = Placeholder().Count(cause.What) > 1;
+        return Placeholder().Replace(cause.What, place =>
         {
             var number = place.Groups["end"].Value == "0" ? cause.Who : cause.Whom;
-            var (noun, numbering) = (place.Groups["noun"].Value, place.Groups["numbering"].Value);
-            return isKind ? $"{(isPair ? "any" : "every")} {(noun.Length > 0 ? noun : "node")}"
-                : numbering == "n" ? OnLedger(number)
-                : numbering == "b" ? InBackbone(number)
-                : FormattableString.Invariant($"{noun} {number}");
+            var noun = place.Groups["noun"].Value;
+            if (isKind)
+            {
+                return $"{(isPair ? "any" : "every")} {(noun.Length > 0 ? noun : "node")}";
+            }
+
+            return place.Groups["numbering"].Value switch
+            {
+                "n" => NameLedgerNode(number),
+                "b" => NameBackboneNode(number),
+                _ => FormattableString.Invariant($"{noun} {number}"),
+            };
         });
     }
 
-    /// <summary>What would have to hold for a suspect to be none.</summary>
-    public string Condition(Suspect suspect) => !suspect.IsKind ? $"with {Of(suspect.Resource)} at median speed"
-        : CauseKind.PluralOf(suspect.Resource) is { } all ? $"with instant {all}"
-        : $"if {Of(suspect.Resource)} took no time";
+    /// <summary>
+    /// Describes the what-if change that tests a suspected bottleneck, such as "with instant relaying".
+    /// </summary>
+    public string Condition(Suspect suspect)
+    {
+        if (!suspect.IsKind)
+        {
+            return $"with {Of(suspect.Resource)} at median speed";
+        }
 
-    /// <summary>For each node that some words name, in order, how to find its number on ledgers.</summary>
-    /// <returns>Functions that give a negative number for what has no place on the map: routers, clients and miners.</returns>
-    public ImmutableArray<Func<Cause, int>> NodesIn(string words) => [.. Place().Matches(words).Select(Locator)];
+        return CauseKind.PluralOf(suspect.Resource) is { } plural
+            ? $"with instant {plural}"
+            : $"if {Of(suspect.Resource)} took no time";
+    }
 
-    private Func<Cause, int> Locator(Match place)
+    /// <summary>Returns, for each placeholder of a template, a function that maps a cause to a ledger node.</summary>
+    /// <returns>Functions that give a negative number for nodes not on the map: routers, clients and miners.</returns>
+    public ImmutableArray<Func<Cause, int>> NodesIn(string words) =>
+        [.. Placeholder().Matches(words).Select(CreateLocator)];
+
+    private Func<Cause, int> CreateLocator(Match place)
     {
         Func<int, int> node = (place.Groups["numbering"].Value, place.Groups["noun"].Value) switch
         {
-            ("b", _) => number => _cellsAt[number].FirstOrDefault(-1),
+            ("b", _) => number => _cellsByBackboneNode[number].FirstOrDefault(-1),
             ("n", _) or (_, "MEC node" or "edge server") => number => number,
             (_, "device") => world.NodeOfDevice,
             _ => _ => -1,
@@ -54,13 +76,17 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     }
 
     [GeneratedRegex(@"(?:(?<noun>MEC node|edge server|device|miner) )?\{(?<numbering>[nb]?)(?<end>[01])\}")]
-    private static partial Regex Place();
+    private static partial Regex Placeholder();
 
-    private string OnLedger(int node) => node < 0 ? "the client"
-        : node < world.Options.MecNodes ? FormattableString.Invariant($"MEC node {node}")
-        : FormattableString.Invariant($"device {node - world.Options.MecNodes}");
+    private string NameLedgerNode(int node) => node switch
+    {
+        < 0 => "the client",
+        _ when node < world.Options.MecNodes => FormattableString.Invariant($"MEC node {node}"),
+        _ => FormattableString.Invariant($"device {node - world.Options.MecNodes}"),
+    };
 
-    private string InBackbone(int node) => world.Topology.Cells.FirstOrDefault(cell => cell.BackboneNode == node) is { } cell
-        ? FormattableString.Invariant($"MEC node {cell.Id}")
-        : $"node {world.Topology.Backbone.Nodes[node].Name}";
+    private string NameBackboneNode(int node) =>
+        world.Topology.Cells.FirstOrDefault(cell => cell.BackboneNode == node) is { } cell
+            ? FormattableString.Invariant($"MEC node {cell.Id}")
+            : $"node {world.Topology.Backbone.Nodes[node].Name}";
 }

@@ -4,77 +4,98 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>Why an episode took its time.</summary>
-/// <param name="Path">Its critical path; null when the chain of causes does not reach its beginning.</param>
-/// <param name="Savings">What would have made it shorter, the most first.</param>
+/// <summary>The explanation of an episode's duration.</summary>
+/// <param name="Path">The critical path; null if the chain of causes does not reach the start of the episode.</param>
+/// <param name="Savings">The changes that would alter the duration, the largest saving first.</param>
 internal sealed record Explanation(
     string Scheme, EpisodeReport Episode, CriticalPath? Path, ImmutableArray<Saving> Savings, CauseNames Names);
 
 /// <summary>The difference that one change makes to an episode, found by running it again.</summary>
-/// <param name="If">Under which condition, e.g. <c>if no MEC node malfunctioned</c>.</param>
-/// <param name="Time">By how much the episode is shorter; negative when it is longer.</param>
-/// <param name="Resource">What took another time; without words for a fault that was left out.</param>
+/// <param name="If">The description of the change, e.g. <c>if no MEC node malfunctioned</c>.</param>
+/// <param name="Time">The time saved; negative if the episode becomes longer.</param>
+/// <param name="Resource">The resource whose speed changed; the default value if a fault was removed instead.</param>
 internal sealed record Saving(string If, SimDuration Time, Cause Resource);
 
-/// <summary>
-/// Explains an episode of a replication without training: one run that remembers causes, then one for each suspect in which only
-/// that is changed, from the first instant of the episode on, with the same random numbers.
-/// </summary>
-/// <param name="scenario">One that does not train.</param>
-/// <param name="planted">Resources that are slower in all these runs than the scenario says, for tests.</param>
-internal sealed class Explainer(ResolvedScenario scenario, int replication, params ImmutableArray<ResourceChange> planted)
+/// <summary>The analysis of why an episode of one replication took as long as it did.</summary>
+/// <remarks>
+/// One run records the causes and finds the critical path. Then one what-if run follows for each suspected bottleneck
+/// and each fault. It changes only that one thing, from the start of the episode on, and uses the same random numbers.
+/// </remarks>
+/// <param name="scenario">A timing-only scenario.</param>
+/// <param name="planted">Slowdowns that tests inject into all runs.</param>
+internal sealed class Explainer(
+    ResolvedScenario scenario, int replication, params ImmutableArray<ResourceChange> planted)
 {
-    /// <summary>For the first replication of a scenario, after the checks that a verb makes before its first run.</summary>
+    /// <summary>
+    /// Creates the explainer of a scenario's first replication, after the checks that precede any study.
+    /// </summary>
     /// <exception cref="InputException">A run is too large or cannot be built from the scenario.</exception>
     public static Explainer Of(ResolvedScenario scenario)
     {
         using var programs = new LearningPrograms(CancellationToken.None);
         scenario = programs.Introduce(scenario);
         Preparation.Of(scenario, Study.OfScheme(scenario).Runs());
-        return new(scenario, 0);
+        return new Explainer(scenario, replication: 0);
     }
 
+    /// <summary>Finds the critical path of an episode and measures the saving of each what-if change.</summary>
     /// <param name="number">Number of the episode, from 1; null for the longest.</param>
-    /// <param name="threads">Runs at the same time, at least 1.</param>
+    /// <param name="threads">The number of parallel runs, at least 1.</param>
     /// <param name="areKindsEnough">Whether to leave out single resources, which saves most of the runs.</param>
     /// <param name="task">Number of the task; null for the one whose episode is the longest.</param>
     public Explanation Explain(
         int? number, int threads, CancellationToken cancellation, bool areKindsEnough = false, int? task = null)
     {
-        var (explained, path, first) = Longest(number, task, cancellation);
+        var (explained, path, first) = FindLongestEpisode(number, task, cancellation);
         var names = new CauseNames(first.World);
         var start = explained.EndedAt - explained.Delay.Total;
         var suspects = path is null ? [] : Suspects.Of(path, first.World.Simulator.Causes!.MeanSeconds);
-        (string If, Cause Resource, Func<EpisodeReport> Again)[] changes =
-        [
-            .. suspects.Where(suspect => suspect.IsKind || !areKindsEnough).Select(suspect => (
-                names.Condition(suspect), suspect.Resource,
-                (Func<EpisodeReport>)(() => Again(explained, cancellation, new ResourceChange(suspect.Resource, suspect.Factor, start))))),
-            .. WithoutFaults(explained.Episode).Select(fault => (
-                fault.If, default(Cause), (Func<EpisodeReport>)(() => Again(explained, cancellation, world: fault.World)))),
-        ];
-        var savings = changes.AsParallel().AsOrdered().WithDegreeOfParallelism(threads).WithCancellation(cancellation)
-            .Select(change => new Saving(change.If, explained.Delay.Total - change.Again().Delay.Total, change.Resource));
-        return new(
-            scenario.Settings.Scheme, explained, path,
-            [.. savings.Where(saving => saving.Time != SimDuration.Zero).OrderByDescending(saving => saving.Time)], names);
+
+        // List the what-if runs: faster resources, then removed faults.
+        var whatIfs = new List<WhatIf>();
+        foreach (var suspect in suspects.Where(suspect => suspect.IsKind || !areKindsEnough))
+        {
+            var change = new ResourceChange(suspect.Resource, suspect.Factor, start);
+            whatIfs.Add(new WhatIf(names.Condition(suspect), suspect.Resource, change, ChangeWorld: null));
+        }
+
+        foreach (var (condition, changeWorld) in ListFaultRemovals(explained.Episode))
+        {
+            whatIfs.Add(new WhatIf(condition, Resource: default, Change: null, changeWorld));
+        }
+
+        var savings = whatIfs.AsParallel().AsOrdered().WithDegreeOfParallelism(threads).WithCancellation(cancellation)
+            .Select(MeasureSaving)
+            .Where(saving => saving.Time != SimDuration.Zero)
+            .OrderByDescending(saving => saving.Time);
+        return new Explanation(scenario.Settings.Scheme, explained, path, [.. savings], names);
+
+        Saving MeasureSaving(WhatIf whatIf)
+        {
+            var changed = Rerun(explained, cancellation, whatIf.Change, whatIf.ChangeWorld);
+            return new Saving(whatIf.Condition, explained.Delay.Total - changed.Delay.Total, whatIf.Resource);
+        }
     }
 
-    /// <summary>The critical path of an episode; null when the chain of causes does not reach its beginning.</summary>
+    /// <summary>
+    /// Returns the critical path of an episode; null if the chain of causes does not reach its start.
+    /// </summary>
     public CriticalPath? PathOf(int number, int task, CancellationToken cancellation) =>
-        Longest(number, task, cancellation).Path;
+        FindLongestEpisode(number, task, cancellation).Path;
 
-    /// <summary>The longest episode of one number or of all, and of one task or of all, with its path and its run.</summary>
-    private (EpisodeReport Episode, CriticalPath? Path, SchemeRun Run) Longest(
+    /// <summary>
+    /// Runs the scenario and returns the longest episode with this number and task. Null matches any number or task.
+    /// </summary>
+    private (EpisodeReport Episode, CriticalPath? Path, SchemeRun Run) FindLongestEpisode(
         int? number, int? task, CancellationToken cancellation)
     {
         (EpisodeReport? Episode, CriticalPath? Path) longest = default;
         var recorder = new CauseRecorder(new LadderCalendar(), planted);
-        var run = Create(recorder, number ?? scenario.Settings.Episodes);
+        var run = CreateRun(recorder, number ?? scenario.Settings.Episodes);
         run.EpisodeCompleted += report =>
         {
-            if ((number ?? report.Episode) == report.Episode && (task ?? report.Task) == report.Task
-                && !(report.Delay.Total <= longest.Episode?.Delay.Total))
+            var isWanted = (number is null || number == report.Episode) && (task is null || task == report.Task);
+            if (isWanted && (longest.Episode is null || report.Delay.Total > longest.Episode.Delay.Total))
             {
                 longest = (report, CriticalPath.To(recorder.Current, report.EndedAt - report.Delay.Total));
             }
@@ -83,52 +104,61 @@ internal sealed class Explainer(ResolvedScenario scenario, int replication, para
         return (longest.Episode!, longest.Path, run);
     }
 
-    /// <summary>All that took time in an episode and has a name.</summary>
-    /// <param name="wanted">Words of which one must stand in what is kept; none for everything.</param>
-    public CausalTrace Trace(EpisodeReport explained, IReadOnlyCollection<string> wanted, CancellationToken cancellation)
+    /// <summary>Runs the scenario again and collects all spans of an episode that have a cause.</summary>
+    /// <param name="wanted">Node-name filters, of which a span must match one; empty to keep all spans.</param>
+    public CausalTrace Trace(
+        EpisodeReport explained, IReadOnlyCollection<string> wanted, CancellationToken cancellation)
     {
         var recorder = new CauseRecorder(new LadderCalendar(), planted);
-        var run = Create(recorder, explained.Episode);
-        var trace = new CausalTrace(new(run.World), explained.EndedAt - explained.Delay.Total, explained.EndedAt, wanted);
+        var run = CreateRun(recorder, explained.Episode);
+        var start = explained.EndedAt - explained.Delay.Total;
+        var trace = new CausalTrace(new CauseNames(run.World), start, explained.EndedAt, wanted);
         recorder.Named += trace.Add;
         run.Execute(cancellation);
         return trace;
     }
 
-    /// <summary>An episode as the player shows it.</summary>
+    /// <summary>Records an episode for the report's episode player.</summary>
     /// <param name="task">Number of the task; null for the one whose episode is the longest.</param>
     public Recording Record(string label, int number, int? task, int mostEvents, CancellationToken cancellation)
     {
-        var (episode, path, _) = Longest(number, task, cancellation);
+        var (episode, path, _) = FindLongestEpisode(number, task, cancellation);
         var recorder = new CauseRecorder(new LadderCalendar(), planted);
-        var run = Create(recorder, number);
+        var run = CreateRun(recorder, number);
         var recording = new Recording(label, run, episode, path, mostEvents);
         recorder.Named += recording.Add;
         run.Execute(cancellation);
         return recording;
     }
 
-    private EpisodeReport Again(
+    /// <summary>Runs the scenario with a change and returns its report of the explained episode.</summary>
+    private EpisodeReport Rerun(
         EpisodeReport explained, CancellationToken cancellation, ResourceChange? change = null,
         Func<WorldOptions, WorldOptions>? world = null)
     {
         EpisodeReport? again = null;
         var changes = change is null ? planted : planted.Add(change);
-        var run = Create(new CauseRecorder(new LadderCalendar(), changes) { Remembers = false }, explained.Episode, world);
+        var run =
+            CreateRun(new CauseRecorder(new LadderCalendar(), changes) { Remembers = false }, explained.Episode, world);
         run.EpisodeCompleted += report =>
             again = report.Episode == explained.Episode && report.Task == explained.Task ? report : again;
         run.Execute(cancellation);
         return again!;
     }
 
-    private SchemeRun Create(IEventCalendar calendar, int episodes, Func<WorldOptions, WorldOptions>? world = null) =>
-        new RunFactory(scenario, data: null, () => calendar).Create(
-            replication, change: new(episodes, world ?? (options => options)));
+    private SchemeRun CreateRun(
+        IEventCalendar calendar, int episodes, Func<WorldOptions, WorldOptions>? world = null) =>
+            new RunFactory(scenario, data: null, () => calendar).Create(
+                replication, change: new(episodes, world ?? (options => options)));
 
-    /// <summary>The worlds in which one of the things that go wrong in an episode does not.</summary>
-    private IEnumerable<(string If, Func<WorldOptions, WorldOptions> World)> WithoutFaults(int episode)
+    /// <summary>
+    /// Returns one change of the world for each fault that is active in an episode. It ends the fault just before that
+    /// episode.
+    /// </summary>
+    private IEnumerable<(string If, Func<WorldOptions, WorldOptions> World)> ListFaultRemovals(int episode)
     {
-        var (attacks, faults) = (scenario.Settings.World.Attacks, scenario.Settings.World.Faults.Faults);
+        var attacks = scenario.Settings.World.Attacks;
+        var faults = scenario.Settings.World.Faults.Faults;
         if (attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 })
         {
             yield return ("if no MEC node malfunctioned", world => world with
@@ -139,10 +169,15 @@ internal sealed class Explainer(ResolvedScenario scenario, int replication, para
 
         foreach (var fault in faults.Where(fault => fault.FirstEpisode <= episode && fault.LastEpisode >= episode))
         {
-            yield return ($"without the fault {(fault.Name.Length > 0 ? fault.Name : fault.Kind.Name)}", world => world with
-            {
-                Faults = new(faults.Replace(fault, fault with { LastEpisode = episode - 1 })),
-            });
+            yield return ($"without the fault {(fault.Name.Length > 0 ? fault.Name : fault.Kind.Name)}", world =>
+                world with
+                {
+                    Faults = new(faults.Replace(fault, fault with { LastEpisode = episode - 1 })),
+                });
         }
     }
+
+    /// <summary>A run that differs from the explained one in a resource's speed or in the world's options.</summary>
+    private sealed record WhatIf(
+        string Condition, Cause Resource, ResourceChange? Change, Func<WorldOptions, WorldOptions>? ChangeWorld);
 }

@@ -3,13 +3,16 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>Something that took time at a node or between two. Nodes are numbered as on ledgers; a negative one is off the map.</summary>
+/// <summary>
+/// An activity at a node or between two nodes. Nodes have their ledger numbers; a negative number is not on the map.
+/// </summary>
 internal readonly record struct RecordedEvent(Activity Activity, SimTime Begin, SimTime End, int From, int To);
 
-/// <summary>
-/// What happened where during an episode. Beyond a limit it thins out the most frequent kind of event evenly, so that a flood of votes
-/// hides neither the rare events nor the end of the episode.
-/// </summary>
+/// <summary>The events of one episode, for the report's episode player.</summary>
+/// <remarks>
+/// Above <c>mostEvents</c>, every second event of the most frequent kind is dropped. A flood of votes therefore hides
+/// neither the rare events nor the end of the episode.
+/// </remarks>
 internal sealed class Recording(string label, SchemeRun run, EpisodeReport episode, CriticalPath? path, int mostEvents)
 {
     private readonly Dictionary<string, Series> _series = [];
@@ -27,10 +30,11 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
 
     public SimTime Start { get; } = episode.EndedAt - episode.Delay.Total;
 
-    /// <summary>All events of the episode, including those thinned out.</summary>
+    /// <summary>The number of events in the episode, including the dropped ones.</summary>
     public long Seen => _series.Values.Sum(series => series.Seen);
 
-    public IEnumerable<RecordedEvent> Events => _series.Values.SelectMany(series => series.Kept).OrderBy(one => one.Begin);
+    public IEnumerable<RecordedEvent> Events =>
+        _series.Values.SelectMany(series => series.Kept).OrderBy(one => one.Begin);
 
     /// <summary>The blocks that were proposed during the episode and made it into a chain.</summary>
     public IEnumerable<BlockHeader> Blocks =>
@@ -40,10 +44,11 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
         orderby block.Header.Time
         select block.Header;
 
-    /// <summary>Keeps a step that has just got its name.</summary>
+    /// <summary>Adds a step whose cause has just been recorded, clipped to the episode.</summary>
     public void Add(CausalStep step, Cause cause)
     {
-        var (begin, end) = (SimTime.Max(Start, step.Before!.At), step.At < episode.EndedAt ? step.At : episode.EndedAt);
+        var begin = SimTime.Max(Start, step.Before!.At);
+        var end = step.At < episode.EndedAt ? step.At : episode.EndedAt;
         if (end <= begin)
         {
             return;
@@ -51,7 +56,8 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
 
         if (!_series.TryGetValue(cause.What!, out var series))
         {
-            _series[cause.What!] = series = new(CauseKind.Of(cause)?.Activity ?? Activity.Other, Names.NodesIn(cause.What!));
+            series = new Series(CauseKind.Of(cause)?.Activity ?? Activity.Other, Names.NodesIn(cause.What!));
+            _series[cause.What!] = series;
         }
 
         _kept += series.Add(cause, begin, end) ? 1 : 0;
@@ -61,7 +67,7 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
         }
     }
 
-    /// <summary>Every n-th event with the same words.</summary>
+    /// <summary>An evenly spaced sample of the events that share one cause template.</summary>
     private sealed class Series(Activity activity, ImmutableArray<Func<Cause, int>> nodes)
     {
         private long _stride = 1;
@@ -70,7 +76,7 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
 
         public long Seen { get; private set; }
 
-        /// <returns>Whether it is kept.</returns>
+        /// <returns>Whether the event is kept.</returns>
         public bool Add(Cause cause, SimTime begin, SimTime end)
         {
             if (Seen++ % _stride != 0)
@@ -78,15 +84,18 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
                 return false;
             }
 
-            Kept.Add(new(activity, begin, end, nodes.IsEmpty ? -1 : nodes[0](cause), nodes.Length < 2 ? -1 : nodes[1](cause)));
+            var from = nodes.IsEmpty ? -1 : nodes[0](cause);
+            var to = nodes.Length < 2 ? -1 : nodes[1](cause);
+            Kept.Add(new RecordedEvent(activity, begin, end, from, to));
             return true;
         }
 
-        /// <returns>How many were dropped.</returns>
+        /// <summary>Drops every second event and returns the number dropped.</summary>
         public int Halve()
         {
             var before = Kept.Count;
-            (Kept, _stride) = ([.. Kept.Where((_, i) => i % 2 == 0)], 2 * _stride);
+            Kept = [.. Kept.Where((_, index) => index % 2 == 0)];
+            _stride *= 2;
             return before - Kept.Count;
         }
     }

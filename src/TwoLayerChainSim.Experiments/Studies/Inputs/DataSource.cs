@@ -5,17 +5,23 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The images of a scenario with what identifies them.</summary>
-/// <param name="Name">Name for people, e.g. <c>generated digits</c>, or that of the folder with the files.</param>
+/// <summary>The image data set of a scenario, with the name and hash that identify it in results.</summary>
+/// <param name="Name">The display name, e.g. <c>generated digits</c> or the name of the data folder.</param>
 internal sealed record DataSource(string Name, DigitData Images)
 {
-    /// <summary>What the images of a scenario follow from, beside its seed.</summary>
-    internal static (DigitData?, ImageOrigin, string?, string, int, int) IdentityOf(ResolvedScenario scenario) => (
-        scenario.Settings.World.Learning.ProgramFacts?.Data,
-        scenario.Settings.World.Learning.Data, scenario.Settings.World.Learning.DataDirectory, scenario.Settings.World.Learning.Split,
-        scenario.Settings.World.Learning.TrainSamples, scenario.Settings.World.Learning.TestSamples);
+    /// <summary>Returns the settings that, with the seed, determine the images. Equal tuples mean equal data.</summary>
+    internal static (DigitData?, ImageOrigin, string?, string, int, int) IdentityOf(ResolvedScenario scenario)
+    {
+        var learning = scenario.Settings.World.Learning;
+        return (
+            learning.ProgramFacts?.Data, learning.Data, learning.DataDirectory, learning.Split,
+            learning.TrainSamples, learning.TestSamples);
+    }
 
-    /// <summary>Whether there is something to load: the data of a program are known when it was asked.</summary>
+    /// <summary>
+    /// Returns whether the data can be loaded yet. Data from the user's training program is known only after that
+    /// program has started.
+    /// </summary>
     internal static bool IsKnown(ResolvedScenario scenario) =>
         scenario.Settings.World.Learning is not { Data: ImageOrigin.Program, ProgramFacts: null };
 
@@ -23,29 +29,28 @@ internal sealed record DataSource(string Name, DigitData Images)
     /// <exception cref="InputException">The files of the data directory cannot be used.</exception>
     public static DataSource Load(ResolvedScenario scenario)
     {
-        if (scenario.Settings.World.Learning.Data == ImageOrigin.Generated)
+        var learning = scenario.Settings.World.Learning;
+        if (learning.Data == ImageOrigin.Generated)
         {
-            var images = GeneratedDigits.Create(
-                scenario.Settings.World.Learning.TrainSamples, scenario.Settings.World.Learning.TestSamples, scenario.Seed);
-            return new("generated digits", images);
+            var images = GeneratedDigits.Create(learning.TrainSamples, learning.TestSamples, scenario.Seed);
+            return new DataSource("generated digits", images);
         }
 
-        if (scenario.Settings.World.Learning.ProgramFacts?.Data is { } own)
+        if (learning.ProgramFacts?.Data is { } programData)
         {
-            return new DataSource("program-data", own).Checked(scenario, "learning.program");
+            return new DataSource("program-data", programData).VerifyHash(scenario, "learning.program");
         }
 
-        var directory = scenario.Settings.World.Learning.DataDirectory
-            ?? throw new InputException("learning.data is idx, so learning.data-directory (or --data DIR) must name a folder");
+        var directory = learning.DataDirectory ?? throw new InputException(
+            "learning.data is idx, so learning.data-directory (or --data DIR) must name a folder");
         try
         {
-            var split = scenario.Settings.World.Learning.Split;
             var images = CifarReader.FolderIn(directory) is { } folder
                 ? CifarReader.LoadDirectory(folder)
-                : IdxReader.LoadDirectory(directory, classCount: 10, split == "none" ? null : split);
-            var source = new DataSource(NameOf(scenario, directory), images);
-            _ = scenario.Settings.World.Learning.CreateModel(source.Images.Train.FeatureCount); // It may not fit the images.
-            return source.Checked(scenario, directory);
+                : IdxReader.LoadDirectory(directory, classCount: 10, learning.Split == "none" ? null : learning.Split);
+            var source = new DataSource(ChooseName(scenario, directory), images);
+            _ = learning.CreateModel(source.Images.Train.FeatureCount); // Throws if the model does not fit the images.
+            return source.VerifyHash(scenario, directory);
         }
         catch (DataFormatException exception)
         {
@@ -56,19 +61,27 @@ internal sealed record DataSource(string Name, DigitData Images)
     /// <summary>SHA-256 over features and labels of both sets, in hexadecimal.</summary>
     public string Sha256 => field ??= Hash();
 
-    /// <summary>The scenario with what identifies its files, so that they are found and checked on any machine.</summary>
-    public ResolvedScenario RecordIn(ResolvedScenario scenario) => scenario.Settings.World.Learning.Data == ImageOrigin.Generated
-        ? scenario
-        : scenario.With(new("learning.data-name", Name), new("learning.data-sha256", Sha256)).Scenario!;
+    /// <summary>
+    /// Returns the scenario with the name and hash of its data set, so that a rerun can verify the data on any machine.
+    /// </summary>
+    public ResolvedScenario RecordIn(ResolvedScenario scenario) =>
+        scenario.Settings.World.Learning.Data == ImageOrigin.Generated
+            ? scenario
+            : scenario.With(new("learning.data-name", Name), new("learning.data-sha256", Sha256)).Scenario!;
 
-    private static string NameOf(ResolvedScenario scenario, string directory)
+    private static string ChooseName(ResolvedScenario scenario, string directory)
     {
         var given = scenario.Settings.World.Learning.DataName;
+        if (given != "none")
+        {
+            return given;
+        }
+
         var folder = Path.GetFileName(Path.TrimEndingDirectorySeparator(directory));
-        return given != "none" ? given : NameRule.IsName(folder) ? folder : "idx-files";
+        return NameRule.IsName(folder) ? folder : "idx-files";
     }
 
-    private DataSource Checked(ResolvedScenario scenario, string directory)
+    private DataSource VerifyHash(ResolvedScenario scenario, string directory)
     {
         var expected = scenario.Settings.World.Learning.DataSha256;
         return expected == "any" || expected == Sha256

@@ -2,15 +2,17 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>What the user gave cannot be used: a file, a folder, a value. No stack trace, exit code 2.</summary>
-/// <param name="message">What is wrong and where, one sentence a line.</param>
+/// <summary>
+/// The error for an unusable file, folder or value from the user. It gives exit code 2 and no stack trace.
+/// </summary>
+/// <param name="message">The problems and their locations, one per line.</param>
 internal sealed class InputException(string message, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>Something in a scenario cannot be used.</summary>
-    /// <param name="diagnostics">What is wrong, and at which keys.</param>
+    /// <summary>Creates the error for an invalid scenario.</summary>
+    /// <param name="diagnostics">The problems with their keys.</param>
     public InputException(IReadOnlyList<ScenarioDiagnostic> diagnostics, Exception? inner = null)
         : this(string.Join('\n', diagnostics), inner) => Diagnostics = diagnostics;
 
-    /// <summary>What is wrong in the scenario; none when it is elsewhere.</summary>
+    /// <summary>The problems in the scenario; empty if the cause is elsewhere.</summary>
     public IReadOnlyList<ScenarioDiagnostic> Diagnostics { get; } = [];
 }

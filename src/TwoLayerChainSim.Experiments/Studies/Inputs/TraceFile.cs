@@ -4,13 +4,16 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The movements of devices from a file.</summary>
+/// <summary>
+/// The loader of a mobility trace, which checks that the trace fits the scenario. Each device follows one node of the
+/// trace.
+/// </summary>
 internal static class TraceFile
 {
     private const string Key = "movement.trace-file";
 
     /// <summary>Loads the trace that a scenario names.</summary>
-    /// <returns>Null where no device follows one.</returns>
+    /// <returns>Null if the movement model is not <c>trace</c>.</returns>
     /// <exception cref="InputException">The file cannot be used, or does not fit the scenario.</exception>
     public static MovementTrace? Load(ResolvedScenario scenario)
     {
@@ -23,7 +26,7 @@ internal static class TraceFile
         try
         {
             var trace = MovementTrace.ReadFile(path);
-            return Problem(trace, world) is { } problem ? throw new TraceException($"{path}: {problem}") : trace;
+            return FindProblem(trace, world) is { } problem ? throw new TraceException($"{path}: {problem}") : trace;
         }
         catch (Exception exception) when (exception is TraceException or IOException or UnauthorizedAccessException)
         {
@@ -31,37 +34,48 @@ internal static class TraceFile
         }
     }
 
-    /// <summary>Says so when nobody ever moves.</summary>
-    /// <param name="trace">What the scenario names; null for none.</param>
+    /// <summary>Returns a warning if no device ever moves.</summary>
+    /// <param name="trace">The scenario's trace; null if it has none.</param>
     public static IEnumerable<ScenarioDiagnostic> Warnings(ResolvedScenario scenario, MovementTrace? trace)
     {
         var world = scenario.Settings.World;
-        if (trace?.FirstMovementSeconds(DevicesOf(world), world.Movement.TraceOffset.TotalSeconds) is null && trace is not null)
+        var offsetSeconds = world.Movement.TraceOffset.TotalSeconds;
+        if (trace is not null && trace.FirstMovementSeconds(CountDevices(world), offsetSeconds) is null)
         {
-            yield return new(
+            yield return new ScenarioDiagnostic(
                 Severity.Warning, scenario[Key].Origin, Key,
-                $"no device moves: the {DevicesOf(world)} nodes that are followed stand still"
+                $"no device moves: the {CountDevices(world)} nodes that are followed stand still"
                     + (world.Movement.TraceOffset == SimDuration.Zero ? "" : " after movement.trace-offset"));
         }
     }
 
-    private static int DevicesOf(WorldOptions world) =>
+    private static int CountDevices(WorldOptions world) =>
         FederatedTask.CellsOfTasks(world).Sum(cells => cells.Length) * world.DevicesPerMec;
 
-    private static string? Problem(MovementTrace trace, WorldOptions world)
+    /// <summary>Returns why a trace has too few nodes or too large an area for the world; null if it fits.</summary>
+    private static string? FindProblem(MovementTrace trace, WorldOptions world)
     {
         var tasks = FederatedTask.CellsOfTasks(world);
-        var devices = DevicesOf(world);
+        var devices = CountDevices(world);
         if (trace.Nodes < devices)
         {
             return $"{trace.Nodes} nodes move in it; at least {devices} are needed, one for each device";
         }
 
         var radius = world.Placement.CellRadiusMetres;
-        var areas = tasks.Select(cells => Area.Around([.. cells.Select(cell => HexagonalGrid.Centre(cell, radius))], radius)).ToArray();
-        var (width, height) = (areas.Min(area => area.WidthMetres), areas.Min(area => area.HeightMetres));
-        return trace.WidthMetres <= width && trace.HeightMetres <= height ? null : FormattableString.Invariant(
-            $"its nodes cover {trace.WidthMetres:f0} m x {trace.HeightMetres:f0} m; the base stations serve {width:f0} m x {height:f0} m")
-            + $" (network.mec-nodes, network.cell-radius){(trace.IsInDegrees ? "; its coordinates are read as degrees" : "")}";
+        var areas = tasks.Select(
+            cells => Area.Around([.. cells.Select(cell => HexagonalGrid.Centre(cell, radius))], radius)).ToArray();
+        var width = areas.Min(area => area.WidthMetres);
+        var height = areas.Min(area => area.HeightMetres);
+        if (trace.WidthMetres <= width && trace.HeightMetres <= height)
+        {
+            return null;
+        }
+
+        var covered = FormattableString.Invariant($"{trace.WidthMetres:f0} m x {trace.HeightMetres:f0} m");
+        var served = FormattableString.Invariant($"{width:f0} m x {height:f0} m");
+        var hint = trace.IsInDegrees ? "; its coordinates are read as degrees" : "";
+        return $"its nodes cover {covered}; the base stations serve {served} "
+            + $"(network.mec-nodes, network.cell-radius){hint}";
     }
 }
