@@ -4,10 +4,10 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>
-/// A run that was killed is continued by <c>--resume</c> and ends with the bytes of an undisturbed one. What the disk may do at
-/// each single step of the program is in <see cref="Experiments.Measurements.CrashSafetyTests"/>; here real processes are killed.
+/// Tests that <c>--resume</c> continues a killed process and gives the bytes of an undisturbed run. They kill real
+/// processes; <see cref="Experiments.Measurements.CrashSafetyTests"/> covers failures at each single disk step.
 /// </summary>
-public sealed class ResumeTests : IDisposable
+public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClassFixture<ResumeTests.UndisturbedRun>
 {
     private const int Runs = 25;
 
@@ -26,18 +26,9 @@ public sealed class ResumeTests : IDisposable
 
         """;
 
-    private readonly CliRunner _cli = new();
-    private readonly SortedDictionary<string, string> _undisturbed;
-    private readonly TimeSpan _duration;
-
-    public ResumeTests()
-    {
-        _cli.Write("small.yaml", Yaml);
-        var clock = Stopwatch.StartNew();
-        Assert.Equal(0, CliRunner.Finish(Compare("undisturbed")).ExitCode);
-        _duration = clock.Elapsed;
-        _undisturbed = Hashes("undisturbed");
-    }
+    private readonly CliRunner _cli = undisturbed.Cli;
+    private readonly SortedDictionary<string, string> _undisturbed = undisturbed.Hashes;
+    private readonly TimeSpan _duration = undisturbed.Duration;
 
     [Fact]
     public void After_50_kills_at_random_moments_every_folder_ends_like_an_undisturbed_one()
@@ -52,8 +43,12 @@ public sealed class ResumeTests : IDisposable
             {
                 using var process = Compare(folder, "--resume");
 
-                // Runs end in a short part of the whole time, which random moments may all miss.
-                if (killed % 2 == 0 ? process.WaitForExit(moments.NextDouble() * _duration) : EndsBeforeAnotherRun(process, folder))
+                // The runs take only a small part of the process's time, so random moments may all miss them.
+                // Every second kill therefore waits for the next journalled run.
+                var hasEnded = killed % 2 == 0
+                    ? process.WaitForExit(moments.NextDouble() * _duration)
+                    : EndsBeforeAnotherRun(process, folder);
+                if (hasEnded)
                 {
                     Assert.Equal(0, process.ExitCode);
                     Assert.Equal(_undisturbed, Hashes(folder));
@@ -66,7 +61,7 @@ public sealed class ResumeTests : IDisposable
                 killed++;
                 lock (left)
                 {
-                    left.Add(RunsIn(folder));
+                    left.Add(CountJournalledRuns(folder));
                 }
             }
 
@@ -101,7 +96,8 @@ public sealed class ResumeTests : IDisposable
         Assert.Contains("episodes was 1, is 3", Refused("--set", "episodes=3"), StringComparison.Ordinal);
 
         var manifest = Path.Combine(folder, "manifest.json");
-        var older = File.ReadAllText(manifest).Replace("\"version\": \"", "\"version\": \"0.0.", StringComparison.Ordinal);
+        var older =
+            File.ReadAllText(manifest).Replace("\"version\": \"", "\"version\": \"0.0.", StringComparison.Ordinal);
         File.WriteAllText(manifest, older);
         var finished = CliRunner.Finish(Compare("undisturbed", "--resume"));
         Assert.Equal(0, finished.ExitCode);
@@ -115,17 +111,20 @@ public sealed class ResumeTests : IDisposable
         }
     }
 
-    public void Dispose() => _cli.Dispose();
+    private static Process StartCompare(CliRunner cli, string output, params string[] more) =>
+        cli.Start(["compare", "small.yaml", "--progress", "off", "--output", output, .. more]);
 
-    private Process Compare(string output, params string[] more) =>
-        _cli.Start(["compare", "small.yaml", "--progress", "off", "--output", output, .. more]);
+    private Process Compare(string output, params string[] more) => StartCompare(_cli, output, more);
 
-    private SortedDictionary<string, string> Hashes(string folder) => ResultFolderCheck.Hashes(Path.Combine(_cli.Folder, folder));
+    private SortedDictionary<string, string> Hashes(string folder) =>
+        ResultFolderCheck.Hashes(Path.Combine(_cli.Folder, folder));
 
-    /// <summary>Waits until a process has kept one more run, or has ended.</summary>
+    /// <summary>
+    /// Waits until the process has journalled one more run or has ended. Returns whether it has ended.
+    /// </summary>
     private bool EndsBeforeAnotherRun(Process process, string folder)
     {
-        for (var kept = Math.Max(0, RunsIn(folder)); RunsIn(folder) <= kept;)
+        for (var kept = Math.Max(0, CountJournalledRuns(folder)); CountJournalledRuns(folder) <= kept;)
         {
             if (process.WaitForExit(TimeSpan.FromMilliseconds(1)))
             {
@@ -136,16 +135,41 @@ public sealed class ResumeTests : IDisposable
         return false;
     }
 
-    /// <summary>Finished runs in the journal that a killed process left.</summary>
-    private int RunsIn(string folder)
+    /// <summary>Returns the number of finished runs in a folder's journal.</summary>
+    private int CountJournalledRuns(string folder)
     {
         try
         {
-            return File.ReadAllText(Path.Combine(_cli.Folder, folder, "journal.ndjson")).Count(character => character == '\n') - 1;
+            return File.ReadAllText(Path.Combine(_cli.Folder, folder, "journal.ndjson"))
+                .Count(character => character == '\n') - 1;
         }
         catch (Exception exception) when (exception is FileNotFoundException or DirectoryNotFoundException)
         {
             return 0; // Not begun, or ended meanwhile.
         }
+    }
+
+    /// <summary>
+    /// The reference run, which all tests share. Its hashes are taken before a test changes its folder.
+    /// </summary>
+    public sealed class UndisturbedRun : IDisposable
+    {
+        public UndisturbedRun()
+        {
+            Cli.Write("small.yaml", Yaml);
+            var clock = Stopwatch.StartNew();
+            using var process = StartCompare(Cli, "undisturbed");
+            Assert.Equal(0, CliRunner.Finish(process).ExitCode);
+            Duration = clock.Elapsed;
+            Hashes = ResultFolderCheck.Hashes(Path.Combine(Cli.Folder, "undisturbed"));
+        }
+
+        internal CliRunner Cli { get; } = new();
+
+        internal TimeSpan Duration { get; }
+
+        internal SortedDictionary<string, string> Hashes { get; }
+
+        public void Dispose() => Cli.Dispose();
     }
 }

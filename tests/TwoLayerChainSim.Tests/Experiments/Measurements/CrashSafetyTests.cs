@@ -5,9 +5,10 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
 /// <summary>
-/// Goal: whatever goes wrong at whatever step, a file is complete or absent, a folder with a manifest is
-/// whole, and a replication that was kept stays. Method: the same small experiment with a mishap at step k, for all k.
+/// Tests that a failure at any disk step leaves each file complete or absent, a folder with a manifest valid, and every
+/// journalled run readable.
 /// </summary>
+/// <remarks>Each test repeats <see cref="CrashSample"/> with a failure at step k, for every k.</remarks>
 public class CrashSafetyTests
 {
     private static readonly IReadOnlyDictionary<string, byte[]> Undisturbed = UndisturbedFiles(out StepsOfARun);
@@ -23,7 +24,7 @@ public class CrashSafetyTests
             var store = new MemoryStore { MishapAt = k, Mishap = Mishap.Killed };
             var kept = RunUntilKilled(store);
 
-            Assert.Equal(string.Empty, Damage(store.Restart(powerIsLost), kept, $"killed at step {k}"));
+            Assert.Equal(string.Empty, FindDamage(store.Restart(powerIsLost), kept, $"killed at step {k}"));
         }
     }
 
@@ -36,13 +37,15 @@ public class CrashSafetyTests
             RunUntilKilled(store);
 
             var next = store.Restart(afterPowerLoss: false);
-            SampleExperiment.Run(next, force: true);
+            CrashSample.Run(next, force: true);
 
             AssertUndisturbed(next);
         }
     }
 
-    /// <summary>The first process is killed at every step, the second at some step of its own; the third ends the work.</summary>
+    /// <summary>
+    /// The first process is killed at each step in turn, and the second at another step. The third finishes.
+    /// </summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -53,19 +56,19 @@ public class CrashSafetyTests
             var first = new MemoryStore { MishapAt = k, Mishap = Mishap.Killed };
             RunUntilKilled(first);
             var second = first.Restart(powerIsLost, killedAt: k * 7 % StepsOfARun);
-            var kept = ReplicationsOf(second);
+            var kept = ReadJournalledRuns(second);
             var again = new List<ReplicationResult>();
             try
             {
-                SampleExperiment.Run(second, resume: true, appended: again.Add);
+                CrashSample.Run(second, resume: true, appended: again.Add);
             }
             catch (KilledException)
             {
-                // It may also have ended before that step.
+                // The process may also finish before that step.
             }
 
             var third = second.Restart(powerIsLost);
-            SampleExperiment.Run(third, resume: true);
+            CrashSample.Run(third, resume: true);
 
             Assert.DoesNotContain(again, result => kept.Contains(result.Run));
             AssertUndisturbed(third);
@@ -73,16 +76,16 @@ public class CrashSafetyTests
     }
 
     [Fact]
-    public void An_interrupted_folder_is_whole_and_can_be_taken_up()
+    public void An_interrupted_folder_is_valid_and_can_be_resumed()
     {
-        for (var count = 0; count < SampleExperiment.Results().Count; count++)
+        for (var count = 0; count < CrashSample.Results.Count; count++)
         {
             var store = new MemoryStore();
-            SampleExperiment.Run(store, results: SampleExperiment.Results().Take(count));
+            CrashSample.Run(store, results: CrashSample.Results.Take(count));
             Assert.Equal("interrupted", ResultReader.Open(SampleExperiment.Folder, store).Status);
-            Assert.Equal(count, ReplicationsOf(store).Count);
+            Assert.Equal(count, ReadJournalledRuns(store).Count);
 
-            SampleExperiment.Run(store, resume: true);
+            CrashSample.Run(store, resume: true);
 
             AssertUndisturbed(store);
         }
@@ -96,32 +99,33 @@ public class CrashSafetyTests
             var store = new MemoryStore { MishapAt = k, Mishap = Mishap.Refused };
             var kept = new List<ReplicationResult>();
 
-            var exception = Assert.Throws<ResultFolderException>(() => SampleExperiment.Run(store, appended: kept.Add));
+            var exception = Assert.Throws<ResultFolderException>(() => CrashSample.Run(store, appended: kept.Add));
 
             Assert.Contains(SampleExperiment.Folder, exception.Message, StringComparison.Ordinal);
             Assert.Contains("No space left on device", exception.Message, StringComparison.Ordinal);
             Assert.False(exception.IsBadInput);
-            Assert.Equal(string.Empty, Damage(store.Restart(afterPowerLoss: false), kept, $"refused at step {k}"));
+            Assert.Equal(string.Empty, FindDamage(store.Restart(afterPowerLoss: false), kept, $"refused at step {k}"));
         }
     }
 
-    /// <summary>A full disk may leave half a line; a later line behind it would make both unreadable.</summary>
+    /// <summary>A full disk may leave half a line. Appending to it would corrupt the next line too.</summary>
     [Fact]
     public void After_a_refused_replication_the_journal_takes_no_other_and_stays_readable()
     {
-        var store = new MemoryStore { MishapAt = FirstStepOf(SampleExperiment.Results()[1]), Mishap = Mishap.Refused };
+        var store = new MemoryStore { MishapAt = FindFirstStep(CrashSample.Results[1]), Mishap = Mishap.Refused };
         var location = new ResultLocation { Output = SampleExperiment.Folder };
-        using var folder = ResultFolder.Create(location, SampleExperiment.Plan, store, new SampleExperiment.FixedClock());
-        folder.Append(SampleExperiment.Results()[0]);
-        Assert.Throws<ResultFolderException>(() => folder.Append(SampleExperiment.Results()[1]));
+        using var folder = ResultFolder.Create(location, CrashSample.Plan, store, new SampleExperiment.FixedClock());
+        folder.Append(CrashSample.Results[0]);
+        Assert.Throws<ResultFolderException>(() => folder.Append(CrashSample.Results[1]));
 
-        Assert.Throws<ResultFolderException>(() => folder.Append(SampleExperiment.Results()[2]));
+        Assert.Throws<ResultFolderException>(() => folder.Append(CrashSample.Results[2]));
 
-        var journal = FilesOf(store)[ReplicationJournal.FileName];
-        Assert.Equal(SampleExperiment.Results()[0].Run, Assert.Single(ReplicationJournal.RunsOf(new MemoryStream(journal))).Result.Run);
+        var journal = ReadFiles(store)[ReplicationJournal.FileName];
+        Assert.Equal(
+            CrashSample.Results[0].Run, Assert.Single(ReplicationJournal.RunsOf(new MemoryStream(journal))).Result.Run);
     }
 
-    /// <summary>Positive control of F1: the checker must see what overwriting in place does.</summary>
+    /// <summary>Positive control: the checker must detect a file that is overwritten in place.</summary>
     [Fact]
     public void The_checker_notices_a_writer_in_place()
     {
@@ -136,23 +140,25 @@ public class CrashSafetyTests
                     store.Write(Path.Combine(SampleExperiment.Folder, name), content);
                 }
             });
-            damaged += Damage(store.Restart(afterPowerLoss: false), [], "in place").Length > 0 ? 1 : 0;
+            damaged += FindDamage(store.Restart(afterPowerLoss: false), [], "in place").Length > 0 ? 1 : 0;
         }
 
         Assert.Equal(Undisturbed.Count, damaged);
     }
 
-    /// <summary>Positive control of F2: without the flush to the disk a power loss leaves empty files under their final names.</summary>
+    /// <summary>Positive control: without a flush, a power loss leaves empty files under their final names.</summary>
     [Fact]
     public void The_checker_notices_a_missing_flush()
     {
         var store = new MemoryStore { IgnoresSync = true };
-        SampleExperiment.Run(store);
+        CrashSample.Run(store);
 
-        Assert.NotEqual(string.Empty, Damage(store.Restart(afterPowerLoss: true), SampleExperiment.Results(), "no flush"));
+        Assert.NotEqual(string.Empty, FindDamage(store.Restart(afterPowerLoss: true), CrashSample.Results, "no flush"));
     }
 
-    /// <summary>Positive control of F3: a run that swallows an error of the disk seems to succeed and is found out.</summary>
+    /// <summary>
+    /// Positive control: a run that swallows a disk error seems to succeed, and the checker must detect it.
+    /// </summary>
     [Fact]
     public void The_checker_notices_a_swallowed_error()
     {
@@ -162,12 +168,12 @@ public class CrashSafetyTests
             var store = new MemoryStore { MishapAt = k, Mishap = Mishap.Refused, SwallowsErrors = true };
             try
             {
-                SampleExperiment.Run(store);
-                noticed += Damage(store, SampleExperiment.Results(), "swallowed").Length > 0 ? 1 : 0;
+                CrashSample.Run(store);
+                noticed += FindDamage(store, CrashSample.Results, "swallowed").Length > 0 ? 1 : 0;
             }
             catch (Exception e) when (e is KeyNotFoundException or FormatException)
             {
-                // The run itself stumbles over the file that is not there or torn.
+                // The run itself fails on the missing or truncated file.
                 noticed++;
             }
         }
@@ -176,24 +182,36 @@ public class CrashSafetyTests
         Assert.True(noticed >= Undisturbed.Count, $"{noticed} of {StepsOfARun} were noticed");
     }
 
-    private static void AssertUndisturbed(MemoryStore store)
+    [Fact]
+    public void The_sample_writes_every_format_of_a_figure()
     {
-        var files = FilesOf(store);
-        Assert.Equal(Undisturbed.Keys, files.Keys);
-        Assert.All(
-            Undisturbed.Where(file => file.Key != RunTiming.FileName), file => Assert.Equal(file.Value, files[file.Key]));
+        var extensions = Undisturbed.Keys
+            .Where(name => name.StartsWith("figures", StringComparison.Ordinal))
+            .Select(name => Path.GetExtension(name));
+
+        // A PNG is written only where a font is installed.
+        Assert.Equal([".csv", ".svg", ".tex"], extensions.Where(extension => extension != ".png"));
     }
 
-    private static HashSet<RunKey> ReplicationsOf(MemoryStore store) =>
-        FilesOf(store).TryGetValue(ReplicationJournal.FileName, out var journal)
+    private static void AssertUndisturbed(MemoryStore store)
+    {
+        var files = ReadFiles(store);
+        Assert.Equal(Undisturbed.Keys, files.Keys);
+        Assert.All(
+            Undisturbed.Where(file => file.Key != RunTiming.FileName),
+            file => Assert.Equal(file.Value, files[file.Key]));
+    }
+
+    private static HashSet<RunKey> ReadJournalledRuns(MemoryStore store) =>
+        ReadFiles(store).TryGetValue(ReplicationJournal.FileName, out var journal)
             ? [.. ReplicationJournal.RunsOf(new MemoryStream(journal)).Select(run => run.Result.Run)]
             : [];
 
-    private static int FirstStepOf(ReplicationResult replication)
+    private static int FindFirstStep(ReplicationResult replication)
     {
         var store = new MemoryStore();
         var step = 0;
-        SampleExperiment.Run(store, results: SampleExperiment.Results().Select(result =>
+        CrashSample.Run(store, results: CrashSample.Results.Select(result =>
         {
             step = result.Run == replication.Run ? store.Steps : step;
             return result;
@@ -204,14 +222,14 @@ public class CrashSafetyTests
     private static List<ReplicationResult> RunUntilKilled(MemoryStore store)
     {
         var kept = new List<ReplicationResult>();
-        Assert.Throws<KilledException>(() => SampleExperiment.Run(store, appended: kept.Add));
+        Assert.Throws<KilledException>(() => CrashSample.Run(store, appended: kept.Add));
         return kept;
     }
 
-    /// <summary>What a reader finds wrong, or nothing.</summary>
-    private static string Damage(MemoryStore store, IReadOnlyList<ReplicationResult> kept, string when)
+    /// <summary>Returns a description of the first damage in the folder; empty if there is none.</summary>
+    private static string FindDamage(MemoryStore store, IReadOnlyList<ReplicationResult> kept, string when)
     {
-        var files = FilesOf(store);
+        var files = ReadFiles(store);
         foreach (var (name, content) in files.Where(file => IsFinal(file.Key)))
         {
             if (name == RunTiming.FileName ? !IsJson(content) : !Undisturbed[name].AsSpan().SequenceEqual(content))
@@ -258,7 +276,7 @@ public class CrashSafetyTests
         !name.EndsWith(ResultFolder.TemporaryEnding, StringComparison.Ordinal)
         && name is not (ResultFolder.LockName or ReplicationJournal.FileName);
 
-    private static SortedDictionary<string, byte[]> FilesOf(MemoryStore store)
+    private static SortedDictionary<string, byte[]> ReadFiles(MemoryStore store)
     {
         var folder = SampleExperiment.Folder + Path.DirectorySeparatorChar;
         return new SortedDictionary<string, byte[]>(
@@ -269,8 +287,8 @@ public class CrashSafetyTests
     private static SortedDictionary<string, byte[]> UndisturbedFiles(out int steps)
     {
         var store = new MemoryStore();
-        SampleExperiment.Run(store);
+        CrashSample.Run(store);
         steps = store.Steps;
-        return FilesOf(store);
+        return ReadFiles(store);
     }
 }

@@ -5,7 +5,9 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>A small experiment with fixed numbers: two curves over episodes and two over a swept key, three replications.</summary>
+/// <summary>
+/// A small experiment with fixed numbers: two curves over episodes and two over a swept key, three replications.
+/// </summary>
 internal static class SampleExperiment
 {
     public const string Key = "network.devices-per-mec";
@@ -20,12 +22,14 @@ internal static class SampleExperiment
         ToolVersion = "0.1.0",
         DataSet = "generated digits",
         DataSetSha256 = new string('a', 64),
-        Verdicts = [new Verdict("two-layer is more accurate than FLchain", "held", true, "difference 0.05, CI [0.04, 0.06]")],
+        Verdicts =
+            [new Verdict("two-layer is more accurate than FLchain", "held", true, "difference 0.05, CI [0.04, 0.06]")],
         Notes = ["ergodic rates replace long transfers"],
         Limitations = ["signatures are not computed"],
     };
 
-    public static ResultPlan Plan { get; } = new("sample", "name: sample\n", [Key], [.. Results().Select(result => result.Run)]);
+    public static ResultPlan Plan { get; } =
+        new("sample", "name: sample\n", [Key], [.. Results().Select(result => result.Run)]);
 
     public static MetricTable Table { get; } = new([Key], Results().SelectMany(result => result.Rows()));
 
@@ -41,12 +45,14 @@ internal static class SampleExperiment
                 results.Add(ReplicationResult.Finished(
                     new RunKey("sample", scheme, [], replication, 42),
                     [.. Enumerable.Range(0, 4).Select(episode => new Measurement(
-                        Metrics.Accuracy, 0.9 + offset - (0.4 / (episode + 1)) + (wobble * (1 + (0.1 * episode))), episode, "digits"))]));
+                        Metrics.Accuracy, 0.9 + offset - (0.4 / (episode + 1)) + (wobble * (1 + (0.1 * episode))),
+                        episode, "digits"))]));
                 foreach (var devices in (int[])[2, 10, 50])
                 {
                     results.Add(ReplicationResult.Finished(
                         new RunKey(
-                            "sample", scheme, [new SweptValue(Key, devices.ToString(CultureInfo.InvariantCulture))], replication, 42),
+                            "sample", scheme, [new SweptValue(Key, devices.ToString(CultureInfo.InvariantCulture))],
+                            replication, 42),
                         [new Measurement(Metrics.Delay, (1.5 + (devices * (0.3 - offset))) * (1 + wobble))]));
                 }
             }
@@ -55,13 +61,18 @@ internal static class SampleExperiment
         return results;
     }
 
-    /// <summary>Create, append what is missing, publish: what the command does.</summary>
+    /// <summary>Does what a command does: creates the folder, appends the missing runs and publishes.</summary>
+    /// <param name="results">The runs that finish; null for all.</param>
+    /// <param name="appended">A callback for each run that the journal has accepted.</param>
+    /// <param name="plan">The planned runs; null for <see cref="Plan"/>.</param>
+    /// <param name="buildContent">The builder of the report; null for the full comparison.</param>
     public static void Run(
         IResultStore store, bool force = false, bool resume = false, IEnumerable<ReplicationResult>? results = null,
-        Action<ReplicationResult>? appended = null)
+        Action<ReplicationResult>? appended = null, ResultPlan? plan = null, ContentBuilder? buildContent = null)
     {
+        plan ??= Plan;
         var location = new ResultLocation { Output = Folder, Force = force, Resume = resume };
-        using var folder = ResultFolder.Create(location, Plan, store, new FixedClock());
+        using var folder = ResultFolder.Create(location, plan, store, new FixedClock());
         if (folder.Finished is not null)
         {
             return;
@@ -73,8 +84,8 @@ internal static class SampleExperiment
             appended?.Invoke(result);
         }
 
-        var facts = Facts with { IsInterrupted = Plan.Runs.Any(run => !folder.Holds(run)) };
-        Publication.Write(folder, facts, ComparisonReport.BuildPlain);
+        var facts = Facts with { IsInterrupted = plan.Runs.Any(run => !folder.Holds(run)) };
+        Publication.Write(folder, facts, buildContent ?? ComparisonReport.BuildPlain);
     }
 
     /// <summary>A clock that stands at 13:15 on 20 November 2026.</summary>

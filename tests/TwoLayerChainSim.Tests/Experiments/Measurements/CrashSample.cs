@@ -1,0 +1,32 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+
+namespace TwoLayerChainSim.Tests.Experiments.Measurements;
+
+/// <summary>The part of <see cref="SampleExperiment"/> that the crash tests repeat for every disk step.</summary>
+/// <remarks>
+/// It has six runs and one figure, which cover every kind of journal line and file. More would only repeat these steps.
+/// </remarks>
+internal static class CrashSample
+{
+    /// <summary>Two replications of both schemes over episodes, and one run of each with a swept key.</summary>
+    public static IReadOnlyList<ReplicationResult> Results { get; } =
+    [
+        .. SampleExperiment.Results().Where(result =>
+            result.Run is { Swept: [], Replication: < 2 } or { Swept: [{ Value: "2" }], Replication: 0 }),
+    ];
+
+    public static ResultPlan Plan { get; } =
+        new("sample", "name: sample\n", [SampleExperiment.Key], [.. Results.Select(result => result.Run)]);
+
+    public static void Run(
+        IResultStore store, bool force = false, bool resume = false, IEnumerable<ReplicationResult>? results = null,
+        Action<ReplicationResult>? appended = null) =>
+        SampleExperiment.Run(store, force, resume, results ?? Results, appended, Plan, BuildOneFigure);
+
+    private static ReportContent BuildOneFigure(MetricTable table, IReadOnlyList<SummaryRow> summary)
+    {
+        var content = ComparisonReport.BuildPlain(table, summary);
+        return content with { Figures = [.. content.Figures.Take(1)] };
+    }
+}
