@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// episode and task. Consecutive runs with equal labels share one list, so a value takes only 8 bytes. NaN stands for a
 /// missing value.
 /// </remarks>
-/// <param label="first">Any run at this point.</param>
+/// <param name="first">Any run at this point.</param>
 internal sealed class PointNumbers(RunKey first)
 {
     private readonly List<(IReadOnlyList<Measurement> Labels, double[] Values)> _runs = [];
@@ -89,7 +89,7 @@ internal sealed class PointNumbers(RunKey first)
     /// <summary>
     /// Merges the runs' sorted labels. Yields each label with its values in run order, without missing values.
     /// </summary>
-    private IEnumerable<(Measurement Name, List<double> Values)> MergeRuns()
+    private IEnumerable<(Measurement Label, List<double> Values)> MergeRuns()
     {
         var at = new int[_runs.Count];
         while (true)
