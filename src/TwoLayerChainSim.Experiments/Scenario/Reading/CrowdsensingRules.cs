@@ -70,8 +70,10 @@ internal sealed class CrowdsensingRules(
         var asksForMaximum = datum.LossPerValue <= 1 && Market.Solution == SubmissionSolution.Exact;
         if (IsUsed && asksForMaximum && worth <= datum.MaxValue && !HaveFailed(Solution, Loss, Weight, MaxValue))
         {
-            WarnForCrowdsensing(Loss, FormattableString.Invariant(
-                $"at {datum.LossPerValue} devices ask for {MaxValue}, and no datum is worth more than {worth}: no server answers"));
+            WarnForCrowdsensing(Loss, string.Create(
+                CultureInfo.InvariantCulture,
+                $"at {datum.LossPerValue} devices ask for {MaxValue}, "
+                    + $"and no datum is worth more than {worth}: no server answers"));
         }
     }
 
@@ -83,8 +85,10 @@ internal sealed class CrowdsensingRules(
         var best = new SubmissionGame(Market.Submission with { PrivacyLeakage = 1 }).Solve();
         if (Market.Solution == SubmissionSolution.Exact && best is { IsOffered: true, IsAccepted: false })
         {
-            WarnForCrowdsensing("crowdsensing.sensing-cost", FormattableString.Invariant(
-                $"at {Market.Submission.SensingCost} devices would lose by every offer, the best is {best.Payment:g4}: no datum is sold"));
+            WarnForCrowdsensing("crowdsensing.sensing-cost", string.Create(
+                CultureInfo.InvariantCulture,
+                $"at {Market.Submission.SensingCost} devices would lose by every offer, "
+                    + $"the best is {best.Payment:g4}: no datum is sold"));
         }
     }
 }

@@ -289,8 +289,13 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private static ScenarioValue CreateWord(string text) => new(text, text, 0, []);
 
-    private static ScenarioValue Quoted(string text) =>
-        new($"\"{text.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"", text, 0, []);
+    private static ScenarioValue Quoted(string text)
+    {
+        var escaped = text
+            .Replace("\\", "\\\\", StringComparison.Ordinal)
+            .Replace("\"", "\\\"", StringComparison.Ordinal);
+        return new ScenarioValue($"\"{escaped}\"", text, Number: 0, Items: []);
+    }
 
     /// <summary>Splits a quantity into the number, including any exponent, and the unit.</summary>
     [GeneratedRegex(

@@ -15,7 +15,8 @@ public class AccuracyTargetTests
         var until = reports.Take(reached).Sum(report => report.Delay.Total.TotalSeconds);
         var all = reports.Sum(report => report.Delay.Total.TotalSeconds);
 
-        var numbers = AccuracyTarget.Measure(reports, [best, 1]).ToDictionary(number => number.Metric.Name, number => number.Value);
+        var numbers = AccuracyTarget.Measure(reports, [best, 1])
+            .ToDictionary(number => number.Metric.Name, number => number.Value);
 
         Assert.Equal(
             new Dictionary<string, double?>
@@ -33,7 +34,7 @@ public class AccuracyTargetTests
     }
 
     [Fact]
-    public void Nothing_is_said_where_nothing_is_learned() =>
+    public void A_run_without_training_has_no_target_metrics() =>
         Assert.Empty(AccuracyTarget.Measure(SchemeRuns.Run("vanilla-plain").Reports, [0.5]));
 
     [Theory]
@@ -42,7 +43,7 @@ public class AccuracyTargetTests
     [InlineData(new double[] { 1, 2 }, new double[] { 9 }, 2.0)]
     [InlineData(new double[] { 1, 2 }, new double[] { 9, 9 }, null)]
     [InlineData(new double[0], new double[] { 9 }, null)]
-    public void In_the_median_a_run_that_never_gets_there_is_the_longest(double[] reached, double[] others, double? median) =>
+    public void The_median_counts_a_censored_run_as_the_longest(double[] reached, double[] others, double? median) =>
         Assert.Equal(median, new TargetTimes([.. reached], [.. others]).Median);
 
     [Fact]
@@ -55,7 +56,8 @@ public class AccuracyTargetTests
             var key = new RunKey("study", "two-layer", [], i, 1);
             return new Measurement[]
             {
-                new(TwoLayerChainSim.Model.Schemes.Metrics.Completed, 1), new(target.Value, 0.8), new(target.Time, run.Time),
+                new(TwoLayerChainSim.Model.Schemes.Metrics.Completed, 1), new(target.Value, 0.8),
+                new(target.Time, run.Time),
                 new(target.Censored, run.Censored),
             }.Select(number => new MetricRow(key, number));
         }));

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>One table never has numbers of two models: what another build began is not continued.</summary>
+/// <summary>Tests that a table never mixes two models: a study that another build began is not resumed.</summary>
 public sealed class BuildTests : ResultScratch
 {
     private const string Commit = "63fe587aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa";
@@ -15,7 +15,8 @@ public sealed class BuildTests : ResultScratch
     [InlineData(Commit, "", "another build (commit 63fe587)")]
     [InlineData("", "0123456789", "no commit, model 0123456")]
     [InlineData(null, "0123456789", "model 0123456")]
-    public void Runs_of_another_build_are_not_continued_and_both_builds_are_named(string? commit, string model, string named)
+    public void Runs_of_another_build_are_not_continued_and_both_builds_are_named(
+        string? commit, string model, string named)
     {
         Begin(runs: 5, head => head with
         {
@@ -34,7 +35,7 @@ public sealed class BuildTests : ResultScratch
     }
 
     [Fact]
-    public void Runs_of_which_none_is_missing_are_published_by_any_build()
+    public void A_complete_journal_is_published_by_any_build()
     {
         Begin(SampleExperiment.Results().Count, head => head with { Build = new(Commit, "0123456789") });
 
@@ -44,9 +45,9 @@ public sealed class BuildTests : ResultScratch
     }
 
     [Fact]
-    public void The_model_has_a_name_without_a_commit() => Assert.Matches("^[0-9a-f]{64}$", ToolVersion.Build.Model);
+    public void The_model_is_identified_by_a_hash() => Assert.Matches("^[0-9a-f]{64}$", ToolVersion.Build.Model);
 
-    /// <summary>Whatever fails after the runs, the folder is finished, and what is missing is named.</summary>
+    /// <summary>A failure after the runs still gives a finished folder that names the missing parts.</summary>
     [Fact]
     public void Figures_and_an_answer_that_cannot_be_made_are_left_out_and_named()
     {
@@ -85,6 +86,7 @@ public sealed class BuildTests : ResultScratch
         var journal = Path.Combine(Output, ReplicationJournal.FileName);
         var lines = File.ReadAllText(journal).Split('\n', 2);
         var head = change(ReplicationJournal.HeadOf(new MemoryStream(File.ReadAllBytes(journal)))!);
-        File.WriteAllBytes(journal, [.. ReplicationJournal.Head(head.Basis, head.Build), .. Encoding.UTF8.GetBytes(lines[1])]);
+        File.WriteAllBytes(
+            journal, [.. ReplicationJournal.Head(head.Basis, head.Build), .. Encoding.UTF8.GetBytes(lines[1])]);
     }
 }

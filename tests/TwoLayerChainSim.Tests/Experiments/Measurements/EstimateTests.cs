@@ -4,7 +4,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>Goal: every interval that is written is right. Method: tables, MathNet as second opinion, measured coverage.</summary>
+/// <summary>Tests of confidence intervals against tables, closed forms, Math.NET and measured coverage.</summary>
 public class EstimateTests
 {
     [Fact]
@@ -51,17 +51,22 @@ public class EstimateTests
         Assert.Equal(0.95 / Math.Sqrt(2 * 0.975 * 0.025), Estimate.StudentQuantile(2, 0.975), 1e-13);
     }
 
-    /// <summary>A map of 20 points with two replications has intervals that are simultaneous over 60 comparisons.</summary>
+    /// <summary>
+    /// A map of 20 points with two replications has intervals that are simultaneous over 60 comparisons.
+    /// </summary>
     [Theory]
     [InlineData(1e-3)]
     [InlineData(0.05 / 60 / 2)]
     [InlineData(1e-6)]
     [InlineData(1e-10)]
-    public void The_quantile_of_Student_is_found_however_far_it_lies(double tail)
+    public void The_t_quantile_is_found_far_in_the_tail(double tail)
     {
         Assert.Equal(1, Estimate.StudentQuantile(1, 1 - tail) / (1 / Math.Tan(Math.PI * tail)), 1e-5);
-        Assert.Equal(1, Estimate.StudentQuantile(2, 1 - tail) / ((1 - (2 * tail)) / Math.Sqrt(2 * tail * (1 - tail))), 1e-5);
-        Assert.InRange(Estimate.StudentQuantile(3, 1 - tail), Estimate.StudentQuantile(4, 1 - tail), Estimate.StudentQuantile(2, 1 - tail));
+        Assert.Equal(
+            1, Estimate.StudentQuantile(2, 1 - tail) / ((1 - (2 * tail)) / Math.Sqrt(2 * tail * (1 - tail))), 1e-5);
+        Assert.InRange(
+            Estimate.StudentQuantile(3, 1 - tail), Estimate.StudentQuantile(4, 1 - tail),
+            Estimate.StudentQuantile(2, 1 - tail));
     }
 
     /// <summary>Table values to 9 digits.</summary>
@@ -79,7 +84,7 @@ public class EstimateTests
     }
 
     [Fact]
-    public void A_large_offset_does_not_spoil_the_deviation()
+    public void A_large_offset_does_not_change_the_deviation()
     {
         double[] values = [.. Enumerable.Range(0, 1000).Select(i => 1e9 + (i % 10))];
 
@@ -99,14 +104,16 @@ public class EstimateTests
     [Theory]
     [InlineData(5)]
     [InlineData(30)]
-    public void The_interval_covers_a_known_mean_as_often_as_it_says(int count)
+    public void The_interval_has_its_nominal_coverage(int count)
     {
         var covered = Coverage(count, values => Estimate.OfMean(values));
 
         Assert.InRange(covered, 0.941, 0.958);
     }
 
-    /// <summary>The positive control of the coverage test: 1.96 instead of t covers 88 % with five replications.</summary>
+    /// <summary>
+    /// The positive control of the coverage test: 1.96 instead of t covers 88 % with five replications.
+    /// </summary>
     [Fact]
     public void The_coverage_test_notices_a_normal_quantile_in_place_of_Students()
     {

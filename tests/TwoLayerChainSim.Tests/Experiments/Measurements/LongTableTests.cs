@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>Studies have as many rows as their disk holds: in memory are those of one point, and what reports show.</summary>
+/// <summary>Tests of tables larger than memory: only the rows of one point and those for reports stay loaded.</summary>
 public sealed class LongTableTests : ResultScratch
 {
     [Fact]
@@ -21,7 +21,8 @@ public sealed class LongTableTests : ResultScratch
 
         Assert.All(
             Directory.EnumerateFiles(inMemory).Select(Path.GetFileName).Where(name => name != RunTiming.FileName),
-            name => Assert.Equal(File.ReadAllBytes(Path.Combine(inMemory, name!)), File.ReadAllBytes(Path.Combine(onDisk, name!))));
+            name => Assert.Equal(
+                File.ReadAllBytes(Path.Combine(inMemory, name!)), File.ReadAllBytes(Path.Combine(onDisk, name!))));
     }
 
     [Fact]
@@ -34,10 +35,11 @@ public sealed class LongTableTests : ResultScratch
         GC.Collect();
 
         Assert.False(numbers.IsAlive);
-        Assert.Equal(SampleExperiment.Results()[0].Measurements, folder.Find(SampleExperiment.Results()[0].Run)!.Measurements);
+        Assert.Equal(
+            SampleExperiment.Results()[0].Measurements, folder.Find(SampleExperiment.Results()[0].Run)!.Measurements);
     }
 
-    /// <summary>Whoever asks for the first row of a summary waits for one point of the study, not for all.</summary>
+    /// <summary>The first summary row is available after one point of the study has been read.</summary>
     [Fact]
     public void A_summary_needs_the_rows_of_one_point_at_a_time()
     {
@@ -48,7 +50,8 @@ public sealed class LongTableTests : ResultScratch
             from replication in Enumerable.Range(0, runs)
             let run = new RunKey("long", "flchain", [new("network.mec-nodes", $"{point}")], replication, 1)
             from row in new MetricTable(
-                ["network.mec-nodes"], ReplicationResult.Finished(run, [new(Metrics.Delay, point + replication)]).Rows()).Rows
+                ["network.mec-nodes"],
+                ReplicationResult.Finished(run, [new(Metrics.Delay, point + replication)]).Rows()).Rows
             select (Row: row, Taken: ++taken);
 
         var summary = Summary.Of(rows.Select(row => row.Row)).Take(2).ToArray();
@@ -58,9 +61,9 @@ public sealed class LongTableTests : ResultScratch
         Assert.Equal((2 * runs) + 1, taken);
     }
 
-    /// <summary>Runs that did not measure the same still meet in the same rows.</summary>
+    /// <summary>Runs with different sets of measurements are still merged into the same rows.</summary>
     [Fact]
-    public void Runs_with_other_numbers_are_summarised_like_in_a_table()
+    public void Runs_with_different_measurements_are_merged_correctly()
     {
         ReplicationResult[] results =
         [
@@ -79,16 +82,18 @@ public sealed class LongTableTests : ResultScratch
         static RunKey Key(int replication) => new("s", "flchain", [], replication, 1);
         static ReplicationResult Run(int replication, params (Metric Metric, double Value, int Episode)[] numbers) =>
             ReplicationResult.Finished(
-                Key(replication), [.. numbers.Select(number => new Measurement(number.Metric, number.Value, number.Episode))]);
+                Key(replication),
+                [.. numbers.Select(number => new Measurement(number.Metric, number.Value, number.Episode))]);
     }
 
     [Fact]
-    public void Lines_of_any_length_are_read_with_their_places()
+    public void Lines_of_any_length_are_read_with_their_offsets()
     {
         string[] lines = ["a", "", new('b', 1_000_000), "c"];
         var file = new MemoryStream(System.Text.Encoding.ASCII.GetBytes(string.Join('\n', lines) + "\ntorn"));
 
-        var read = FileLines.Of(file).Select(line => (line.Start, Text: System.Text.Encoding.ASCII.GetString(line.Line.Span))).ToArray();
+        var read = FileLines.Of(file)
+            .Select(line => (line.Start, Text: System.Text.Encoding.ASCII.GetString(line.Line.Span))).ToArray();
 
         Assert.Equal(lines, read.Select(line => line.Text));
         Assert.Equal([0, 2, 3, 1_000_004], read.Select(line => line.Start));

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>What happens at the chosen step.</summary>
+/// <summary>The kind of failure that is injected at the chosen step.</summary>
 internal enum Mishap
 {
     /// <summary>The disk is full in the middle of the step and throws; later steps work.</summary>
@@ -16,8 +16,8 @@ internal enum Mishap
 internal sealed class KilledException : Exception;
 
 /// <summary>
-/// A file system in memory that knows which bytes a power loss would take (those not synced) and in which the step number k
-/// can go wrong. Reading steps do not count.
+/// An in-memory file system that can fail at a chosen step and simulate a power loss, which drops all unsynced bytes.
+/// Reads do not count as steps.
 /// </summary>
 internal sealed class MemoryStore : IResultStore
 {
@@ -38,7 +38,8 @@ internal sealed class MemoryStore : IResultStore
     /// <summary>Canary: errors of the disk are swallowed.</summary>
     public bool SwallowsErrors { get; init; }
 
-    public IReadOnlyDictionary<string, byte[]> Files => _files.ToDictionary(file => file.Key, file => file.Value.Content);
+    public IReadOnlyDictionary<string, byte[]> Files =>
+        _files.ToDictionary(file => file.Key, file => file.Value.Content);
 
     public EntryKind KindOf(string path) =>
         _files.ContainsKey(path) ? EntryKind.File : _folders.Contains(path) ? EntryKind.Folder : EntryKind.None;
@@ -123,7 +124,10 @@ internal sealed class MemoryStore : IResultStore
         return new Held(this, path);
     }
 
-    /// <summary>The file system that the next process finds: locks are gone, and after a power loss so is what was not synced.</summary>
+    /// <summary>
+    /// Returns the file system as the next process finds it: without locks, and after a power loss without unsynced
+    /// bytes.
+    /// </summary>
     public MemoryStore Restart(bool afterPowerLoss, int? killedAt = null)
     {
         var next = new MemoryStore { MishapAt = killedAt, Mishap = Mishap.Killed };

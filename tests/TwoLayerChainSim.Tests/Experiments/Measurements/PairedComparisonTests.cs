@@ -23,7 +23,9 @@ public class PairedComparisonTests
         Assert.Equal(1, comparison.Unpaired);
     }
 
-    /// <summary>Differences 1..3, two degrees of freedom: t at 1 - 0.05/8 is (2p - 1)/√(2p(1 - p)) in closed form.</summary>
+    /// <summary>
+    /// Differences 1..3, two degrees of freedom: t at 1 - 0.05/8 is (2p - 1)/√(2p(1 - p)) in closed form.
+    /// </summary>
     [Fact]
     public void The_interval_of_one_of_four_comparisons_has_a_quarter_of_the_risk()
     {
@@ -31,7 +33,8 @@ public class PairedComparisonTests
 
         var comparison = PairedComparison.Of(Values(1, 2, 3), Values(0, 0, 0), comparisons: 4);
 
-        Assert.Equal(((2 * p) - 1) / Math.Sqrt(2 * p * (1 - p)) / Math.Sqrt(3), comparison.Difference.HalfWidth!.Value, 1e-9);
+        Assert.Equal(
+            ((2 * p) - 1) / Math.Sqrt(2 * p * (1 - p)) / Math.Sqrt(3), comparison.Difference.HalfWidth!.Value, 1e-9);
     }
 
     [Fact]
@@ -40,18 +43,20 @@ public class PairedComparisonTests
         Assert.Null(PairedComparison.Of(Values(1), Values(2)).Difference.Low);
     }
 
-    /// <summary>Five equal signs are the work of chance in 1 of 16 cases, six in 1 of 32.</summary>
+    /// <summary>Five equal signs occur by chance in 1 of 16 cases, six in 1 of 32.</summary>
     [Theory]
     [InlineData(2, 1, false)]
     [InlineData(5, 1, false)]
     [InlineData(6, 1, true)]
     [InlineData(6, 3, false)]
     [InlineData(7, 3, true)]
-    public void Equal_differences_show_something_only_where_their_sign_is_no_chance(int pairs, int comparisons, bool hasInterval)
+    public void Equal_differences_have_an_interval_only_if_the_sign_test_is_significant(
+        int pairs, int comparisons, bool hasInterval)
     {
         var second = Enumerable.Range(0, pairs).Select(pair => 0.1 * pair).ToArray();
 
-        var difference = PairedComparison.Of(Values([.. second.Select(value => value - 0.002)]), Values(second), comparisons).Difference;
+        var difference = PairedComparison.Of(
+            Values([.. second.Select(value => value - 0.002)]), Values(second), comparisons).Difference;
 
         Assert.Equal(hasInterval, difference.Low is not null);
         Assert.Equal((pairs, -0.002), (difference.Count, Math.Round(difference.Mean!.Value, 12)));

@@ -23,12 +23,14 @@ public class ProportionTests
         Assert.Equal(1, all.High);
     }
 
-    /// <summary>The defining equations: each end makes the observed count, or a more extreme one, have probability 2.5 %.</summary>
+    /// <summary>
+    /// The defining equations: each end makes the observed count, or a more extreme one, have probability 2.5 %.
+    /// </summary>
     [Theory]
     [InlineData(1, 5)]
     [InlineData(3, 30)]
     [InlineData(50, 100)]
-    public void The_ends_leave_a_fortieth_in_each_binomial_tail(int successes, int trials)
+    public void Each_binomial_tail_has_half_of_the_risk(int successes, int trials)
     {
         var proportion = Proportion.Of(successes, trials);
 
@@ -37,7 +39,7 @@ public class ProportionTests
     }
 
     [Fact]
-    public void The_interval_covers_at_least_as_often_as_it_says()
+    public void The_interval_has_at_least_its_nominal_coverage()
     {
         const double share = 0.13;
         const int trials = 40;

@@ -8,7 +8,7 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>What is in a result folder on the real file system, while a run is under way and after it.</summary>
+/// <summary>Tests of a result folder's content on the real file system, during and after a run.</summary>
 public sealed class ResultContentTests : ResultScratch
 {
     [Fact]
@@ -16,7 +16,8 @@ public sealed class ResultContentTests : ResultScratch
     {
         Publish(Exact(Scratch));
 
-        foreach (var path in Directory.EnumerateFiles(Scratch, "*", SearchOption.AllDirectories).Where(path => !IsPicture(path)))
+        foreach (var path in Directory.EnumerateFiles(Scratch, "*", SearchOption.AllDirectories)
+            .Where(path => !IsPicture(path)))
         {
             var bytes = File.ReadAllBytes(path);
             Assert.False(bytes.AsSpan().StartsWith(Encoding.UTF8.Preamble), path);
@@ -34,7 +35,8 @@ public sealed class ResultContentTests : ResultScratch
         {
             var name = Path.GetRelativePath(first, path);
             Assert.True(
-                name == RunTiming.FileName || File.ReadAllBytes(path).AsSpan().SequenceEqual(File.ReadAllBytes(Path.Combine(second, name))),
+                name == RunTiming.FileName
+                    || File.ReadAllBytes(path).AsSpan().SequenceEqual(File.ReadAllBytes(Path.Combine(second, name))),
                 name);
         }
     }
@@ -47,12 +49,13 @@ public sealed class ResultContentTests : ResultScratch
         foreach (var name in (string[])[Manifest.FileName, DataPackage.FileName])
         {
             // Sizes and hashes have their own test.
-            var text = Regex.Replace(File.ReadAllText(Path.Combine(folder, name)), "[0-9a-f]{64}|(?<=\"bytes\": )[0-9]+", "-");
+            var text =
+                Regex.Replace(File.ReadAllText(Path.Combine(folder, name)), "[0-9a-f]{64}|(?<=\"bytes\": )[0-9]+", "-");
             GoldenFile.AssertEqual($"results/{name}", text);
         }
     }
 
-    /// <summary>Its bytes depend on the fonts of the machine.</summary>
+    /// <summary>Pictures are not listed, because their bytes depend on the machine's fonts.</summary>
     private static bool IsPicture(string path) => Path.GetExtension(path) == ".png";
 
     [Fact]
@@ -94,7 +97,9 @@ public sealed class ResultContentTests : ResultScratch
         var folder = Publish(Exact(Scratch), finished, SampleExperiment.Facts with { IsInterrupted = true });
 
         var manifest = ResultReader.Open(folder, Disk);
-        Assert.Equal(("interrupted", 24, 5, 19), (manifest.Status, manifest.PlannedRuns, manifest.UsedRuns, manifest.CensoredRuns.Count));
+        Assert.Equal(
+            ("interrupted", 24, 5, 19),
+            (manifest.Status, manifest.PlannedRuns, manifest.UsedRuns, manifest.CensoredRuns.Count));
         var table = MetricCsv.Read(new MemoryStream(File.ReadAllBytes(Path.Combine(folder, "metrics.csv"))));
         Assert.Equal(finished.SelectMany(result => result.Rows()).Count() + 19, table.Rows.Count);
         Assert.Equal(24, table.Rows.Count(row => row.Measurement.Metric == Metrics.Completed));
@@ -118,17 +123,19 @@ public sealed class ResultContentTests : ResultScratch
     }
 
     [Fact]
-    public void A_report_for_which_memory_does_not_suffice_costs_no_result()
+    public void Running_out_of_memory_in_the_report_loses_no_result()
     {
         using (var folder = Create(Exact(Scratch)))
         {
             SampleExperiment.Results().ToList().ForEach(folder.Append);
             Assert.Throws<InsufficientMemoryException>(
-                () => Publication.Write(folder, SampleExperiment.Facts, (_, _) => throw new InsufficientMemoryException()));
+                () => Publication.Write(
+                    folder, SampleExperiment.Facts, (_, _) => throw new InsufficientMemoryException()));
         }
 
         Assert.Equal(
-            SampleExperiment.Table.Rows, MetricCsv.Read(new MemoryStream(File.ReadAllBytes(Path.Combine(Scratch, "metrics.csv")))).Rows);
+            SampleExperiment.Table.Rows,
+            MetricCsv.Read(new MemoryStream(File.ReadAllBytes(Path.Combine(Scratch, "metrics.csv")))).Rows);
         using var again = Create(Exact(Scratch) with { Resume = true });
         Assert.All(SampleExperiment.Plan.Runs, run => Assert.True(again.Holds(run)));
     }

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>Result folders on the real file system: where they go and what is refused.</summary>
+/// <summary>Tests of choosing and claiming a result folder on the real file system.</summary>
 public sealed class ResultFolderTests : ResultScratch
 {
     [Fact]
@@ -14,7 +14,10 @@ public sealed class ResultFolderTests : ResultScratch
         Publish(Exact(output));
 
         Assert.Equal(
-            ["config.yaml", "datapackage.json", "manifest.json", "metrics.csv", "summary.csv", "timing.json", "verdicts.csv"],
+            [
+                "config.yaml", "datapackage.json", "manifest.json", "metrics.csv", "summary.csv", "timing.json",
+                "verdicts.csv",
+            ],
             Disk.Entries(output).Where(name => File.Exists(Path.Combine(output, name)) && name != "report.html"));
         Assert.Equal("complete", ResultReader.Open(output, Disk).Status);
     }
@@ -83,7 +86,8 @@ public sealed class ResultFolderTests : ResultScratch
     [Fact]
     public void A_path_that_is_too_long_is_refused_in_a_sentence()
     {
-        var exception = Assert.Throws<ResultFolderException>(() => Publish(Exact(Path.Combine(Scratch, new string('x', 300)))));
+        var exception =
+            Assert.Throws<ResultFolderException>(() => Publish(Exact(Path.Combine(Scratch, new string('x', 300)))));
 
         Assert.False(exception.IsBadInput);
     }
@@ -105,7 +109,7 @@ public sealed class ResultFolderTests : ResultScratch
     }
 
     [Fact]
-    public void What_a_run_killed_at_its_start_left_is_removed()
+    public void Leftovers_of_a_run_killed_at_its_start_are_removed()
     {
         File.WriteAllText(Path.Combine(Scratch, "journal.ndjson.tmp"), "{\"Bas");
         File.WriteAllText(Path.Combine(Scratch, ResultFolder.LockName), string.Empty);

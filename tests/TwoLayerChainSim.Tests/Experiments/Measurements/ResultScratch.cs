@@ -3,7 +3,9 @@ using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>A folder of the real file system that goes away with the test; its name has a blank and an umlaut.</summary>
+/// <summary>
+/// A folder of the real file system that goes away with the test; its name has a blank and an umlaut.
+/// </summary>
 public abstract class ResultScratch : IDisposable
 {
     internal static readonly DiskStore Disk = new();

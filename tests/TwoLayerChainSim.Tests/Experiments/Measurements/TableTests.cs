@@ -11,7 +11,7 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-/// <summary>Tables that every program reads without code.</summary>
+/// <summary>Tests of the format and content of metrics.csv and summary.csv.</summary>
 public class TableTests
 {
     [Fact]
@@ -35,14 +35,17 @@ public class TableTests
     {
         string[] values = ["name", "10", "9", "", "-1", "1E3", "1e-05"];
 
-        Assert.Equal(["", "-1", "1e-05", "9", "10", "1E3", "name"], values.Order(Comparer<string>.Create(RowOrder.OfTexts)));
+        Assert.Equal(
+            ["", "-1", "1e-05", "9", "10", "1E3", "name"], values.Order(Comparer<string>.Create(RowOrder.OfTexts)));
     }
 
     [Fact]
-    public void What_is_written_reads_back_to_the_same_table()
+    public void A_written_table_reads_back_unchanged()
     {
-        var configured = Finished(0, 1).Rows().Select(row => new MetricRow(row.Run with { Configuration = "a1" }, row.Measurement));
-        Assert.All(MetricCsv.Read(Utf8(MetricsText(new([], configured)))).Rows, row => Assert.Equal("a1", row.Run.Configuration));
+        var configured =
+            Finished(0, 1).Rows().Select(row => new MetricRow(row.Run with { Configuration = "a1" }, row.Measurement));
+        Assert.All(MetricCsv.Read(Utf8(MetricsText(new([], configured)))).Rows, row =>
+            Assert.Equal("a1", row.Run.Configuration));
         var text = MetricsText(SampleExperiment.Table);
 
         var read = MetricCsv.Read(Utf8(text));
@@ -57,8 +60,10 @@ public class TableTests
         Prop.ForAll(ArbMap.Default.ArbFor<NormalFloat>(), value =>
         {
             var table = Table(Finished(0, value.Get));
-            var read = MetricCsv.Read(Utf8(MetricsText(table))).Rows.Single(row => row.Measurement.Metric == Metrics.Loss);
-            return BitConverter.DoubleToInt64Bits(read.Measurement.Value!.Value) == BitConverter.DoubleToInt64Bits(value.Get);
+            var read =
+                MetricCsv.Read(Utf8(MetricsText(table))).Rows.Single(row => row.Measurement.Metric == Metrics.Loss);
+            return BitConverter.DoubleToInt64Bits(read.Measurement.Value!.Value)
+                == BitConverter.DoubleToInt64Bits(value.Get);
         }).QuickCheckThrowOnFailure();
     }
 
@@ -82,7 +87,8 @@ public class TableTests
             Assert.DoesNotContain('\r', text);
             Assert.DoesNotContain('"', text);
             Assert.EndsWith("\n", text, StringComparison.Ordinal);
-            var cells = text.TrimEnd('\n').Split('\n').Select(line => line.Count(character => character == ',')).Distinct();
+            var cells =
+                text.TrimEnd('\n').Split('\n').Select(line => line.Count(character => character == ',')).Distinct();
             Assert.Single(cells);
         }
     }
@@ -111,7 +117,8 @@ public class TableTests
     [Fact]
     public void The_same_number_twice_is_refused()
     {
-        var twice = ReplicationResult.Finished(Run(0), [new Measurement(Metrics.Loss, 1, 2), new Measurement(Metrics.Loss, 1, 2)]);
+        var twice = ReplicationResult.Finished(
+            Run(0), [new Measurement(Metrics.Loss, 1, 2), new Measurement(Metrics.Loss, 1, 2)]);
 
         Assert.Throws<InvariantException>(() => Table(twice));
     }
@@ -138,7 +145,7 @@ public class TableTests
     [InlineData("a\"b")]
     [InlineData("")]
     [InlineData("name\n")]
-    public void A_name_that_could_harm_a_reader_is_refused(string name)
+    public void A_name_with_a_formula_or_separator_is_rejected(string name)
     {
         Assert.Throws<InvariantException>(() => new RunKey("s", name, [], 0, 1));
         Assert.Throws<InvariantException>(() => new RunKey("s", "two-layer", [new SweptValue(name, "1")], 0, 1));
@@ -173,10 +180,12 @@ public class TableTests
         var metrics = MetricCsv.Read(Utf8(MetricsText(SampleExperiment.Table))).Rows;
         var quantile = 0.95 / Math.Sqrt(2 * 0.975 * 0.025); // Student's t with 2 degrees of freedom, closed form.
 
-        foreach (var row in SummaryCsv.Read(Utf8(SummaryText(SampleExperiment.Table))).Where(row => row.Metric != Metrics.Completed))
+        foreach (var row in SummaryCsv.Read(Utf8(SummaryText(SampleExperiment.Table)))
+            .Where(row => row.Metric != Metrics.Completed))
         {
             var values = metrics
-                .Where(m => m.Run.Scheme == row.Scheme && m.Run.ValueOf(SampleExperiment.Key) == row.ValueOf(SampleExperiment.Key))
+                .Where(m => m.Run.Scheme == row.Scheme
+                    && m.Run.ValueOf(SampleExperiment.Key) == row.ValueOf(SampleExperiment.Key))
                 .Where(m => (m.Measurement.Metric, m.Measurement.Episode) == (row.Metric, row.Episode))
                 .Select(m => m.Measurement.Value!.Value).ToArray();
             var deviation = Math.Sqrt(values.Sum(v => Math.Pow(v - values.Average(), 2)) / (values.Length - 1));
@@ -191,7 +200,8 @@ public class TableTests
     [Fact]
     public void A_run_without_result_is_counted_in_every_row_of_its_cell()
     {
-        var table = Table(Finished(0, 1), Finished(1, 3), ReplicationResult.Censored(Run(2), "limit of events reached"));
+        var table =
+            Table(Finished(0, 1), Finished(1, 3), ReplicationResult.Censored(Run(2), "limit of events reached"));
 
         var rows = Summary.Of(table);
 
@@ -207,8 +217,10 @@ public class TableTests
     {
         RunKey[] runs =
         [
-            Run(0), Run(1), new("t", "two-layer", [], 0, 1), new("s", "flchain", [], 0, 1), new("s", "two-layer", [], 0, 2),
-            new("s", "two-layer", [new SweptValue("k", "1")], 0, 1), new("s", "two-layer", [new SweptValue("1", "k")], 0, 1),
+            Run(0), Run(1), new("t", "two-layer", [], 0, 1), new("s", "flchain", [], 0, 1),
+            new("s", "two-layer", [], 0, 2),
+            new("s", "two-layer", [new SweptValue("k", "1")], 0, 1),
+            new("s", "two-layer", [new SweptValue("1", "k")], 0, 1),
             Run(0) with { Configuration = "a" }, Run(0) with { Configuration = "b" },
         ];
 
@@ -221,12 +233,16 @@ public class TableTests
     private static ReplicationResult Finished(int replication, double? loss) =>
         ReplicationResult.Finished(Run(replication), [new Measurement(Metrics.Loss, loss)]);
 
-    private static MetricTable Table(params ReplicationResult[] results) => new([], results.SelectMany(result => result.Rows()));
+    private static MetricTable Table(params ReplicationResult[] results) =>
+        new([], results.SelectMany(result => result.Rows()));
 
-    /// <summary>Quantiles go through the logarithm of the machine's C library, whose last digit differs between systems.</summary>
+    /// <summary>
+    /// Quantiles go through the logarithm of the machine's C library, whose last digit differs between systems.
+    /// </summary>
     private static string Rounded(string csv) => Regex.Replace(
         csv, @"[0-9]\.[0-9]{11,}",
-        number => double.Parse(number.Value, CultureInfo.InvariantCulture).ToString("G11", CultureInfo.InvariantCulture));
+        number =>
+            double.Parse(number.Value, CultureInfo.InvariantCulture).ToString("G11", CultureInfo.InvariantCulture));
 
     private static string MetricsText(MetricTable table) => Text(MetricCsv.Columns(table.SweptKeys), table.Rows);
 

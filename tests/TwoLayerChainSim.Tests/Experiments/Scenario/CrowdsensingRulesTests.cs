@@ -2,18 +2,22 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>What the scheme crowdsensing and its payment game refuse, with the region that is allowed.</summary>
+/// <summary>Tests of the parameter ranges that the crowdsensing scheme and its payment game accept.</summary>
 public class CrowdsensingRulesTests
 {
     [Theory]
-    [InlineData("payment-game: { chi: 0.9 }", "payment-game.chi", "found 0.9", "chi >= 1, and then 0 < phi <= 0.2 at chi = 1")]
+    [InlineData(
+        "payment-game: { chi: 0.9 }", "payment-game.chi", "found 0.9", "chi >= 1, and then 0 < phi <= 0.2 at chi = 1")]
     [InlineData("payment-game: { phi: 0.126 }", "payment-game.phi", "found 0.126", "0 < phi <= 0.125 at chi = 2")]
     [InlineData("payment-game: { phi: 0 }", "payment-game.phi", "found 0", "0 < phi <= 0.125 at chi = 2")]
     [InlineData("payment-game: { chi: 6 }", "payment-game.phi", "found 0.1", "0 < phi <= 0.05 at chi = 6")]
-    [InlineData("crowdsensing: { solution: published, loss-per-value: 1 }", "crowdsensing.loss-per-value", "found 1", "above 1")]
-    [InlineData("crowdsensing: { solution: published, value-weight: 0 }", "crowdsensing.value-weight", "found 0", "above 0")]
+    [InlineData(
+        "crowdsensing: { solution: published, loss-per-value: 1 }", "crowdsensing.loss-per-value", "found 1",
+        "above 1")]
+    [InlineData(
+        "crowdsensing: { solution: published, value-weight: 0 }", "crowdsensing.value-weight", "found 0", "above 0")]
     [InlineData("payment-game: { budget: 0 }", "payment-game.budget", "0", "from 0.001 to 9000000")]
-    public void What_has_no_strategy_or_optimum_is_an_error_at_the_line_that_was_written(
+    public void Parameters_without_a_solution_are_an_error_at_their_line(
         string yaml, string key, string found, string allowed)
     {
         var result = ScenarioReader.ReadText("name: study\n" + yaml, "study.yaml");
@@ -36,7 +40,7 @@ public class CrowdsensingRulesTests
     [Theory]
     [InlineData("crowdsensing", 1)]
     [InlineData("two-layer", 0)]
-    public void An_incentive_for_learning_devices_is_a_warning_where_none_learn(string scheme, int warnings)
+    public void A_learning_incentive_gives_a_warning_for_crowdsensing(string scheme, int warnings)
     {
         var result = ScenarioReader.ReadText($"scheme: {scheme}\nincentive: stackelberg", "study.yaml");
 
@@ -59,7 +63,8 @@ public class CrowdsensingRulesTests
     [Theory]
     [InlineData("scheme: crowdsensing\ncrowdsensing: { sensing-cost: 7.51, loss-per-value: 80 }", 1)]
     [InlineData("scheme: crowdsensing\ncrowdsensing: { sensing-cost: 7.49, loss-per-value: 80 }", 0)]
-    [InlineData("scheme: crowdsensing\ncrowdsensing: { sensing-cost: 7.51, loss-per-value: 80, solution: published }", 0)]
+    [InlineData(
+        "scheme: crowdsensing\ncrowdsensing: { sensing-cost: 7.51, loss-per-value: 80, solution: published }", 0)]
     [InlineData("scheme: two-layer\ncrowdsensing: { sensing-cost: 7.51, loss-per-value: 80 }", 0)]
     public void Devices_that_would_decline_every_offer_are_a_warning_where_the_scheme_is_used(string yaml, int warnings)
     {

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>The key <c>environment</c> and the values that it gives to others.</summary>
+/// <summary>Tests of the key <c>environment</c> and of the values that it gives to other keys.</summary>
 public class EnvironmentTests
 {
     public static TheoryData<string> Names => [.. EnvironmentCatalog.Entries.Select(entry => entry.Name)];
@@ -22,7 +22,7 @@ public class EnvironmentTests
     }
 
     [Fact]
-    public void A_scenario_that_names_none_has_the_defaults_of_the_keys()
+    public void Without_an_environment_the_keys_have_their_own_defaults()
     {
         var scenario = Read("{}");
 
@@ -31,13 +31,17 @@ public class EnvironmentTests
     }
 
     [Fact]
-    public void What_a_scenario_writes_goes_before()
+    public void A_written_value_overrides_the_environment()
     {
-        var scenario = Read("environment: metro-5g\nconsensus: {store: 7 ms}", new ScenarioOverride("movement.churn", "0"));
+        var scenario =
+            Read("environment: metro-5g\nconsensus: {store: 7 ms}", new ScenarioOverride("movement.churn", "0"));
 
         Assert.Equal((0.007, 0), (scenario["consensus.store"].Value.Number, scenario["movement.churn"].Value.Number));
         Assert.Equal(0.00079, scenario["backbone.delay-mean"].Value.Number);
-        Assert.Equal(0.004, scenario.With(new ScenarioOverride("environment", "rural-lte")).Scenario!["backbone.delay-mean"].Value.Number);
+        Assert.Equal(
+            0.004,
+            scenario.With(
+                new ScenarioOverride("environment", "rural-lte")).Scenario!["backbone.delay-mean"].Value.Number);
     }
 
     [Theory]
@@ -45,8 +49,9 @@ public class EnvironmentTests
     [InlineData("metro-5g", "learning: {parameters: 62006}", "learning.operations", "0")]
     [InlineData("metro-5g", "devices: {cpu-min: 2 GHz}", "devices.cpu-shares", "[]")]
     [InlineData("wide-area", "backbone: {delay-mean: 74 ms}", "backbone.regions", "[]")]
-    public void What_says_the_same_in_another_way_replaces_a_value(string environment, string yaml, string key, string value) =>
-        Assert.Equal(value, Read($"environment: {environment}\n{yaml}")[key].Value.Yaml);
+    public void An_alternative_key_disables_the_value_of_the_environment(
+        string environment, string yaml, string key, string value) =>
+            Assert.Equal(value, Read($"environment: {environment}\n{yaml}")[key].Value.Yaml);
 
     /// <summary>Delays of the first release, from its metrics.csv.</summary>
     [Theory]
@@ -60,8 +65,9 @@ public class EnvironmentTests
 
         var run = SchemeRuns.Execute(new RunFactory(scenario, null).Create(0));
 
-        // What a check computes is counted exactly now, which is a part of a thousandth.
-        Assert.All(run.Reports.Zip(delays), pair => Assert.Equal(pair.Second, pair.First.Delay.Total.TotalSeconds, pair.Second / 1000));
+        // The cost of update checks was corrected since that release, which changes delays by less than 0.1 %.
+        Assert.All(run.Reports.Zip(delays), pair =>
+            Assert.Equal(pair.Second, pair.First.Delay.Total.TotalSeconds, pair.Second / 1000));
     }
 
     [Fact]
@@ -107,14 +113,16 @@ public class EnvironmentTests
     {
         string[] heavy =
         [
-            "learning.operations=1000000000", "learning.validation-samples=40", "devices.cpu-min=1 GHz", "devices.cpu-max=1 GHz",
+            "learning.operations=1000000000", "learning.validation-samples=40", "devices.cpu-min=1 GHz",
+            "devices.cpu-max=1 GHz",
         ];
         string[] trained = [.. heavy, "two-layer.reference-trainer=mec-node"];
         const double Training = 240;
 
         Assert.InRange(Delays(heavy)[0], 2 * Training, (2 * Training) + 10);
         Assert.InRange(Delays(trained)[0], 1.05 * Training, 1.1 * Training);
-        Assert.InRange(Delays([.. trained, "attacks.malfunctioning-mec-nodes=1"])[0], 2.05 * Training, (2.1 * Training) + 10);
+        Assert.InRange(
+            Delays([.. trained, "attacks.malfunctioning-mec-nodes=1"])[0], 2.05 * Training, (2.1 * Training) + 10);
     }
 
     private static double[] Delays(string[] settings) =>

@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>The list of faults in a scenario: read strictly, all errors at once, shown, hashed and written like every value.</summary>
+/// <summary>Tests that the list <c>faults</c> is validated, hashed and written like any other value.</summary>
 public class FaultListTests
 {
     [Fact]
@@ -26,7 +26,8 @@ public class FaultListTests
                 stop: 2 s
             """).Settings.Faults).Spec;
         Assert.Equal(
-            (MessageDuplication.Entry, "echo", FaultTarget.MecNodes, ChainLayers.Global, 0.25, SimDuration.FromSeconds(0.6)),
+            (MessageDuplication.Entry, "echo", FaultTarget.MecNodes, ChainLayers.Global, 0.25,
+                SimDuration.FromSeconds(0.6)),
             (fault.Kind, fault.Name, fault.On, fault.Layers, fault.Probability, fault.Delay));
         Assert.Equal(
             new FaultWindow(new(1_000_000_000), new(2_000_000_000)), fault.Window);
@@ -34,7 +35,7 @@ public class FaultListTests
     }
 
     [Fact]
-    public void Every_kind_can_be_written_with_what_it_needs()
+    public void Every_kind_is_valid_with_its_required_fields()
     {
         foreach (var entry in MisbehaviourCatalog.Entries)
         {
@@ -49,7 +50,8 @@ public class FaultListTests
                 ["one-way"] = "true",
             };
             var parameters = string.Concat(entry.Needs.Concat(entry.Takes).Select(name => $", {name}: {values[name]}"));
-            var fault = Assert.Single(Valid($"faults: [{{kind: {entry.Name}, fraction: 0.5{parameters}}}]").Settings.Faults).Spec;
+            var fault = Assert.Single(
+                Valid($"faults: [{{kind: {entry.Name}, fraction: 0.5{parameters}}}]").Settings.Faults).Spec;
             Assert.Equal((entry, entry.Targets[0], false), (fault.Kind, fault.On, fault.IsNothing));
         }
     }
@@ -85,7 +87,8 @@ public class FaultListTests
                 "study.yaml:2:12: faults[0].kind: found 'crush'", "study.yaml:3:5: faults[1]: names no victims",
                 "study.yaml:3:19: faults[1].cuont: unknown key", "study.yaml:4:29: faults[2]: found count and fraction",
                 "study.yaml:5:37: faults[3].delay: silent does not take it",
-                "study.yaml:6:26: faults[4].on: found 'devices'", "study.yaml:7:55: faults[5].from-episode: found together with start",
+                "study.yaml:6:26: faults[4].on: found 'devices'",
+                "study.yaml:7:55: faults[5].from-episode: found together with start",
                 "study.yaml:8:47: faults[6].stop: found 2 s", "study.yaml:9:36: faults[7].count: links have no numbers",
                 "study.yaml:10:35: faults[8].fraction: found '1.5'", "study.yaml:11:5: faults[9]: found 'crash'",
                 "study.yaml:12:5: faults[10]: without kind", "study.yaml:13:30: faults[11].kind: duplicate key",
@@ -100,10 +103,14 @@ public class FaultListTests
     }
 
     [Theory]
-    [InlineData("{kind: crash, on: mec-nodes, nodes: [1, 3]}", "nodes: found 3, which does not exist; allowed: 0 to 2 (MEC nodes)")]
+    [InlineData(
+        "{kind: crash, on: mec-nodes, nodes: [1, 3]}",
+        "nodes: found 3, which does not exist; allowed: 0 to 2 (MEC nodes)")]
     [InlineData("{kind: mec-down, count: 4}", "count: found 4 of 3 MEC nodes; allowed: a whole number from 0 to 3")]
-    [InlineData("{kind: slow-device, factor: 2, nodes: [30]}", "nodes: found 30, which does not exist; allowed: 0 to 29 (devices)")]
-    public void Who_does_not_exist_is_an_error_with_the_range(string fault, string message)
+    [InlineData(
+        "{kind: slow-device, factor: 2, nodes: [30]}",
+        "nodes: found 30, which does not exist; allowed: 0 to 29 (devices)")]
+    public void A_missing_node_is_an_error_that_gives_the_range(string fault, string message)
     {
         var (scenario, diagnostics) = ScenarioReader.ReadText($"faults:\n  - {fault}", "study.yaml");
         Assert.Null(scenario);
@@ -111,8 +118,11 @@ public class FaultListTests
     }
 
     [Theory]
-    [InlineData("{kind: crash, on: mec-nodes, count: 1}", "has no effect on blockfl-pow, blockfl-bft, where no such mec-nodes")]
-    [InlineData("{kind: crash, layer: local, count: 1}", "has no effect on flchain, blockfl-pow, blockfl-bft, where no such validators")]
+    [InlineData(
+        "{kind: crash, on: mec-nodes, count: 1}", "has no effect on blockfl-pow, blockfl-bft, where no such mec-nodes")]
+    [InlineData(
+        "{kind: crash, layer: local, count: 1}",
+        "has no effect on flchain, blockfl-pow, blockfl-bft, where no such validators")]
     [InlineData("{kind: slow-device, count: 1, factor: 2, from-episode: 31}", "begins after the last episode, 30")]
     public void A_fault_without_effect_is_a_warning(string fault, string message)
     {
@@ -126,13 +136,15 @@ public class FaultListTests
     }
 
     [Fact]
-    public void Those_who_are_chosen_by_what_they_do_exist_where_their_kind_does()
+    public void A_target_by_role_is_checked_against_its_population()
     {
         const string Faults = "{kind: silent, on: leaders, count: 1}, {kind: silent, on: best-reputed, count: 1}, "
             + "{kind: silent, on: malfunctioning-mec-nodes, count: 1}, {kind: silent, on: malicious-devices, count: 1}";
-        var scenario = ScenarioReader.ReadText($"learning: {{mode: timing-only}}\nfaults: [{Faults}]", "study.yaml").Scenario!;
+        var scenario =
+            ScenarioReader.ReadText($"learning: {{mode: timing-only}}\nfaults: [{Faults}]", "study.yaml").Scenario!;
         var warnings = FaultWarnings.Of(scenario, scenario.Settings.NamedSchemes)
-            .Select(item => item.Message).Where(message => message.Contains("has no effect on", StringComparison.Ordinal)).ToArray();
+            .Select(item => item.Message)
+            .Where(message => message.Contains("has no effect on", StringComparison.Ordinal)).ToArray();
         Assert.Equal(
             ["blockfl-pow", "blockfl-pow", "blockfl-pow, blockfl-bft", "flchain, blockfl-pow"],
             warnings.Select(message => message.Split("has no effect on ")[1].Split(", where")[0]));
@@ -144,9 +156,11 @@ public class FaultListTests
     [InlineData("raft", "{kind: double-voting, layer: local, count: 1}", 0)]
     [InlineData("raft", "{kind: silent, count: 1}", 0)]
     [InlineData("pbft", "{kind: wrong-aggregate, count: 1}", 0)]
-    public void Liars_under_a_protocol_against_crashes_are_a_warning(string protocol, string fault, int warnings)
+    public void Byzantine_faults_under_a_crash_tolerant_protocol_give_a_warning(
+        string protocol, string fault, int warnings)
     {
-        var scenario = ScenarioReader.ReadText($"gmuc: {{consensus: {protocol}}}\nfaults: [{fault}]", "study.yaml").Scenario;
+        var scenario =
+            ScenarioReader.ReadText($"gmuc: {{consensus: {protocol}}}\nfaults: [{fault}]", "study.yaml").Scenario;
         Assert.NotNull(scenario);
         Assert.Equal(
             warnings,
@@ -154,9 +168,11 @@ public class FaultListTests
                 item => item.Message.Contains("gmuc.consensus: raft tolerates only", StringComparison.Ordinal)));
     }
 
-    /// <summary>Whatever scheme is added: its entry says which key names the protocol of its committee.</summary>
+    /// <summary>
+    /// Covers future schemes too: each catalogue entry names the key that selects its committee's protocol.
+    /// </summary>
     [Fact]
-    public void Liars_are_a_warning_for_the_committees_of_every_scheme()
+    public void The_Byzantine_fault_warning_covers_the_committees_of_every_scheme()
     {
         var committees = SchemeCatalog.Entries.SelectMany(scheme => scheme.Committees).ToArray();
         Assert.Contains(committees, committee => committee.Consensus == "crowdsensing.consensus");
@@ -167,7 +183,8 @@ public class FaultListTests
         foreach (var key in committees.Select(committee => committee.Consensus))
         {
             var scenario = ScenarioReader.ReadText(
-                "faults: [{kind: wrong-aggregate, count: 1}]", "study.yaml", new ScenarioOverride(key, "raft")).Scenario;
+                "faults: [{kind: wrong-aggregate, count: 1}]", "study.yaml",
+                new ScenarioOverride(key, "raft")).Scenario;
             Assert.NotNull(scenario);
             Assert.Single(
                 FaultWarnings.Of(scenario, SchemeCatalog.Entries.Select(entry => entry.Name)),
@@ -186,7 +203,8 @@ public class FaultListTests
         var scenario = Valid($"faults: [{{kind: crash, on: {target}, count: 1}}]");
         Assert.Equal(
             isUntouched,
-            FaultWarnings.Of(scenario, [scheme]).Any(item => item.Message.Contains($"no effect on {scheme}", StringComparison.Ordinal)));
+            FaultWarnings.Of(scenario, [scheme])
+                .Any(item => item.Message.Contains($"no effect on {scheme}", StringComparison.Ordinal)));
     }
 
     [Fact]

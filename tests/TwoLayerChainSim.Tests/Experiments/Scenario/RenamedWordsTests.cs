@@ -7,7 +7,7 @@ using TwoLayerChainSim.Tests.EndToEnd;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>What was written for an earlier version is read as it was meant, with one remark for each word that has another name.</summary>
+/// <summary>Tests that files of earlier versions keep their meaning, with one warning for each renamed word.</summary>
 [Collection(InProcessCli.Collection)]
 public class RenamedWordsTests(TinyStudy study)
 {
@@ -20,13 +20,14 @@ public class RenamedWordsTests(TinyStudy study)
 
         Assert.Equal(
             ["two-layer.roni-tolerance", "two-layer.cosine-threshold", "expect.verdicts"],
-            read.Diagnostics.Where(item => item.Problem.EndsWith(" now", StringComparison.Ordinal)).Select(item => item.Key));
+            read.Diagnostics.Where(item => item.Problem.EndsWith(" now", StringComparison.Ordinal))
+                .Select(item => item.Key));
         Assert.Equal(0.3, read.Scenario!["aggregation.roni-tolerance"].Value.Number);
         Assert.Equal([VerdictKind.SafeAndLive, VerdictKind.Outvoted], read.Scenario.Settings.Verdicts.AsEnumerable());
     }
 
     [Fact]
-    public void Verdicts_that_somebody_wrote_stay_as_strict_as_they_are()
+    public void Handwritten_verdicts_are_not_translated()
     {
         var read = ScenarioReader.ReadText("expect: {verdicts: [safe-and-live]}", "mine.yaml");
 
@@ -40,11 +41,13 @@ public class RenamedWordsTests(TinyStudy study)
         var read = ScenarioReader.ReadText(
             "two-layer: {roni-tolerance: 0.2}\naggregation: {roni-tolerance: 0.1}", "mine.yaml");
 
-        Assert.Contains("duplicate key, first at mine.yaml:1:13", Assert.Single(read.Diagnostics).Problem, StringComparison.Ordinal);
+        Assert.Contains(
+            "duplicate key, first at mine.yaml:1:13", Assert.Single(read.Diagnostics).Problem,
+            StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_fault_that_occurs_five_times_is_remarked_upon_once()
+    public void A_repeated_old_fault_name_gives_one_warning()
     {
         var fault = "{kind: wrong, count: 1}";
         var read = ScenarioReader.ReadText($"faults: [{string.Join(", ", Enumerable.Repeat(fault, 5))}]", "mine.yaml");
@@ -65,8 +68,10 @@ public class RenamedWordsTests(TinyStudy study)
 
         Assert.True(result.ExitCode == 0, result.Error);
         Assert.Single(
-            result.Error.Split('\n'), line => line.Contains("is called aggregation.roni-tolerance now", StringComparison.Ordinal));
-        Assert.DoesNotContain("two-layer.roni", File.ReadAllText(Path.Combine(output, "metrics.csv")), StringComparison.Ordinal);
+            result.Error.Split('\n'),
+            line => line.Contains("is called aggregation.roni-tolerance now", StringComparison.Ordinal));
+        Assert.DoesNotContain(
+            "two-layer.roni", File.ReadAllText(Path.Combine(output, "metrics.csv")), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -81,16 +86,19 @@ public class RenamedWordsTests(TinyStudy study)
     }
 
     [Fact]
-    public void What_an_old_fault_said_in_one_word_is_said_in_two()
+    public void An_old_fault_name_can_become_a_kind_and_a_field()
     {
         var record = SwarmRecordText.Read(
-            "faults: [{replica: 1, kind: pause, start-us: 5, stop-us: 9}, {replica: 2, kind: late, stop-us: 7}]", "old.yaml");
+            "faults: [{replica: 1, kind: pause, start-us: 5, stop-us: 9}, {replica: 2, kind: late, stop-us: 7}]",
+            "old.yaml");
 
-        Assert.Equal(("crash", true, 9L), (record.Faults[0].Kind.Name, record.Faults[0].Pause, record.Faults[0].StopUs));
-        Assert.Equal(("late", 7L, long.MaxValue), (record.Faults[1].Kind.Name, record.Faults[1].DelayUs, record.Faults[1].StopUs));
+        Assert.Equal(
+            ("crash", true, 9L), (record.Faults[0].Kind.Name, record.Faults[0].Pause, record.Faults[0].StopUs));
+        Assert.Equal(
+            ("late", 7L, long.MaxValue),
+            (record.Faults[1].Kind.Name, record.Faults[1].DelayUs, record.Faults[1].StopUs));
     }
 
-    /// <summary>A line that leads nowhere helps nobody.</summary>
     [Fact]
     public void Every_line_of_the_table_leads_to_a_word_that_exists()
     {

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>Files that are no scenarios.</summary>
+/// <summary>Tests of missing, oversized and malformed scenario files.</summary>
 public class ScenarioFileTests
 {
     [Fact]
@@ -27,14 +27,14 @@ public class ScenarioFileTests
     [InlineData("seed: 'x", "not YAML")]
     [InlineData("network:\n\tmec-nodes: 3", "not YAML")]
     [InlineData("network: 5", "keys of this section")]
-    public void What_is_no_mapping_of_keys_is_refused(string yaml, string reason) =>
+    public void A_document_that_is_not_a_mapping_is_rejected(string yaml, string reason) =>
         Assert.Contains(reason, Single(ScenarioReader.ReadText(yaml, "study.yaml")), StringComparison.Ordinal);
 
     [Theory]
     [InlineData(65)]
     [InlineData(6_000)]
     [InlineData(1_000_000)]
-    public void Deep_nesting_is_refused_before_it_hurts(int levels)
+    public void Deep_nesting_is_rejected_without_a_stack_overflow(int levels)
     {
         var error = Single(ScenarioReader.ReadText("seed: " + new string('[', levels), "study.yaml"));
 
@@ -44,7 +44,8 @@ public class ScenarioFileTests
     [Fact]
     public void A_file_with_too_many_values_is_refused()
     {
-        var error = Single(ScenarioReader.ReadText("seed: [" + string.Join(',', Enumerable.Repeat("1", 200_000)) + "]", "study.yaml"));
+        var error = Single(
+            ScenarioReader.ReadText("seed: [" + string.Join(',', Enumerable.Repeat("1", 200_000)) + "]", "study.yaml"));
 
         Assert.Contains("more than 100000 values", error, StringComparison.Ordinal);
     }
@@ -52,7 +53,8 @@ public class ScenarioFileTests
     [Fact]
     public void Thousands_of_unknown_keys_end_in_a_short_list()
     {
-        var result = ScenarioReader.ReadText(string.Concat(Enumerable.Range(0, 20_000).Select(i => $"key-{i}: 1\n")), "study.yaml");
+        var result = ScenarioReader.ReadText(
+            string.Concat(Enumerable.Range(0, 20_000).Select(i => $"key-{i}: 1\n")), "study.yaml");
 
         Assert.InRange(result.Diagnostics.Length, 100, 101);
     }
@@ -78,9 +80,10 @@ public class ScenarioFileTests
     }
 
     [Fact]
-    public void Bytes_that_are_no_UTF_8_text_are_refused()
+    public void Invalid_UTF_8_is_rejected()
     {
-        Assert.Contains("UTF-16", Single(ScenarioBytes.Read(Encoding.Unicode.GetBytes("seed: 1"), "a")), StringComparison.Ordinal);
+        Assert.Contains(
+            "UTF-16", Single(ScenarioBytes.Read(Encoding.Unicode.GetBytes("seed: 1"), "a")), StringComparison.Ordinal);
         Assert.Contains("UTF-16", Single(ScenarioBytes.Read([0xFE, 0xFF, 0, 0x61], "a")), StringComparison.Ordinal);
         Assert.Contains("NUL", Single(ScenarioBytes.Read("seed: 1\0"u8, "a")), StringComparison.Ordinal);
         Assert.Contains("not UTF-8", Single(ScenarioBytes.Read("name: \u00e9"u8[..^1], "a")), StringComparison.Ordinal);

@@ -11,9 +11,12 @@ public class ScenarioFuzzTests
 {
     private static readonly string[] Tokens =
     [
-        ":", "- ", "[", "]", "{", "}", "\"", "'", "#", "&a ", "*a", "!!int ", "!x ", "| ", "> ", "? ", "%", "@", "`", "\t", "\r", "\n",
-        "---\n", "...\n", "010", "1e400", ".nan", "0x1", "~", "<<: ", "\\u0000", "\"\\ud800\"", "\"\\UFFFFFFFF\"", "\0", "\ufeff", "\u2028",
-        "-1", "9999999999999999999999", "yes", "1_000", "network:\n", "  ", "\u0085", "\uffff", "\U0001F600", "%YAML 9.9\n---\n", ",",
+        ":", "- ", "[", "]", "{", "}", "\"", "'", "#", "&a ", "*a", "!!int ", "!x ", "| ", "> ", "? ", "%", "@", "`",
+        "\t", "\r", "\n",
+        "---\n", "...\n", "010", "1e400", ".nan", "0x1", "~", "<<: ", "\\u0000", "\"\\ud800\"", "\"\\UFFFFFFFF\"", "\0",
+        "\ufeff", "\u2028",
+        "-1", "9999999999999999999999", "yes", "1_000", "network:\n", "  ", "\u0085", "\uffff", "\U0001F600",
+        "%YAML 9.9\n---\n", ",",
     ];
 
     [Fact]
@@ -31,7 +34,8 @@ public class ScenarioFuzzTests
         {
             var random = new System.Random(seed);
             var key = ScenarioKeys.All[random.Next(ScenarioKeys.All.Length)];
-            var value = new StringBuilder(key.Default).Insert(random.Next(key.Default.Length + 1), Tokens[random.Next(Tokens.Length)]);
+            var value = new StringBuilder(key.Default)
+                .Insert(random.Next(key.Default.Length + 1), Tokens[random.Next(Tokens.Length)]);
             var result = ScenarioReader.ReadText("{}", "fuzz.yaml", new ScenarioOverride(key.Path, value.ToString()));
             return result.Scenario is not null ^ result.Diagnostics.Any(item => item.Severity == Severity.Error);
         }).Check(Config.QuickThrowOnFailure.WithMaxTest(3_000));

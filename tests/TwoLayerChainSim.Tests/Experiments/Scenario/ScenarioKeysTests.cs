@@ -4,7 +4,7 @@ using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>The table of keys and what is made from it.</summary>
+/// <summary>Tests of the table of keys, the key reference and the shipped scenarios.</summary>
 public class ScenarioKeysTests
 {
     [Fact]
@@ -14,7 +14,8 @@ public class ScenarioKeysTests
         {
             Assert.Matches("^[a-z0-9]+(-[a-z0-9]+)*([.][a-z0-9]+(-[a-z0-9]+)*)?$", key.Path);
             Assert.True(key.Description.Length > 0 && key.Source.Length > 0 && key.Allowed.Length > 0, key.Path);
-            Assert.Equal(key.Kind is KeyKind.Choice or KeyKind.ChoiceList || key.Path == "consensus.leader", key.Choices.Length > 0);
+            Assert.Equal(key.Kind is KeyKind.Choice or KeyKind.ChoiceList
+                || key.Path == "consensus.leader", key.Choices.Length > 0);
             Assert.Equal(key.Kind == KeyKind.Quantity, key.Dimension is not null);
         }
     }
@@ -23,7 +24,8 @@ public class ScenarioKeysTests
     public void Paths_are_unique_and_sections_stay_together()
     {
         Assert.Equal(ScenarioKeys.All.Length, ScenarioKeys.All.Select(key => key.Path).Distinct().Count());
-        var changes = ScenarioKeys.All.Zip(ScenarioKeys.All.Skip(1)).Count(pair => pair.First.Section != pair.Second.Section);
+        var changes =
+            ScenarioKeys.All.Zip(ScenarioKeys.All.Skip(1)).Count(pair => pair.First.Section != pair.Second.Section);
         Assert.Equal(ScenarioKeys.Table.Sections.Length, changes);
     }
 
@@ -32,11 +34,17 @@ public class ScenarioKeysTests
     {
         foreach (var key in ScenarioKeys.All.Where(key => key.Minimum.Length > 0 && !key.IsList))
         {
-            Assert.DoesNotContain(Problems(key, key.Minimum), problem => problem.Contains("range", StringComparison.Ordinal));
-            Assert.DoesNotContain(Problems(key, key.Maximum), problem => problem.Contains("range", StringComparison.Ordinal));
-            var unit = key.Maximum.Contains(' ', StringComparison.Ordinal) ? key.Maximum[key.Maximum.IndexOf(' ')..] : "";
-            var beyond = "9" + key.Maximum.TrimStart('-').Replace(unit.Length > 0 ? unit : "\0", "", StringComparison.Ordinal) + unit;
-            Assert.Contains(Problems(key, beyond), problem => problem.Contains("out of range", StringComparison.Ordinal));
+            Assert.DoesNotContain(
+                Problems(key, key.Minimum), problem => problem.Contains("range", StringComparison.Ordinal));
+            Assert.DoesNotContain(
+                Problems(key, key.Maximum), problem => problem.Contains("range", StringComparison.Ordinal));
+            var unit =
+                key.Maximum.Contains(' ', StringComparison.Ordinal) ? key.Maximum[key.Maximum.IndexOf(' ')..] : "";
+            var beyond = "9"
+                + key.Maximum.TrimStart('-').Replace(unit.Length > 0 ? unit : "\0", "", StringComparison.Ordinal)
+                + unit;
+            Assert.Contains(
+                Problems(key, beyond), problem => problem.Contains("out of range", StringComparison.Ordinal));
         }
 
         static IEnumerable<string> Problems(ScenarioKey key, string value) =>

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>Reading values and refusing what is not one.</summary>
+/// <summary>Tests of parsing valid values and rejecting invalid ones.</summary>
 public class ScenarioReaderTests
 {
     [Fact]
@@ -15,14 +15,17 @@ public class ScenarioReaderTests
 
         Assert.Equal(ScenarioKeys.All.Length, scenario.Values.Length);
         Assert.Equal("study", scenario.Name);
-        Assert.All(scenario.Values.Where(value => value.Key.Path != "name"), value => Assert.Equal("default", value.Origin.ToString()));
+        Assert.All(scenario.Values.Where(value => value.Key.Path != "name"), value =>
+            Assert.Equal("default", value.Origin.ToString()));
     }
 
     [Fact]
     public void The_same_quantity_in_other_units_is_the_same_value()
     {
-        var seconds = ReadValid("time-unit: 0.1 s\nradio: { uplink-bandwidth: 20 MHz }\nconsensus: { vote-size: 512 B }");
-        var others = ReadValid("time-unit: 1e2ms\nradio: { uplink-bandwidth: 0.02 GHz }\nconsensus: { vote-size: 4.096 kbit }");
+        var seconds =
+            ReadValid("time-unit: 0.1 s\nradio: { uplink-bandwidth: 20 MHz }\nconsensus: { vote-size: 512 B }");
+        var others =
+            ReadValid("time-unit: 1e2ms\nradio: { uplink-bandwidth: 0.02 GHz }\nconsensus: { vote-size: 4.096 kbit }");
 
         Assert.Equal(0.1, others["time-unit"].Value.Number);
         Assert.Equal(20e6, others["radio.uplink-bandwidth"].Value.Number);
@@ -143,12 +146,13 @@ public class ScenarioReaderTests
     {
         Assert.Equal(text, ReadValid($"description: \"{text}\"")["description"].Value.Text);
         Assert.Contains(
-            $"found '{text}/a.graphml' (no such file)", Assert.Single(Errors($"backbone: {{ file: \"{text}/a.graphml\" }}")).Message,
+            $"found '{text}/a.graphml' (no such file)",
+            Assert.Single(Errors($"backbone: {{ file: \"{text}/a.graphml\" }}")).Message,
             StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Marks_that_turn_the_direction_of_text_are_refused() => Assert.Single(Errors("description: \"a\\u202Eb\""));
+    public void Bidirectional_overrides_are_rejected() => Assert.Single(Errors("description: \"a\\u202Eb\""));
 
     [Fact]
     public void Six_errors_are_reported_at_once_in_the_order_of_the_file()
@@ -172,10 +176,13 @@ public class ScenarioReaderTests
                 "study.yaml:3:12: time-unit: found '0.1 sec' (unknown unit of time); "
                     + "allowed: 1 us to 1 h (unit: ns, us, ms, s, min, h); did you mean '0.1 s'?",
                 "study.yaml:6:3: network.mec-nodes: duplicate key, first at study.yaml:5:3",
-                "study.yaml:7:14: network.placement: found 'hotspot'; allowed: hot-spot, uniform; did you mean 'hot-spot'?",
-                "study.yaml:8:20: network.devices-per-mec: found '010' (leading zeros are refused (octal in some readers)); "
+                "study.yaml:7:14: network.placement: found 'hotspot'; allowed: hot-spot, uniform; did you mean "
+                    + "'hot-spot'?",
+                "study.yaml:8:20: network.devices-per-mec: found '010' (leading zeros are refused (octal in some "
+                    + "readers)); "
                     + "allowed: a whole number from 1 to 10000",
-                "study.yaml:10:23: attacks.malicious-fraction: found '1.5' (out of range); allowed: a number from 0 to 1",
+                "study.yaml:10:23: attacks.malicious-fraction: found '1.5' (out of range); allowed: a number "
+                    + "from 0 to 1",
             ],
             errors.Select(error => error.ToString()));
     }
@@ -186,8 +193,10 @@ public class ScenarioReaderTests
         var result = ScenarioReader.ReadText(
             "{}", "study.yaml",
             [
-                new("sead", "1"), new("time-unit", "0.1 sec"), new("network.mec-nodes", "3"), new("network.mec-nodes", "4"),
-                new("network.placement", "hotspot"), new("network.devices-per-mec", "010"), new("attacks.malicious-fraction", "1.5"),
+                new("sead", "1"), new("time-unit", "0.1 sec"), new("network.mec-nodes", "3"),
+                new("network.mec-nodes", "4"),
+                new("network.placement", "hotspot"), new("network.devices-per-mec", "010"),
+                new("attacks.malicious-fraction", "1.5"),
                 new("compare.delay-devices", "[1"),
             ]);
 
@@ -201,7 +210,8 @@ public class ScenarioReaderTests
     [Fact]
     public void An_override_replaces_the_value_of_the_file_and_says_so()
     {
-        var result = ScenarioReader.ReadText("seed: 5\nepisodes: 3", "study.yaml", new ScenarioOverride("seed", "6", "--seed"));
+        var result =
+            ScenarioReader.ReadText("seed: 5\nepisodes: 3", "study.yaml", new ScenarioOverride("seed", "6", "--seed"));
 
         Assert.Equal(6UL, result.Scenario!.Seed);
         Assert.Equal("--seed", result.Scenario["seed"].Origin.ToString());

@@ -21,13 +21,16 @@ public class ScenarioRoundTripTests
             var second = ScenarioReader.ReadText(first.ToYaml(), "config.yaml").Scenario!;
             return second.ToYaml() == first.ToYaml()
                 && second.ConfigHash == first.ConfigHash
-                && second.Values.Zip(first.Values).All(pair => pair.First.Value.Number.Equals(pair.Second.Value.Number));
+                && second.Values.Zip(first.Values)
+                    .All(pair => pair.First.Value.Number.Equals(pair.Second.Value.Number));
         }).QuickCheckThrowOnFailure();
 
     /// <summary>Guards the property above: most of its random scenarios must be valid.</summary>
     [Fact]
     public void Most_random_scenarios_are_valid() =>
-        Assert.InRange(Gen.Sample(Scenarios(), 200).Count(yaml => ScenarioReader.ReadText(yaml, "s.yaml").Scenario is not null), 100, 200);
+        Assert.InRange(
+            Gen.Sample(Scenarios(), 200).Count(yaml => ScenarioReader.ReadText(yaml, "s.yaml").Scenario is not null),
+            100, 200);
 
     [Fact]
     public void The_hash_depends_on_every_value_and_not_on_its_origin()
@@ -47,10 +50,12 @@ public class ScenarioRoundTripTests
         var folder = Directory.CreateTempSubdirectory("tlc with blank and \u00fc ");
         try
         {
-            var (here, there) = (folder.CreateSubdirectory("here").FullName, folder.CreateSubdirectory("there").FullName);
+            var (here, there) =
+                (folder.CreateSubdirectory("here").FullName, folder.CreateSubdirectory("there").FullName);
             File.WriteAllText(Path.Combine(here, "net.graphml"), "");
             File.WriteAllText(Path.Combine(there, "net.graphml"), "");
-            var scenario = ScenarioReader.ReadText("backbone: { file: net.graphml }", Path.Combine(here, "study.yaml")).Scenario!;
+            var scenario =
+                ScenarioReader.ReadText("backbone: { file: net.graphml }", Path.Combine(here, "study.yaml")).Scenario!;
 
             var moved = ScenarioReader.ReadText(scenario.ToYaml(), Path.Combine(there, "config.yaml")).Scenario!;
 
@@ -82,7 +87,7 @@ public class ScenarioRoundTripTests
         return lines.Count == 0 ? "{}" : string.Join('\n', lines);
     });
 
-    /// <summary>A random way to write a value close to the default, so that most scenarios hold together.</summary>
+    /// <summary>Generates a random value close to the default, so that most scenarios are valid.</summary>
     private static string RandomValue(ScenarioKey key, System.Random random)
     {
         var parts = key.Default.Split(' ');
@@ -90,7 +95,8 @@ public class ScenarioRoundTripTests
         {
             KeyKind.Quantity => $"{Near(parts[0], random)} {parts[1]}",
             KeyKind.Number => Math.Clamp(
-                    double.Parse(Near(key.Default, random), CultureInfo.InvariantCulture), Number(key.Minimum), Number(key.Maximum))
+                    double.Parse(Near(key.Default, random), CultureInfo.InvariantCulture), Number(key.Minimum),
+                    Number(key.Maximum))
                 .ToString("R", CultureInfo.InvariantCulture),
             KeyKind.Boolean => random.Next(2) == 0 ? "true" : "false",
             KeyKind.Name => "a-" + random.Next(100),
@@ -106,13 +112,18 @@ public class ScenarioRoundTripTests
     private static string Faults(System.Random random) => random.Next(3) switch
     {
         0 => "[]",
-        1 => $"[{{kind: crash, count: {random.Next(3)}, start: 1.50 s, pause: true}}, {{kind: crash, nodes: [0, 2], on: mec-nodes}}]",
-        _ => $"\n  - kind: loss\n    name: bad-weather\n    fraction: {random.Next(11) / 10.0:R}\n    probability: 0.10\n"
-            + "    from-episode: 2\n  - {kind: delay-spike, on: links, fraction: 1.0, delay: 20 ms, stop: 3 t}",
+        1 =>
+            $"[{{kind: crash, count: {random.Next(3)}, start: 1.50 s, pause: true}}, {{kind: crash, nodes: [0, 2], on: "
+                + $"mec-nodes}}]",
+        _ =>
+            $"\n  - kind: loss\n    name: bad-weather\n    fraction: {random.Next(11) / 10.0:R}\n    "
+                + $"probability: 0.10\n"
+                + "    from-episode: 2\n  - {kind: delay-spike, on: links, fraction: 1.0, delay: 20 ms, stop: 3 t}",
     };
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 
     private static string Near(string number, System.Random random) =>
-        (Number(number) * (1 - (0.01 * random.NextDouble()))).ToString(random.Next(2) == 0 ? "R" : "E16", CultureInfo.InvariantCulture);
+        (Number(number) * (1 - (0.01 * random.NextDouble()))).ToString(
+            random.Next(2) == 0 ? "R" : "E16", CultureInfo.InvariantCulture);
 }

@@ -29,7 +29,9 @@ public class ScenarioRulesTests
     [InlineData("d2d: { delay-mean: 0 t, delay-deviation: 1 t }", "d2d.delay-deviation")]
     [InlineData("incentive: contract\ncontract: { accuracy-low: 0.95 }", "contract.accuracy-low")]
     [InlineData("incentive: contract\ncontract: { budget-per-device: 23 }", "contract.budget-per-device")]
-    [InlineData("learning: { partition: label-shards, samples-per-device: 4, shards-per-device: 5 }", "learning.shards-per-device")]
+    [InlineData(
+        "learning: { partition: label-shards, samples-per-device: 4, shards-per-device: 5 }",
+        "learning.shards-per-device")]
     [InlineData("load: { tasks: 2, task-cells: 4 }", "load.task-cells")]
     [InlineData("load: { tasks: 2 }\ngmuc: { strategy: cooperation }", "gmuc.strategy")]
     [InlineData("load: { tasks: 2 }\ngmuc: { shard-mec-nodes: 2 }", "gmuc.shard-mec-nodes")]
@@ -56,7 +58,7 @@ public class ScenarioRulesTests
     public void An_extreme_but_meaningful_scenario_is_accepted(string yaml) =>
         Assert.NotNull(ScenarioReader.ReadText(yaml, "study.yaml").Scenario);
 
-    /// <summary>What follows was not written, so it gives way to what was.</summary>
+    /// <summary>An omitted key's default adapts to the written key that it would conflict with.</summary>
     [Theory]
     [InlineData("network: { mec-nodes: 4 }", "learning.train-samples", 13_200)]
     [InlineData("network: { cell-radius: 300 m }", "network.hot-spot-distance-max", 250)]
@@ -71,22 +73,28 @@ public class ScenarioRulesTests
     {
         var scenario = ScenarioReader.ReadText(yaml, "study.yaml").Scenario!;
         Assert.Equal((expected, ValueOrigin.Default), (scenario[key].Value.Number, scenario[key].Origin));
-        Assert.Equal(scenario.ConfigHash, ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!.ConfigHash);
+        Assert.Equal(
+            scenario.ConfigHash, ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!.ConfigHash);
     }
 
     [Fact]
-    public void Too_many_samples_lead_to_the_mode_that_needs_none() => Assert.Contains(
+    public void Too_many_samples_suggest_timing_only_mode() => Assert.Contains(
         "learning.mode timing-only, which needs none",
-        Assert.Single(ScenarioReader.ReadText("network: { mec-nodes: 1000, devices-per-mec: 8 }", "study.yaml").Diagnostics).Message,
+        Assert.Single(
+            ScenarioReader.ReadText(
+                "network: { mec-nodes: 1000, devices-per-mec: 8 }", "study.yaml").Diagnostics).Message,
         StringComparison.Ordinal);
 
     [Theory]
     [InlineData("network: { cell-radius: 20 km }", "network.cell-radius", "radio.path-loss macro holds up to 5 km")]
     [InlineData("network: { min-distance: 10 m }", "network.min-distance", "radio.path-loss macro holds from 35 m on")]
-    [InlineData("network: { device-spacing: 1 m }\nd2d: { path-loss: winner-b1 }", "network.device-spacing", "winner-b1 holds from 3 m on")]
-    public void Path_loss_outside_its_range_is_remarked_upon(string yaml, string key, string message) => Assert.Contains(
+    [InlineData(
+        "network: { device-spacing: 1 m }\nd2d: { path-loss: winner-b1 }", "network.device-spacing",
+        "winner-b1 holds from 3 m on")]
+    public void Path_loss_outside_its_range_gives_a_warning(string yaml, string key, string message) => Assert.Contains(
         ScenarioReader.ReadText(yaml, "study.yaml").Diagnostics,
-        item => item.Severity == Severity.Warning && item.Key == key && item.Message.Contains(message, StringComparison.Ordinal));
+        item => item.Severity == Severity.Warning && item.Key == key
+            && item.Message.Contains(message, StringComparison.Ordinal));
 
     [Theory]
     [InlineData("{}", 1)]
@@ -97,14 +105,18 @@ public class ScenarioRulesTests
         var result = ScenarioReader.ReadText(yaml, "study.yaml");
 
         Assert.NotNull(result.Scenario);
-        Assert.Equal(warnings, result.Diagnostics.Count(item => item.Severity == Severity.Warning && item.Problem.Contains("f = 0")));
+        Assert.Equal(
+            warnings,
+            result.Diagnostics.Count(item => item.Severity == Severity.Warning && item.Problem.Contains("f = 0")));
     }
 
     [Fact]
-    public void A_rule_says_nothing_about_a_key_that_is_wrong_already()
+    public void A_rule_is_skipped_for_an_invalid_key()
     {
         var result = ScenarioReader.ReadText("devices: { cpu-min: 4 GHz, cpu-max: 5 }", "study.yaml");
 
-        Assert.Equal(["devices.cpu-max"], result.Diagnostics.Where(item => item.Severity == Severity.Error).Select(item => item.Key));
+        Assert.Equal(
+            ["devices.cpu-max"],
+            result.Diagnostics.Where(item => item.Severity == Severity.Error).Select(item => item.Key));
     }
 }

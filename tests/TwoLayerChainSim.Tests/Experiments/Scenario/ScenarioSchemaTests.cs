@@ -7,7 +7,7 @@ using YamlDotNet.Serialization;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
-/// <summary>What an editor says with the schema, judged by a validator of others; with UPDATE_GOLDEN=1 the file is written anew.</summary>
+/// <summary>Tests of the JSON schema with a third-party validator. UPDATE_GOLDEN=1 rewrites the schema file.</summary>
 public class ScenarioSchemaTests
 {
     private static readonly string Folder = Path.Combine(SourceTree.Root, "topologies");
@@ -17,7 +17,7 @@ public class ScenarioSchemaTests
         [.. Directory.EnumerateFiles(Folder, "*.yaml").Select(file => Path.GetFileName(file)!).Order()];
 
     [Fact]
-    public void The_file_beside_the_scenarios_is_that_of_the_program()
+    public void The_schema_file_is_up_to_date()
     {
         var file = Path.Combine(Folder, ScenarioSchema.FileName);
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
@@ -30,7 +30,7 @@ public class ScenarioSchemaTests
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void A_shipped_scenario_names_the_schema_and_keeps_it(string file)
+    public void A_shipped_scenario_names_the_schema_and_conforms_to_it(string file)
     {
         var text = File.ReadAllText(Path.Combine(Folder, file));
 
@@ -46,10 +46,10 @@ public class ScenarioSchemaTests
     [InlineData("attacks: {malicious-fraction: 1.5}", "/attacks/malicious-fraction")]
     [InlineData("compare: {delay-schemes: [two-layers]}", "/compare/delay-schemes/0")]
     [InlineData("faults: [{kind: crash, count: -1}]", "/faults/0/count")]
-    public void An_editor_marks_what_is_wrong(string text, string place) => Assert.Contains(place, Errors(text));
+    public void The_schema_locates_an_invalid_value(string text, string place) => Assert.Contains(place, Errors(text));
 
     [Fact]
-    public void A_new_scenario_is_valid_and_keeps_the_schema()
+    public void A_new_scenario_is_valid_and_conforms_to_the_schema()
     {
         var text = ScenarioTemplate.Write("my-study");
 
@@ -59,12 +59,14 @@ public class ScenarioSchemaTests
 
     private static IEnumerable<string> Errors(string yaml)
     {
-        var tree = new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build().Deserialize<object>(yaml);
+        var tree = new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build()
+            .Deserialize<object>(yaml);
         var json = JsonNode.Parse(new SerializerBuilder().JsonCompatible().Build().Serialize(tree));
         var result = Schema.Evaluate(
             JsonSerializer.SerializeToElement(json), new EvaluationOptions { OutputFormat = OutputFormat.List });
         return result.IsValid
             ? []
-            : result.Details!.Where(detail => detail.Errors is not null).Select(detail => $"{detail.InstanceLocation}").Distinct();
+            : result.Details!.Where(detail => detail.Errors is not null).Select(detail => $"{detail.InstanceLocation}")
+                .Distinct();
     }
 }
