@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// </summary>
 public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClassFixture<ResumeTests.UndisturbedRun>
 {
-    private const int Runs = 25;
+    private const int Runs = 24;
 
     private const string Yaml = """
         name: small
@@ -20,7 +20,8 @@ public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClass
         learning:
           mode: timing-only
         compare:
-          delay-replications: 5
+          delay-schemes: [two-layer, flchain]
+          delay-replications: 12
           delay-episodes: 1
           delay-devices: [2]
 
