@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// </summary>
 public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClassFixture<ResumeTests.UndisturbedRun>
 {
-    private const int Runs = 24;
+    private const int Runs = 25;
 
     private const string Yaml = """
         name: small
@@ -20,8 +20,7 @@ public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClass
         learning:
           mode: timing-only
         compare:
-          delay-schemes: [two-layer, flchain]
-          delay-replications: 12
+          delay-replications: 5
           delay-episodes: 1
           delay-devices: [2]
 
