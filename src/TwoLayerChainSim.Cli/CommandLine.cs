@@ -5,25 +5,31 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Cli;
 
-/// <summary>Parses the command line, runs the verb, and turns every failure into one line and an exit code.</summary>
-internal sealed class CommandLine(IEnumerable<IVerb> verbs, Interruption interruption)
+/// <summary>
+/// The top level of the program. It parses the arguments, runs the chosen command, and turns each failure into error
+/// lines and an exit code.
+/// </summary>
+/// <remarks>With the environment variable <c>TLC_DEBUG=1</c>, an unexpected exception keeps its stack trace.</remarks>
+internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruption interruption)
 {
     private const int HelpWidth = 110;
 
+    /// <summary>Runs the command that the arguments name, and returns its exit code.</summary>
     public async Task<int> RunAsync(string[] args)
     {
         var root = new RootCommand("Simulates blockchain-based federated learning over the mobile edge network.");
         UseHelpWithExamples(root);
-        foreach (var verb in verbs)
+        foreach (var command in commands)
         {
-            root.Add(verb.Create());
+            root.Add(command.Create());
         }
 
         // No response files: a value may start with '@'.
         var parsed = root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
+        // An action such as --help clears the parse errors: it runs even if a required argument is missing.
         if (parsed.Errors.Count > 0 && parsed.Action is not { ClearsParseErrors: true })
         {
-            ExplainErrors(parsed);
+            PrintParseErrors(parsed);
             return ExitCodes.BadInput;
         }
 
@@ -32,6 +38,7 @@ internal sealed class CommandLine(IEnumerable<IVerb> verbs, Interruption interru
             return await parsed.InvokeAsync(new InvocationConfiguration
             {
                 EnableDefaultExceptionHandler = false,
+                // Interruption handles Ctrl-C and SIGTERM instead.
                 ProcessTerminationTimeout = null,
             });
         }
@@ -43,50 +50,61 @@ internal sealed class CommandLine(IEnumerable<IVerb> verbs, Interruption interru
         {
             foreach (var line in e.Message.Split('\n'))
             {
-                Console.Error.WriteLine($"error: {OneLine(line)}");
+                Console.Error.WriteLine($"error: {ToSingleLine(line)}");
             }
 
             return ExitCodes.BadInput;
         }
         catch (Exception e) when (Environment.GetEnvironmentVariable("TLC_DEBUG") != "1")
         {
-            Console.Error.WriteLine($"error: {OneLine(e.Message)}");
+            Console.Error.WriteLine($"error: {ToSingleLine(e.Message)}");
             return ExitCodes.Failed;
         }
     }
 
-    private static string OneLine(string message) =>
+    private static string ToSingleLine(string message) =>
         string.Join(' ', message.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    /// <summary>Says on standard error what is wrong; System.CommandLine itself prints its help to standard output.</summary>
-    private static void ExplainErrors(ParseResult parsed)
+    /// <summary>Writes the parse errors and spelling suggestions to standard error.</summary>
+    /// <remarks>The default handling of System.CommandLine would print its help to standard output.</remarks>
+    private static void PrintParseErrors(ParseResult parsed)
     {
         var command = parsed.CommandResult.Command;
-        var verbNames = string.Join(", ", command.Subcommands.Select(verb => verb.Name));
-        IEnumerable<string> errors = command is not RootCommand ? parsed.Errors.Select(error => OneLine(error.Message))
-            : parsed.UnmatchedTokens is [var word, ..] ? [$"unknown verb or option '{word}'; verbs: {verbNames}"]
-            : [$"No command given. Available commands: {verbNames}"];
+        IEnumerable<string> errors = command is RootCommand
+            ? [DescribeMissingCommand(parsed)]
+            : parsed.Errors.Select(error => ToSingleLine(error.Message));
         foreach (var error in errors)
         {
             Console.Error.WriteLine($"error: {error}");
         }
 
-        var known = command.Subcommands.Select(verb => verb.Name)
-            .Concat(command.Options.Select(option => option.Name)).Append("--help").ToList();
+        // Suggest a known name for each unmatched word, and for each argument that looks like an option.
+        var known = command.Subcommands.Select(subcommand => subcommand.Name)
+            .Concat(command.Options.Select(option => option.Name))
+            .Append("--help")
+            .ToList();
         var unknown = parsed.UnmatchedTokens
             .Concat(parsed.Tokens.Where(token => token.Type == TokenType.Argument).Select(token => token.Value))
             .Where(word => parsed.UnmatchedTokens.Contains(word) || word.StartsWith('-'))
             .Distinct();
-        foreach (var wrong in unknown)
+        foreach (var unknownWord in unknown)
         {
-            if (Suggestion.For(wrong, known) is { } meant)
+            if (Suggestion.For(unknownWord, known) is { } suggestion)
             {
-                Console.Error.WriteLine($"did you mean '{meant}'?");
+                Console.Error.WriteLine($"did you mean '{suggestion}'?");
             }
         }
 
         var path = command is RootCommand ? "twolayerchain" : $"twolayerchain {command.Name}";
         Console.Error.WriteLine($"see {path} --help");
+    }
+
+    private static string DescribeMissingCommand(ParseResult parsed)
+    {
+        var names = string.Join(", ", parsed.CommandResult.Command.Subcommands.Select(command => command.Name));
+        return parsed.UnmatchedTokens is [var word, ..]
+            ? $"unknown command or option '{word}'; commands: {names}"
+            : $"No command given. Available commands: {names}";
     }
 
     private static void UseHelpWithExamples(RootCommand root)
@@ -97,7 +115,7 @@ internal sealed class CommandLine(IEnumerable<IVerb> verbs, Interruption interru
         root.Add(help);
     }
 
-    /// <summary>The library's help, then an example.</summary>
+    /// <summary>A help action that prints the standard help of System.CommandLine, followed by an example.</summary>
     private sealed class HelpWithExample(HelpAction help) : SynchronousCommandLineAction
     {
         public override bool ClearsParseErrors => true;
@@ -106,7 +124,9 @@ internal sealed class CommandLine(IEnumerable<IVerb> verbs, Interruption interru
         {
             help.MaxWidth = HelpWidth;
             help.Invoke(parseResult);
-            var example = parseResult.CommandResult.Command is VerbCommand verb ? verb.Example : "twolayerchain run";
+            var example = parseResult.CommandResult.Command is CommandWithExample command
+                ? command.Example
+                : "twolayerchain run";
             Console.Out.WriteLine($"Example:\n  {example}");
             return ExitCodes.Done;
         }

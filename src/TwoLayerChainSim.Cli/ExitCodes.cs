@@ -1,21 +1,24 @@
 namespace TwoLayerChainSim.Cli;
 
-/// <summary>Exit codes of every verb.</summary>
+/// <summary>The process exit codes, which all commands share.</summary>
 internal static class ExitCodes
 {
-    /// <summary>Everything was done.</summary>
+    /// <summary>The command succeeded.</summary>
     public const int Done = 0;
 
-    /// <summary>A run failed: a bug or a failing disk.</summary>
+    /// <summary>A run or a check failed, for example because of a bug or a disk error.</summary>
     public const int Failed = 1;
 
-    /// <summary>What the user gave cannot be used; nothing was written.</summary>
+    /// <summary>The arguments or an input file are invalid; nothing was written.</summary>
     public const int BadInput = 2;
 
-    /// <summary>A verdict is not what the scenario expects.</summary>
+    /// <summary>The outcome of a check, such as consensus safety, differs from the scenario's expectation.</summary>
     public const int NotAsExpected = 3;
 
-    /// <summary>No configuration meets the targets, a calibration misses, or a paper's claim gets another verdict than recorded.</summary>
+    /// <summary>
+    /// No configuration meets the targets, a calibration exceeds its error limit, or the verdict on a paper's claim
+    /// differs from the recorded verdict.
+    /// </summary>
     public const int NotMet = 4;
 
     /// <summary>Stopped by Ctrl-C (128 + SIGINT); finished work is kept.</summary>
@@ -23,4 +26,13 @@ internal static class ExitCodes
 
     /// <summary>Stopped by SIGTERM (128 + 15); finished work is kept.</summary>
     public const int Terminated = 143;
+
+    /// <summary>Returns the exit code for the outcome of a study.</summary>
+    /// <param name="ifUnexpected">The code for a study that ran without failure but had an unexpected result.</param>
+    public static int FromOutcome(ExperimentOutcome outcome, int ifUnexpected) => outcome switch
+    {
+        { Failure: not null } => Failed,
+        { IsAsExpected: true } => Done,
+        _ => ifUnexpected,
+    };
 }

@@ -3,13 +3,19 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>
-/// Turns Ctrl-C and SIGTERM into a cancelled token and the matching exit code. System.CommandLine's own handler would end the
-/// process 2 s after the signal and lose finished replications, so it is switched off.
+/// The signal handler that turns Ctrl-C (SIGINT) and SIGTERM into a cancelled token and the matching exit code.
 /// </summary>
+/// <remarks>
+/// The handler of System.CommandLine is switched off, because it would end the process 2 s after the signal and lose
+/// finished replications.
+/// </remarks>
 internal sealed class Interruption : IDisposable
 {
-    /// <summary>Batch systems kill a job 30 s after SIGTERM; after this time the process ends by itself.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(27);
+    /// <summary>
+    /// The time from the first signal until the process exits even if work is still running. Batch systems kill a job
+    /// 30 s after SIGTERM.
+    /// </summary>
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(27);
 
     private readonly CancellationTokenSource _source = new();
     private readonly PosixSignalRegistration _interrupt;
@@ -19,14 +25,16 @@ internal sealed class Interruption : IDisposable
 
     public Interruption()
     {
-        _interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, context => OnSignal(context, ExitCodes.Interrupted));
-        _terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => OnSignal(context, ExitCodes.Terminated));
+        _interrupt =
+            PosixSignalRegistration.Create(PosixSignal.SIGINT, context => OnSignal(context, ExitCodes.Interrupted));
+        _terminate =
+            PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => OnSignal(context, ExitCodes.Terminated));
     }
 
-    /// <summary>Cancelled by the first signal.</summary>
+    /// <summary>The token that the first signal cancels.</summary>
     public CancellationToken Token => _source.Token;
 
-    /// <summary>130 or 143 after a signal, else null.</summary>
+    /// <summary>The exit code for the first signal (130 or 143), or null if no signal has arrived.</summary>
     public int? ExitCode => _exitCode == 0 ? null : _exitCode;
 
     public void Dispose()
@@ -39,22 +47,23 @@ internal sealed class Interruption : IDisposable
 
     private void OnSignal(PosixSignalContext context, int exitCode)
     {
-        // GNU timeout and some batch systems send the same signal twice, which must not cut off what the first one
-        // began. A signal of the other kind takes its default action: the process ends at once.
-        var first = Interlocked.CompareExchange(ref _exitCode, exitCode, 0);
-        context.Cancel = first == 0 || first == exitCode;
-        if (first != 0)
+        // GNU timeout and some batch systems send the same signal twice; the repeat must not abort the shutdown.
+        // A signal of the other kind takes its default action: the process ends at once.
+        var earlierExitCode = Interlocked.CompareExchange(ref _exitCode, exitCode, comparand: 0);
+        var isFirstSignal = earlierExitCode == 0;
+        context.Cancel = isFirstSignal || earlierExitCode == exitCode;
+        if (!isFirstSignal)
         {
             return;
         }
 
         if (!Console.IsErrorRedirected)
         {
-            Console.Error.WriteLine(); // The line of progress ends here.
+            Console.Error.WriteLine(); // Ends the progress line.
         }
 
-        Console.Error.WriteLine($"Stopping (up to {Patience.TotalSeconds:0} s). Finished runs are saved.");
-        _deadline = new Timer(_ => Environment.Exit(exitCode), null, Patience, Timeout.InfiniteTimeSpan);
+        Console.Error.WriteLine($"Stopping (up to {GracePeriod.TotalSeconds:0} s). Finished runs are saved.");
+        _deadline = new Timer(_ => Environment.Exit(exitCode), null, GracePeriod, Timeout.InfiniteTimeSpan);
         _source.Cancel();
     }
 }

@@ -3,30 +3,38 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Cli;
 
-/// <summary>Reads the scenario that the command line asks for.</summary>
+/// <summary>The reader of a command's scenario: the scenario file plus the overrides from the options.</summary>
 internal static class ScenarioSource
 {
-    /// <summary>Upper limits of <c>--quick</c>.</summary>
-    private static readonly (string Key, int Most)[] QuickLimits =
+    /// <summary>The maximum value that <c>--quick</c> allows for each scenario key.</summary>
+    private static readonly (string Key, int Maximum)[] QuickLimits =
         [("replications", 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
 
+    /// <summary>The scenarios that <see cref="Substitute"/> has attached to parsed command lines.</summary>
     private static readonly ConditionalWeakTable<ParseResult, ResolvedScenario> Substitutes = [];
 
-    /// <summary>Makes a parsed command run this scenario, in place of the one that its file and options give.</summary>
+    /// <summary>
+    /// Makes a parsed command use the given scenario instead of its file and options. The command <c>collect</c> uses
+    /// this to apply the settings that the parts of a study recorded.
+    /// </summary>
     public static void Substitute(ParseResult parsed, ResolvedScenario scenario) => Substitutes.Add(parsed, scenario);
 
-    /// <summary>The scenario with the options applied, or what is wrong.</summary>
-    /// <param name="file">Scenario file; null for the built-in scenario.</param>
-    /// <param name="own">What the verb itself sets, whatever the options say.</param>
-    public static ScenarioReadResult Read(string? file, ParseResult parsed, params IEnumerable<ScenarioOverride> own)
+    /// <summary>
+    /// Reads the scenario and applies the options. Returns the diagnostics and, if valid, the scenario.
+    /// </summary>
+    /// <param name="file">The scenario file, or null for the built-in scenario.</param>
+    /// <param name="forced">The overrides that the command itself sets; they take precedence over the options.</param>
+    public static ScenarioReadResult Read(string? file, ParseResult parsed, params IEnumerable<ScenarioOverride> forced)
     {
         if (Substitutes.TryGetValue(parsed, out var substitute))
         {
             return new ScenarioReadResult(substitute, []);
         }
 
-        var overrides = SharedOptions.Overrides(parsed)
-            .Where(set => own.All(mine => mine.Key != ScenarioKeys.NameOf(set.Key))).Concat(own).ToList();
+        var overrides = SharedOptions.GetOverrides(parsed)
+            .Where(fromOption => forced.All(fromCommand => fromCommand.Key != ScenarioKeys.NameOf(fromOption.Key)))
+            .Concat(forced)
+            .ToList();
         var result = file is null
             ? ScenarioReader.ReadText(BuiltInScenario.Text, BuiltInScenario.Name, overrides)
             : ScenarioReader.ReadFile(file, overrides);
@@ -35,19 +43,23 @@ internal static class ScenarioSource
             result = VariantReader.Replace(result.Scenario, variants);
         }
 
-        return parsed.GetValue(SharedOptions.Quick) && result.Scenario is { } scenario ? Quick(scenario) : result;
+        return parsed.GetValue(SharedOptions.Quick) && result.Scenario is { } scenario
+            ? ApplyQuickLimits(scenario)
+            : result;
     }
 
-    /// <summary>The scenario, after its warnings were shown; null after its errors were shown.</summary>
-    /// <param name="own">What the verb itself sets.</param>
-    public static ResolvedScenario? ReadOrExplain(string? file, ParseResult parsed, params IEnumerable<ScenarioOverride> own)
+    /// <summary>Reads the scenario and prints its warnings and errors. Returns null if there are errors.</summary>
+    /// <param name="forced">The overrides that the command itself sets; they take precedence over the options.</param>
+    public static ResolvedScenario? ReadAndPrintDiagnostics(
+        string? file, ParseResult parsed, params IEnumerable<ScenarioOverride> forced)
     {
-        var result = Read(file, parsed, own);
-        Explain(result.Diagnostics);
+        var result = Read(file, parsed, forced);
+        PrintDiagnostics(result.Diagnostics);
         return result.Scenario;
     }
 
-    public static void Explain(IReadOnlyCollection<ScenarioDiagnostic> diagnostics)
+    /// <summary>Writes the diagnostics to standard error, followed by the number of errors if there are any.</summary>
+    public static void PrintDiagnostics(IReadOnlyCollection<ScenarioDiagnostic> diagnostics)
     {
         foreach (var diagnostic in diagnostics)
         {
@@ -61,11 +73,22 @@ internal static class ScenarioSource
         }
     }
 
-    /// <summary>Lowers what the file says; what the command line says stays.</summary>
-    private static ScenarioReadResult Quick(ResolvedScenario scenario) => scenario.With(QuickLimits
-        .Where(limit => scenario[limit.Key].Value.Number > limit.Most
-            && (scenario[limit.Key].Origin.Line > 0 || scenario[limit.Key].Origin == ValueOrigin.Default))
-        .Select(limit => new ScenarioOverride(limit.Key, limit.Most.ToString(CultureInfo.InvariantCulture), "--quick")));
+    /// <summary>Lowers values from the file and defaults to the limits. Values from the command line stay.</summary>
+    private static ScenarioReadResult ApplyQuickLimits(ResolvedScenario scenario)
+    {
+        var overrides = new List<ScenarioOverride>();
+        foreach (var (key, maximum) in QuickLimits)
+        {
+            var resolved = scenario[key];
+            var isFromFileOrDefault = resolved.Origin.Line > 0 || resolved.Origin == ValueOrigin.Default;
+            if (isFromFileOrDefault && resolved.Value.Number > maximum)
+            {
+                overrides.Add(new ScenarioOverride(key, maximum.ToString(CultureInfo.InvariantCulture), "--quick"));
+            }
+        }
+
+        return scenario.With(overrides);
+    }
 }
 
 /// <summary>The small scenario that <c>run</c> uses when no file is given; it takes a few seconds.</summary>

@@ -3,37 +3,44 @@ using TwoLayerChainSim.Engine.SimSharp;
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>
-/// Options that mean the same in every verb. Values stay text until the scenario reader checks them, so the user's culture
-/// never touches a number.
+/// The options that have the same meaning in every command, and the methods that create and read options.
 /// </summary>
+/// <remarks>
+/// An option that sets a scenario key keeps its value as text until the scenario reader validates it, so the user's
+/// locale never affects a number. "(key x)" in a description names the scenario key that the option sets.
+/// </remarks>
 internal static class SharedOptions
 {
-    public static Option<string?> Seed { get; } = Text("--seed", "Seed of all random streams (key seed)", "n");
+    public static Option<string?> Seed { get; } =
+        CreateTextOption("--seed", "Seed of all random streams (key seed)", "n");
 
     public static Option<string?> Replications { get; } =
-        Text("--replications", "Independent runs per scheme that trains (key replications)", "n");
+        CreateTextOption("--replications", "Independent runs per scheme that trains (key replications)", "n");
 
     public static Option<string?> Data { get; } =
-        Text("--data", "Folder with MNIST-like IDX files, plain or .gz, instead of the generated digits", "dir");
+        CreateTextOption(
+            "--data", "Folder with MNIST-like IDX files, plain or .gz, instead of the generated digits", "dir");
 
-    public static Option<string?> Scheme { get; } = WithWords(
-        Text("--scheme", "Scheme to simulate (key scheme); see list", "name"), Words("scheme"));
+    public static Option<string?> Scheme { get; } = WithCompletions(
+        CreateTextOption("--scheme", "Scheme to simulate (key scheme); see list", "name"), GetChoices("scheme"));
 
-    public static Option<string[]> Beside { get; } = WithWords(
+    public static Option<string[]> Beside { get; } = WithCompletions(
         new Option<string[]>("--beside")
         {
             Description = "Also explain and play the same episode of this scheme; repeatable",
             HelpName = "scheme",
             DefaultValueFactory = _ => [],
         },
-        Words("scheme"));
+        GetChoices("scheme"));
 
-    public static Option<string?> Incentive { get; } = WithWords(
-        Text(
-            "--incentive", "Incentive of all runs (key incentive), or several a,b to compare (key compare.incentives)", "name[,name]"),
-        Words("incentive"));
+    public static Option<string?> Incentive { get; } = WithCompletions(
+        CreateTextOption(
+            "--incentive", "Incentive of all runs (key incentive), or several a,b to compare (key compare.incentives)",
+            "name[,name]"),
+        GetChoices("incentive"));
 
-    public static Option<string[]> Set { get; } = Pairs("--set", "Set a scenario key; repeatable", "key=value");
+    public static Option<string[]> Set { get; } =
+        CreateKeyValueOption("--set", "Set a scenario key; repeatable", "key=value");
 
     public static Option<string[]> Variant { get; } = new("--variant")
     {
@@ -46,7 +53,7 @@ internal static class SharedOptions
         Description = "Fewer replications: 2 for training, 5 per delay point, 1 and 50 trials per stress point",
     };
 
-    public static Option<long?> Threads { get; } = WholeNumber(
+    public static Option<long?> Threads { get; } = CreateIntegerOption(
         "--threads", "Parallel runs; does not affect results (default: all processors)", 1, 1024);
 
     public static Option<string?> Output { get; } = new("--output")
@@ -80,116 +87,148 @@ internal static class SharedOptions
         Description = "Continue the interrupted study in the --output folder",
     };
 
-    public static Option<string?> Part { get; } = Text(
+    public static Option<string?> Part { get; } = CreateTextOption(
         "--part", "Run part k of n into its own subfolder of --output; see collect", "k/n");
 
-    public static Option<string> Engine { get; } = Choice(
-        "--engine", "Event engine; does not affect results (simsharp is slower)", EngineChoice.Words);
+    public static Option<string> Engine { get; } = CreateChoiceOption(
+        "--engine", "Event engine; does not affect results (simsharp is slower)", EngineChoice.Names);
 
-    public static Option<string> Format { get; } = Choice("--format", "Format of standard output", "table", "json", "csv");
+    public static Option<string> Format { get; } =
+        CreateChoiceOption("--format", "Format of standard output", "table", "json", "csv");
 
-    public static Option<string> Progress { get; } = Choice("--progress", "Progress on standard error", "auto", "live", "plain", "off");
+    public static Option<string> Progress { get; } =
+        CreateChoiceOption("--progress", "Progress on standard error", "auto", "live", "plain", "off");
 
-    /// <summary>The options of the verb map with their keys.</summary>
-    public static ImmutableArray<(Option<string?> Option, string Key)> OfMap { get; } =
+    /// <summary>The options of the command <c>map</c>, each with the scenario key that it sets.</summary>
+    public static ImmutableArray<(Option<string?> Option, string Key)> MapOptions { get; } =
     [
-        (Text("--x", "Horizontal axis: values of any key (key map.x)", "key=a,b,c"), "map.x"),
-        (Text("--y", "Vertical axis (key map.y)", "key=a,b,c"), "map.y"),
-        (Text("--between", "What competes (key map.between)", "key=a,b"), "map.between"),
-        (WithWords(Text("--by", "What decides the winner (key map.by, default: delay)", "word"), Words("map.by")), "map.by"),
+        (CreateTextOption("--x", "Horizontal axis: values of any key (key map.x)", "key=a,b,c"), "map.x"),
+        (CreateTextOption("--y", "Vertical axis (key map.y)", "key=a,b,c"), "map.y"),
+        (CreateTextOption("--between", "What competes (key map.between)", "key=a,b"), "map.between"),
+        (WithCompletions(
+            CreateTextOption("--by", "What decides the winner (key map.by, default: delay)", "word"),
+            GetChoices("map.by")), "map.by"),
     ];
 
-    /// <summary>The options that shape the scenario.</summary>
-    public static IEnumerable<Option> OfScenario => [Set, Seed, Replications, Data, Quick, Format];
+    /// <summary>The options of most commands that read a scenario.</summary>
+    public static IEnumerable<Option> ScenarioOptions => [Set, Seed, Replications, Data, Quick, Format];
 
-    /// <summary>The values that the command line puts in place of those of the file.</summary>
-    public static IEnumerable<ScenarioOverride> Overrides(ParseResult parsed)
+    /// <summary>Returns the scenario values that the options override.</summary>
+    public static IEnumerable<ScenarioOverride> GetOverrides(ParseResult parsed)
     {
         foreach (var pair in parsed.GetValue(Set)!)
         {
-            var at = pair.IndexOf('=', StringComparison.Ordinal);
-            yield return new(pair[..at], pair[(at + 1)..]);
+            var separator = pair.IndexOf('=', StringComparison.Ordinal);
+            yield return new ScenarioOverride(pair[..separator], pair[(separator + 1)..]);
         }
 
-        foreach (var (option, key) in ((Option<string?>, string)[])
-            [(Seed, "seed"), (Replications, "replications"), (Scheme, "scheme"), (Data, "learning.data-directory"), .. OfMap])
+        (Option<string?> Option, string Key)[] optionsWithKeys =
+        [
+            (Seed, "seed"),
+            (Replications, "replications"),
+            (Scheme, "scheme"),
+            (Data, "learning.data-directory"),
+            .. MapOptions,
+        ];
+        foreach (var (option, key) in optionsWithKeys)
         {
             if (parsed.GetValue(option) is { } value)
             {
-                yield return new(key, value, option.Name);
+                yield return new ScenarioOverride(key, value, option.Name);
                 if (key == "map.between")
                 {
-                    yield return new("compare.variants", "{}", option.Name);
+                    // The competitors of --between replace the variants that the file defines.
+                    yield return new ScenarioOverride("compare.variants", "{}", option.Name);
                 }
             }
         }
 
         if (parsed.GetValue(Incentive) is { } incentives)
         {
-            yield return new("compare.incentives", $"[{incentives}]", Incentive.Name);
+            yield return new ScenarioOverride("compare.incentives", $"[{incentives}]", Incentive.Name);
             if (!incentives.Contains(',', StringComparison.Ordinal))
             {
-                yield return new("incentive", incentives, Incentive.Name);
+                yield return new ScenarioOverride("incentive", incentives, Incentive.Name);
             }
         }
 
         if (parsed.GetValue(Data) is not null)
         {
-            yield return new("learning.data", "idx", Data.Name);
+            yield return new ScenarioOverride("learning.data", "idx", Data.Name);
         }
     }
 
-    /// <summary>How to run a verb; options that it does not have are at their defaults.</summary>
+    /// <summary>Returns the execution settings. Options that the command does not have take their defaults.</summary>
     /// <exception cref="InputException">The options for the result folder contradict each other.</exception>
-    public static ExperimentSettings Settings(ParseResult parsed)
+    public static ExperimentSettings GetSettings(ParseResult parsed)
     {
-        var (output, force, resume) = (parsed.GetValue(Output), parsed.GetValue(Force), parsed.GetValue(Resume));
-        var part = PartOf(parsed);
-        return resume && force ? throw new InputException("--force and --resume: give one of them")
-            : part is not null && output is null ? throw new InputException("--part needs --output DIR, the same for all parts")
-            : resume && output is null ? throw new InputException("--resume needs --output DIR, the folder to continue in")
-            : new()
+        var output = parsed.GetValue(Output);
+        var force = parsed.GetValue(Force);
+        var resume = parsed.GetValue(Resume);
+        var part = GetPart(parsed);
+        if (resume && force)
+        {
+            throw new InputException("--force and --resume: give one of them");
+        }
+
+        if (part is not null && output is null)
+        {
+            throw new InputException("--part needs --output DIR, the same for all parts");
+        }
+
+        if (resume && output is null)
+        {
+            throw new InputException("--resume needs --output DIR, the folder to continue in");
+        }
+
+        return new ExperimentSettings
+        {
+            Threads = GetThreadCount(parsed),
+            Calendar = EngineChoice.GetCalendarFactory(parsed.GetValue(Engine) ?? EngineChoice.Names[0]),
+            Share = part is null ? null : (part, GetPortableArguments(parsed)),
+            Location = new()
             {
-                Threads = ThreadsOf(parsed),
-                Calendar = EngineChoice.Calendar(parsed.GetValue(Engine) ?? EngineChoice.Words[0]),
-                Share = part is null ? null : (part, Command(parsed)),
-                Location = new()
-                {
-                    Output = part is null ? output : Path.Combine(output!, part.FolderName),
-                    Force = force,
-                    Resume = resume,
-                },
-            };
+                Output = part is null ? output : Path.Combine(output!, part.FolderName),
+                Force = force,
+                Resume = resume,
+            },
+        };
     }
 
-    public static int ThreadsOf(ParseResult parsed) => (int?)parsed.GetValue(Threads) ?? Environment.ProcessorCount;
+    /// <summary>Returns the value of <c>--threads</c>, or the number of processors if the option is absent.</summary>
+    public static int GetThreadCount(ParseResult parsed) =>
+        (int?)parsed.GetValue(Threads) ?? Environment.ProcessorCount;
 
-    /// <summary>The share of the runs that is asked for; null for all.</summary>
-    public static StudyPart? PartOf(ParseResult parsed) =>
+    /// <summary>Returns the share of the runs that <c>--part</c> selects, or null for all runs.</summary>
+    public static StudyPart? GetPart(ParseResult parsed) =>
         parsed.GetValue(Part) is { } share ? StudyPart.Parse(share, Environment.GetEnvironmentVariable) : null;
 
-    /// <summary>What was asked for, without what concerns this machine only.</summary>
-    private static ImmutableArray<string> Command(ParseResult parsed)
+    /// <summary>
+    /// Returns the arguments without the options that concern only this invocation, so that <c>collect</c> can repeat
+    /// the command on another machine.
+    /// </summary>
+    private static ImmutableArray<string> GetPortableArguments(ParseResult parsed)
     {
-        Option[] ofMachine = [Part, Output, Force, Resume, Threads, Progress, Format, Engine];
+        Option[] localOptions = [Part, Output, Force, Resume, Threads, Progress, Format, Engine];
         var words = ImmutableArray.CreateBuilder<string>();
         for (var i = 0; i < parsed.Tokens.Count; i++)
         {
-            if (Array.Find(ofMachine, option => option.Name == parsed.Tokens[i].Value) is not { } left)
+            var localOption = Array.Find(localOptions, option => option.Name == parsed.Tokens[i].Value);
+            if (localOption is null)
             {
                 words.Add(parsed.Tokens[i].Value);
             }
-            else if (left.ValueType != typeof(bool))
+            else if (localOption.ValueType != typeof(bool))
             {
-                i++; // Its value goes too.
+                i++; // Skips the option's value too.
             }
         }
 
         return words.ToImmutable();
     }
 
-    /// <summary>The scenario file; a word that starts with <c>-</c> is a misspelt option.</summary>
-    public static Argument<string?> File(string description, bool isRequired) => new("file")
+    /// <summary>Creates a file argument. It rejects a value that starts with <c>-</c> as a misspelt option.</summary>
+    public static Argument<string?> CreateFileArgument(string description, bool isRequired) => new("file")
     {
         Description = description,
         Arity = isRequired ? ArgumentArity.ExactlyOne : ArgumentArity.ZeroOrOne,
@@ -205,34 +244,38 @@ internal static class SharedOptions
         },
     };
 
-    /// <summary>An option that names a key of the scenario before <c>=</c>.</summary>
-    public static Option<string[]> Pairs(string name, string description, string form) => WithWords(
-        new Option<string[]>(name)
-        {
-            Description = description,
-            HelpName = form,
-            DefaultValueFactory = _ => [],
-            Validators =
+    /// <summary>Creates a repeatable option whose values start with a scenario key and <c>=</c>.</summary>
+    public static Option<string[]> CreateKeyValueOption(string name, string description, string placeholder) =>
+        WithCompletions(
+            new Option<string[]>(name)
             {
-                result =>
+                Description = description,
+                HelpName = placeholder,
+                DefaultValueFactory = _ => [],
+                Validators =
                 {
-                    foreach (var token in result.Tokens.Where(token => !token.Value.Contains('=', StringComparison.Ordinal)))
+                    result =>
                     {
-                        result.AddError($"{name} {token.Value}: write {name} {form}");
-                    }
+                        foreach (var token in result.Tokens.Where(
+                            token => !token.Value.Contains('=', StringComparison.Ordinal)))
+                        {
+                            result.AddError($"{name} {token.Value}: write {name} {placeholder}");
+                        }
+                    },
                 },
             },
-        },
-        ScenarioKeys.All.Select(key => key.Path + "="));
+            ScenarioKeys.All.Select(key => key.Path + "="));
 
-    /// <summary>An option whose value stays text.</summary>
-    public static Option<string?> Text(string name, string description, string form) =>
-        new(name) { Description = description, HelpName = form };
+    /// <summary>Creates an option whose value is not parsed. The help shows the placeholder for the value.</summary>
+    public static Option<string?> CreateTextOption(string name, string description, string placeholder) =>
+        new(name) { Description = description, HelpName = placeholder };
 
-    private static IEnumerable<string> Words(string key) =>
+    /// <summary>Returns the allowed values of a scenario key that has a fixed set of choices.</summary>
+    private static IEnumerable<string> GetChoices(string key) =>
         ScenarioKeys.All[ScenarioKeys.IndexOf(key)].Choices.Select(choice => choice.Name);
 
-    private static Option<string> Choice(string name, string description, params string[] words)
+    /// <summary>Creates an option that accepts only the given words. The first word is the default.</summary>
+    private static Option<string> CreateChoiceOption(string name, string description, params string[] words)
     {
         var option = new Option<string>(name)
         {
@@ -244,37 +287,42 @@ internal static class SharedOptions
         return option;
     }
 
-    private static Option<T> WithWords<T>(Option<T> option, IEnumerable<string> words)
+    /// <summary>Adds words to an option's shell completions, and returns the option.</summary>
+    private static Option<T> WithCompletions<T>(Option<T> option, IEnumerable<string> words)
     {
         option.CompletionSources.Add([.. words]);
         return option;
     }
 
-    /// <summary>A whole number in a range, whatever the user's culture is.</summary>
-    public static Option<long?> WholeNumber(string name, string description, long low, long high) => new(name)
-    {
-        Description = description,
-        HelpName = "n",
-        CustomParser = result =>
+    /// <summary>Creates an option for an integer in an inclusive range, parsed independently of the locale.</summary>
+    public static Option<long?> CreateIntegerOption(string name, string description, long minimum, long maximum) =>
+        new(name)
         {
-            if (long.TryParse(result.Tokens[0].Value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                && number >= low && number <= high)
+            Description = description,
+            HelpName = "n",
+            CustomParser = result =>
             {
-                return number;
-            }
+                if (long.TryParse(
+                    result.Tokens[0].Value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                    && number >= minimum && number <= maximum)
+                {
+                    return number;
+                }
 
-            result.AddError($"{name}: found '{result.Tokens[0].Value}'; allowed: a whole number from {low} to {high}");
-            return null;
-        },
-    };
+                result.AddError(
+                    $"{name}: found '{result.Tokens[0].Value}'; allowed: a whole number from {minimum} to {maximum}");
+                return null;
+            },
+        };
 }
 
-/// <summary>The event engines; all give the same results.</summary>
+/// <summary>The choices of <c>--engine</c>: implementations of the event calendar that give the same results.</summary>
 internal static class EngineChoice
 {
-    public static string[] Words { get; } = ["built-in", "simsharp"];
+    /// <summary>The engine names; the first is the default.</summary>
+    public static string[] Names { get; } = ["built-in", "simsharp"];
 
-    public static Func<IEventCalendar> Calendar(string word) => word switch
+    public static Func<IEventCalendar> GetCalendarFactory(string word) => word switch
     {
         "built-in" => () => new LadderCalendar(),
         "simsharp" => () => new SimSharpCalendar(),

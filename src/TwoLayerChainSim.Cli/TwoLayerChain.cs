@@ -1,16 +1,19 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Cli.Verbs;
+using TwoLayerChainSim.Cli.Commands;
 
 namespace TwoLayerChainSim;
 
-/// <summary>The command line of the simulator, for programs with schemes, rules, attacks, protocols or metrics of their own.</summary>
+/// <summary>
+/// The entry point of the simulator's command line. A user's program calls it to add its own schemes, aggregation
+/// rules, attacks, protocols or metrics.
+/// </summary>
 public static class TwoLayerChain
 {
-    /// <summary>Runs the verb that the arguments ask for, with the program's own entries in all catalogues.</summary>
-    /// <param name="args">Such as <c>compare study.yaml</c>.</param>
-    /// <param name="own">Entries of catalogues: a scheme, a rule of aggregation, an attack, a consensus protocol, a metric.</param>
+    /// <summary>Adds the given entries to the catalogues, then runs the command that the arguments name.</summary>
+    /// <param name="args">The command-line arguments, such as <c>compare study.yaml</c>.</param>
+    /// <param name="own">The user's schemes, aggregation rules, attacks, consensus protocols and metrics.</param>
     /// <returns>The exit code.</returns>
     public static async Task<int> RunAsync(string[] args, params IEnumerable<ICatalogueEntry> own)
     {
@@ -23,14 +26,15 @@ public static class TwoLayerChain
 
         CultureInfo.CurrentCulture = CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
 
-        // Empty: no configuration files or environment variables of the working directory may change a run.
+        // An empty builder, so that no configuration file or environment variable can change a run.
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Services.AddSingleton<Interruption>();
         builder.Services.AddSingleton<IExperimentRunner>(new ExperimentRunner(TimeProvider.System));
         builder.Services.AddSingleton(services =>
         {
             var interruption = services.GetRequiredService<Interruption>();
-            return new CommandLine(VerbCatalog.Create(interruption, services.GetRequiredService<IExperimentRunner>()), interruption);
+            var runner = services.GetRequiredService<IExperimentRunner>();
+            return new CommandLine(CommandCatalog.Create(interruption, runner), interruption);
         });
 
         using var host = builder.Build();

@@ -2,18 +2,25 @@ using System.Diagnostics;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Swarm.Twins;
 
-namespace TwoLayerChainSim.Cli.Verbs;
+namespace TwoLayerChainSim.Cli.Commands;
 
-/// <summary><c>campaign --twins</c>: all schedules of twins on some protocols.</summary>
+/// <summary>
+/// The action of <c>campaign --twins</c>, which tests Byzantine consensus protocols with the Twins method.
+/// </summary>
+/// <remarks>
+/// Twins emulates a Byzantine replica by running two correct copies with the same identity. A schedule fixes the leader
+/// and the network partition of each view.
+/// </remarks>
 internal static class TwinsAction
 {
     private const int Views = 4;
 
-    /// <param name="every">One schedule of so many is run.</param>
+    /// <summary>Runs the schedules on each protocol, prints one row per protocol and returns the exit code.</summary>
+    /// <param name="every">The sampling interval: one schedule in this many is run.</param>
     public static int Run(string[] protocols, int every, ParseResult parsed, Interruption interruption)
     {
         var rows = ImmutableArray.CreateBuilder<ImmutableArray<ResultCell>>();
-        var broken = 0L;
+        var violations = 0L;
         foreach (var protocol in protocols.Where(_ => !interruption.Token.IsCancellationRequested))
         {
             if (ConsensusCatalog.Find(protocol).FaultModel != FaultModel.Byzantine)
@@ -22,21 +29,22 @@ internal static class TwinsAction
                 continue;
             }
 
-            var clock = Stopwatch.StartNew();
+            var stopwatch = Stopwatch.StartNew();
             TwinsReport report;
             using (var reporter = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
             {
                 var total = (TwinsSpace.EnumerateSchedules(Views).Count + every - 1) / every;
                 report = new TwinsCampaign(ConsensusCatalog.FindCommittee(protocol)).Run(
-                    Views, every, SharedOptions.Settings(parsed).Threads,
+                    Views, every, SharedOptions.GetSettings(parsed).Threads,
                     new CountedProgress(reporter, total, $"schedules of {protocol}"), interruption.Token);
             }
 
-            broken += report.Broken;
+            violations += report.Broken;
             rows.Add([protocol, report.Schedules, report.AllDecided, report.SomeDecided, report.Broken, report.Events]);
             Console.Error.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{protocol}: {clock.Elapsed.TotalSeconds:0.0} s, {report.Schedules / clock.Elapsed.TotalSeconds:0} schedules/s"));
+                $"{protocol}: {stopwatch.Elapsed.TotalSeconds:0.0} s, "
+                    + $"{report.Schedules / stopwatch.Elapsed.TotalSeconds:0} schedules/s"));
             if (report.FirstBroken is { } first)
             {
                 Console.Error.WriteLine($"{protocol}: schedule {first.Schedule}: {first.Result.Violations[0]}");
@@ -44,8 +52,9 @@ internal static class TwinsAction
         }
 
         var table = new ResultTable(
-            "twins", "", ["protocol", "schedules", "all_decided", "some_decided", "violations", "events"], rows.DrainToImmutable());
+            "twins", "", ["protocol", "schedules", "all_decided", "some_decided", "violations", "events"],
+            rows.DrainToImmutable());
         TableWriter.Write(table, parsed.GetValue(SharedOptions.Format)!);
-        return interruption.ExitCode ?? (broken == 0 ? ExitCodes.Done : ExitCodes.NotAsExpected);
+        return interruption.ExitCode ?? (violations == 0 ? ExitCodes.Done : ExitCodes.NotAsExpected);
     }
 }

@@ -1,45 +1,63 @@
 namespace TwoLayerChainSim.Cli.Output;
 
-/// <summary>
-/// Shows progress on standard error: on a terminal one line that is rewritten in place with carriage returns and blanks (no
-/// escape codes at all), elsewhere a line after 10 s and then one a minute.
-/// </summary>
+/// <summary>The progress display on standard error.</summary>
+/// <remarks>
+/// In live mode (the default on a terminal), one line is rewritten in place with carriage returns and spaces, without
+/// escape codes. In plain mode, a line is written after 10 s and then once a minute.
+/// </remarks>
 internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposable
 {
-    private const int MostColumns = 80;
+    private const int MaximumColumns = 80;
     private static readonly TimeSpan LiveInterval = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan FirstPlainLine = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan FirstPlainLineDelay = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan PlainInterval = TimeSpan.FromSeconds(60);
 
     private readonly Lock _lock = new();
     private readonly TextWriter _writer;
     private readonly TimeProvider _clock;
     private readonly long _start;
-    private readonly Func<int>? _columns;
+
+    /// <summary>The function that returns the terminal width in live mode; null in the other modes.</summary>
+    private readonly Func<int>? _getTerminalWidth;
     private readonly ITimer? _timer;
     private ExperimentProgress _latest;
+
+    /// <summary>
+    /// The timestamp of the first report with a known total, from which the remaining time is estimated.
+    /// </summary>
     private long? _workStart;
     private bool _isDisposed;
 
     /// <param name="mode"><c>auto</c>, <c>live</c>, <c>plain</c> or <c>off</c>.</param>
-    /// <param name="columns">Width of the terminal, which may change; null where no line can be rewritten.</param>
+    /// <param name="columns">
+    /// The function that returns the current terminal width, or null if the writer cannot rewrite a line.
+    /// </param>
     public ProgressReporter(string mode, TextWriter writer, Func<int>? columns, TimeProvider clock)
     {
-        (_writer, _clock, _start) = (writer, clock, clock.GetTimestamp());
-        _columns = mode == "live" ? columns ?? (() => MostColumns) : mode == "auto" ? columns : null;
+        _writer = writer;
+        _clock = clock;
+        _start = clock.GetTimestamp();
+        _getTerminalWidth = mode switch
+        {
+            "live" => columns ?? (() => MaximumColumns),
+            "auto" => columns,
+            _ => null,
+        };
         if (mode != "off")
         {
-            _timer = _columns is null
-                ? clock.CreateTimer(_ => Show(), null, FirstPlainLine, PlainInterval)
+            _timer = _getTerminalWidth is null
+                ? clock.CreateTimer(_ => Show(), null, FirstPlainLineDelay, PlainInterval)
                 : clock.CreateTimer(_ => Show(), null, LiveInterval, LiveInterval);
         }
     }
 
-    public static ProgressReporter OnStandardError(string mode) => new(
-        mode,
-        Console.Error,
-        Console.IsErrorRedirected || Environment.GetEnvironmentVariable("TERM") == "dumb" ? null : () => Console.WindowWidth,
-        TimeProvider.System);
+    /// <summary>Creates a reporter that writes to standard error, in a mode of <c>--progress</c>.</summary>
+    public static ProgressReporter OnStandardError(string mode)
+    {
+        var canRewriteLines = !Console.IsErrorRedirected && Environment.GetEnvironmentVariable("TERM") != "dumb";
+        Func<int>? columns = canRewriteLines ? () => Console.WindowWidth : null;
+        return new ProgressReporter(mode, Console.Error, columns, TimeProvider.System);
+    }
 
     public void Report(ExperimentProgress value)
     {
@@ -55,13 +73,13 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         }
     }
 
-    /// <summary>Writes sentences and a table that stay above the line of progress; nothing when progress is off.</summary>
+    /// <summary>Writes sentences and a table above the progress line. Writes nothing if progress is off.</summary>
     public void Interject(IEnumerable<string> sentences, ResultTable? table)
     {
         string[] lines =
         [
-            .. sentences.SelectMany(sentence => TextTable.Lines(sentence, MostColumns)),
-            .. table is null ? [] : TextTable.Lines(table, MostColumns),
+            .. sentences.SelectMany(sentence => TextTable.ToLines(sentence, MaximumColumns)),
+            .. table is null ? [] : TextTable.ToLines(table, MaximumColumns),
         ];
         if (_timer is null || lines.Length == 0)
         {
@@ -79,7 +97,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         _timer?.Dispose();
         lock (_lock)
         {
-            if (_columns is not null && !_isDisposed)
+            if (_getTerminalWidth is not null && !_isDisposed)
             {
                 Rewrite(string.Empty);
                 _writer.Write('\r');
@@ -91,7 +109,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
 
     private void WriteAboveProgress(string text)
     {
-        if (_columns is not null)
+        if (_getTerminalWidth is not null)
         {
             Rewrite(string.Empty);
             _writer.Write('\r');
@@ -109,46 +127,56 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
                 return;
             }
 
-            if (_columns is null)
+            if (_getTerminalWidth is null)
             {
-                _writer.WriteLine(Line());
+                _writer.WriteLine(FormatProgressLine());
             }
             else
             {
-                Rewrite(Line());
+                Rewrite(FormatProgressLine());
             }
         }
     }
 
-    /// <summary>Writes over the last line; the last column stays free, since a full line would push the cursor to the next one.</summary>
+    /// <summary>
+    /// Overwrites the progress line. The last column stays empty, because a full line would move the cursor to the next
+    /// line.
+    /// </summary>
     private void Rewrite(string line)
     {
-        var columns = _columns!();
-        var width = Math.Min(MostColumns, columns > 0 ? columns : MostColumns) - 1;
+        var columns = _getTerminalWidth!();
+        var width = Math.Min(MaximumColumns, columns > 0 ? columns : MaximumColumns) - 1;
         _writer.Write('\r' + (line.Length > width ? line[..width] : line.PadRight(width)));
     }
 
-    /// <summary>Time since the start, share done, time left in proportion to the work, activity.</summary>
-    private string Line()
+    /// <summary>
+    /// Formats the elapsed time, the percentage done, the extrapolated remaining time and the current activity.
+    /// </summary>
+    private string FormatProgressLine()
     {
         var (done, total, activity) = _latest;
-        var elapsed = Clock(_clock.GetElapsedTime(_start));
+        var elapsed = FormatDuration(_clock.GetElapsedTime(_start));
         if (total <= 0)
         {
             return string.Create(CultureInfo.InvariantCulture, $"{elapsed} {activity}");
         }
 
-        var left = done <= 0
-            ? "time left unknown"
-            : $"about {Clock(_clock.GetElapsedTime(_workStart!.Value) * Math.Max(0, (total / done) - 1))} left";
-        return string.Create(CultureInfo.InvariantCulture, $"{elapsed} {Math.Floor(100 * done / total),3:0} % done, {left}: {activity}");
+        var left = "time left unknown";
+        if (done > 0)
+        {
+            var timeLeft = _clock.GetElapsedTime(_workStart!.Value) * Math.Max(0, (total / done) - 1);
+            left = $"about {FormatDuration(timeLeft)} left";
+        }
+
+        return string.Create(
+            CultureInfo.InvariantCulture, $"{elapsed} {Math.Floor(100 * done / total),3:0} % done, {left}: {activity}");
     }
 
-    private static string Clock(TimeSpan time) =>
+    private static string FormatDuration(TimeSpan time) =>
         string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalMinutes}:{time.Seconds:00}");
 }
 
-/// <summary>Adds up what workers have done and shows it.</summary>
+/// <summary>An adapter that sums the counts that parallel workers report, and forwards the sum as progress.</summary>
 internal sealed class CountedProgress(IProgress<ExperimentProgress> reporter, long total, string unit) : IProgress<long>
 {
     private long _done;
@@ -156,6 +184,6 @@ internal sealed class CountedProgress(IProgress<ExperimentProgress> reporter, lo
     public void Report(long value)
     {
         var done = Interlocked.Add(ref _done, value);
-        reporter.Report(new(done, total, $"{done} of {total} {unit}"));
+        reporter.Report(new ExperimentProgress(done, total, $"{done} of {total} {unit}"));
     }
 }

@@ -4,68 +4,84 @@ using System.Text.Json.Nodes;
 
 namespace TwoLayerChainSim.Cli.Output;
 
-/// <summary>Writes tables to standard output for people (rounded), as JSON or as CSV (exact).</summary>
+/// <summary>
+/// The writer of tables to standard output: as text with rounded numbers, or as JSON or CSV with exact numbers.
+/// </summary>
 internal static class TableWriter
 {
-    /// <summary>Width for redirected output: nothing is broken into lines.</summary>
+    /// <summary>The width for redirected output, large enough that no line wraps.</summary>
     private const int UnlimitedWidth = 10_000;
 
-    private const int LeastWidth = 80;
+    private const int MinimumWidth = 80;
 
-    private static readonly JsonSerializerOptions JsonForm = new()
+    private static readonly JsonSerializerOptions JsonOptions = new()
     {
         WriteIndented = true,
         NewLine = "\n",
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>Writes tables for people, without escape codes; as wide as they need when the output is redirected.</summary>
-    public static void WriteForPeople(IEnumerable<ResultTable> tables)
+    /// <summary>Writes tables as text without escape codes. Redirected output is not wrapped.</summary>
+    public static void WriteAsText(IEnumerable<ResultTable> tables)
     {
-        var texts = tables.Select(table => string.Join('\n', TextTable.Lines(table, ScreenWidth))).Where(text => text.Length > 0);
+        var texts = tables.Select(table => string.Join('\n', TextTable.ToLines(table, ScreenWidth)))
+            .Where(text => text.Length > 0);
         Console.Out.WriteLine(string.Join("\n\n", texts));
     }
 
-    /// <summary>Writes a sentence, broken at blanks on a terminal.</summary>
+    /// <summary>Writes a sentence, word-wrapped on a terminal.</summary>
     public static void WriteSentence(string sentence)
     {
-        foreach (var line in TextTable.Lines(sentence, ScreenWidth))
+        foreach (var line in TextTable.ToLines(sentence, ScreenWidth))
         {
             Console.Out.WriteLine(line);
         }
     }
 
     /// <summary>Writes a table in a format of <see cref="SharedOptions.Format"/>.</summary>
-    /// <param name="forPeople">What people see instead; null for the table.</param>
-    public static void Write(ResultTable table, string format, IEnumerable<ResultTable>? forPeople = null) =>
-        Write(format, ToJson(table), table, () => WriteForPeople(forPeople ?? [table]));
+    /// <param name="textTables">The tables that replace the table in the text format, or null to keep it.</param>
+    public static void Write(ResultTable table, string format, IEnumerable<ResultTable>? textTables = null) =>
+        Write(format, ToJson(table), table, () => WriteAsText(textTables ?? [table]));
 
-    /// <param name="main">The table for CSV; null for none.</param>
-    public static void Write(string format, JsonNode document, ResultTable? main, Action forPeople)
+    /// <summary>Writes the JSON document, the CSV table or the text, depending on the format.</summary>
+    /// <param name="csvTable">The table for the CSV format, or null to write nothing in that format.</param>
+    /// <param name="writeText">The action that writes the text format.</param>
+    public static void Write(string format, JsonNode document, ResultTable? csvTable, Action writeText)
     {
         switch (format)
         {
             case "json":
-                Console.Out.Write(document.ToJsonString(JsonForm) + "\n");
+                Console.Out.Write(document.ToJsonString(JsonOptions) + "\n");
                 break;
             case "csv":
-                Console.Out.Write(main?.ToCsv());
+                Console.Out.Write(csvTable?.ToCsv());
                 break;
             default:
-                forPeople();
+                writeText();
                 break;
         }
     }
 
-    /// <summary>The rows as JSON objects with the column names as keys.</summary>
-    public static JsonArray ToJson(ResultTable table) => new([.. table.Rows.Select(row => new JsonObject(
-        row.Select((cell, i) => KeyValuePair.Create(
-            table.Columns[i].Name,
-            cell.Text is { } text ? JsonValue.Create(text) : cell.Number is { } number ? (JsonNode)JsonValue.Create(number) : null))))]);
+    /// <summary>Converts a table to an array with one JSON object per row, keyed by column name.</summary>
+    public static JsonArray ToJson(ResultTable table)
+    {
+        JsonObject ToJsonRow(ImmutableArray<ResultCell> row) =>
+            new(row.Select((cell, i) => KeyValuePair.Create(table.Columns[i].Name, (JsonNode?)ToJsonValue(cell))));
 
-    /// <summary>Tables as one JSON object with their names as keys.</summary>
+        return new JsonArray([.. table.Rows.Select(ToJsonRow)]);
+    }
+
+    /// <summary>Converts tables to one JSON object, keyed by table name.</summary>
     public static JsonObject ToJson(IEnumerable<ResultTable> tables) =>
         new(tables.Select(table => KeyValuePair.Create(table.Name, (JsonNode?)ToJson(table))));
 
-    private static int ScreenWidth => Console.IsOutputRedirected ? UnlimitedWidth : Math.Max(LeastWidth, Console.WindowWidth);
+    private static JsonValue? ToJsonValue(ResultCell cell) => cell switch
+    {
+        { Text: { } text } => JsonValue.Create(text),
+        { Number: { } number } => JsonValue.Create(number),
+        _ => null,
+    };
+
+    private static int ScreenWidth =>
+        Console.IsOutputRedirected ? UnlimitedWidth : Math.Max(MinimumWidth, Console.WindowWidth);
 }

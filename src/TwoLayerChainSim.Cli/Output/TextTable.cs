@@ -3,44 +3,52 @@ using Spectre.Console.Rendering;
 
 namespace TwoLayerChainSim.Cli.Output;
 
-/// <summary>
-/// Tables and sentences for people as plain lines. When a table is wider than the screen, names of columns break at
-/// underscores, long texts wrap, and columns that still do not fit follow below in blocks that repeat the key columns.
-/// </summary>
+/// <summary>The layout of tables and sentences as lines of plain text.</summary>
+/// <remarks>
+/// If a table is wider than the screen, column names break at underscores and long texts wrap. Columns that still do
+/// not fit follow below in further blocks. Each block repeats the key columns, which identify a row.
+/// </remarks>
 internal static class TextTable
 {
+    /// <summary>The number of spaces after each column.</summary>
     private const int Gap = 2;
 
-    /// <summary>What the border adds to each column and to the line.</summary>
+    /// <summary>The number of characters that the border adds to each column, and once more to the line.</summary>
     private const int Border = 1;
 
-    private const int LeastTextWidth = 12;
+    private const int MinimumTextWidth = 12;
 
-    /// <summary>The lines of a table; none for a table without rows.</summary>
-    /// <param name="width">Characters of a line, at least 40.</param>
-    public static IEnumerable<string> Lines(ResultTable table, int width)
+    /// <summary>Returns the lines of a table; a table without rows has none.</summary>
+    /// <param name="width">The line width in characters, at least 40.</param>
+    public static IEnumerable<string> ToLines(ResultTable table, int width)
     {
         if (table.Rows.Length == 0)
         {
             return [];
         }
 
-        TextColumn[] columns = [.. table.Columns.Select((column, i) => TextColumn.Of(column.Name, [.. table.Rows.Select(row => row[i])]))];
-        var title = table.Title.Length > 0 ? Lines(new Text(table.Title), width) : [];
-        var blocks = Blocks(columns, table.KeyColumns, width)
-            .Select((block, number) => (number > 0 ? [""] : title).Concat(Lines(Grid(block), width)));
-        return blocks.SelectMany(lines => lines);
+        var columns = table.Columns
+            .Select((column, i) => TextColumn.Create(column.Name, [.. table.Rows.Select(row => row[i])]))
+            .ToArray();
+        var title = table.Title.Length > 0 ? Render(new Text(table.Title), width) : [];
+
+        // The title precedes the first block, and an empty line precedes each further block.
+        return SplitIntoBlocks(columns, table.KeyColumns, width)
+            .SelectMany((block, index) => (index == 0 ? title : [""]).Concat(Render(CreateGrid(block), width)));
     }
 
-    public static IEnumerable<string> Lines(string sentence, int width) => Lines(new Text(sentence), width);
+    /// <summary>Returns the lines of a word-wrapped sentence.</summary>
+    public static IEnumerable<string> ToLines(string sentence, int width) => Render(new Text(sentence), width);
 
-    /// <summary>The key columns with as many others as fit, as often as it takes.</summary>
-    private static IEnumerable<IReadOnlyList<TextColumn>> Blocks(TextColumn[] columns, int keyColumns, int width)
+    /// <summary>Splits the columns into blocks, each with the key columns and as many other columns as fit.</summary>
+    private static IEnumerable<IReadOnlyList<TextColumn>> SplitIntoBlocks(
+        TextColumn[] columns, int keyColumns, int width)
     {
         var block = columns[..keyColumns].ToList();
         foreach (var column in columns[keyColumns..])
         {
-            if (block.Count > keyColumns && block.Append(column).Sum(one => one.LeastWidth + Gap + Border) + Border > width)
+            var widthWithColumn = block.Append(column).Sum(member => member.MinimumWidth + Gap + Border) + Border;
+            if (block.Count > keyColumns && widthWithColumn > width)
             {
                 yield return block;
                 block = [.. columns[..keyColumns]];
@@ -52,7 +60,7 @@ internal static class TextTable
         yield return block;
     }
 
-    private static Table Grid(IReadOnlyList<TextColumn> columns)
+    private static Table CreateGrid(IReadOnlyList<TextColumn> columns)
     {
         var grid = new Table { Border = TableBorder.Simple };
         foreach (var column in columns)
@@ -60,8 +68,8 @@ internal static class TextTable
             grid.AddColumn(new TableColumn(new Text(column.Header))
             {
                 Alignment = column.IsNumeric ? Justify.Right : Justify.Left,
-                Width = column.IsNumeric ? column.LeastWidth : null,
-                Padding = new(0, 0, Gap, 0),
+                Width = column.IsNumeric ? column.MinimumWidth : null,
+                Padding = new Padding(left: 0, top: 0, right: Gap, bottom: 0),
             });
         }
 
@@ -73,10 +81,10 @@ internal static class TextTable
         return grid;
     }
 
-    private static IEnumerable<string> Lines(IRenderable content, int width)
+    private static IEnumerable<string> Render(IRenderable content, int width)
     {
         using var text = new StringWriter(CultureInfo.InvariantCulture);
-        var console = AnsiConsole.Create(new()
+        var console = AnsiConsole.Create(new AnsiConsoleSettings
         {
             Ansi = AnsiSupport.No,
             ColorSystem = ColorSystemSupport.NoColors,
@@ -90,48 +98,59 @@ internal static class TextTable
 
     private sealed record TextColumn(string Header, string[] Cells, bool IsNumeric)
     {
-        /// <summary>Characters below which the column does not fit.</summary>
-        public int LeastWidth => IsNumeric
+        /// <summary>The minimum width in characters. Numbers never wrap; headers and texts may.</summary>
+        public int MinimumWidth => IsNumeric
             ? Math.Max(Cells.Max(cell => cell.Length), Header.Split(' ').Max(word => word.Length))
-            : Math.Min(LeastTextWidth, Cells.Append(Header).Max(cell => cell.Length));
+            : Math.Min(MinimumTextWidth, Cells.Append(Header).Max(cell => cell.Length));
 
-        public static TextColumn Of(string name, ResultCell[] cells)
+        public static TextColumn Create(string name, ResultCell[] cells)
         {
-            var texts = RoundedNumbers.Of(cells);
-            return new(name.Replace('_', ' '), texts, texts.All(IsNumber));
+            var texts = RoundedNumbers.Format(cells);
+            return new TextColumn(name.Replace('_', ' '), texts, texts.All(IsNumber));
         }
 
-        /// <summary>A number, also one with its uncertainty, or nothing.</summary>
+        /// <summary>Returns whether a cell is empty or starts with a number, as in "3.1 ± 0.2".</summary>
         private static bool IsNumber(string cell) =>
-            cell.Length == 0 || double.TryParse(cell.Split(' ')[0].Replace('−', '-'), CultureInfo.InvariantCulture, out _);
+            cell.Length == 0
+                || double.TryParse(cell.Split(' ')[0].Replace('−', '-'), CultureInfo.InvariantCulture, out _);
     }
 }
 
-/// <summary>The cells of a column for people: four significant digits of its largest number, the same decimals in every cell.</summary>
+/// <summary>
+/// The rounding of a column's numbers for display. All cells get the same number of decimals, chosen so that the
+/// largest number has four significant digits.
+/// </summary>
 internal static class RoundedNumbers
 {
-    private const int Digits = 4;
-    private const int LeastDecimals = 2;
-    private const int MostDecimals = 9;
+    private const int SignificantDigits = 4;
+    private const int MinimumDecimals = 2;
+    private const int MaximumDecimals = 9;
 
-    /// <summary>Numbers from here on are written with an exponent.</summary>
-    private const double Huge = 1e12;
+    /// <summary>The magnitude from which numbers are written with an exponent.</summary>
+    private const double ExponentThreshold = 1e12;
 
-    public static string[] Of(IReadOnlyList<ResultCell> column)
+    public static string[] Format(IReadOnlyList<ResultCell> column)
     {
-        double[] sizes = [.. column.Where(cell => cell.Number is not null).Select(cell => Math.Abs(cell.Number!.Value))];
-        var largest = sizes.DefaultIfEmpty(0).Max();
-        var form = largest >= Huge ? "G" + Digits : "F" + Decimals(largest, sizes);
-        return [.. column.Select(cell => cell.Text ?? cell.Number?.ToString(form, CultureInfo.InvariantCulture) ?? "")];
+        double[] magnitudes =
+            [.. column.Where(cell => cell.Number is not null).Select(cell => Math.Abs(cell.Number!.Value))];
+        var largest = magnitudes.DefaultIfEmpty(0).Max();
+        var format = largest >= ExponentThreshold ? "G" + SignificantDigits : "F" + CountDecimals(largest, magnitudes);
+        return
+        [
+            .. column.Select(cell => cell.Text ?? cell.Number?.ToString(format, CultureInfo.InvariantCulture) ?? ""),
+        ];
     }
 
-    /// <summary>Decimals that show the digits wanted, but none that are zero in every number.</summary>
-    private static int Decimals(double largest, double[] sizes)
+    /// <summary>
+    /// Returns the number of decimals for the significant digits, less those that are zero in every number.
+    /// </summary>
+    private static int CountDecimals(double largest, double[] magnitudes)
     {
         var wanted = largest > 0
-            ? Math.Clamp(Digits - 1 - (int)Math.Floor(Math.Log10(largest)), LeastDecimals, MostDecimals)
+            ? Math.Clamp(SignificantDigits - 1 - (int)Math.Floor(Math.Log10(largest)), MinimumDecimals, MaximumDecimals)
             : 0;
         return Enumerable.Range(0, wanted).FirstOrDefault(
-            decimals => sizes.All(size => Math.Round(size, decimals) == Math.Round(size, wanted)), wanted);
+            decimals => magnitudes.All(magnitude => Math.Round(magnitude, decimals) == Math.Round(magnitude, wanted)),
+            wanted);
     }
 }

@@ -8,5 +8,6 @@ public class EngineChoiceTests
 {
     [Fact]
     public void Each_word_is_an_engine_of_its_own() => Assert.Equal(
-        [typeof(LadderCalendar), typeof(SimSharpCalendar)], EngineChoice.Words.Select(word => EngineChoice.Calendar(word)().GetType()));
+        [typeof(LadderCalendar), typeof(SimSharpCalendar)],
+        EngineChoice.Names.Select(name => EngineChoice.GetCalendarFactory(name)().GetType()));
 }

@@ -1,6 +1,6 @@
 using System.Globalization;
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Cli.Verbs;
+using TwoLayerChainSim.Cli.Commands;
 using TwoLayerChainSim.Experiments;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
@@ -26,7 +26,7 @@ internal sealed class ScriptedProgram : IExperimentRunner
 
     /// <summary>The command line with all verbs.</summary>
     public static CommandLine Create(Interruption interruption, IExperimentRunner runner) =>
-        new(VerbCatalog.Create(interruption, runner), interruption);
+        new(CommandCatalog.Create(interruption, runner), interruption);
 
     public async Task<ExperimentOutcome> RunAsync(
         Experiment experiment, ExperimentSettings settings, IProgress<ExperimentProgress> progress,

@@ -20,7 +20,7 @@ public class TextTableTests
 
         Assert.Equal(
             ["Title", " scheme   delay", "              s", "──────────────────", " a         1.50", " bb       12.25", " c"],
-            TextTable.Lines(table, 80));
+            TextTable.ToLines(table, 80));
     }
 
     [Theory]
@@ -29,7 +29,7 @@ public class TextTableTests
     [InlineData(100)]
     public void A_wide_table_of_numbers_continues_below_with_its_key_repeated(int width)
     {
-        var lines = TextTable.Lines(Episodes, width).ToList();
+        var lines = TextTable.ToLines(Episodes, width).ToList();
 
         Assert.All(lines, line => Assert.InRange(line.Length, 0, width));
         var blocks = lines.Count(line => line.StartsWith(" episode ", StringComparison.Ordinal));
@@ -47,7 +47,7 @@ public class TextTableTests
         const string Long = "every selected device of the cell takes part in the consensus of the local chain";
         var table = new ResultTable("t", "", ["key", "meaning", "source"], [["network.placement", Long, Long]]);
 
-        var lines = TextTable.Lines(table, 60).ToList();
+        var lines = TextTable.ToLines(table, 60).ToList();
 
         Assert.All(lines, line => Assert.InRange(line.Length, 1, 60));
         var words = string.Join(' ', lines.Skip(2)).Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -55,7 +55,7 @@ public class TextTableTests
     }
 
     [Fact]
-    public void A_table_without_rows_is_not_shown() => Assert.Empty(TextTable.Lines(Episodes with { Rows = [] }, 80));
+    public void A_table_without_rows_is_not_shown() => Assert.Empty(TextTable.ToLines(Episodes with { Rows = [] }, 80));
 
     [Theory]
     [InlineData(new[] { 0.291, 0.5682 }, new[] { "0.2910", "0.5682" })]
@@ -65,7 +65,7 @@ public class TextTableTests
     [InlineData(new[] { 1234567.0, 0.5 }, new[] { "1234567.0", "0.5" })]
     [InlineData(new[] { 2.5e13, 1 }, new[] { "2.5E+13", "1" })]
     public void A_column_has_four_digits_and_the_same_decimals_everywhere(double[] numbers, string[] texts) =>
-        Assert.Equal(texts, RoundedNumbers.Of([.. numbers.Select(number => (ResultCell)(double?)number)]));
+        Assert.Equal(texts, RoundedNumbers.Format([.. numbers.Select(number => (ResultCell)(double?)number)]));
 
     private static double Delay(int row, int column) => row + (column / 13.0);
 }

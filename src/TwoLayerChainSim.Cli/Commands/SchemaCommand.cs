@@ -1,11 +1,11 @@
-namespace TwoLayerChainSim.Cli.Verbs;
+namespace TwoLayerChainSim.Cli.Commands;
 
-/// <summary><c>schema</c>: the JSON schema by which editors know the keys of a scenario.</summary>
-internal sealed class SchemaVerb : IVerb
+/// <summary>The command <c>schema</c>, which prints the JSON schema of scenario files for use in editors.</summary>
+internal sealed class SchemaCommand : ICliCommand
 {
     public Command Create()
     {
-        var command = new VerbCommand(
+        var command = new CommandWithExample(
             "schema", "Prints the JSON schema that lets editors complete and check scenarios", "schema", null, []);
         command.SetAction(_ => Console.Out.Write(ScenarioSchema.ToJson()));
         return command;

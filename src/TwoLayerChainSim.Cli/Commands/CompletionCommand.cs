@@ -1,9 +1,15 @@
-namespace TwoLayerChainSim.Cli.Verbs;
+namespace TwoLayerChainSim.Cli.Commands;
 
-/// <summary><c>completion SHELL</c>: a script with which the shell completes verbs, options, words and keys.</summary>
-internal sealed class CompletionVerb : IVerb
+/// <summary>
+/// The command <c>completion SHELL</c>, which prints a shell script that completes commands, options, choices and
+/// scenario keys.
+/// </summary>
+internal sealed class CompletionCommand : ICliCommand
 {
-    /// <summary>Each script asks the program itself for what can follow, by the directive <c>[suggest:n]</c>.</summary>
+    /// <summary>
+    /// The script for each shell. A script gets its candidates from this program through the System.CommandLine
+    /// directive <c>[suggest:n]</c>, where n is the cursor position.
+    /// </summary>
     private static readonly Dictionary<string, string> Scripts = new()
     {
         ["bash"] = """
@@ -51,8 +57,9 @@ internal sealed class CompletionVerb : IVerb
     {
         var shell = new Argument<string?>("shell") { Description = string.Join(", ", Scripts.Keys) };
         shell.AcceptOnlyFromAmong([.. Scripts.Keys]);
-        var command = new VerbCommand(
-            "completion", "Writes a script that completes verbs, options and keys in a shell", "completion bash", shell, []);
+        var command = new CommandWithExample(
+            "completion", "Writes a script that completes commands, options and keys in a shell", "completion bash",
+            shell, []);
         command.SetAction(parsed => Console.Out.WriteLine(Scripts[parsed.GetRequiredValue(shell)!]));
         return command;
     }

@@ -1,7 +1,10 @@
-namespace TwoLayerChainSim.Cli.Verbs;
+namespace TwoLayerChainSim.Cli.Commands;
 
-/// <summary><c>compare FILE</c>: both figures with all schemes, or several incentives against each other.</summary>
-internal sealed class CompareVerb(Interruption interruption, IExperimentRunner runner) : ExperimentVerb(interruption, runner)
+/// <summary>
+/// The command <c>compare FILE</c>, which compares schemes, variants or incentives by accuracy and by delay.
+/// </summary>
+internal sealed class CompareCommand(Interruption interruption, IExperimentRunner runner)
+    : ExperimentCommand(interruption, runner)
 {
     public override Command Create() => Create(
         "compare", "Compares the schemes: accuracy against episode, and delay against devices per MEC node",

@@ -1,20 +1,20 @@
 using System.Text.Json.Nodes;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 
-namespace TwoLayerChainSim.Cli.Verbs;
+namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
 /// The command <c>validate FILE</c>, which lists a scenario's errors and warnings, and the programs that it would
 /// start.
 /// </summary>
-internal sealed class ValidateVerb : IVerb
+internal sealed class ValidateCommand : ICliCommand
 {
     public Command Create()
     {
-        var file = SharedOptions.File("Scenario file or built-in name", isRequired: true);
-        var command = new VerbCommand(
+        var file = SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
+        var command = new CommandWithExample(
             "validate", "Checks a scenario and lists everything that is wrong with it",
-            "validate topologies/feng2022.yaml", file, [SharedOptions.Scheme, .. SharedOptions.OfScenario]);
+            "validate topologies/feng2022.yaml", file, [SharedOptions.Scheme, .. SharedOptions.ScenarioOptions]);
         command.SetAction(parsed => Validate(parsed.GetRequiredValue(file)!, parsed));
         return command;
     }
@@ -47,7 +47,7 @@ internal sealed class ValidateVerb : IVerb
 
     private static void PrintSummary(string file, ScenarioReadResult result)
     {
-        ScenarioSource.Explain(result.Diagnostics);
+        ScenarioSource.PrintDiagnostics(result.Diagnostics);
         if (result.Scenario is { } scenario)
         {
             var written = scenario.Values.Count(value => value.Origin != ValueOrigin.Default);

@@ -1,11 +1,11 @@
-namespace TwoLayerChainSim.Cli.Verbs;
+namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>The command <c>collect DIR...</c>, which merges the parts of a study into one result folder.</summary>
 /// <remarks>
 /// It merges the parts' journals and then repeats their command with <c>--resume</c> and their settings. That command
 /// finds every run finished, and only writes the tables and the report.
 /// </remarks>
-internal sealed class CollectVerb : IVerb
+internal sealed class CollectCommand : ICliCommand
 {
     private readonly Argument<string[]> _folders = new("folders")
     {
@@ -21,11 +21,11 @@ internal sealed class CollectVerb : IVerb
     };
 
     private readonly Option<string?> _data =
-        SharedOptions.Text("--data", "Folder of the data set that the parts used, if it has moved", "dir");
+        SharedOptions.CreateTextOption("--data", "Folder of the data set that the parts used, if it has moved", "dir");
 
     public Command Create()
     {
-        var command = new VerbCommand(
+        var command = new CommandWithExample(
             "collect",
             "Merges the parts of a study (--part) into one result folder",
             "collect parts --output results",
@@ -76,6 +76,6 @@ internal sealed class CollectVerb : IVerb
         var fileArgument = resume.CommandResult.Command.Arguments.OfType<Argument<string?>>().FirstOrDefault();
         var file = fileArgument is null ? null : resume.GetValue(fileArgument);
         var original = ScenarioSource.Read(file, resume, movedData).Scenario;
-        return PartScenario.Recover(part, original, file, [.. movedData, .. SharedOptions.Overrides(resume)]);
+        return PartScenario.Recover(part, original, file, [.. movedData, .. SharedOptions.GetOverrides(resume)]);
     }
 }

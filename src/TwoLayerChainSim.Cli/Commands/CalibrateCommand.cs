@@ -1,0 +1,67 @@
+using TwoLayerChainSim.Experiments.Studies.Calibration;
+
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>calibrate MEASURED FILE</c>, which fits scenario keys to measurements of a real system and tests the
+/// fitted scenario on held-out measurements.
+/// </summary>
+internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
+{
+    private static readonly Option<string?> Fit =
+        SharedOptions.CreateTextOption(
+            "--fit", "Keys to fit (default: the one or two that affect the rows most)", "key[,key]");
+
+    private static readonly Option<string?> Within =
+        SharedOptions.CreateTextOption("--within", "Largest held-out error that passes (default: 10)", "percent");
+
+    public Command Create()
+    {
+        var measured = new Argument<string>("measured")
+        {
+            Description = "CSV file with metric, value, unit, fit and scenario keys",
+        };
+        var file = SharedOptions.CreateFileArgument("Scenario of the measured system", isRequired: true);
+        var command = new CommandWithExample(
+            "calibrate", "Fits a scenario to your measurements and tests its predictions",
+            "calibrate examples/etcd/measured.csv examples/etcd/etcd.yaml", measured,
+            [
+                Fit, Within, SharedOptions.Set, SharedOptions.Seed, SharedOptions.Replications, SharedOptions.Format,
+                SharedOptions.Threads,
+                SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume, SharedOptions.Progress,
+                SharedOptions.Engine,
+            ]);
+        command.Arguments.Add(file);
+        command.SetAction(parsed => Run(parsed.GetRequiredValue(measured), parsed.GetRequiredValue(file)!, parsed));
+        return command;
+    }
+
+    private int Run(string measured, string file, ParseResult parsed)
+    {
+        var fittedKeys = (parsed.GetValue(Fit) ?? "")
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        var calibrator = new Calibrator(
+            new MeasuredFile(measured), fittedKeys, ParseTolerance(parsed.GetValue(Within) ?? "10"),
+            TimeProvider.System);
+        if (ScenarioSource.ReadAndPrintDiagnostics(file, parsed) is not { } scenario)
+        {
+            return ExitCodes.BadInput;
+        }
+
+        ProgramNotice.Write(scenario);
+        ExperimentOutcome outcome;
+        using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        {
+            outcome = calibrator.Run(scenario, SharedOptions.GetSettings(parsed), progress, interruption.Token);
+        }
+
+        OutcomeWriter.Print(outcome, parsed);
+        return interruption.ExitCode ?? (outcome.IsAsExpected ? ExitCodes.Done : ExitCodes.NotMet);
+    }
+
+    /// <summary>Converts the percentage of <c>--within</c> to a fraction.</summary>
+    private static double ParseTolerance(string text) =>
+        CsvNumbers.TryParse(text.TrimEnd('%')) is > 0 and var percent
+            ? percent / 100
+            : throw new InputException($"--within: found '{text}'; allowed: a percentage above 0, such as 5 or 2.5%");
+}

@@ -1,0 +1,176 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using TwoLayerChainSim.Swarm;
+using TwoLayerChainSim.Swarm.Shrinking;
+
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>campaign</c>, which checks consensus protocols in many scenarios with randomly drawn faults.
+/// </summary>
+/// <remarks>
+/// A record is the complete description of one drawn scenario; <c>campaign replay FILE</c> runs a record again. A
+/// scenario's verdict is "unknown" if it tested nothing. With <c>--twins</c>, the command enumerates Byzantine
+/// schedules instead of drawing faults; see <see cref="TwinsAction"/>.
+/// </remarks>
+internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
+{
+    private const long MaximumScenarios = 1_000_000_000_000;
+
+    /// <summary>The share of unknown verdicts at which a campaign fails, because it tested too little.</summary>
+    private const double UnknownShareLimit = 0.05;
+
+    /// <summary>The minimum number of scenarios for which <see cref="UnknownShareLimit"/> applies.</summary>
+    private const long MinimumScenariosForShare = 2_000;
+
+    private readonly Option<long?> _scenarios = SharedOptions.CreateIntegerOption(
+        "--scenarios", "Number of scenarios (default: 20000)", 1, MaximumScenarios);
+
+    private readonly Option<long?> _seed =
+        SharedOptions.CreateIntegerOption("--seed", "Seed of the campaign (default: 1)", 0, long.MaxValue);
+
+    private readonly Option<string[]> _protocols = new("--protocol")
+    {
+        Description = "Protocols to draw from (default: all committees)",
+        HelpName = "name",
+        AllowMultipleArgumentsPerToken = true,
+        DefaultValueFactory = _ => [.. SwarmGenerator.AllProtocols],
+    };
+
+    private readonly Option<bool> _twins = new("--twins")
+    {
+        Description = "Instead, try all schedules of 4 replicas with one twin over 4 views: 1,502,936 per protocol",
+    };
+
+    private readonly Option<long?> _every = SharedOptions.CreateIntegerOption(
+        "--every", "With --twins: run only one schedule in n (default: 1)", 1, 1_502_936);
+
+    private readonly Option<string?> _output = SharedOptions.CreateTextOption(
+        "--output", "Folder for the records that failed (default: output/campaign-<seed>)", "dir");
+
+    public Command Create()
+    {
+        _protocols.AcceptOnlyFromAmong(
+            [.. SwarmGenerator.AllProtocols, .. RenamedWords.OldNames(SwarmGenerator.AllProtocols)]);
+        var command = new CommandWithExample(
+            "campaign", "Tests consensus protocols against randomly drawn faults",
+            "campaign --scenarios 2000 --progress off", null,
+            [_scenarios, _seed, _protocols, _twins, _every, SharedOptions.Threads, _output, SharedOptions.Part,
+                SharedOptions.Format, SharedOptions.Progress]);
+        command.Add(CreateReplay());
+        command.SetAction(parsed => parsed.GetValue(_twins)
+            ? TwinsAction.Run(
+                GetProtocols(parsed), (int)(parsed.GetValue(_every) ?? 1), parsed, interruption)
+            : Run(parsed));
+        return command;
+    }
+
+    /// <summary>Returns the selected protocols without duplicates, with former names mapped to current names.</summary>
+    private string[] GetProtocols(ParseResult parsed) =>
+        [
+            .. parsed.GetValue(_protocols)!
+                .Select(name => RenamedWords.NameOf(name, SwarmGenerator.AllProtocols.Contains)).Distinct(),
+        ];
+
+    private static CommandWithExample CreateReplay()
+    {
+        var file = SharedOptions.CreateFileArgument("Record of a scenario", isRequired: true);
+        var replay = new CommandWithExample(
+            "replay", "Prints every message of one scenario, and its verdict", "campaign replay record.yaml", file);
+        replay.SetAction(parsed => Replay(parsed.GetRequiredValue(file)!));
+        return replay;
+    }
+
+    private static int Replay(string file)
+    {
+        var record = SwarmRecordText.ReadFile(file, out var remarks);
+        ScenarioSource.PrintDiagnostics(remarks);
+        var result = SwarmRunner.Run(record, new() { Observer = new EventLogWriter(Console.Out) });
+        foreach (var violation in result.Violations)
+        {
+            Console.Out.WriteLine(violation);
+        }
+
+        Console.Out.WriteLine($"{result.Verdict} {result.Reason}".TrimEnd());
+        return result.IsAsExpected ? ExitCodes.Done : ExitCodes.NotAsExpected;
+    }
+
+    private int Run(ParseResult parsed)
+    {
+        var defaults = new CampaignOptions();
+        var options = new CampaignOptions
+        {
+            Scenarios = parsed.GetValue(_scenarios) ?? defaults.Scenarios,
+            Seed = (ulong)(parsed.GetValue(_seed) ?? (long)defaults.Seed),
+            Protocols = GetProtocols(parsed),
+            Threads = SharedOptions.GetThreadCount(parsed),
+            Part = SharedOptions.GetPart(parsed),
+        };
+        var stopwatch = Stopwatch.StartNew();
+        CampaignReport report;
+        using (var reporter = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        {
+            report = new SwarmCampaign(options).Run(
+                new CountedProgress(reporter, options.Scenarios, "scenarios"), interruption.Token);
+        }
+
+        Print(report, stopwatch.Elapsed, parsed.GetValue(SharedOptions.Format)!);
+        SaveFailures(report, parsed.GetValue(_output) ?? $"output/campaign-{options.Seed}");
+        var testedTooLittle = report.Scenarios >= MinimumScenariosForShare && report.UnknownShare >= UnknownShareLimit;
+        return interruption.ExitCode
+            ?? (report.Unexpected == 0 && !testedTooLittle ? ExitCodes.Done : ExitCodes.NotAsExpected);
+    }
+
+    private static void Print(CampaignReport report, TimeSpan elapsed, string format)
+    {
+        ResultTable[] tables =
+        [
+            CampaignTables.BuildVerdictTable(report),
+            CampaignTables.BuildProbeTable(report),
+            CampaignTables.BuildFailureTable(report),
+        ];
+        var document = new JsonObject
+        {
+            ["scenarios"] = report.Scenarios,
+            ["events"] = report.Events,
+            ["unexpected"] = report.Unexpected,
+            ["unknown_share"] = report.UnknownShare,
+            ["trace_hash"] = report.TraceHash.ToString("x16", CultureInfo.InvariantCulture),
+            ["generator_version"] = SwarmGenerator.Version,
+            ["tables"] = TableWriter.ToJson(tables),
+        };
+        var summary = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{report.Scenarios} scenarios, {report.Events} events, {report.Unexpected} unexpected verdicts, "
+            + $"{100 * report.UnknownShare:0.0} % tested nothing, hash {report.TraceHash:x16}");
+        TableWriter.Write(format, document, csvTable: tables[0], writeText: () =>
+        {
+            TableWriter.WriteAsText(tables);
+            TableWriter.WriteSentence(summary);
+        });
+        Console.Error.WriteLine(string.Create(
+            CultureInfo.InvariantCulture,
+            $"{elapsed.TotalSeconds:0.0} s, {report.Scenarios / elapsed.TotalSeconds:0} scenarios/s, "
+            + $"{report.Events / elapsed.TotalSeconds / 1e6:0.00} million events/s"));
+    }
+
+    /// <summary>
+    /// Writes each failed record to a file and prints the command that replays it. If the failure recurs, also writes a
+    /// minimized record that fails in the same way.
+    /// </summary>
+    private static void SaveFailures(CampaignReport report, string folder)
+    {
+        foreach (var failure in report.Failures)
+        {
+            Directory.CreateDirectory(folder);
+            var path = Path.Combine(folder, $"{failure.Record.Protocol}-{failure.Number}.yaml");
+            File.WriteAllText(path, failure.ToString());
+            Console.Error.WriteLine($"twolayerchain campaign replay {path}");
+            if (!SwarmRunner.Run(failure.Record).IsAsExpected)
+            {
+                var minimizedPath = ReproFile.Write(folder, new RecordShrinker().Shrink(failure.Record));
+                Console.Error.WriteLine($"twolayerchain campaign replay {minimizedPath}");
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+using System.Runtime.InteropServices;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>doctor [DIR]</c>, which checks that this machine can write results and PNG figures. Given a result
+/// folder, it verifies the folder's files against its manifest instead.
+/// </summary>
+internal sealed class DoctorCommand : ICliCommand
+{
+    public Command Create()
+    {
+        var folder = new Argument<string?>("folder")
+        {
+            Description = "Result folder to verify against its manifest; omit it to check this machine",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var command = new CommandWithExample(
+            "doctor", "Checks this machine, or the files of a result folder", "doctor", folder, []);
+        command.SetAction(
+            parsed => parsed.GetValue(folder) is { } results ? CheckResultFolder(results) : CheckMachine());
+        return command;
+    }
+
+    private static int CheckResultFolder(string folder)
+    {
+        var problems = FolderCheck.Problems(folder, out var files);
+        foreach (var problem in problems)
+        {
+            Console.Error.WriteLine($"error: {problem}");
+        }
+
+        Console.Out.WriteLine(problems.Count == 0
+            ? $"{folder}: all {files} files are intact"
+            : $"{folder}: {problems.Count} of {files} files are changed or missing");
+        return problems.Count == 0 ? ExitCodes.Done : ExitCodes.Failed;
+    }
+
+    private static int CheckMachine()
+    {
+        var runtime = RuntimeInformation.FrameworkDescription;
+        var memoryGiB = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / (double)(1L << 30);
+        PrintStatus(true, FormattableString.Invariant(
+            $"{runtime}, {Environment.ProcessorCount} processors, {memoryGiB:0.#} GB of memory"));
+        var isWritable = CanWriteToWorkingDirectory();
+        PrintStatus(isWritable, isWritable
+            ? "results can be written into this folder"
+            : "nothing can be written into this folder: use --output");
+        var hasPng = PngCanvas.Works;
+        PrintStatus(hasPng, hasPng
+            ? "figures have PNG files"
+            : "figures have no PNG files, since a library or a font is missing: SVG, LaTeX and the report have all");
+        return isWritable ? ExitCodes.Done : ExitCodes.Failed;
+    }
+
+    private static void PrintStatus(bool isOk, string message) =>
+        Console.Out.WriteLine($"{(isOk ? "ok  " : "note")}  {message}");
+
+    private static bool CanWriteToWorkingDirectory()
+    {
+        try
+        {
+            File.Create(Path.GetRandomFileName(), 1, FileOptions.DeleteOnClose).Dispose();
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+}

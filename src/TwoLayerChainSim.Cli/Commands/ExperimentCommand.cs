@@ -1,0 +1,69 @@
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The base class of the commands that read a scenario, run an experiment on it and print the outcome.
+/// </summary>
+internal abstract class ExperimentCommand(Interruption interruption, IExperimentRunner runner) : ICliCommand
+{
+    public abstract Command Create();
+
+    /// <summary>Creates a command with the options that all experiment commands share.</summary>
+    /// <param name="example">The arguments of the example call that the help shows.</param>
+    /// <param name="extraOptions">The options specific to this command.</param>
+    /// <param name="createExperiment">The function that builds the experiment from the scenario and options.</param>
+    /// <param name="file">The argument for the scenario file, or null for the usual, required argument.</param>
+    protected Command Create(
+        string name,
+        string description,
+        string example,
+        IEnumerable<Option> extraOptions,
+        Func<ResolvedScenario, ParseResult, Experiment> createExperiment,
+        Argument<string?>? file = null)
+    {
+        file ??= SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
+        var command = new CommandWithExample(
+            name, description, example, file,
+            [
+                .. extraOptions, .. SharedOptions.ScenarioOptions, SharedOptions.Threads, SharedOptions.Output,
+                SharedOptions.Force,
+                SharedOptions.Resume, SharedOptions.Part, SharedOptions.Progress, SharedOptions.Engine,
+                SharedOptions.DryRun,
+            ]);
+        command.SetAction((parsed, _) => RunAsync(parsed.GetValue(file), parsed, createExperiment));
+        return command;
+    }
+
+    private async Task<int> RunAsync(
+        string? file, ParseResult parsed, Func<ResolvedScenario, ParseResult, Experiment> createExperiment)
+    {
+        var read = ScenarioSource.Read(file, parsed);
+        if (read.Scenario is not { } scenario)
+        {
+            ScenarioSource.PrintDiagnostics(read.Diagnostics);
+            return ExitCodes.BadInput;
+        }
+
+        var experiment = createExperiment(scenario, parsed);
+
+        // Print the reader's warnings, and warn of settings that affect none of the runs.
+        ScenarioSource.PrintDiagnostics(WithoutEffect.Remarks(read, experiment.Runs));
+        if (parsed.GetValue(SharedOptions.DryRun))
+        {
+            // The preparation is discarded: it only serves to report invalid inputs.
+            Preparation.Of(experiment.Scenario, experiment.Runs);
+            TableWriter.Write(experiment.Plan, parsed.GetValue(SharedOptions.Format)!);
+            return ExitCodes.Done;
+        }
+
+        ProgramNotice.Write([experiment.Scenario, .. experiment.Runs.Select(run => run.Scenario)]);
+        ExperimentOutcome outcome;
+        using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        {
+            outcome =
+                await runner.RunAsync(experiment, SharedOptions.GetSettings(parsed), progress, interruption.Token);
+        }
+
+        OutcomeWriter.Print(outcome, parsed);
+        return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotAsExpected);
+    }
+}

@@ -1,0 +1,32 @@
+using TwoLayerChainSim.Papers.Games;
+
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>The command <c>game FILE</c>, which plays an incentive game without simulating a network.</summary>
+internal sealed class GameCommand : ICliCommand
+{
+    public Command Create()
+    {
+        var file = SharedOptions.CreateFileArgument(
+            "Game file, see docs/games.md; kinds: " + string.Join(", ", GameDocument.Kinds), isRequired: true);
+        var command = new CommandWithExample(
+            "game", "Plays an incentive game without a network and plots the result",
+            "game topologies/games/stackelberg.yaml",
+            file, [SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume, SharedOptions.Format]);
+        command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
+        return command;
+    }
+
+    private static int Run(string file, ParseResult parsed)
+    {
+        var (outcome, errors) = new GameRunner(TimeProvider.System).Run(file, SharedOptions.GetSettings(parsed));
+        if (outcome is null)
+        {
+            ScenarioSource.PrintDiagnostics(errors);
+            return ExitCodes.BadInput;
+        }
+
+        OutcomeWriter.Print(outcome, parsed);
+        return ExitCodes.Done;
+    }
+}

@@ -1,0 +1,111 @@
+using TwoLayerChainSim.Papers;
+
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>list</c>, which prints the built-in scenarios, the scenario keys, the reproducible figures or, by
+/// default, the choices: the allowed values of each key that takes one of a fixed set.
+/// </summary>
+internal sealed class ListCommand : ICliCommand
+{
+    public Command Create()
+    {
+        var topic = new Argument<string?>("what")
+        {
+            Description = "What to list; by default the words to choose from",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        topic.AcceptOnlyFromAmong("scenarios", "keys", "reproductions");
+        var keys = new Option<bool>("--keys") { Description = "List all scenario keys instead of the choices" };
+        var reproductions =
+            new Option<bool>("--reproductions") { Description = "List the figures that reproduce can run" };
+        var markdown = new Option<bool>("--markdown") { Description = "Print the key reference, topologies/README.md" };
+        var command = new CommandWithExample(
+            "list", "Lists everything that can be selected, with its source", "list scenarios", topic,
+            [keys, reproductions, markdown, SharedOptions.Format]);
+        command.Aliases.Add("ls");
+        command.SetAction(parsed =>
+        {
+            var format = parsed.GetValue(SharedOptions.Format)!;
+            if (parsed.GetValue(markdown))
+            {
+                Console.Out.Write(KeyDocument.ToMarkdown());
+            }
+            else if (parsed.GetValue(topic) == "scenarios")
+            {
+                TableWriter.Write(CreateScenarioTable(), format);
+            }
+            else if (parsed.GetValue(topic) == "keys" || parsed.GetValue(keys))
+            {
+                TableWriter.Write(CreateKeyTable(), format);
+            }
+            else if (parsed.GetValue(topic) == "reproductions" || parsed.GetValue(reproductions))
+            {
+                TableWriter.Write(CreateReproductionTable(), format);
+            }
+            else
+            {
+                // JSON and CSV get a single table; the text format gets one table per key.
+                TableWriter.Write(CreateTableOfAllChoices(), format, KeysWithChoices.Select(CreateChoiceTable));
+            }
+
+            return ExitCodes.Done;
+        });
+        return command;
+    }
+
+    private static IEnumerable<ScenarioKey> KeysWithChoices =>
+        ScenarioKeys.WithFaultFields.Where(key => key is { IsList: false, Choices.IsEmpty: false });
+
+    private static ResultTable CreateChoiceTable(ScenarioKey key) => ResultTable.Of(
+        key.Path,
+        "",
+        [
+            new(key.Path, choice => choice.Name + (choice.Name == key.Default ? " (default)" : "")),
+            new("meaning", choice => choice.Description),
+            new("source", choice => choice.Source),
+        ],
+        key.Choices);
+
+    private static ResultTable CreateTableOfAllChoices() => ResultTable.Of(
+        "choices",
+        "",
+        [
+            new("key", row => row.Key.Path),
+            new("word", row => row.Choice.Name),
+            new("default", row => row.Choice.Name == row.Key.Default ? "yes" : ""),
+            new("meaning", row => row.Choice.Description),
+            new("source", row => row.Choice.Source),
+        ],
+        from key in KeysWithChoices
+        from choice in key.Choices
+        select (Key: key, Choice: choice));
+
+    private static ResultTable CreateScenarioTable() => ResultTable.Of(
+        "scenarios",
+        "",
+        [
+            new("command", scenario => scenario.Verb),
+            new("scenario", scenario => scenario.Name),
+            new("question", scenario => scenario.Question),
+        ],
+        ShippedScenario.All);
+
+    private static ResultTable CreateKeyTable() => ResultTable.Of(
+        "keys",
+        "",
+        [
+            new("key", key => key.Path),
+            new("default", key => key.Default),
+            new("allowed", key => key.Allowed),
+            new("meaning", key => key.Description),
+            new("source", key => key.Source),
+        ],
+        ScenarioKeys.WithFaultFields);
+
+    private static ResultTable CreateReproductionTable() => ResultTable.Of(
+        "reproductions",
+        "",
+        [new("id", figure => figure.Id), new("shows", figure => figure.Title), new("source", figure => figure.Source)],
+        ReproductionCatalog.All);
+}

@@ -1,0 +1,126 @@
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>new NAME</c>, which writes a commented scenario file and the JSON schema for editors.
+/// </summary>
+/// <remarks>
+/// With <c>--python</c> or <c>--csharp</c>, it adds an example model or an example scheme. With <c>--from</c>, it
+/// copies a built-in scenario instead.
+/// </remarks>
+internal sealed class NewCommand : ICliCommand
+{
+    /// <summary>The name of the scheme that the C# example defines.</summary>
+    private const string ExampleScheme = "peer-fl";
+
+    private static readonly Option<bool> Python =
+        new("--python") { Description = "Add a PyTorch model for the scenario to train" };
+
+    private static readonly Option<bool> CSharp =
+        new("--csharp") { Description = "Add a C# scheme for the scenario to compare" };
+
+    private static readonly Option<string?> From =
+        SharedOptions.CreateTextOption("--from", "Copies a built-in scenario; see list scenarios", "scenario");
+
+    public Command Create()
+    {
+        var name = new Argument<string?>("name")
+        {
+            Description = "Name of the study; the file is <name>.yaml in this folder",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var command = new CommandWithExample(
+            "new", "Writes a commented scenario to start from", "new my-study", name, [From, Python, CSharp]);
+        command.SetAction(parsed => Run(parsed.GetValue(name), parsed));
+        return command;
+    }
+
+    private static int Run(string? name, ParseResult parsed)
+    {
+        var python = parsed.GetValue(Python);
+        var csharp = parsed.GetValue(CSharp);
+        if (parsed.GetValue(From) is { } from)
+        {
+            return python || csharp
+                ? throw new InputException("--python and --csharp write a scenario of their own; leave out --from")
+                : CopyBuiltInScenario(from, name);
+        }
+
+        return name is null
+            ? throw new InputException("new needs a name: new my-study, or new --from feng2022")
+            : WriteTemplate(name, python, csharp);
+    }
+
+    private static int CopyBuiltInScenario(string from, string? name)
+    {
+        var shipped = ShippedScenario.All.FirstOrDefault(scenario => scenario.Name == from || scenario.FileName == from)
+            ?? ShippedScenario.All.FirstOrDefault(scenario => Path.GetFileName(scenario.Name) == from);
+        if (shipped is null)
+        {
+            var closest = ShippedScenario.Closest(from, isGame: false);
+            var advice = closest is null ? "see list scenarios" : $"did you mean '{closest}'?";
+            throw new InputException($"--from: no built-in scenario is called '{from}'; {advice}");
+        }
+
+        name ??= Path.GetFileName(shipped.Name);
+        return ValidateName(name)
+            ? Save([($"{name}.yaml", shipped.CopyNamed(name))], $"twolayerchain {shipped.Verb} {name}.yaml")
+            : ExitCodes.BadInput;
+    }
+
+    /// <summary>Returns whether the name is a valid study name, and prints the errors if it is not.</summary>
+    private static bool ValidateName(string name)
+    {
+        var read = ScenarioReader.ReadText(ScenarioTemplate.Write(name), $"{name}.yaml");
+        ScenarioSource.PrintDiagnostics(read.Scenario is null ? read.Diagnostics : []);
+        return read.Scenario is not null;
+    }
+
+    private static int WriteTemplate(string name, bool python, bool csharp)
+    {
+        var scenario = $"{name}.yaml";
+        if (!ValidateName(name))
+        {
+            return ExitCodes.BadInput;
+        }
+
+        var command = csharp ? $"dotnet run {name}.cs --" : "twolayerchain";
+        var learningProgram = python ? $"[python, {name}.py]" : null;
+        var extraScheme = csharp ? ExampleScheme : null;
+        List<(string File, string Text)> files =
+            [(scenario, ScenarioTemplate.Write(name, command, learningProgram, extraScheme))];
+        if (python)
+        {
+            files.Add(($"{name}.py", ReadExample("my_model.py")));
+        }
+
+        if (csharp)
+        {
+            files.Add(($"{name}.cs", ReadExample("my-scheme.cs")));
+        }
+
+        return Save(files, $"{command} compare {scenario} --quick");
+    }
+
+    /// <summary>Writes the files and the schema, unless one of the files exists.</summary>
+    /// <param name="nextCommand">The command to suggest to the user.</param>
+    private static int Save(List<(string File, string Text)> files, string nextCommand)
+    {
+        if (files.Find(file => File.Exists(file.File)) is { File: { } existing })
+        {
+            throw new InputException($"{existing} exists; give another name");
+        }
+
+        files.ForEach(file => File.WriteAllText(file.File, file.Text));
+        File.WriteAllText(ScenarioSchema.FileName, ScenarioSchema.ToJson());
+        var written = string.Join(" and ", files.Select(file => file.File));
+        Console.Out.WriteLine($"{written} written; try: {nextCommand}");
+        return ExitCodes.Done;
+    }
+
+    /// <summary>Reads a file of the folder <c>examples</c> from the assembly's resources.</summary>
+    private static string ReadExample(string name)
+    {
+        using var reader = new StreamReader(typeof(NewCommand).Assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd();
+    }
+}

@@ -1,0 +1,137 @@
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Studies.Programs;
+
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>The command <c>plan</c>, which searches for the cheapest configuration that meets given targets.</summary>
+/// <remarks>
+/// The targets come from the <c>plan</c> section of a scenario file, or from an operator's question: options such as
+/// <c>--devices</c> and <c>--deadline</c>, which <see cref="OperatorQuestion"/> expands into such a section.
+/// </remarks>
+internal sealed class PlanCommand(Interruption interruption) : ICliCommand
+{
+    private const string Example = "plan --devices 200 --sites 8 --deadline 10s --outages 1";
+
+    /// <summary>The maximum of <c>--time</c>: 1000 hours.</summary>
+    private const double MaximumSeconds = 3.6e6;
+
+    /// <summary>The options of an operator's question, each with the scenario key that it sets.</summary>
+    private static readonly (Option<string?> Option, string Key)[] QuestionOptions =
+    [
+        CreateKeyOption("--devices", "Number of devices", "n", "plan.devices"),
+        CreateKeyOption("--sites", "Number of edge sites", "n", "plan.sites"),
+        CreateKeyOption("--deadline", "Time within which 95 % of episodes must finish", "time", "plan.deadline"),
+        CreateKeyOption("--outages", "Sites that may be down at once", "n", "plan.outages"),
+        CreateKeyOption("--model-size", "Size of the model, such as 2MB", "size", "plan.model-size"),
+        CreateKeyOption("--network", "GraphML file of the network between the sites", "file", "backbone.file"),
+    ];
+
+    private static readonly Option<string?> Time =
+        SharedOptions.CreateTextOption(
+            "--time", "Stops after this time, such as 5min, with the best answer so far", "time");
+
+    private static readonly Option<bool> DryRun = new(SharedOptions.DryRun.Name)
+    {
+        Description = "Estimates runs and time from a short trial; writes nothing",
+    };
+
+    public Command Create()
+    {
+        var file = SharedOptions.CreateFileArgument(
+            "Scenario file with a plan section; not needed with --devices", isRequired: false);
+        var command = new CommandWithExample(
+            "plan", "Finds the cheapest configuration that meets your targets, with 95 % confidence", Example, file,
+            [
+                .. QuestionOptions.Select(entry => entry.Option), Time, SharedOptions.Set, SharedOptions.Seed,
+                SharedOptions.Format,
+                SharedOptions.Threads, SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume,
+                SharedOptions.Progress,
+                SharedOptions.Engine, DryRun,
+            ]);
+        command.SetAction(parsed => Run(parsed.GetValue(file), parsed));
+        return command;
+    }
+
+    private static (Option<string?>, string) CreateKeyOption(
+        string name, string description, string placeholder, string key) =>
+            (SharedOptions.CreateTextOption(name, $"{description} (key {key})", placeholder), key);
+
+    private static ScenarioReadResult ReadScenario(string? file, ParseResult parsed)
+    {
+        var overrides = SharedOptions.GetOverrides(parsed).ToList();
+        foreach (var (option, key) in QuestionOptions)
+        {
+            if (parsed.GetValue(option) is { } value)
+            {
+                overrides.Add(new ScenarioOverride(key, value, option.Name));
+            }
+        }
+
+        if (file is not null)
+        {
+            return OperatorQuestion.Expand(ScenarioReader.ReadFile(file, overrides));
+        }
+
+        var read = ScenarioReader.ReadText("name: plan", "plan", overrides);
+        if (read.Scenario is { Settings.Plan.Vary.IsEmpty: true } scenario && !OperatorQuestion.IsAsked(scenario))
+        {
+            throw new InputException($"plan needs a scenario file or a question, such as: twolayerchain {Example}");
+        }
+
+        return OperatorQuestion.Expand(read);
+    }
+
+    /// <summary>Parses a time with a unit, such as <c>5min</c>. Null means no limit.</summary>
+    private static TimeSpan ParseTimeLimit(string? text)
+    {
+        if (text is null)
+        {
+            return Timeout.InfiniteTimeSpan;
+        }
+
+        var number = string.Concat(text.TakeWhile(character => character is '.' || char.IsAsciiDigit(character)));
+        var symbol = text[number.Length..].Trim();
+        var unit = Dimension.Time.Units.FirstOrDefault(candidate => candidate.Symbol == symbol);
+        var isValidNumber = NumberText.Objection(number) is null;
+        return isValidNumber && unit?.ToSi(number, 0) is > 0 and <= MaximumSeconds and var seconds
+            ? TimeSpan.FromSeconds(seconds)
+            : throw new InputException(
+                $"{Time.Name}: found '{text}'; allowed: a time with its unit up to 1000 h, such as 90s or 5min");
+    }
+
+    private int Run(string? file, ParseResult parsed)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
+        var limit = ParseTimeLimit(parsed.GetValue(Time));
+        stop.CancelAfter(limit);
+        var read = ReadScenario(file, parsed);
+        ScenarioSource.PrintDiagnostics(read.Diagnostics);
+        if (read.Scenario is not { } scenario)
+        {
+            return ExitCodes.BadInput;
+        }
+
+        ScenarioSource.PrintDiagnostics([.. FaultWarnings.Of(scenario, [scenario.Settings.Scheme])]);
+        if (parsed.GetValue(DryRun))
+        {
+            var (sentences, estimate) = new Planner(TimeProvider.System).Estimate(scenario, stop.Token);
+            TableWriter.Write(parsed.GetValue(SharedOptions.Format)!, TableWriter.ToJson(estimate), estimate, () =>
+            {
+                Array.ForEach([.. sentences], TableWriter.WriteSentence);
+                TableWriter.WriteAsText([estimate]);
+            });
+            return interruption.ExitCode ?? ExitCodes.Done;
+        }
+
+        ProgramNotice.Write([scenario, .. ProgramAlternatives.ListAxisValues(scenario, "plan.vary")]);
+        ExperimentOutcome outcome;
+        using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        {
+            var planner = new Planner(TimeProvider.System) { Show = progress.Interject, TimeLimit = limit };
+            outcome = planner.Run(scenario, SharedOptions.GetSettings(parsed), progress, stop.Token);
+        }
+
+        OutcomeWriter.Print(outcome, parsed);
+        return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotMet);
+    }
+}

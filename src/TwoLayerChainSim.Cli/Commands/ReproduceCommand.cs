@@ -1,0 +1,143 @@
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Papers;
+
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>reproduce ID...</c>, which simulates figures of published papers again and checks each claim of those
+/// figures.
+/// </summary>
+internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
+{
+    private const int QuickReplications = 30;
+    private const int FullReplications = 400;
+
+    private readonly Argument<string[]> _ids = new("id")
+    {
+        Description = "A paper, such as feng2022, or figures: "
+            + string.Join(", ", ReproductionCatalog.All.Select(figure => figure.Id)),
+        Arity = ArgumentArity.ZeroOrMore,
+        HelpName = "id",
+    };
+
+    private readonly Option<bool> _all = new("--all")
+    {
+        Description = $"All figures; updates {ReproductionPage.FileName} of a checkout",
+    };
+
+    private readonly Option<long?> _seed =
+        SharedOptions.CreateIntegerOption("--seed", "Seed of all random streams (default: 1)", 0, long.MaxValue);
+
+    private readonly Option<bool> _quick = new("--quick") { Description = $"{QuickReplications} replications" };
+
+    private readonly Option<bool> _full = new("--full")
+    {
+        Description = $"{FullReplications} replications (default: {new ReproductionSettings().Replications})",
+    };
+
+    public Command Create()
+    {
+        _ids.CompletionSources.Add([.. ReproductionCatalog.All.Select(figure => figure.Id)]);
+        var command = new CommandWithExample(
+            "reproduce", "Reproduces the papers' figures and checks each claim", "reproduce wang2022/fig5",
+            _ids,
+            [
+                _all, _seed, _quick, _full, SharedOptions.Data, SharedOptions.Threads, SharedOptions.Output,
+                SharedOptions.Force,
+                SharedOptions.Resume, SharedOptions.Format, SharedOptions.Progress,
+            ]);
+        command.SetAction(Run);
+        return command;
+    }
+
+    private int Run(ParseResult parsed)
+    {
+        var settings = GetReproductionSettings(parsed);
+        ExperimentOutcome outcome;
+        IReadOnlyList<ReproductionRun> runs;
+        using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        {
+            (outcome, runs) = new ReproductionRunner(TimeProvider.System).Run(
+                SelectFigures(parsed), settings, SharedOptions.GetSettings(parsed), progress, interruption.Token);
+        }
+
+        if (parsed.GetValue(_all) && interruption.ExitCode is null && outcome.Failure is null)
+        {
+            UpdatePage(runs, settings);
+        }
+
+        OutcomeWriter.Print(outcome, parsed);
+        return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotMet);
+    }
+
+    private ReproductionSettings GetReproductionSettings(ParseResult parsed)
+    {
+        var defaults = new ReproductionSettings();
+        var replications = (Quick: parsed.GetValue(_quick), Full: parsed.GetValue(_full)) switch
+        {
+            { Quick: true, Full: true } => throw new InputException("--quick and --full: give one of them"),
+            { Quick: true } => QuickReplications,
+            { Full: true } => FullReplications,
+            _ => defaults.Replications,
+        };
+        return new ReproductionSettings
+        {
+            Seed = (ulong)(parsed.GetValue(_seed) ?? (long)defaults.Seed),
+            Replications = replications,
+            Threads = SharedOptions.GetSettings(parsed).Threads,
+            Data = parsed.GetValue(SharedOptions.Data),
+        };
+    }
+
+    private Reproduction[] SelectFigures(ParseResult parsed)
+    {
+        var ids = parsed.GetValue(_ids)!;
+        if (parsed.GetValue(_all))
+        {
+            return ids.Length == 0
+                ? [.. ReproductionCatalog.All]
+                : throw new InputException($"--all and '{ids[0]}': give one of them");
+        }
+
+        // The id of a paper, such as feng2022, stands for all of its figures.
+        var known = ReproductionCatalog.All.Select(figure => figure.Id).ToArray();
+        IEnumerable<string> ExpandPaper(string id) =>
+            known.Where(figureId => figureId.StartsWith($"{id}/", StringComparison.Ordinal)).DefaultIfEmpty(id);
+        ids = [.. ids.SelectMany(ExpandPaper)];
+
+        var errors = new List<string>();
+        foreach (var id in ids.Except(known))
+        {
+            var advice = Suggestion.For(id, known) is { } suggestion ? $"; did you mean '{suggestion}'?" : "";
+            errors.Add($"unknown figure '{id}'{advice}");
+        }
+
+        if (ids.Length == 0 || errors.Count > 0)
+        {
+            errors.Add($"figures: {string.Join(", ", known)}, or --all");
+            throw new InputException(string.Join('\n', errors));
+        }
+
+        return [.. ids.Distinct().Select(id => ReproductionCatalog.All.Single(figure => figure.Id == id))];
+    }
+
+    /// <summary>
+    /// Updates the documentation page of the reproductions, if the working directory is a checkout of the repository.
+    /// Does nothing unless the settings are the defaults, because a test checks the page against those.
+    /// </summary>
+    private static void UpdatePage(IReadOnlyList<ReproductionRun> runs, ReproductionSettings settings)
+    {
+        if (!File.Exists(ReproductionPage.FileName)
+            || settings != new ReproductionSettings { Threads = settings.Threads })
+        {
+            return;
+        }
+
+        var before = File.ReadAllText(ReproductionPage.FileName);
+        if (ReproductionPage.Replace(before, ReproductionPage.Section(runs, settings)) is { } after && after != before)
+        {
+            File.WriteAllText(ReproductionPage.FileName, after);
+            Console.Error.WriteLine($"{ReproductionPage.FileName} was updated");
+        }
+    }
+}

@@ -1,0 +1,14 @@
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>run [FILE]</c>, which runs the replications of one scheme and reports each episode.
+/// </summary>
+internal sealed class RunCommand(Interruption interruption, IExperimentRunner runner)
+    : ExperimentCommand(interruption, runner)
+{
+    public override Command Create() => Create(
+        "run", "Runs one scheme and shows each episode, with means over the replications", "run --scheme flchain",
+        [SharedOptions.Scheme],
+        (scenario, _) => Experiment.OfScheme(scenario),
+        SharedOptions.CreateFileArgument("Scenario file; without it a small built-in scenario", isRequired: false));
+}

@@ -1,0 +1,37 @@
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>sweep FILE --axis key=a,b,c</c>, which runs a scenario for every combination of the given values. An
+/// axis is a scenario key with a list of values.
+/// </summary>
+internal sealed class SweepCommand(Interruption interruption, IExperimentRunner runner)
+    : ExperimentCommand(interruption, runner)
+{
+    public override Command Create()
+    {
+        var axes = SharedOptions.CreateKeyValueOption(
+            "--axis", "Key and values to sweep (default: key sweep.axes); repeatable, the first is the x axis",
+            "key=a,b,c");
+        var metric = SharedOptions.CreateTextOption(
+            "--metric", "Metric to plot (default: key sweep.metrics); metrics.csv has them all", "name");
+        string[] metrics = [.. MetricCatalog.OfRuns.Select(known => known.Name)];
+
+        // Former metric names remain valid.
+        metric.AcceptOnlyFromAmong([.. metrics, .. RenamedWords.OldNames(metrics)]);
+        return Create(
+            "sweep", "Runs a scenario for every combination of the given settings",
+            "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis "
+                + "scheme=two-layer,flchain",
+            [axes, metric, SharedOptions.Scheme, SharedOptions.Variant],
+            (scenario, parsed) =>
+                Experiment.OfSweep(scenario, ParseAxes(parsed.GetValue(axes) ?? []), parsed.GetValue(metric)));
+    }
+
+    /// <summary>Parses the values of <c>--axis</c> and prints their warnings.</summary>
+    private static ImmutableArray<Axis> ParseAxes(string[] texts)
+    {
+        ImmutableArray<Axis> axes = [.. texts.Select(axis => Axis.Parse(axis, new("--axis")))];
+        ScenarioSource.PrintDiagnostics([.. axes.SelectMany(axis => axis.Remarks)]);
+        return axes;
+    }
+}

@@ -1,0 +1,204 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Cli.Commands;
+
+/// <summary>
+/// The command <c>why FILE</c>, which shows the critical path of an episode and the changes that would have shortened
+/// it. It can also write a Perfetto trace and an HTML page that animates the episode.
+/// </summary>
+internal sealed class WhyCommand(Interruption interruption) : ICliCommand
+{
+    private const int LineWidth = 80;
+
+    private static readonly Option<long?> Episode =
+        SharedOptions.CreateIntegerOption(
+            "--episode", "The episode to explain, from 1 (default: the longest)", 1, 100_000);
+
+    private static readonly Option<string?> Play = new("--play")
+    {
+        Description = "Write a page that plays the episode (default: episode.html)",
+        HelpName = "file.html",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private static readonly Option<string?> Trace =
+        SharedOptions.CreateTextOption(
+            "--trace", "Write the episode's events as a trace for ui.perfetto.dev", "file.json");
+
+    private static readonly Option<string[]> TraceNodes = new("--trace-node")
+    {
+        Description = "Trace only this node, e.g. \"MEC node 2\"; repeatable",
+        HelpName = "node",
+        DefaultValueFactory = _ => [],
+    };
+
+    public Command Create()
+    {
+        var file = SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
+        var command = new CommandWithExample(
+            "why", "Explains the delay of an episode: what it waited for, and what would have made it shorter",
+            "why topologies/feng2022.yaml --episode 3",
+            file,
+            [
+                Episode, SharedOptions.Scheme, SharedOptions.Variant, SharedOptions.Beside, Play, Trace, TraceNodes,
+                SharedOptions.Set,
+                SharedOptions.Seed, SharedOptions.Threads, SharedOptions.Format,
+            ]);
+        command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
+        return command;
+    }
+
+    private int Run(string file, ParseResult parsed)
+    {
+        // The command explains delays only, so no model is trained.
+        var timingOnly = new ScenarioOverride("learning.mode", "timing-only", "why");
+        if (ScenarioSource.ReadAndPrintDiagnostics(file, parsed, timingOnly) is not { } scenario)
+        {
+            return ExitCodes.BadInput;
+        }
+
+        var subjects = GetSubjects(scenario, parsed);
+        var page = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.DevicesOf(subject.Scenario)));
+        ProgramNotice.Write(subjects.Select(subject => subject.Scenario));
+        var explainers = Array.ConvertAll(subjects, subject => Explainer.Of(subject.Scenario));
+        var explanations = new List<Explanation>();
+        foreach (var (subject, explainer) in subjects.Zip(explainers))
+        {
+            // The first subject determines the episode for all others.
+            var episodeNumber =
+                explanations is [var first, ..] ? first.Episode.Episode : (int?)parsed.GetValue(Episode);
+            var explanation =
+                explainer.Explain(episodeNumber, SharedOptions.GetSettings(parsed).Threads, interruption.Token);
+            explanations.Add(explanation with { Scheme = subject.Name });
+        }
+
+        Print(explanations, parsed.GetValue(SharedOptions.Format)!);
+        if (parsed.GetValue(Trace) is { } path)
+        {
+            WriteTrace(
+                path, explainers[0].Trace(explanations[0].Episode, parsed.GetValue(TraceNodes)!, interruption.Token));
+        }
+
+        if (page is not null)
+        {
+            var recordings = explanations.Select((explanation, i) => explainers[i].Record(
+                subjects[i].Label,
+                explanation.Episode.Episode,
+                explanation.Episode.Task,
+                EpisodePlayer.MostEvents,
+                interruption.Token));
+            var html = ReportPage.WritePlayer(new EpisodePlayer([.. recordings]), scenario.Name);
+            Save(Play, page, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
+        }
+
+        return ExitCodes.Done;
+    }
+
+    /// <summary>
+    /// Returns the variants (or else the scenario's scheme), followed by the schemes of <c>--beside</c>.
+    /// </summary>
+    private static Subject[] GetSubjects(ResolvedScenario scenario, ParseResult parsed)
+    {
+        // --scheme without --variant ignores the variants that the file defines.
+        var isOneScheme = parsed.GetValue(SharedOptions.Scheme) is not null
+            && parsed.GetValue(SharedOptions.Variant) is null or [];
+        var variants = isOneScheme ? [] : scenario.Settings.Compare.Variants;
+        var variantSubjects = variants.Select(variant => new Subject(variant.Name, variant.Name, scenario.As(variant)));
+        var besideSubjects = parsed.GetValue(SharedOptions.Beside)!.Distinct()
+            .Select(scheme => scenario.Changed(new ScenarioOverride("scheme", scheme, SharedOptions.Beside.Name)))
+            .Select(CreateSchemeSubject);
+        return [.. variantSubjects.DefaultIfEmpty(CreateSchemeSubject(scenario)), .. besideSubjects];
+    }
+
+    private static Subject CreateSchemeSubject(ResolvedScenario scenario) =>
+        new(scenario.Settings.Scheme, SchemeStyle.Of(scenario.Settings.Scheme).Label, scenario);
+
+    /// <summary>Returns the path of the page that <c>--play</c> requests, or null without that option.</summary>
+    private static string? GetPlayerPath(ParseResult parsed, long devices)
+    {
+        if (parsed.GetResult(Play) is null)
+        {
+            return null;
+        }
+
+        if (devices > EpisodePlayer.MostDevices)
+        {
+            throw new InputException(
+                $"--play: found {devices} devices; the player shows at most {EpisodePlayer.MostDevices}. "
+                + "Lower network.devices-per-mec");
+        }
+
+        // Requiring the extension prevents overwriting a scenario file that was placed after --play by mistake.
+        var path = parsed.GetValue(Play) ?? "episode.html";
+        return path.EndsWith(".html", StringComparison.OrdinalIgnoreCase)
+            ? path
+            : throw new InputException($"--play: found '{path}'; allowed: a file name that ends in .html");
+    }
+
+    private static void Print(List<Explanation> explanations, string format)
+    {
+        var document = ToJson(explanations[0]);
+        if (explanations.Count > 1)
+        {
+            document["beside"] = new JsonArray([.. explanations.Skip(1).Select(ToJson)]);
+        }
+
+        var text = string.Join("\n\n", explanations.Select(explanation => string.Join('\n', WrapLines(explanation))));
+        TableWriter.Write(format, document, ExplanationText.Paths(explanations), () => Console.Out.WriteLine(text));
+    }
+
+    /// <summary>Wraps the lines of an explanation, and indents continuation lines by the width of the margin.</summary>
+    private static IEnumerable<string> WrapLines(Explanation explanation)
+    {
+        foreach (var line in ExplanationText.Lines(explanation))
+        {
+            var margin = line.Margin;
+            foreach (var words in TextTable.ToLines(line.Words, LineWidth - margin.Length))
+            {
+                yield return margin + words;
+                margin = new string(' ', margin.Length);
+            }
+        }
+    }
+
+    private static JsonObject ToJson(Explanation explanation) => new()
+    {
+        ["scheme"] = explanation.Scheme,
+        ["episode"] = explanation.Episode.Episode,
+        ["delay_s"] = explanation.Episode.Delay.Total.TotalSeconds,
+        ["tables"] = TableWriter.ToJson(ExplanationText.Tables(explanation)),
+    };
+
+    private static void WriteTrace(string path, CausalTrace trace)
+    {
+        if (trace.LeftOut > 0)
+        {
+            Console.Error.WriteLine(string.Create(
+                CultureInfo.InvariantCulture,
+                $"note: {trace.LeftOut} spans were left out; use --trace-node or fewer devices"));
+        }
+
+        Save(Trace, path, stream => PerfettoTrace.Write(stream, trace));
+    }
+
+    private static void Save(Option option, string path, Action<Stream> write)
+    {
+        try
+        {
+            using var stream = File.Create(path);
+            write(stream);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new InputException($"{option.Name}: {e.Message}");
+        }
+
+        Console.Error.WriteLine(path);
+    }
+
+    /// <summary>A scheme or variant to explain, with its name for tables and its label for the player page.</summary>
+    private sealed record Subject(string Name, string Label, ResolvedScenario Scenario);
+}
