@@ -7,23 +7,41 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
-/// <summary>What a program that uses the library has added to the catalogues.</summary>
+/// <summary>
+/// The catalogue entries, such as schemes or metrics, that a user's C# program has added to the simulator.
+/// </summary>
 internal static class OwnParts
 {
-    /// <summary>Where .NET tells a program of one file what that file is.</summary>
-    private const string SourceFile = "EntryPointFilePath";
+    /// <summary>The <see cref="AppContext"/> key under which .NET gives a file-based app its source path.</summary>
+    private const string SourceFileKey = "EntryPointFilePath";
 
-    /// <summary>Comments of the configuration: results depend on the program too, so another one is not taken for it.</summary>
-    public static string Remark => OwnEntries.Added.IsEmpty ? string.Empty
-        : $"# With {string.Join(", ", OwnEntries.Added.Select(entry => entry.Name))} of {Path.GetFileName(File)}, SHA-256 {Hash}\n";
+    /// <summary>
+    /// The comment line for config.yaml that names the added entries and the hash of the user's program, so that
+    /// results of different programs are told apart. Empty if nothing was added.
+    /// </summary>
+    public static string Remark
+    {
+        get
+        {
+            if (OwnEntries.Added.IsEmpty)
+            {
+                return string.Empty;
+            }
 
-    private static string File => AppContext.GetData(SourceFile) is string source && System.IO.File.Exists(source)
+            var names = string.Join(", ", OwnEntries.Added.Select(entry => entry.Name));
+            var hash = Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(ProgramPath)));
+            return $"# With {names} of {Path.GetFileName(ProgramPath)}, SHA-256 {hash}\n";
+        }
+    }
+
+    /// <summary>The source file of a file-based app, or else the entry assembly.</summary>
+    private static string ProgramPath => AppContext.GetData(SourceFileKey) is string source && File.Exists(source)
         ? source
         : System.Reflection.Assembly.GetEntryAssembly()!.Location;
 
-    private static string Hash => Convert.ToHexStringLower(SHA256.HashData(System.IO.File.ReadAllBytes(File)));
-
-    /// <summary>Why the entries cannot be used; null when they can.</summary>
+    /// <summary>
+    /// Returns the error message for a duplicate or invalid entry name, or null if all names are valid.
+    /// </summary>
     public static string? Problem()
     {
         if (OwnEntries.Added.IsEmpty)
@@ -36,9 +54,16 @@ internal static class OwnParts
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,
             MetricCatalog.OfEpisodes,
         ];
-        var twice = catalogues.SelectMany(catalogue => catalogue.GroupBy(entry => entry.Name)).FirstOrDefault(same => same.Count() > 1);
-        return twice is null ? OwnEntries.Added.Where(entry => !Scenario.NameRule.IsName(entry.Name)).Select(
-                entry => $"'{entry.Name}' is no name; allowed: 1 to 64 of A-Z a-z 0-9 _ . -, the first a letter or digit").FirstOrDefault()
-            : $"there is a {twice.First().GetType().Name} '{twice.Key}' already; give yours another name";
+        var duplicate = catalogues
+            .SelectMany(catalogue => catalogue.GroupBy(entry => entry.Name))
+            .FirstOrDefault(sameName => sameName.Count() > 1);
+        if (duplicate is not null)
+        {
+            return $"there is a {duplicate.First().GetType().Name} '{duplicate.Key}' already; give yours another name";
+        }
+
+        return OwnEntries.Added.FirstOrDefault(entry => !Scenario.NameRule.IsName(entry.Name)) is { } invalid
+            ? $"'{invalid.Name}' is no name; allowed: 1 to 64 of A-Z a-z 0-9 _ . -, the first a letter or digit"
+            : null;
     }
 }

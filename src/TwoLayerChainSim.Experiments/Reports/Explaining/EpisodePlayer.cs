@@ -5,40 +5,54 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>Recorded episodes side by side on one clock: the markup and the data that player.js brings to life.</summary>
-/// <param name="setting">What sets these runs apart from the others of a study; may be empty.</param>
+/// <summary>
+/// The section of an HTML page that animates recorded episodes side by side on one clock. This class writes the markup
+/// and the data; the embedded script player.js draws them.
+/// </summary>
+/// <param name="setting">The settings that distinguish these runs from the others of a study; may be empty.</param>
 internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string setting = "")
 {
-    /// <summary>Per episode, on a page of its own.</summary>
-    public const int MostEvents = 200_000, MostDevices = 10_000;
+    /// <summary>The maximum number of events per episode when the player has a page of its own.</summary>
+    public const int MostEvents = 200_000;
 
-    /// <summary>Times are whole numbers: this many make an episode.</summary>
+    /// <summary>The maximum number of devices per episode when the player has a page of its own.</summary>
+    public const int MostDevices = 10_000;
+
+    /// <summary>
+    /// The number of ticks in an episode. The data give times as whole ticks since the episode's start.
+    /// </summary>
     private const int Ticks = 1_000_000;
 
-    /// <summary>Straight legs in which the way of a moving device is drawn.</summary>
+    /// <summary>The number of straight segments that approximate the path of a moving device.</summary>
     private const int Legs = 24;
 
-    /// <summary>Marked as character data, so that the page is XML too.</summary>
+    /// <summary>The text of player.js in a CDATA section, so that the page is also valid XML.</summary>
     public static Markup Script { get; } = new($"//<![CDATA[\n{ReadScript()}//]]>");
 
+    /// <summary>Returns the number of devices in all tasks of a scenario.</summary>
     public static long DevicesOf(ResolvedScenario scenario) =>
-        (long)scenario.Settings.World.Tasks * scenario.Settings.World.CellsPerTask * scenario.Settings.World.DevicesPerMec;
+        (long)scenario.Settings.World.Tasks * scenario.Settings.World.CellsPerTask
+            * scenario.Settings.World.DevicesPerMec;
 
+    /// <summary>Appends the player to a page.</summary>
     public void AddSection(Html html)
     {
+        var settingNote = setting.Length > 0 ? $" ({setting})" : "";
         html.Add($"<section class=\"player\" data-activities=\"{string.Join(' ', Enum.GetNames<Activity>())}\">")
             .Add($"<h2>Episode {recordings[0].Episode.Episode}, step by step</h2>")
-            .Add($"<p class=\"soft\">One replication, timed without training{(setting.Length > 0 ? $" ({setting})" : "")}.")
+            .Add($"<p class=\"soft\">One replication, timed without training{settingNote}.")
             .Add($"■&#160;MEC node, ●&#160;device, ▲&#160;malicious device, ◆&#160;block at its proposer.</p>")
             .Add($"<noscript>The player needs JavaScript.</noscript><div class=\"episodes\">");
         foreach (var recording in recordings)
         {
             RecordedEvent[] events = [.. recording.Events];
-            html.Add($"<div class=\"episode\" data-episode=\"{Data(recording, events).ToJsonString()}\">")
-                .Add($"<h3>{recording.Label}: {EstimateText.Significant(recording.Episode.Delay.Total.TotalSeconds, 3)} s</h3>");
+            var seconds = EstimateText.Significant(recording.Episode.Delay.Total.TotalSeconds, 3);
+            html.Add($"<div class=\"episode\" data-episode=\"{CreateData(recording, events).ToJsonString()}\">")
+                .Add($"<h3>{recording.Label}: {seconds} s</h3>");
             if (events.Length < recording.Seen)
             {
-                html.Add($"<p class=\"soft\">Shows {events.Length} of {recording.Seen} events; the most frequent are thinned out.</p>");
+                const string Reason = "the most frequent are thinned out";
+                html.Add($"<p class=\"soft\">Shows {events.Length} of {recording.Seen} events; {Reason}.</p>");
             }
 
             html.Add($"</div>");
@@ -47,38 +61,84 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
         html.Add($"</div><script>{Script}</script></section>");
     }
 
-    private static JsonObject Data(Recording recording, RecordedEvent[] events)
+    /// <summary>Creates the JSON object from which player.js draws one episode.</summary>
+    private static JsonObject CreateData(Recording recording, RecordedEvent[] events)
     {
-        var (world, total, reached) = (recording.World, recording.Episode.Delay.Total, recording.Start);
-        int Tick(SimTime at) => (int)Math.Round((double)(at - recording.Start).Nanoseconds / Math.Max(1, total.Nanoseconds) * Ticks);
-        JsonArray Places(int leg) => Metres(world.Topology.Cells.Select(cell => cell.BaseStation).Concat(world.Topology.Devices.Select(
-            device => world.DevicePositions.At(device.Id, recording.Start + total.Scale((double)leg / Legs)))));
-        return new()
+        var world = recording.World;
+        var snapshots = world.DevicePositions.AreFixed ? 1 : Legs + 1;
+        var places = Enumerable.Range(0, snapshots).Select(leg => EncodePositions(recording, leg));
+        var maliciousNodes = world.IsMalicious.Index()
+            .Where(device => device.Item)
+            .Select(device => world.NodeOfDevice(device.Index));
+        var blocks = recording.Blocks.Select(block => ToJsonArray([ToTick(recording, block.Time), block.Proposer]));
+        return new JsonObject
         {
             ["label"] = recording.Label,
-            ["seconds"] = total.TotalSeconds,
+            ["seconds"] = recording.Episode.Delay.Total.TotalSeconds,
             ["ticks"] = Ticks,
             ["cells"] = world.Options.MecNodes,
             ["radius"] = world.Options.Placement.CellRadiusMetres,
-            ["places"] = new JsonArray([.. Enumerable.Range(0, world.DevicePositions.AreFixed ? 1 : Legs + 1).Select(Places)]),
-            ["malicious"] = Numbers(world.IsMalicious.Index().Where(one => one.Item).Select(one => world.NodeOfDevice(one.Index))),
-            ["blocks"] = new JsonArray([.. recording.Blocks.Select(block => Numbers([Tick(block.Time), block.Proposer]))]),
-            ["path"] = new JsonArray([.. (recording.Path?.Segments ?? []).Select(
-                segment => new JsonArray(Tick(reached += segment.Time), ExplanationText.Deed(segment, recording.Names)))]),
-
-            // Five numbers each; the first counts from the event before, which keeps it short.
-            ["events"] = Numbers(events.SelectMany((one, i) => new[]
-            {
-                Tick(one.Begin) - (i == 0 ? 0 : Tick(events[i - 1].Begin)), Tick(one.End) - Tick(one.Begin),
-                (int)one.Activity, one.From, one.To,
-            })),
+            ["places"] = new JsonArray([.. places]),
+            ["malicious"] = ToJsonArray(maliciousNodes),
+            ["blocks"] = new JsonArray([.. blocks]),
+            ["path"] = new JsonArray([.. EncodeCriticalPath(recording)]),
+            ["events"] = ToJsonArray(EncodeEvents(recording, events)),
         };
     }
 
-    private static JsonArray Metres(IEnumerable<Position> places) =>
-        new([.. places.Select(at => new JsonArray(Math.Round(at.XMetres, 1), Math.Round(at.YMetres, 1)))]);
+    /// <summary>
+    /// Returns [x, y] in metres of each base station, then of each device, after the given number of legs.
+    /// </summary>
+    private static JsonArray EncodePositions(Recording recording, int leg)
+    {
+        var world = recording.World;
+        var time = recording.Start + recording.Episode.Delay.Total.Scale((double)leg / Legs);
+        var stations = world.Topology.Cells.Select(cell => cell.BaseStation);
+        var devices = world.Topology.Devices.Select(device => world.DevicePositions.At(device.Id, time));
+        return new JsonArray([.. stations.Concat(devices).Select(EncodePosition)]);
+    }
 
-    private static JsonArray Numbers(IEnumerable<int> numbers) => new([.. numbers.Select(number => JsonValue.Create(number))]);
+    private static JsonArray EncodePosition(Position position) =>
+        new(Math.Round(position.XMetres, 1), Math.Round(position.YMetres, 1));
+
+    /// <summary>Returns [end tick, description] for each segment of the episode's critical path.</summary>
+    private static IEnumerable<JsonArray> EncodeCriticalPath(Recording recording)
+    {
+        var end = recording.Start;
+        foreach (var segment in recording.Path?.Segments ?? [])
+        {
+            end += segment.Time;
+            yield return new JsonArray(ToTick(recording, end), ExplanationText.Deed(segment, recording.Names));
+        }
+    }
+
+    /// <summary>
+    /// Returns five numbers per event: start, duration, activity, source node and target node. The start is relative to
+    /// the previous event's start, which keeps the numbers short.
+    /// </summary>
+    private static IEnumerable<int> EncodeEvents(Recording recording, RecordedEvent[] events)
+    {
+        var previousStart = 0;
+        foreach (var recorded in events)
+        {
+            var start = ToTick(recording, recorded.Begin);
+            yield return start - previousStart;
+            yield return ToTick(recording, recorded.End) - start;
+            yield return (int)recorded.Activity;
+            yield return recorded.From;
+            yield return recorded.To;
+            previousStart = start;
+        }
+    }
+
+    private static int ToTick(Recording recording, SimTime time)
+    {
+        var episodeNanoseconds = Math.Max(1, recording.Episode.Delay.Total.Nanoseconds);
+        return (int)Math.Round((double)(time - recording.Start).Nanoseconds / episodeNanoseconds * Ticks);
+    }
+
+    private static JsonArray ToJsonArray(IEnumerable<int> numbers) =>
+        new([.. numbers.Select(number => JsonValue.Create(number))]);
 
     private static string ReadScript()
     {

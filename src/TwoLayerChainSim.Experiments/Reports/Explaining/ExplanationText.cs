@@ -3,27 +3,35 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>An explanation in words and as tables.</summary>
+/// <summary>The text and the tables with which the command <c>why</c> explains the delay of an episode.</summary>
+/// <remarks>
+/// The critical path is the chain of activities, called segments, that determined the delay. A segment's runner-up is
+/// the activity that would have determined it next, and its slack is how much earlier that activity ended. A saving is
+/// the time gained when the episode is run again with one change.
+/// </remarks>
 internal static class ExplanationText
 {
-    /// <summary>Segments shorter than this share of the episode are told together.</summary>
-    private const double ShareToTell = 0.02;
+    /// <summary>The share of the episode below which consecutive segments are merged into one line.</summary>
+    private const double ShortSegmentShare = 0.02;
 
-    /// <summary>What a line shows of a difference of two runs.</summary>
-    private const double LeastSeconds = 0.001;
+    /// <summary>The resolution of the text: shorter savings and contention times are omitted.</summary>
+    private const double ResolutionSeconds = 0.001;
 
-    /// <summary>The story of the episode, then what would have made it shorter: a margin with the time, and words beside it.</summary>
+    /// <summary>
+    /// Returns the lines for the critical path, then for the savings. The margin of a line holds its time.
+    /// </summary>
     public static IEnumerable<(string Margin, string Words)> Lines(Explanation explanation)
     {
         var (scheme, episode, path, savings, _) = explanation;
         var total = episode.Delay.Total.TotalSeconds;
-        yield return ("", FormattableString.Invariant($"{scheme}: episode {episode.Episode} took {total:0.000000000} s"));
-        foreach (var (seconds, words) in path is null ? [(0, "no path found")] : Story(explanation, path))
+        yield return ("", FormattableString.Invariant(
+            $"{scheme}: episode {episode.Episode} took {total:0.000000000} s"));
+        foreach (var (seconds, words) in path is null ? [(0, "no path found")] : DescribePath(explanation, path))
         {
             yield return (FormattableString.Invariant($"{seconds,12:0.000000} s  "), words);
         }
 
-        Saving[] shown = [.. savings.Where(saving => Math.Abs(saving.Time.TotalSeconds) >= LeastSeconds)];
+        Saving[] shown = [.. savings.Where(saving => Math.Abs(saving.Time.TotalSeconds) >= ResolutionSeconds)];
         if (shown.Length > 0)
         {
             yield return ("", "Re-run with one change at a time, it takes:");
@@ -31,12 +39,13 @@ internal static class ExplanationText
 
         foreach (var saving in shown)
         {
-            var (seconds, word) = (Math.Abs(saving.Time.TotalSeconds), saving.Time > SimDuration.Zero ? "less" : "more");
-            yield return (FormattableString.Invariant($"{seconds,9:0.000} s {word} "), saving.If);
+            var seconds = Math.Abs(saving.Time.TotalSeconds);
+            var direction = saving.Time > SimDuration.Zero ? "less" : "more";
+            yield return (FormattableString.Invariant($"{seconds,9:0.000} s {direction} "), saving.If);
         }
     }
 
-    /// <summary>Every segment of the path, and every difference of two runs.</summary>
+    /// <summary>Returns the table of all segments of the critical path, and the table of all savings.</summary>
     public static ImmutableArray<ResultTable> Tables(Explanation explanation) =>
     [
         Paths([explanation]),
@@ -47,89 +56,117 @@ internal static class ExplanationText
             explanation.Savings),
     ];
 
-    /// <summary>Every segment of some paths; where there are several, the first column says whose it is.</summary>
+    /// <summary>
+    /// Returns a table of the segments of all paths. It has the column "scheme" only if there are several paths.
+    /// </summary>
     public static ResultTable Paths(IReadOnlyList<Explanation> explanations)
     {
-        Column<(Explanation Of, PathSegment Step)>[] columns =
+        Column<(CauseNames Names, string Scheme, PathSegment Segment)>[] columns =
         [
-            new("scheme", row => row.Of.Scheme),
-            new("what", row => row.Of.Names.Of(row.Step.Cause)),
-            new("time_s", row => row.Step.Time.TotalSeconds),
-            new("times", row => row.Step.Times),
-            new("due_to_others_s", row => row.Step.Shared.TotalSeconds),
-            new("remark", row => row.Step.Note.What is null ? null : row.Of.Names.Of(row.Step.Note)),
-            new("next", row => row.Step.Next is { } next ? row.Of.Names.Of(next.Cause) : null),
-            new("slack_s", row => row.Step.Next?.Earlier.TotalSeconds),
+            new("scheme", row => row.Scheme),
+            new("what", row => row.Names.Of(row.Segment.Cause)),
+            new("time_s", row => row.Segment.Time.TotalSeconds),
+            new("times", row => row.Segment.Times),
+            new("due_to_others_s", row => row.Segment.Shared.TotalSeconds),
+            new("remark", row => row.Segment.Note.What is null ? null : row.Names.Of(row.Segment.Note)),
+            new("next", row => row.Segment.Next is { } next ? row.Names.Of(next.Cause) : null),
+            new("slack_s", row => row.Segment.Next?.Earlier.TotalSeconds),
         ];
-        return ResultTable.Of(
-            "path", "Critical path", [.. columns.Skip(explanations.Count > 1 ? 0 : 1)],
-            explanations.SelectMany(one => one.Path?.Segments ?? [], (one, step) => (Of: one, Step: step)));
+        var rows =
+            from explanation in explanations
+            from segment in explanation.Path?.Segments ?? []
+            select (explanation.Names, explanation.Scheme, Segment: segment);
+        return ResultTable.Of("path", "Critical path", [.. columns.Skip(explanations.Count > 1 ? 0 : 1)], rows);
     }
 
-    /// <summary>What took the time of a segment, how often, and the remark.</summary>
+    /// <summary>Describes a segment by its cause, its number of repetitions and its note.</summary>
     public static string Deed(PathSegment segment, CauseNames names)
     {
-        var isReason = segment.Note.What?.StartsWith("because", StringComparison.Ordinal);
-        var last = segment.Times > 1 && isReason == false ? "ending with " : "";
-        var note = isReason is null ? "" : $", {last}{names.Of(segment.Note)}";
         var times = segment.Times > 1 ? FormattableString.Invariant($" ({segment.Times} times)") : "";
-        return names.Of(segment.Cause) + times + note;
+        if (segment.Note.What is not { } note)
+        {
+            return names.Of(segment.Cause) + times;
+        }
+
+        // The note of a repeated segment describes the last repetition, unless it gives the reason for all of them.
+        var isReason = note.StartsWith("because", StringComparison.Ordinal);
+        var prefix = segment.Times > 1 && !isReason ? "ending with " : "";
+        return $"{names.Of(segment.Cause)}{times}, {prefix}{names.Of(segment.Note)}";
     }
 
-    /// <summary>All that is known of a segment.</summary>
-    private static string Of(PathSegment segment, CauseNames names)
+    /// <summary>Describes a segment, including the time lost to radio contention and the runner-up.</summary>
+    private static string DescribeInFull(PathSegment segment, CauseNames names)
     {
-        var shared = segment.Shared.TotalSeconds >= 0.001
-            ? FormattableString.Invariant($"; {segment.Shared.TotalSeconds:0.000} s of it due to others on the band")
-            : "";
-        var next = segment.Next is not { } second ? ""
-            : $"; runner-up: {names.Of(second.Cause)}, " + (second.Earlier.TotalSeconds < LeastSeconds / 2
+        var text = Deed(segment, names);
+        var contentionSeconds = segment.Shared.TotalSeconds;
+        if (contentionSeconds >= ResolutionSeconds)
+        {
+            text += FormattableString.Invariant($"; {contentionSeconds:0.000} s of it due to others on the band");
+        }
+
+        if (segment.Next is { } runnerUp)
+        {
+            var slack = runnerUp.Earlier.TotalSeconds < ResolutionSeconds / 2
                 ? "at the same time"
-                : FormattableString.Invariant($"{second.Earlier.TotalSeconds:0.000} s earlier"));
-        return Deed(segment, names) + shared + next;
+                : FormattableString.Invariant($"{runnerUp.Earlier.TotalSeconds:0.000} s earlier");
+            text += $"; runner-up: {names.Of(runnerUp.Cause)}, {slack}";
+        }
+
+        return text;
     }
 
-    private static IEnumerable<(double Seconds, string Words)> Story(Explanation explanation, CriticalPath path)
+    /// <summary>Returns one line for each long segment, and one for each sequence of short segments.</summary>
+    private static IEnumerable<(double Seconds, string Words)> DescribePath(Explanation explanation, CriticalPath path)
     {
-        var (brief, told) = (new List<PathSegment>(), default(Cause));
+        var shortSegments = new List<PathSegment>();
+        var previousNote = default(Cause);
         foreach (var segment in path.Segments)
         {
-            if (segment.Time < path.Total.Scale(ShareToTell))
+            if (segment.Time < path.Total.Scale(ShortSegmentShare))
             {
-                brief.Add(segment);
+                shortSegments.Add(segment);
                 continue;
             }
 
-            foreach (var line in Together(brief, explanation.Names))
+            foreach (var line in MergeShortSegments(shortSegments, explanation.Names))
             {
                 yield return line;
             }
 
-            brief.Clear();
-            var news = segment.Note == told ? segment with { Note = default } : segment;
-            yield return (segment.Time.TotalSeconds, Of(news, explanation.Names));
-            told = segment.Note;
+            shortSegments.Clear();
+
+            // A note that repeats the note of the previous long segment is omitted.
+            var shown = segment.Note == previousNote ? segment with { Note = default } : segment;
+            yield return (segment.Time.TotalSeconds, DescribeInFull(shown, explanation.Names));
+            previousNote = segment.Note;
         }
 
-        foreach (var line in Together(brief, explanation.Names))
+        foreach (var line in MergeShortSegments(shortSegments, explanation.Names))
         {
             yield return line;
         }
     }
 
-    private static IEnumerable<(double Seconds, string Words)> Together(List<PathSegment> brief, CauseNames names) => brief switch
+    private static IEnumerable<(double Seconds, string Words)> MergeShortSegments(
+        List<PathSegment> segments, CauseNames names)
     {
-        [] => [],
-        [var one] => [(one.Time.TotalSeconds, Of(one, names))],
-        _ => [(brief.Sum(segment => segment.Time.TotalSeconds), $"{brief.Count} short steps{Most(brief, names)}")],
-    };
+        var seconds = segments.Sum(segment => segment.Time.TotalSeconds);
+        return segments switch
+        {
+            [] => [],
+            [var only] => [(only.Time.TotalSeconds, DescribeInFull(only, names))],
+            _ => [(seconds, $"{segments.Count} short steps{DescribeMainCause(segments, names)}")],
+        };
+    }
 
-    /// <summary>What took more than half of the time of some steps, if one thing did.</summary>
-    private static string Most(List<PathSegment> steps, CauseNames names)
+    /// <summary>Names the cause that recurs and takes more than half of the time; empty if there is none.</summary>
+    private static string DescribeMainCause(List<PathSegment> segments, CauseNames names)
     {
-        var most = steps.GroupBy(step => step.Cause, step => step.Time.TotalSeconds).MaxBy(cause => cause.Sum())!;
-        return most.Count() > 1 && 2 * most.Sum() > steps.Sum(step => step.Time.TotalSeconds)
-            ? $", mostly: {names.Of(most.Key)}"
+        var longest = segments
+            .GroupBy(segment => segment.Cause, segment => segment.Time.TotalSeconds)
+            .MaxBy(durations => durations.Sum())!;
+        return longest.Count() > 1 && 2 * longest.Sum() > segments.Sum(segment => segment.Time.TotalSeconds)
+            ? $", mostly: {names.Of(longest.Key)}"
             : "";
     }
 }

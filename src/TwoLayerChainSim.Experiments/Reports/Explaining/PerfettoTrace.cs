@@ -3,14 +3,22 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>
-/// Writes a trace as JSON for ui.perfetto.dev: a group for each kind of resource, in it a track for each resource, more where it
-/// does several things at once, since the slices of a track must not overlap. Arrows lead from causes to what they caused.
-/// </summary>
+/// <summary>The writer of a causal trace in the JSON trace event format, which ui.perfetto.dev displays.</summary>
+/// <remarks>
+/// Each span of the trace becomes a slice on a track (a "thread" of the format). Each kind of resource has a group of
+/// tracks (a "process"). A resource has several tracks if its spans overlap, because the slices of a track must not.
+/// Arrows (flow events) lead from each cause to its effect.
+/// </remarks>
 internal static class PerfettoTrace
 {
-    /// <summary>A slice without length would be lost.</summary>
-    private static readonly SimDuration Shortest = new(1);
+    // The event types ("phases") of the trace format.
+    private const string Slice = "X";
+    private const string ArrowStart = "s";
+    private const string ArrowEnd = "f";
+    private const string Metadata = "M";
+
+    /// <summary>The minimum length of a slice, 1 ns. The viewer drops slices of zero length.</summary>
+    private static readonly SimDuration MinimumLength = new(1);
 
     public static void Write(Stream stream, CausalTrace trace)
     {
@@ -18,13 +26,13 @@ internal static class PerfettoTrace
         json.WriteStartObject();
         json.WriteString("displayTimeUnit", "ms");
         json.WriteStartArray("traceEvents");
-        var tracks = Tracks(trace.Spans);
+        var tracks = AssignTracks(trace.Spans);
         WriteNames(json, trace.Spans, tracks);
         var events =
             from span in Enumerable.Range(0, trace.Spans.Count)
-            from part in Parts(trace.Spans, tracks, span)
-            orderby part.At, part.Rank
-            select part.Write;
+            from traceEvent in CreateEvents(trace.Spans, tracks, span)
+            orderby traceEvent.At, traceEvent.Rank
+            select traceEvent.Write;
         foreach (var write in events)
         {
             write(json);
@@ -34,58 +42,71 @@ internal static class PerfettoTrace
         json.WriteEndObject();
     }
 
-    /// <summary>The slice of a span, and the two ends of the arrow to it.</summary>
-    private static IEnumerable<(SimTime At, int Rank, Action<Utf8JsonWriter> Write)> Parts(
-        IReadOnlyList<TraceSpan> spans, (int Group, int Track)[] tracks, int number)
+    /// <summary>Returns the events of one span: its slice, and both ends of the arrow from its cause.</summary>
+    /// <returns>The time of each event, its rank among simultaneous events, and an action that writes it.</returns>
+    private static IEnumerable<(SimTime At, int Rank, Action<Utf8JsonWriter> Write)> CreateEvents(
+        IReadOnlyList<TraceSpan> spans, (int Group, int Track)[] tracks, int index)
     {
-        var span = spans[number];
-        yield return (span.Begin, 0, json => Write(json, "X", span.Words, tracks[number], span.Begin, slice => WriteTime(
-            slice, "dur", End(span).Nanoseconds - span.Begin.Nanoseconds)));
+        var span = spans[index];
+        void WriteSliceFields(Utf8JsonWriter json) =>
+            WriteTime(json, "dur", GetEnd(span).Nanoseconds - span.Begin.Nanoseconds);
+        void WriteArrowStartFields(Utf8JsonWriter json) => json.WriteNumber("id", index);
+        void WriteArrowEndFields(Utf8JsonWriter json)
+        {
+            json.WriteNumber("id", index);
+            json.WriteString("bp", "e"); // The binding point is the enclosing slice.
+        }
+
+        var track = tracks[index];
+        yield return (span.Begin, 0, json => WriteEvent(json, Slice, span.Words, track, span.Begin, WriteSliceFields));
         if (span.Follows is not { } cause)
         {
             yield break;
         }
 
-        // An arrow belongs to the slice that is open at its instant, and at its end a slice is not.
-        var departure = End(spans[cause]) - Shortest;
-        yield return (departure, 1, json => Write(json, "s", "cause", tracks[cause], departure, arrow => WriteArrow(arrow, number)));
-        yield return (span.Begin, 2, json => Write(json, "f", "cause", tracks[number], span.Begin, arrow =>
-        {
-            WriteArrow(arrow, number);
-            arrow.WriteString("bp", "e");
-        }));
+        // An arrow binds to the slice that is open at its time, so it must start just before the cause's slice ends.
+        var start = GetEnd(spans[cause]) - MinimumLength;
+        yield return (
+            start, 1, json => WriteEvent(json, ArrowStart, "cause", tracks[cause], start, WriteArrowStartFields));
+        yield return (
+            span.Begin, 2, json => WriteEvent(json, ArrowEnd, "cause", track, span.Begin, WriteArrowEndFields));
     }
 
-    private static SimTime End(TraceSpan span) => SimTime.Max(span.End, span.Begin + Shortest);
+    private static SimTime GetEnd(TraceSpan span) => SimTime.Max(span.End, span.Begin + MinimumLength);
 
-    /// <summary>The first track of its resource that is free.</summary>
-    private static (int Group, int Track)[] Tracks(IReadOnlyList<TraceSpan> spans)
+    /// <summary>Assigns each span to the first free track of its resource. Groups and tracks count from 1.</summary>
+    private static (int Group, int Track)[] AssignTracks(IReadOnlyList<TraceSpan> spans)
     {
-        var groups = spans.Select(span => span.Kind).Distinct().Index().ToDictionary(kind => kind.Item, kind => kind.Index + 1);
-        var (tracks, ends) = (new (int, int)[spans.Count], new Dictionary<string, List<(int Track, SimTime FreeAt)>>());
-        var last = 0;
-        foreach (var number in Enumerable.Range(0, spans.Count).OrderBy(number => spans[number].Begin))
+        var groupByKind = spans.Select(span => span.Kind).Distinct().Index()
+            .ToDictionary(kind => kind.Item, kind => kind.Index + 1);
+        var assigned = new (int Group, int Track)[spans.Count];
+        var tracksByResource = new Dictionary<string, List<(int Track, SimTime FreeAt)>>();
+        var trackCount = 0;
+        foreach (var index in Enumerable.Range(0, spans.Count).OrderBy(index => spans[index].Begin))
         {
-            var span = spans[number];
-            if (!ends.TryGetValue(span.Resource, out var own))
+            var span = spans[index];
+            if (!tracksByResource.TryGetValue(span.Resource, out var tracks))
             {
-                ends.Add(span.Resource, own = []);
+                tracks = [];
+                tracksByResource.Add(span.Resource, tracks);
             }
 
-            var free = own.FindIndex(track => track.FreeAt <= span.Begin);
+            var free = tracks.FindIndex(track => track.FreeAt <= span.Begin);
             if (free < 0)
             {
-                (free, last) = (own.Count, last + 1);
-                own.Add((last, default));
+                free = tracks.Count;
+                trackCount++;
+                tracks.Add((trackCount, FreeAt: default));
             }
 
-            own[free] = (own[free].Track, End(span));
-            tracks[number] = (groups[span.Kind], own[free].Track);
+            tracks[free] = (tracks[free].Track, GetEnd(span));
+            assigned[index] = (groupByKind[span.Kind], tracks[free].Track);
         }
 
-        return tracks;
+        return assigned;
     }
 
+    /// <summary>Writes the metadata events that name each group and each track.</summary>
     private static void WriteNames(Utf8JsonWriter json, IReadOnlyList<TraceSpan> spans, (int Group, int Track)[] tracks)
     {
         foreach (var (track, span) in tracks.Zip(spans).DistinctBy(pair => pair.First.Group))
@@ -99,11 +120,11 @@ internal static class PerfettoTrace
         }
     }
 
-    private static void WriteName(Utf8JsonWriter json, string what, int group, int? track, string name)
+    private static void WriteName(Utf8JsonWriter json, string eventName, int group, int? track, string name)
     {
         json.WriteStartObject();
-        json.WriteString("ph", "M");
-        json.WriteString("name", what);
+        json.WriteString("ph", Metadata);
+        json.WriteString("name", eventName);
         json.WriteNumber("pid", group);
         if (track is { } number)
         {
@@ -116,8 +137,13 @@ internal static class PerfettoTrace
         json.WriteEndObject();
     }
 
-    private static void Write(
-        Utf8JsonWriter json, string phase, string name, (int Group, int Track) track, SimTime at, Action<Utf8JsonWriter> more)
+    private static void WriteEvent(
+        Utf8JsonWriter json,
+        string phase,
+        string name,
+        (int Group, int Track) track,
+        SimTime at,
+        Action<Utf8JsonWriter> writeExtraFields)
     {
         json.WriteStartObject();
         json.WriteString("ph", phase);
@@ -126,12 +152,11 @@ internal static class PerfettoTrace
         json.WriteNumber("pid", track.Group);
         json.WriteNumber("tid", track.Track);
         WriteTime(json, "ts", at.Nanoseconds);
-        more(json);
+        writeExtraFields(json);
         json.WriteEndObject();
     }
 
-    private static void WriteArrow(Utf8JsonWriter json, int id) => json.WriteNumber("id", id);
-
-    /// <summary>In microseconds.</summary>
-    private static void WriteTime(Utf8JsonWriter json, string name, long nanoseconds) => json.WriteNumber(name, nanoseconds / 1000m);
+    /// <summary>Writes a time in microseconds, the unit of the trace format.</summary>
+    private static void WriteTime(Utf8JsonWriter json, string name, long nanoseconds) =>
+        json.WriteNumber(name, nanoseconds / 1000m);
 }

@@ -3,17 +3,27 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The verdicts on the ledgers of all finished runs.</summary>
-/// <param name="expected">Verdicts that a ledger may have; null when the verb takes them as data.</param>
+/// <summary>The summary of the audits of all ledgers (blockchains) in the finished runs of a study.</summary>
+/// <remarks>
+/// A ledger is safe if its replicas did not diverge, and live if it did not stop making progress. A stall is a period
+/// without progress. A ledger is outvoted if malicious devices blocked its last decision. A decision is captured if a
+/// malicious coalition got its own proposal decided.
+/// </remarks>
+/// <param name="expected">The verdicts that the scenario allows; null if the command only reports verdicts.</param>
 internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, ImmutableArray<VerdictKind>? expected)
 {
-    private readonly int _captured = results.Sum(result => result.Captured);
+    /// <summary>The maximum number of problems that the evidence lists.</summary>
+    private const int MaximumListedProblems = 5;
 
-    /// <summary>The rows of verdicts.csv, in no order.</summary>
+    private readonly int _capturedDecisions = results.Sum(result => result.Captured);
+
+    /// <summary>The rows of verdicts.csv, in no particular order.</summary>
     public LedgerRow[] Rows { get; } =
         [.. results.SelectMany(result => result.Ledgers, (result, verdict) => new LedgerRow(result.Run, verdict))];
 
-    /// <summary>The claim that all is well, judged; none without ledgers.</summary>
+    /// <summary>
+    /// The single verdict on the claim that every ledger is safe and live; empty if there are no ledgers.
+    /// </summary>
     public IReadOnlyList<Verdict> Verdicts
     {
         get
@@ -24,22 +34,23 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
             }
 
             var problems = Rows.Where(entry => entry.Verdict.Problem is not null).ToArray();
-            bool? isAsExpected = expected is { } kinds ? Rows.All(entry => kinds.Contains(entry.Verdict.Kind)) : null;
-            var outcome = problems.Length == 0 ? "holds"
-                : isAsExpected == true ? "does not hold, as the scenario expects"
-                : "does not hold";
-            return [new("Every ledger is safe and live", outcome, isAsExpected, Evidence(problems))];
+            bool? isAsExpected = expected is null ? null : AreAllExpected;
+            var failureText = isAsExpected == true ? "does not hold, as the scenario expects" : "does not hold";
+            var outcome = problems.Length == 0 ? "holds" : failureText;
+            return [new Verdict("Every ledger is safe and live", outcome, isAsExpected, DescribeEvidence(problems))];
         }
     }
 
-    /// <summary>All ledgers with their verdicts, for programs.</summary>
-    public ResultTable Table => TableOf(Rows.Select(entry => entry.Verdict));
+    /// <summary>The table of all ledgers with their verdicts, for JSON and CSV output.</summary>
+    public ResultTable Table => CreateTable(Rows.Select(entry => entry.Verdict));
 
-    /// <summary>The ledgers that failed, stood still or lost entries, for people; <see cref="Verdicts"/> count all.</summary>
-    public ResultTable Failed => TableOf(Rows.Select(entry => entry.Verdict).Where(
+    /// <summary>The table of the ledgers that failed, stalled or lost entries, for text output.</summary>
+    public ResultTable Failed => CreateTable(Rows.Select(entry => entry.Verdict).Where(
         verdict => verdict.Problem is not null || verdict.Stalls > 0 || verdict.EntriesLost > 0));
 
-    private static ResultTable TableOf(IEnumerable<ChainVerdict> verdicts) => ResultTable.Of(
+    private bool AreAllExpected => expected is { } kinds && Rows.All(entry => kinds.Contains(entry.Verdict.Kind));
+
+    private static ResultTable CreateTable(IEnumerable<ChainVerdict> verdicts) => ResultTable.Of(
         "ledgers",
         "Ledgers",
         [
@@ -51,49 +62,76 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         ],
         verdicts.OrderBy(verdict => verdict.Chain, StringComparer.Ordinal));
 
-    private string Evidence(LedgerRow[] problems)
+    /// <summary>Returns the sentence that supports the verdict.</summary>
+    private string DescribeEvidence(LedgerRow[] problems)
     {
-        var recovered = Rows.Sum(entry => entry.Verdict.Stalls)
-            - Rows.Count(entry => entry.Verdict.Kind is VerdictKind.NoProgress or VerdictKind.Outvoted);
-        var remarks = (recovered == 0 ? string.Empty
-            : recovered == 1 ? "; progress resumed after 1 stall"
-            : $"; progress resumed after {recovered} stalls")
-            + (_captured == 0 ? string.Empty : $"; captured by a coalition: {_captured} of the decisions");
+        var remarks = DescribeStallsAndCaptures();
         if (problems.Length == 0)
         {
-            return (Rows.Length == 1 ? "The ledger is" : $"All {Rows.Length:N0} ledgers are")
-                + $" safe and live ({Rows.Sum(entry => entry.Verdict.Blocks):N0} blocks verify){remarks}";
+            var subject = Rows.Length == 1 ? "The ledger is" : $"All {Rows.Length:N0} ledgers are";
+            var blocks = Rows.Sum(entry => entry.Verdict.Blocks);
+            return $"{subject} safe and live ({blocks:N0} blocks verify){remarks}";
         }
 
         var diverged = problems.Count(problem => problem.Verdict.Kind == VerdictKind.Diverged);
-        var fate = diverged == 0 ? "stopped making progress"
-            : diverged == problems.Length ? "diverged" : $"failed ({diverged} diverged, the others stopped making progress)";
-        var isForeseen = expected is { } kinds && Rows.All(entry => kinds.Contains(entry.Verdict.Kind));
-        var details = !isForeseen ? $": {First(problems)}"
-            : $", as the scenario expects: {(problems.All(IsOutvoted) ? Outvoted(problems) : First(problems))}";
-        return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {fate}{details}{remarks}";
+        var failure = diverged switch
+        {
+            0 => "stopped making progress",
+            _ when diverged == problems.Length => "diverged",
+            _ => $"failed ({diverged} diverged, the others stopped making progress)",
+        };
+        var expectation = AreAllExpected ? ", as the scenario expects" : string.Empty;
+        var details = AreAllExpected && problems.All(IsOutvoted) ? DescribeOutvoted(problems) : ListProblems(problems);
+        return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {failure}{expectation}: {details}{remarks}";
+    }
+
+    private string DescribeStallsAndCaptures()
+    {
+        // A ledger that stopped or was outvoted did not recover from its last stall.
+        var recovered = Rows.Sum(entry => entry.Verdict.Stalls)
+            - Rows.Count(entry => entry.Verdict.Kind is VerdictKind.NoProgress or VerdictKind.Outvoted);
+        var stalls = recovered switch
+        {
+            0 => string.Empty,
+            1 => "; progress resumed after 1 stall",
+            _ => $"; progress resumed after {recovered} stalls",
+        };
+        return _capturedDecisions == 0
+            ? stalls
+            : $"{stalls}; captured by a coalition: {_capturedDecisions} of the decisions";
     }
 
     private static bool IsOutvoted(LedgerRow problem) => problem.Verdict.Kind == VerdictKind.Outvoted;
 
-    /// <summary>The usual fate of some ledgers under attack; nobody needs to look up a single run for it.</summary>
-    private static string Outvoted(LedgerRow[] problems) => "malicious devices blocked the last decision in "
-        + string.Join(", ", problems.Select(problem => problem.Run.Scheme).Distinct().Order(StringComparer.Ordinal))
-        + " (see verdicts.csv)";
-
-    private static string Swept(RunKey run) => string.Concat(run.Swept.Select(swept => $"{swept}, "));
-
-    private static string First(LedgerRow[] problems)
+    /// <summary>Names only the affected schemes, because outvoted ledgers are common under attack.</summary>
+    private static string DescribeOutvoted(LedgerRow[] problems)
     {
-        var most = problems.Any(problem => problem.Run.Swept.Count > 0) ? 1 : 5; // Points of a study have long names.
-        var sentences = problems
+        var schemes = problems.Select(problem => problem.Run.Scheme).Distinct().Order(StringComparer.Ordinal);
+        return $"malicious devices blocked the last decision in {string.Join(", ", schemes)} (see verdicts.csv)";
+    }
+
+    /// <summary>Lists the first few problems, sorted by kind of verdict and then by run.</summary>
+    private static string ListProblems(LedgerRow[] problems)
+    {
+        // Runs with swept values have long names, so only one of them is listed.
+        var limit = problems.Any(problem => problem.Run.Swept.Count > 0) ? 1 : MaximumListedProblems;
+        var listed = problems
             .OrderByDescending(problem => problem.Verdict.Kind)
             .ThenBy(problem => problem.Run.Scheme, StringComparer.Ordinal)
             .ThenBy(problem => problem.Run.Replication)
             .ThenBy(problem => problem.Run.RunId, StringComparer.Ordinal)
             .ThenBy(problem => problem.Verdict.Chain, StringComparer.Ordinal)
-            .Select(problem => $"{problem.Verdict.Chain} of {problem.Run.Scheme}, {Swept(problem.Run)}replication "
-                + $"{problem.Run.Replication}: {problem.Verdict.Problem}");
-        return string.Join("; ", sentences.Take(most)) + (problems.Length > most ? "; the rest are in verdicts.csv" : string.Empty);
+            .Take(limit)
+            .Select(DescribeProblem);
+        var rest = problems.Length > limit ? "; the rest are in verdicts.csv" : string.Empty;
+        return string.Join("; ", listed) + rest;
+    }
+
+    private static string DescribeProblem(LedgerRow problem)
+    {
+        var run = problem.Run;
+        var sweptValues = string.Concat(run.Swept.Select(swept => $"{swept}, "));
+        return $"{problem.Verdict.Chain} of {run.Scheme}, {sweptValues}replication {run.Replication}: "
+            + problem.Verdict.Problem;
     }
 }

@@ -5,60 +5,79 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// A load that the links cannot carry: its queues would grow without end. Where a study goes beyond this point, its other points are run,
-/// since finding it is what planners do; a study that is wholly beyond it is refused.
+/// The check for a rate of background transactions that exceeds the capacity of a backbone link or of a chain's
+/// transaction checks. Under such a load, queues grow without bound.
 /// </summary>
+/// <remarks>
+/// A point of a study is one combination of settings. Overloaded points are skipped and reported, because finding the
+/// capacity is a normal goal of a study. A study in which every point is overloaded is rejected.
+/// </remarks>
 internal static class Overload
 {
+    /// <summary>The scenario key of the transaction rate.</summary>
     public const string Key = "transactions.rate";
 
-    private const string Beginning = "overloaded: ";
+    /// <summary>The prefix that marks the reason for a skipped run as an overload.</summary>
+    private const string ReasonPrefix = "overloaded: ";
 
-    /// <summary>What the links carry at most, when that is less than they are to carry; else null.</summary>
-    /// <param name="run">A run of the point before it begins.</param>
+    /// <summary>
+    /// Returns the reason for skipping a run, which states the capacity; null if there is no overload.
+    /// </summary>
+    /// <param name="run">A run that has not started.</param>
     public static string? Of(SchemeRun run)
     {
-        double Most(double load) => Math.Floor(Math.Round(run.World.Options.Transactions.Rate / load, 6));
-        var (share, link) = run.World.Backbone.BusiestWithLastingTraffic;
-        if (run.World.LastingCheckerShare is > 1 and var checking && checking > share)
+        // A utilisation is the load divided by the capacity. Rounding removes floating-point error before the floor.
+        double GetCapacity(double utilisation) =>
+            Math.Floor(Math.Round(run.World.Options.Transactions.Rate / utilisation, 6));
+
+        var (linkUtilisation, link) = run.World.Backbone.BusiestWithLastingTraffic;
+        if (run.World.LastingCheckerShare is > 1 and var checkUtilisation && checkUtilisation > linkUtilisation)
         {
-            var most = Most(checking);
             return string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Beginning}a chain checks at most {most:N0} transactions/s (consensus.entry-processing, consensus.workers)");
+                $"{ReasonPrefix}a chain checks at most {GetCapacity(checkUtilisation):N0} transactions/s "
+                    + $"(consensus.entry-processing, consensus.workers)");
         }
 
-        return share <= 1 ? null : string.Create(
+        return linkUtilisation <= 1 ? null : string.Create(
             CultureInfo.InvariantCulture,
-            $"{Beginning}the links carry at most {Most(share):N0} transactions/s; the slowest is {link}");
+            $"{ReasonPrefix}the links carry at most {GetCapacity(linkUtilisation):N0} transactions/s; "
+                + $"the slowest is {link}");
     }
 
-    /// <summary>A warning where the links carry the load but have less than half of their rate left; else null.</summary>
+    /// <summary>
+    /// Returns a warning if the load fills more than half of a link without overloading it; else null.
+    /// </summary>
     public static string? NearlyOf(SchemeRun run)
     {
-        var (share, link) = run.World.Backbone.BusiestWithLastingTraffic;
+        var (utilisation, link) = run.World.Backbone.BusiestWithLastingTraffic;
         var rate = run.World.Options.Transactions.Rate;
-        return share is <= 0.5 or > 1 ? null : string.Create(
+        return utilisation is <= 0.5 or > 1 ? null : string.Create(
             CultureInfo.InvariantCulture,
-            $"{rate:N0} transactions/s fill {share:P0} of the link {link}, which carries at most {rate / share:N0}. Blocks and votes queue "
-                + $"behind them, so a chain can time out and make no progress; lower {Key} or use faster links.");
+            $"{rate:N0} transactions/s fill {utilisation:P0} of the link {link}, "
+                + $"which carries at most {rate / utilisation:N0}. Blocks and votes queue behind them, "
+                + $"so a chain can time out and make no progress; lower {Key} or use faster links.");
     }
 
-    /// <summary>Whether a run has no numbers because of an overload, which is a finding and no failure.</summary>
-    public static bool IsReason(string reason) => reason.StartsWith(Beginning, StringComparison.Ordinal);
+    /// <summary>Returns whether the reason for a run without results is an overload, which is not a failure.</summary>
+    public static bool IsReason(string reason) => reason.StartsWith(ReasonPrefix, StringComparison.Ordinal);
 
-    /// <summary>The overloaded points of a study, a sentence for each reason.</summary>
+    /// <summary>Returns one sentence per distinct overload, which lists the points that it affects.</summary>
     public static IEnumerable<string> Findings(IEnumerable<ReplicationResult> results) =>
         from result in results
         where result.CensoredBecause is { } reason && IsReason(reason)
-        group result.Run by result.CensoredBecause![Beginning.Length..] into alike
-        let points = alike.Select(run => string.Join(", ", run.Swept.Select(swept => $"{swept}").Prepend(run.Scheme))).Distinct()
-        select $"Overloaded and not run: {string.Join("; ", points)}. There {alike.Key}.";
+        group result.Run by result.CensoredBecause![ReasonPrefix.Length..] into runsWithReason
+        let points = runsWithReason.Select(DescribePoint).Distinct()
+        select $"Overloaded and not run: {string.Join("; ", points)}. There {runsWithReason.Key}.";
 
-    /// <summary>The refusal of a study in which nothing can be run.</summary>
+    /// <summary>Creates the error for a study in which every point is overloaded.</summary>
     public static InputException Refusal(ResolvedScenario point, string reason) => new(
     [
         new ScenarioDiagnostic(
-            Severity.Error, point[Key].Origin, Key, $"found {point[Key].Value.Yaml}, but {reason[Beginning.Length..]}"),
+            Severity.Error, point[Key].Origin, Key,
+            $"found {point[Key].Value.Yaml}, but {reason[ReasonPrefix.Length..]}"),
     ]);
+
+    private static string DescribePoint(RunKey run) =>
+        string.Join(", ", run.Swept.Select(swept => $"{swept}").Prepend(run.Scheme));
 }

@@ -10,12 +10,11 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// </summary>
 internal static class PartScenario
 {
-    /// <summary>The way out when a file, data set or program of the study is not found.</summary>
+    /// <summary>The advice for the case that a file, data set or program of the study is not found.</summary>
     public const string InputAdvice =
         "collect needs no scenario file, but it needs the input files, data and programs that the runs read: "
-            + "copy files "
-        + "and programs beside the parts or run collect where the parts were started, and name a data folder "
-        + "with --data";
+        + "copy files and programs beside the parts or run collect where the parts were started, "
+        + "and name a data folder with --data";
 
     /// <summary>Returns the scenario of a part.</summary>
     /// <param name="original">The scenario that the part's command line gives today; null if it gives none.</param>

@@ -5,72 +5,116 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>
-/// What a verb needs before its first run. Making it finds whatever is wrong with a scenario beyond its text, before
-/// anything is written: <c>validate</c> stops here, and the verbs that run go on.
-/// </summary>
-/// <param name="Data">The sets of images; none when nothing is learned, several when an axis of a study changes them.</param>
-/// <param name="Factories">Build the runs of each point.</param>
+/// <summary>The loaded data and the run factories that a study needs before its first run.</summary>
+/// <remarks>
+/// Preparing a study finds the errors that reading the scenario cannot find, before anything is written; the command
+/// <c>validate</c> stops after this step. A point of a study is one combination of settings, with a scenario of its
+/// own.
+/// </remarks>
+/// <param name="Data">The image data sets: none if no run trains, several if the study varies the data.</param>
+/// <param name="Factories">The factory of the runs of each point.</param>
 internal sealed record Preparation(
     IReadOnlyList<DataSource> Data, IReadOnlyDictionary<ResolvedScenario, RunFactory> Factories)
 {
-    /// <param name="programs">Train in the runs, which know them; null where no run is executed.</param>
+    /// <summary>The scenario keys that determine whether the devices fit into a cell.</summary>
+    private static readonly string[] PlacementKeys =
+    [
+        "network.devices-per-mec", "network.min-distance", "network.device-spacing", "network.cell-radius",
+        "network.hot-spot-radius", "network.hot-spot-distance-min", "network.hot-spot-distance-max",
+    ];
+
+    /// <summary>Loads the data, creates the factories and checks that the runs can be built.</summary>
+    /// <param name="calendar">The factory of each run's event calendar; null for the built-in calendar.</param>
+    /// <param name="programs">The user's learning programs; null if no run will be executed.</param>
     /// <exception cref="InputException">A run is too large or cannot be built from the scenario.</exception>
     public static Preparation Of(
-        ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs, Func<Engine.IEventCalendar>? calendar = null,
+        ResolvedScenario scenario,
+        IReadOnlyList<PlannedRun> runs,
+        Func<Engine.IEventCalendar>? calendar = null,
         LearningPrograms? programs = null)
     {
         WorkLimits.Check(scenario, runs);
-        var learning = runs.Where(run => run.Trains && DataSource.IsKnown(run.Scenario));
-        var data = learning.DistinctBy(run => DataSource.IdentityOf(run.Scenario)).ToDictionary(
-            run => DataSource.IdentityOf(run.Scenario),
-            run => At(run.Scenario, () => DataSource.Load(run.Scenario), "learning.data-directory"));
-        var alike = runs.Where(run => run.Trains && SchemeCatalog.Find(run.Scenario.Settings.Scheme).TrainsAll)
+
+        // Load each distinct data set once.
+        var data = runs
+            .Where(run => run.Trains && DataSource.IsKnown(run.Scenario))
+            .Select(run => run.Scenario)
+            .DistinctBy(point => DataSource.IdentityOf(point))
+            .ToDictionary(
+                point => DataSource.IdentityOf(point),
+                point => AttributeErrors(point, () => DataSource.Load(point), "learning.data-directory"));
+
+        // Schemes in which every device trains can reuse each other's training results.
+        var schemesThatTrainAll = runs
+            .Where(run => run.Trains && SchemeCatalog.Find(run.Scenario.Settings.Scheme).TrainsAll)
             .Select(run => run.Key.Scheme);
-        var common = alike.Distinct().Count() > 1 ? new CommonTraining() : null;
-        var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(point => point, point => At(
-            point,
-            () => new RunFactory(point, data.GetValueOrDefault(DataSource.IdentityOf(point))?.Images, calendar, common, programs),
-            "backbone.file"));
+        var common = schemesThatTrainAll.Distinct().Count() > 1 ? new CommonTraining() : null;
 
-        // Devices stand at other places in each replication, and the first of many stand where few do.
-        var schemes = runs.Where(run => run.Trials is null).ToArray();
-        foreach (var same in schemes.GroupBy(run => (run.Key.Replication, factories[run.Scenario].Sites)))
+        RunFactory CreateFactory(ResolvedScenario point) =>
+            new(point, data.GetValueOrDefault(DataSource.IdentityOf(point))?.Images, calendar, common, programs);
+        var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(
+            point => point, point => AttributeErrors(point, () => CreateFactory(point), "backbone.file"));
+
+        // The other runs are consensus trials of the command stress, which simulate no scheme.
+        var schemeRuns = runs.Where(run => run.Trials is null).ToArray();
+        CheckPlacement(schemeRuns, factories);
+        foreach (var point in schemeRuns.Select(run => run.Scenario).Distinct())
         {
-            var most = same.MaxBy(run => run.Scenario.Settings.World.DevicesPerMec)!;
-            At(
-                most.Scenario,
-                () =>
-                {
-                    factories[most.Scenario].CheckRoom(most.Key.Replication);
-                    return true;
-                },
-                "network.devices-per-mec", "network.min-distance", "network.device-spacing", "network.cell-radius",
-                "network.hot-spot-radius", "network.hot-spot-distance-min", "network.hot-spot-distance-max");
+            CheckFirstRun(point, factories[point]);
         }
 
-        foreach (var point in schemes.Select(run => run.Scenario).Distinct())
+        if (schemeRuns.Length == runs.Count
+            && schemeRuns is [{ Scenario: var firstPoint }, ..]
+            && schemeRuns.All(run => factories[run.Scenario].Overload is not null))
         {
-            // Where nothing is learned, one device shows as well as a thousand what is wrong.
-            var first = At(
-                point,
-                () => factories[point].Create(0, change: point.Trains ? null : new(0, world => world with { DevicesPerMec = 1 })),
-                "learning.samples-per-device", "learning.data-directory");
-            factories[point].Overload = Overload.Of(first);
-            factories[point].HeavyLoad = Overload.NearlyOf(first);
+            throw Overload.Refusal(firstPoint, factories[firstPoint].Overload!);
         }
 
-        if (schemes.Length == runs.Count && schemes.All(run => factories[run.Scenario].Overload is not null)
-            && schemes is [{ Scenario: var refused }, ..])
-        {
-            throw Overload.Refusal(refused, factories[refused].Overload!);
-        }
-
-        return new([.. data.Values], factories);
+        return new Preparation([.. data.Values], factories);
     }
 
-    /// <summary>Does a step; a failure without a key is reported for the first one, at the first that was written.</summary>
-    private static T At<T>(ResolvedScenario scenario, Func<T> step, params IEnumerable<string> keys)
+    /// <summary>Checks that the devices fit into their cells in every replication.</summary>
+    /// <remarks>
+    /// Within a replication, a run with fewer devices uses the first positions of a run with more. Checking the largest
+    /// run is therefore enough.
+    /// </remarks>
+    private static void CheckPlacement(PlannedRun[] runs, Dictionary<ResolvedScenario, RunFactory> factories)
+    {
+        foreach (var samePositions in runs.GroupBy(run => (run.Key.Replication, factories[run.Scenario].Sites)))
+        {
+            var largest = samePositions.MaxBy(run => run.Scenario.Settings.World.DevicesPerMec)!;
+            bool Check()
+            {
+                factories[largest.Scenario].CheckRoom(largest.Key.Replication);
+                return true;
+            }
+
+            AttributeErrors(largest.Scenario, Check, PlacementKeys);
+        }
+    }
+
+    /// <summary>
+    /// Builds the first run of a point without executing it, and records any overload in the factory.
+    /// </summary>
+    private static void CheckFirstRun(ResolvedScenario point, RunFactory factory)
+    {
+        // Without training, one device per cell reveals the same errors as many, and is faster to build.
+        var change = point.Trains ? null : new RunChange(Episodes: 0, world => world with { DevicesPerMec = 1 });
+        var run = AttributeErrors(
+            point,
+            () => factory.Create(replication: 0, change: change),
+            "learning.samples-per-device",
+            "learning.data-directory");
+        factory.Overload = Overload.Of(run);
+        factory.HeavyLoad = Overload.NearlyOf(run);
+    }
+
+    /// <summary>Runs a step, and converts an input error that names no scenario key into one that does.</summary>
+    /// <param name="keys">
+    /// The keys that may cause the error. The message names the first, and gives the position of the first that the
+    /// user has set.
+    /// </param>
+    private static T AttributeErrors<T>(ResolvedScenario scenario, Func<T> step, params IEnumerable<string> keys)
     {
         try
         {
@@ -79,7 +123,8 @@ internal sealed record Preparation(
         catch (ProgramException exception)
         {
             const string Key = "learning.program";
-            throw new InputException([new ScenarioDiagnostic(Severity.Error, scenario[Key].Origin, Key, exception.Message)], exception);
+            throw new InputException(
+                [new ScenarioDiagnostic(Severity.Error, scenario[Key].Origin, Key, exception.Message)], exception);
         }
         catch (Exception exception) when (
             exception is InputException { Diagnostics.Count: 0 } or NotEnoughSamplesException or ArgumentException)

@@ -8,10 +8,11 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>
-/// Executes runs in parallel, each on one thread, and keeps each as soon as it has finished. Long runs start first; neither
-/// the order nor the number of threads shows in the results.
-/// </summary>
+/// <summary>The parallel executor of a set of runs. It passes on each result as soon as its run finishes.</summary>
+/// <remarks>
+/// Long runs start first. Neither the order nor the number of threads affects the results. The work of a run is its
+/// estimated processor time.
+/// </remarks>
 internal sealed class RunBatch
 {
     private readonly IReadOnlyDictionary<ResolvedScenario, RunFactory> _factories;
@@ -20,103 +21,120 @@ internal sealed class RunBatch
     private readonly Lock _gate = new();
     private double _totalWork;
     private double _doneWork;
-    private int _threadsOfRun;
+
+    /// <summary>The number of threads that each run may use internally.</summary>
+    private int _threadsPerRun;
 
     public RunBatch(
-        IReadOnlyDictionary<ResolvedScenario, RunFactory> factories, IReadOnlyList<PlannedRun> runs, IProgress<ExperimentProgress> progress)
+        IReadOnlyDictionary<ResolvedScenario, RunFactory> factories, IReadOnlyList<PlannedRun> runs,
+        IProgress<ExperimentProgress> progress)
     {
-        (_factories, _progress) = (factories, progress);
+        _factories = factories;
+        _progress = progress;
 
-        // Among runs of about the same length those of one replication are neighbours: schemes may train in common.
+        // Runs whose work is within the same power of two are sorted by replication. This keeps the schemes of one
+        // replication together, so that they can reuse each other's training results.
         _runs = [.. runs.OrderByDescending(run => Math.ILogB(run.Work)).ThenBy(run => run.Key.Replication)];
     }
 
-    /// <summary>Number of its runs.</summary>
+    /// <summary>The number of runs.</summary>
     public int Count => _runs.Length;
 
-    /// <summary>Runs a study that leaves no folder.</summary>
-    /// <param name="threads">Runs at the same time, at least 1.</param>
+    /// <summary>Executes runs without a result folder, and returns their metrics.</summary>
+    /// <param name="threads">The maximum number of parallel runs, at least 1.</param>
     /// <exception cref="InvalidOperationException">A run failed.</exception>
     public static MetricTable Measure(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs, int threads)
     {
         var results = new ConcurrentBag<ReplicationResult>();
-        new RunBatch(Preparation.Of(scenario, runs).Factories, runs, new Progress<ExperimentProgress>())
-            .Execute(_ => false, results.Add, threads, CancellationToken.None);
-        return results.FirstOrDefault(result => result.CensoredBecause is not null) is { } failed
-            ? throw new InvalidOperationException(failed.CensoredBecause)
-            : new(
-                [.. runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()],
-                results.SelectMany(result => result.Rows()));
+        var batch = new RunBatch(Preparation.Of(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
+        batch.Execute(isDone: _ => false, results.Add, threads, CancellationToken.None);
+        if (results.FirstOrDefault(result => result.CensoredBecause is not null) is { } failed)
+        {
+            throw new InvalidOperationException(failed.CensoredBecause);
+        }
+
+        var sweptKeys = runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct();
+        return new MetricTable([.. sweptKeys], results.SelectMany(result => result.Rows()));
     }
 
-    /// <summary>Runs everything that is not done yet, or until cancelled.</summary>
-    /// <param name="isDone">Whether a run is done.</param>
-    /// <param name="keep">Keeps what a run left, as soon as it has finished; called by several threads.</param>
-    /// <param name="threads">Runs at the same time, at least 1.</param>
-    public void Execute(Func<RunKey, bool> isDone, Action<ReplicationResult> keep, int threads, CancellationToken cancellation)
+    /// <summary>Executes the runs that are not done yet. On cancellation, returns without an exception.</summary>
+    /// <param name="isDone">Returns whether a run already has a result.</param>
+    /// <param name="store">Stores the result of a run. Several threads call it concurrently.</param>
+    /// <param name="threads">The maximum number of parallel runs, at least 1.</param>
+    public void Execute(
+        Func<RunKey, bool> isDone, Action<ReplicationResult> store, int threads, CancellationToken cancellation)
     {
-        PlannedRun[] left = [.. _runs.Where(run => !isDone(run.Key))];
-        _totalWork = left.Sum(run => run.Work);
-        _threadsOfRun = Math.Max(1, threads / Math.Max(1, left.Length)); // What the runs leave idle, devices train with.
-        _progress.Report(new(0, _totalWork, "starting"));
+        PlannedRun[] pending = [.. _runs.Where(run => !isDone(run.Key))];
+        _totalWork = pending.Sum(run => run.Work);
+
+        // With fewer runs than threads, the runs share the spare threads for training.
+        _threadsPerRun = Math.Max(1, threads / Math.Max(1, pending.Length));
+        _progress.Report(new ExperimentProgress(0, _totalWork, "starting"));
         var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellation };
         try
         {
             Parallel.ForEach(
-                Partitioner.Create(left, EnumerablePartitionerOptions.NoBuffering),
+                Partitioner.Create(pending, EnumerablePartitionerOptions.NoBuffering),
                 options,
-                run => Execute(run, keep, cancellation));
+                run => Execute(run, store, cancellation));
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
-            // The caller sees it on its token; what is finished is kept.
+            // The caller checks its token. Finished runs are already stored.
         }
         catch (AggregateException exception)
         {
-            // The same full disk may have stopped several threads.
+            // Report only the first error: one cause, such as a full disk, often stops several threads.
             ExceptionDispatchInfo.Throw(exception.InnerExceptions[0]);
         }
     }
 
-    private void Execute(PlannedRun planned, Action<ReplicationResult> keep, CancellationToken cancellation)
+    private void Execute(PlannedRun planned, Action<ReplicationResult> store, CancellationToken cancellation)
     {
         if (planned.Trials is null && _factories[planned.Scenario].Overload is { } reason)
         {
-            keep(ReplicationResult.Censored(planned.Key, reason));
+            store(ReplicationResult.Censored(planned.Key, reason));
             return;
         }
 
         try
         {
-            keep(planned.Trials is { } point ? Try(planned, point, cancellation) : Run(planned, cancellation));
+            var result = planned.Trials is { } point
+                ? RunTrials(planned, point, cancellation)
+                : RunScheme(planned, cancellation);
+            store(result);
         }
         catch (Exception exception) when (ReplicationResult.IsOfTheRun(exception))
         {
-            // Programs that train are ended with this one: that is no failure of their run.
+            // Cancellation also ends the user's learning programs; the resulting error is not a failure of the run.
             cancellation.ThrowIfCancellationRequested();
-            keep(ReplicationResult.Failed(planned.Key, ProgramException.Reason(exception)));
+            store(ReplicationResult.Failed(planned.Key, ProgramException.Reason(exception)));
         }
     }
 
-    private ReplicationResult Run(PlannedRun planned, CancellationToken cancellation)
+    private ReplicationResult RunScheme(PlannedRun planned, CancellationToken cancellation)
     {
-        var run = _factories[planned.Scenario].Create(planned.Key.Replication, _threadsOfRun);
-        var (reports, verdicts) = (new List<EpisodeReport>(), ImmutableArray<ChainVerdict>.Empty);
+        var run = _factories[planned.Scenario].Create(planned.Key.Replication, _threadsPerRun);
+        var reports = new List<EpisodeReport>();
+        var verdicts = ImmutableArray<ChainVerdict>.Empty;
         var setUp = Array.Empty<Measurement>();
+
+        // A scheme's one-time setup is a separate simulation, so it can run in parallel with the episodes.
+        var simulations = SchemeCatalog.Find(planned.Scenario.Settings.Scheme).HasSetUp ? 2 : 1;
         ParallelLoop.For(
-            SchemeCatalog.Find(planned.Scenario.Settings.Scheme).HasSetUp ? 2 : 1,
-            part =>
+            simulations,
+            index =>
             {
-                if (part == 0)
+                if (index == 0)
                 {
                     (reports, verdicts) = RunEpisodes(run, planned, cancellation);
                 }
                 else
                 {
-                    setUp = [.. SetUp(run.World.Topology, planned, cancellation)];
+                    setUp = [.. MeasureSetUp(run.World.Topology, planned, cancellation)];
                 }
             },
-            _threadsOfRun);
+            _threadsPerRun);
         var targets = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
         var load = run.Load is null ? [] : Measurement.Of(LoadMetrics.All, run.Load);
         return ReplicationResult.Finished(planned.Key, [.. setUp, .. Measurement.Of(reports), .. targets, .. load]) with
@@ -124,7 +142,9 @@ internal sealed class RunBatch
             Activity = RunActivity.Count(run),
             Ledgers = [.. verdicts],
             Captured = reports.Sum(report => report.Counts.Captured),
-            Remark = Divergence.CreateRemark(run) + Remark(planned.Key.Replication, reports) + StandingStill(run.World),
+            Remark = Divergence.CreateRemark(run)
+                + DescribeIncentive(planned.Key.Replication, reports)
+                + DescribeMissingMovement(run.World),
         };
     }
 
@@ -132,17 +152,17 @@ internal sealed class RunBatch
         SchemeRun run, PlannedRun planned, CancellationToken cancellation)
     {
         var reports = new List<EpisodeReport>();
-        var share = planned.Work / (run.Episodes * run.Tasks.Count);
+        var workPerEpisode = planned.Work / (run.Episodes * run.Tasks.Count);
         run.EpisodeCompleted += report =>
         {
             reports.Add(report);
-            Report(share, planned);
+            AddProgress(workPerEpisode, planned);
         };
         return (reports, run.Execute(cancellation));
     }
 
-    /// <summary>The numbers of episode 0; none where there is nothing to set up, or no decision on it.</summary>
-    private IEnumerable<Measurement> SetUp(Topology topology, PlannedRun planned, CancellationToken cancellation)
+    /// <summary>Measures the setup before the first episode. Returns nothing if one of its ledgers failed.</summary>
+    private IEnumerable<Measurement> MeasureSetUp(Topology topology, PlannedRun planned, CancellationToken cancellation)
     {
         var reports = new List<EpisodeReport>();
         var run = _factories[planned.Scenario].CreateSetUp(planned.Key.Replication, topology);
@@ -152,52 +172,60 @@ internal sealed class RunBatch
             : [];
     }
 
-    private static string Remark(int replication, IEnumerable<EpisodeReport> reports)
+    /// <summary>Describes the first episode for which the incentive mechanism gave a reason; empty if none.</summary>
+    private static string DescribeIncentive(int replication, IEnumerable<EpisodeReport> reports)
     {
         if (reports.FirstOrDefault(report => report.Incentive.Reason.Length > 0) is not { } report)
         {
             return string.Empty;
         }
 
-        var (episode, incentive) = (report.Episode, report.Incentive);
-        return FormattableString.Invariant($"Replication {replication}, episode {episode}: ")
+        var incentive = report.Incentive;
+        return FormattableString.Invariant($"Replication {replication}, episode {report.Episode}: ")
             + FormattableString.Invariant($"{incentive.Abstaining} abstain, {incentive.Renegotiated} renegotiated; ")
             + $"{incentive.Reason}.";
     }
 
-    /// <summary>What a reader should know when a trace moved nobody.</summary>
-    private static string StandingStill(SimulatedWorld world)
+    /// <summary>
+    /// Returns a remark if a mobility trace moved no device during the run; otherwise an empty string.
+    /// </summary>
+    private static string DescribeMissingMovement(SimulatedWorld world)
     {
-        var (movement, end) = (world.Options.Movement, (world.Simulator.Now - SimTime.Zero).TotalSeconds);
+        var movement = world.Options.Movement;
         if (movement.Model != MovementModel.Trace || world.Options.Trace is not { } trace)
         {
             return string.Empty;
         }
 
-        var first = trace.FirstMovementSeconds(world.Topology.Devices.Length, movement.TraceOffset.TotalSeconds);
-        return first < end ? string.Empty : FormattableString.Invariant($"No device moved in this run of {end:0} s: ")
-            + "in movement.trace-file "
-            + (first is null ? "nobody does." : FormattableString.Invariant($"the first does after {first:0} s (movement.trace-offset)."));
+        var end = (world.Simulator.Now - SimTime.Zero).TotalSeconds;
+        var firstMove = trace.FirstMovementSeconds(world.Topology.Devices.Length, movement.TraceOffset.TotalSeconds);
+        if (firstMove < end)
+        {
+            return string.Empty;
+        }
+
+        var detail = firstMove is null
+            ? "nobody does."
+            : FormattableString.Invariant($"the first does after {firstMove:0} s (movement.trace-offset).");
+        return FormattableString.Invariant(
+            $"No device moved in this run of {end:0} s: in movement.trace-file {detail}");
     }
 
-    private ReplicationResult Try(PlannedRun planned, TrialPoint point, CancellationToken cancellation)
+    /// <summary>Runs the consensus trials of one point of the command <c>stress</c>.</summary>
+    private ReplicationResult RunTrials(PlannedRun planned, TrialPoint point, CancellationToken cancellation)
     {
-        var share = planned.Work / point.Trials;
-        return ReplicationResult.Finished(
-            planned.Key,
-            [
-                .. Measurement.Of(
-                    TrialMetrics.All,
-                    _factories[planned.Scenario].CreateTrials().Try(point, () => Report(share, planned), cancellation)),
-            ]);
+        var workPerTrial = planned.Work / point.Trials;
+        var runner = _factories[planned.Scenario].CreateTrials();
+        var outcome = runner.Try(point, () => AddProgress(workPerTrial, planned), cancellation);
+        return ReplicationResult.Finished(planned.Key, [.. Measurement.Of(TrialMetrics.All, outcome)]);
     }
 
-    private void Report(double work, PlannedRun planned)
+    private void AddProgress(double work, PlannedRun planned)
     {
         lock (_gate)
         {
             _doneWork += work;
-            _progress.Report(new(_doneWork, _totalWork, planned.Key.Scheme));
+            _progress.Report(new ExperimentProgress(_doneWork, _totalWork, planned.Key.Scheme));
         }
     }
 }

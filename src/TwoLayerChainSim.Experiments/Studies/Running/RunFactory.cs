@@ -9,16 +9,22 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>How a run differs from what its scenario says.</summary>
-/// <param name="Episodes">It ends after so many; 0 for what happens once before the first one.</param>
-/// <param name="World">What its world is like instead.</param>
+/// <summary>A modification of a run relative to its scenario.</summary>
+/// <param name="Episodes">The number of episodes; 0 simulates only the setup before the first episode.</param>
+/// <param name="World">The function that modifies the options of the simulated world.</param>
 internal sealed record RunChange(int Episodes, Func<WorldOptions, WorldOptions> World);
 
-/// <summary>Builds every run of a scenario, also those of tests: the one place where the parts meet.</summary>
-/// <param name="data">The images; null when nothing is learned.</param>
-/// <param name="calendar">Makes the event calendar of each run; the built-in one by default.</param>
-/// <param name="common">What its runs may train in common with others; null for nothing.</param>
-/// <param name="programs">Train where the scenario names a program; null where no run is executed, so that none is started.</param>
+/// <summary>
+/// The builder of all runs of one scenario. It is the only place that combines the world, the learning tasks, the
+/// incentive and the scheme, and tests use it too.
+/// </summary>
+/// <param name="data">The image data set; null if the runs do not train.</param>
+/// <param name="calendar">The factory of each run's event calendar; null for the built-in calendar.</param>
+/// <param name="common">The cache of training results shared with other schemes' runs; null for none.</param>
+/// <param name="programs">
+/// The user's learning programs, which train in place of the built-in model. Null if no run will be executed, so that
+/// no program starts.
+/// </param>
 internal sealed class RunFactory(
     ResolvedScenario scenario, DigitData? data, Func<IEventCalendar>? calendar = null, CommonTraining? common = null,
     LearningPrograms? programs = null)
@@ -29,77 +35,109 @@ internal sealed class RunFactory(
         Trace = TraceFile.Load(scenario),
     };
 
-    /// <summary>What to read before trusting the numbers of its runs.</summary>
-    internal IEnumerable<ScenarioDiagnostic> Warnings => TraceFile.Warnings(scenario, _world.Trace).Concat(
-        HeavyLoad is null ? [] : [new(Severity.Warning, scenario[Studies.Overload.Key].Origin, Studies.Overload.Key, HeavyLoad)]);
+    /// <summary>The warnings about the mobility trace and about heavily loaded links.</summary>
+    internal IEnumerable<ScenarioDiagnostic> Warnings
+    {
+        get
+        {
+            const string Key = Studies.Overload.Key;
+            var warnings = TraceFile.Warnings(scenario, _world.Trace);
+            return HeavyLoad is null
+                ? warnings
+                : warnings.Append(new ScenarioDiagnostic(Severity.Warning, scenario[Key].Origin, Key, HeavyLoad));
+        }
+    }
 
-    /// <summary>What decides where devices stand, beside their number and the replication.</summary>
+    /// <summary>
+    /// An equality key of the settings that determine device positions, apart from the number of devices and the
+    /// replication.
+    /// </summary>
     internal object Sites => (_world.Placement, _world.Load, _world.MecNodes, _world.Shards, _world.ShardSize);
 
-    /// <summary>Why its runs would never end; null where they do. See <see cref="Studies.Overload"/>.</summary>
+    /// <summary>The reason for skipping the runs as overloaded, or null. See <see cref="Studies.Overload"/>.</summary>
     public string? Overload { get; set; }
 
-    /// <summary>Says that transactions leave little of a link to blocks and votes; null where they leave enough.</summary>
+    /// <summary>The warning that transactions leave little link capacity for blocks and votes, or null.</summary>
     public string? HeavyLoad { get; set; }
 
-    /// <summary>Looks whether the devices of a replication find places.</summary>
-    /// <exception cref="ArgumentException">There is no room for them.</exception>
+    /// <summary>Checks that the devices of a replication can be placed in their cells.</summary>
+    /// <exception cref="ArgumentException">The devices do not fit.</exception>
     public void CheckRoom(int replication)
     {
         var streams = new RandomStreams(scenario.Seed, replication);
         foreach (var (cell, tasks) in FederatedTask.TasksOfCells(_world).Index())
         {
             var devices = tasks.Length * _world.DevicesPerMec;
+
+            // Where a fit is not guaranteed, draw the actual positions; drawing throws if it fails.
             if (!Placement.HasRoom(_world.Placement, devices))
             {
                 Placement.Draw(
-                    _world.Placement, cell, HexagonalGrid.Centre(cell, _world.Placement.CellRadiusMetres), devices, streams);
+                    _world.Placement, cell, HexagonalGrid.Centre(cell, _world.Placement.CellRadiusMetres), devices,
+                    streams);
             }
         }
     }
 
-    /// <param name="threads">Devices that train, or cells that run, at the same time, at least 1; does not change results.</param>
+    /// <summary>Builds a run that is ready to execute.</summary>
+    /// <param name="threads">
+    /// The number of threads for training or for cells, at least 1. Results do not depend on it.
+    /// </param>
+    /// <param name="change">A modification of the run; null for none.</param>
+    /// <param name="topology">The placement of the replication's nodes if it is already known; null to draw it.</param>
     /// <exception cref="NotEnoughSamplesException">The training set is too small for the devices.</exception>
-    /// <param name="change">How a run differs from what the scenario says. Default: not at all.</param>
-    /// <param name="topology">Who is where in this replication; null to find out.</param>
     public SchemeRun Create(int replication, int threads = 1, RunChange? change = null, Topology? topology = null)
     {
         var entry = SchemeCatalog.Find(scenario.Settings.Scheme);
         var options = change?.World(_world) ?? _world;
-        options = entry.IgnoresAttacks ? options with { Attacks = AttackOptions.None, Faults = FaultPlan.None } : options;
-        var world = World(replication, options, threads, topology);
-        var isUnknown = data is null && options.Learning is { Data: ImageOrigin.Program, ProgramFacts: null };
-        var trains = scenario.Trains && !isUnknown && change is not { Episodes: 0 };
-        var material = trains ? Material(world, threads) : null;
+        options =
+            entry.IgnoresAttacks ? options with { Attacks = AttackOptions.None, Faults = FaultPlan.None } : options;
+        var world = CreateWorld(replication, options, threads, topology);
+        var episodes = change?.Episodes ?? scenario.Settings.Episodes;
+
+        // Set up the learning: real training, or only its timing. A program's own data are unknown until it has
+        // started.
+        var isDataUnknown = data is null && options.Learning is { Data: ImageOrigin.Program, ProgramFacts: null };
+        var trains = scenario.Trains && !isDataUnknown && change is not { Episodes: 0 };
+        var material = trains ? CreateMaterial(world, threads) : null;
         var aggregation = material?.Trainer is { } trainer ? programs!.CreateAggregation(scenario, trainer) : null;
-        ILearningTask learning = material is null ? TimedLearning(world) : RealLearning(material, world, threads);
+        ILearningTask learning = material is null
+            ? CreateTimedLearning(world)
+            : CreateRealLearning(material, world, threads);
+
+        // The tasks share that learning, unless a program keeps state per task: in a session, or in its aggregation.
         var sessions = new List<ProgramSession>();
         ILearningTask CreateLearning(int task)
         {
             if (material?.Trainer is not null && programs!.CreateSession(scenario, world, data!) is { } session)
             {
                 sessions.Add(session);
-                var served = material with { Trainer = session, Aggregation = session.Aggregate };
-                return RealLearning(served, world, threads);
+                var sessionMaterial = material with { Trainer = session, Aggregation = session.Aggregate };
+                return CreateRealLearning(sessionMaterial, world, threads);
             }
 
-            return aggregation is null ? learning : RealLearning(
-                material! with { Aggregation = (model, updates) => aggregation.Aggregate(task, model, updates) },
-                world,
-                threads);
+            if (aggregation is null)
+            {
+                return learning;
+            }
+
+            var taskMaterial = material! with
+            {
+                Aggregation = (model, updates) => aggregation.Aggregate(task, model, updates),
+            };
+            return CreateRealLearning(taskMaterial, world, threads);
         }
 
+        // Create the tasks, and one instance of the scheme for each.
         ImmutableArray<FederatedTask> tasks = [.. FederatedTask.CellsOfTasks(options).Select(
             (cells, index) => new FederatedTask(index, cells, CreateLearning(index))
             {
-                Incentive = Incentive(world, index),
-                Privacy = new(options.Privacy, change?.Episodes ?? scenario.Settings.Episodes),
+                Incentive = CreateIncentive(world, index),
+                Privacy = new(options.Privacy, episodes),
                 Compression = new(options.Compression),
             })];
-        return new(
-            world,
-            [.. tasks.Zip(entry.Create(new(world, tasks, scenario.Settings.Schemes)))],
-            change?.Episodes ?? scenario.Settings.Episodes)
+        var schemes = entry.Create(new(world, tasks, scenario.Settings.Schemes));
+        return new SchemeRun(world, [.. tasks.Zip(schemes)], episodes)
         {
             AtEnd = () =>
             {
@@ -109,26 +147,33 @@ internal sealed class RunFactory(
         };
     }
 
-    /// <summary>The world of a replication before anything happens in it.</summary>
-    internal SimulatedWorld CreateWorld(int replication) => World(replication, _world);
+    /// <summary>Creates the world of a replication in its initial state.</summary>
+    internal SimulatedWorld CreateWorld(int replication) => CreateWorld(replication, _world);
 
-    /// <summary>Episode 0 of a replication, in a world of its own at the same place, in which nothing goes wrong yet.</summary>
-    /// <param name="topology">Who is where in this replication; null to find out.</param>
+    /// <summary>
+    /// Builds a run of only the setup before the first episode, in a separate world without attacks or faults.
+    /// </summary>
+    /// <param name="topology">The placement of the replication's nodes if it is already known; null to draw it.</param>
     public SchemeRun CreateSetUp(int replication, Topology? topology = null) => Create(
         replication,
-        change: new(0, world => world with { Attacks = AttackOptions.None, Faults = FaultPlan.None }),
+        change: new RunChange(
+            Episodes: 0, world => world with { Attacks = AttackOptions.None, Faults = FaultPlan.None }),
         topology: topology);
 
+    /// <summary>Creates the runner of the consensus trials of the command <c>stress</c>.</summary>
     internal TrialRunner CreateTrials() => new(_world, scenario.Settings.Schemes.TwoLayer, scenario.Seed);
 
-    private SimulatedWorld World(int replication, WorldOptions options, int threads = 1, Topology? topology = null) =>
-        new(options, new Simulator(calendar?.Invoke()), new RandomStreams(scenario.Seed, replication), threads, topology);
+    private SimulatedWorld CreateWorld(
+        int replication, WorldOptions options, int threads = 1, Topology? topology = null) =>
+            new(options, new Simulator(calendar?.Invoke()), new RandomStreams(scenario.Seed, replication), threads,
+                topology);
 
-    private IIncentive Incentive(SimulatedWorld world, int task) =>
+    private IIncentive CreateIncentive(SimulatedWorld world, int task) =>
         IncentiveCatalog.Entries.First(entry => entry.Name == scenario.Settings.Incentive)
             .Create(new(task, scenario.Settings.Incentives, world.Streams));
 
-    private TimedLearning TimedLearning(SimulatedWorld world) => new(
+    /// <summary>Creates learning that takes simulated time but trains no model.</summary>
+    private TimedLearning CreateTimedLearning(SimulatedWorld world) => new(
         data is null ? _world.Learning.SizeOfModel() : _world.Learning.SizeOfModel(data.Train.FeatureCount),
         scenario.Settings.World.Learning.SamplesPerDevice,
         scenario.Settings.World.Learning.ValidationSamples,
@@ -138,7 +183,7 @@ internal sealed class RunFactory(
             world.Options.Attacks, world.IsMalicious, device => world.Topology.Devices[device].StableId, world.Streams),
     };
 
-    private RealLearning RealLearning(LearningMaterial material, SimulatedWorld world, int threads) =>
+    private RealLearning CreateRealLearning(LearningMaterial material, SimulatedWorld world, int threads) =>
         new(material, device => world.Topology.Devices[device].StableId, world.Streams, threads)
         {
             Size = _world.Learning.Counted(material.Trainer?.Model ?? material.Model!),
@@ -149,51 +194,63 @@ internal sealed class RunFactory(
                 : null,
         };
 
-    private LearningMaterial Material(SimulatedWorld world, int threads)
+    /// <summary>Partitions the data, and collects the model, the training options and the aggregation rule.</summary>
+    private LearningMaterial CreateMaterial(SimulatedWorld world, int threads)
     {
         Require.That(data is not null, "a run that trains needs images");
         TargetedClasses.Validate(scenario, data.Train.ClassCount);
         var topology = world.Topology;
-        int[] serving = [.. topology.Cells.Where(cell => topology.DevicesOf(cell.Id).Length > 0).Select(cell => cell.Id)];
+
+        // Each cell with devices gets a validation set.
+        int[] occupiedCells =
+            [.. topology.Cells.Select(cell => cell.Id).Where(cell => topology.DevicesOf(cell).Length > 0)];
         var partition = DataPartition.Create(
             data.Train,
             new()
             {
                 Devices = topology.Devices.Length,
                 SamplesPerDevice = scenario.Settings.World.Learning.SamplesPerDevice,
-                ValidationSets = serving.Length,
+                ValidationSets = occupiedCells.Length,
                 ValidationSize = scenario.Settings.World.Learning.ValidationSamples,
             },
             scenario.Settings.World.Learning.Partitioner,
             world.Streams.Stream("partition"));
         var training = scenario.Settings.World.Learning.Training;
-        var byProgram = programs is not null && !_world.Learning.Program.IsNone;
-        return new(
-            byProgram ? null : _world.Learning.CreateModel(data.Train.FeatureCount),
-            training with
-            {
-                LocalEpochs = _world.Learning.Passes,
-                BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Buffers are as large as a batch.
-            },
-            topology.Devices.ToDictionary(device => device.Id, device => Shard(world, device, partition.Devices[device.Id])),
-            serving.Select((cell, set) => (cell, set)).ToDictionary(
-                pair => pair.cell, pair => partition.ValidationSets[pair.set]),
+        var usesProgram = programs is not null && !_world.Learning.Program.IsNone;
+        var model = usesProgram ? null : _world.Learning.CreateModel(data.Train.FeatureCount);
+        var effectiveTraining = training with
+        {
+            LocalEpochs = _world.Learning.Passes,
+            BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Limits the size of the batch buffers.
+        };
+        var shardByDevice = topology.Devices.ToDictionary(
+            device => device.Id, device => CreateShard(world, device, partition.Devices[device.Id]));
+        var validationSetByCell = occupiedCells.Index()
+            .ToDictionary(cell => cell.Item, cell => partition.ValidationSets[cell.Index]);
+        return new LearningMaterial(
+            model,
+            effectiveTraining,
+            shardByDevice,
+            validationSetByCell,
             data,
             scenario.Settings.World.Aggregation.Quality,
             AggregationCatalog.Create(scenario.Settings.World.Aggregation))
         {
-            Trainer = byProgram ? programs!.CreateTrainer(scenario, world.Options, data, threads) : null,
+            Trainer = usesProgram ? programs!.CreateTrainer(scenario, world.Options, data, threads) : null,
         };
     }
 
-    /// <summary>A device's samples; a malicious one sees labels that it tampered with.</summary>
-    private TrainingShard Shard(SimulatedWorld world, Device device, ImmutableArray<int> samples)
+    /// <summary>Creates a device's training data. A malicious device gets tampered labels.</summary>
+    private TrainingShard CreateShard(SimulatedWorld world, Device device, ImmutableArray<int> samples)
     {
         var shard = new TrainingShard(data!.Train, samples);
         var usesLabels = _world.Learning.ProgramFacts is not { LoadsOwnData: true };
-        return usesLabels && world.IsMalicious[device.Id]
-            ? shard.WithLabels([.. world.Options.Attacks.Tamper(
-                shard.Labels, data.Train.ClassCount, world.Streams.Stream("label-tampering", device.StableId))])
-            : shard;
+        if (!usesLabels || !world.IsMalicious[device.Id])
+        {
+            return shard;
+        }
+
+        var random = world.Streams.Stream("label-tampering", device.StableId);
+        return shard.WithLabels([.. world.Options.Attacks.Tamper(shard.Labels, data.Train.ClassCount, random)]);
     }
 }

@@ -1,68 +1,86 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>A share of a study for one of several machines, written <c>3/10</c>.</summary>
+/// <summary>The share of a study's runs that one of several machines executes, written as <c>3/10</c>.</summary>
 /// <param name="Number">Number of the part, from 1.</param>
 /// <param name="Count">Number of parts.</param>
 public sealed record StudyPart(int Number, int Count)
 {
-    private const int Most = 100_000;
+    private const int MaximumParts = 100_000;
 
     /// <summary>
-    /// Where job arrays say which of their jobs this is, and its first number. How many there are is never taken from there: who
-    /// submits some jobs again would change it, and with it the share of each.
+    /// The environment variables with the job index in Slurm and Kubernetes, each with its first index.
     /// </summary>
-    private static readonly (string Variable, int First)[] Arrays = [("SLURM_ARRAY_TASK_ID", 1), ("JOB_COMPLETION_INDEX", 0)];
+    /// <remarks>
+    /// The number of parts is never read from the environment: resubmitting some jobs would change it, and with it the
+    /// runs of each part.
+    /// </remarks>
+    private static readonly (string Variable, int First)[] JobIndexVariables =
+        [("SLURM_ARRAY_TASK_ID", 1), ("JOB_COMPLETION_INDEX", 0)];
 
-    /// <summary>Name of its folder in the folder of the study.</summary>
+    /// <summary>The name of the part's subfolder in the study's output folder.</summary>
     public string FolderName => $"part-{Number}-of-{Count}";
 
-    /// <summary>Reads <c>3/10</c>, or <c>auto/10</c> in a job of an array.</summary>
-    /// <param name="variable">The value of an environment variable; null where there is none.</param>
-    /// <exception cref="InputException">It is something else, or no job of an array.</exception>
+    /// <summary>Parses <c>3/10</c>, or <c>auto/10</c>, which takes the number from the index of an array job.</summary>
+    /// <param name="variable">A function that returns an environment variable, or null if it is not set.</param>
+    /// <exception cref="InputException">The text is invalid, or it says <c>auto</c> outside an array job.</exception>
     public static StudyPart Parse(string text, Func<string, string?> variable)
     {
-        const string Form = "write --part 3/10 for the third of ten parts, or --part auto/10 in an array job";
-        if (text.Split('/') is not [var number, var count] || Whole(count) is not (>= 1 and <= Most and var parts))
+        const string Usage = "write --part 3/10 for the third of ten parts, or --part auto/10 in an array job";
+        if (text.Split('/') is not [var number, var count]
+            || ParseInteger(count) is not (>= 1 and <= MaximumParts and var parts))
         {
-            throw new InputException($"--part {text}: {Form}");
+            throw new InputException($"--part {text}: {Usage}");
         }
 
         if (number == "auto")
         {
-            number = Arrays.Select(array => Whole(variable(array.Variable)) is { } index
-                    ? (index - array.First + 1).ToString(CultureInfo.InvariantCulture)
-                    : null)
-                .FirstOrDefault(index => index is not null) ?? throw new InputException(
-                    $"--part {text}: neither {string.Join(" nor ", Arrays.Select(array => array.Variable))} is set; {Form}");
+            var names = string.Join(" nor ", JobIndexVariables.Select(entry => entry.Variable));
+            number = FindJobNumber(variable)?.ToString(CultureInfo.InvariantCulture)
+                ?? throw new InputException($"--part {text}: neither {names} is set; {Usage}");
         }
 
-        return Whole(number) is >= 1 and var part && part <= parts
-            ? new(part, parts)
-            : throw new InputException($"--part {text}: part {number} is not among 1 to {parts}; {Form}");
+        return ParseInteger(number) is >= 1 and var part && part <= parts
+            ? new StudyPart(part, parts)
+            : throw new InputException($"--part {text}: part {number} is not among 1 to {parts}; {Usage}");
     }
 
-    /// <summary>
-    /// The runs of this part, the same for every machine: the longest first, each goes to the part with the least work so far, so
-    /// that all parts take about the same time.
-    /// </summary>
+    /// <summary>Selects the runs of this part; every machine computes the same division.</summary>
+    /// <remarks>
+    /// Runs are assigned longest first, each to the part with the least work so far, so that all parts take about the
+    /// same time.
+    /// </remarks>
     internal ImmutableArray<PlannedRun> Of(IEnumerable<PlannedRun> runs)
     {
         var parts = new PriorityQueue<int, (double Work, int Number)>(
             Enumerable.Range(1, Count).Select(number => (number, (0.0, number))));
-        var own = ImmutableArray.CreateBuilder<PlannedRun>();
+        var selected = ImmutableArray.CreateBuilder<PlannedRun>();
         foreach (var run in runs.OrderByDescending(run => run.Work))
         {
             parts.TryDequeue(out var part, out var load);
             parts.Enqueue(part, (load.Work + run.Work, part));
             if (part == Number)
             {
-                own.Add(run);
+                selected.Add(run);
             }
         }
 
-        return own.ToImmutable();
+        return selected.ToImmutable();
     }
 
-    private static int? Whole(string? text) =>
+    /// <summary>Returns the number of this array job, counted from 1, or null outside an array job.</summary>
+    private static int? FindJobNumber(Func<string, string?> getVariable)
+    {
+        foreach (var (name, firstIndex) in JobIndexVariables)
+        {
+            if (ParseInteger(getVariable(name)) is { } index)
+            {
+                return index - firstIndex + 1;
+            }
+        }
+
+        return null;
+    }
+
+    private static int? ParseInteger(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }
