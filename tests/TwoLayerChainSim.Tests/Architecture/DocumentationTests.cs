@@ -48,7 +48,7 @@ public class DocumentationTests
     }
 
     [Fact]
-    public void Each_step_of_a_run_stands_in_the_file_to_which_it_links()
+    public void Each_documented_step_of_a_run_is_in_the_linked_file()
     {
         var steps = Regex.Split(Read("docs/one-run.md"), @"^\d+\. ", RegexOptions.Multiline)[1..];
         var missing =

@@ -9,7 +9,9 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Architecture;
 
-/// <summary>The code that the manual of the first release taught goes on compiling and running; its files are never changed.</summary>
+/// <summary>
+/// The code that the manual of the first release taught goes on compiling and running; its files are never changed.
+/// </summary>
 public class EarlierProgramTests
 {
     private static readonly Lazy<Assembly> Program = new(() => PageCode.Compile(Directory
@@ -17,7 +19,7 @@ public class EarlierProgramTests
         .Select(File.ReadAllText)));
 
     [Fact]
-    public void Its_scheme_runs_and_learns()
+    public void The_scheme_of_the_first_manual_runs_and_learns()
     {
         var host = SchemeRuns.Create("vanilla-ideal", SchemeRuns.Training, "episodes=4");
         var task = host.Tasks[0].Task;
@@ -30,7 +32,7 @@ public class EarlierProgramTests
     }
 
     [Fact]
-    public void Its_aggregation_rule_and_its_attack_work()
+    public void The_aggregation_rule_and_attack_of_the_first_manual_work()
     {
         var rule = (IAggregationRule)Activator.CreateInstance(Program.Value.GetType("EqualVotes")!)!;
         var aggregate = new float[1];
@@ -42,7 +44,7 @@ public class EarlierProgramTests
     }
 
     [Fact]
-    public void Its_consensus_decides()
+    public void The_consensus_protocol_of_the_first_manual_decides()
     {
         var outcome = (ConsensusOutcome)Program.Value.GetType("Trial")!.GetMethod("Run")!.Invoke(null, [10, 5])!;
 

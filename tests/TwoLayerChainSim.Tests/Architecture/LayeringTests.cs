@@ -72,7 +72,7 @@ public class LayeringTests
     public void The_compiled_code_of_a_folder_uses_only_the_folders_below_it(string project, Type anyType)
     {
         var wrong = FindCompiledViolations(anyType, SourceTree.CSharpFiles(project));
-        Assert.True(!wrong.Any(), string.Join('\n', wrong));
+        Assert.True(wrong.Length == 0, string.Join('\n', wrong));
     }
 
     [Fact]

@@ -36,14 +36,15 @@ public class NameTests
     {
         // A section of a scenario may have the name of the scheme whose settings it holds.
         var files = Sources
-            .Where(file => file.Text.Replace("[Section(\"", "", StringComparison.Ordinal).Contains($"\"{name}\"", StringComparison.Ordinal))
+            .Where(file => file.Text.Replace("[Section(\"", "", StringComparison.Ordinal)
+                .Contains($"\"{name}\"", StringComparison.Ordinal))
             .Select(file => file.Path).ToArray();
         Assert.True(files.Length == 1, string.Join('\n', files));
     }
 
     [Theory]
     [MemberData(nameof(Folders))]
-    public void A_scheme_is_used_by_no_other_scheme_and_by_nothing_that_they_share(string folder)
+    public void No_scheme_is_used_by_another_scheme_or_by_shared_code(string folder)
     {
         var users =
             from file in Sources

@@ -50,7 +50,7 @@ public class OwnPartsPageTests
     }
 
     [Fact]
-    public void The_attack_turns_an_update_round()
+    public void The_attack_reverses_an_update()
     {
         var attack = Backwards.Entry;
         var update = new HonestUpdate([1, -2], null, null, 1.5, new RandomStreams(1, 0).Stream("attack"));

@@ -17,7 +17,7 @@ public class CommandLineTests
     [InlineData("campaign")]
     [InlineData("reproduce")]
     [InlineData("game")]
-    public void Every_verb_has_short_help_with_an_example(string verb)
+    public void Every_command_has_short_help_with_an_example(string verb)
     {
         var result = InProcessCli.Run(verb, "--help");
 
@@ -43,7 +43,7 @@ public class CommandLineTests
     [InlineData("unknown key; did you mean 'network.mec-nodes'?", "run", "--set", "network.mec-node=3")]
     [InlineData("scheme: found 'twolayer'", "run", "--scheme", "twolayer")]
     [InlineData("@args: no such file", "validate", "@args")]
-    public void A_wrong_word_is_explained_on_standard_error_only(string message, params string[] arguments)
+    public void An_invalid_argument_is_reported_on_standard_error_only(string message, params string[] arguments)
     {
         var result = InProcessCli.Run(arguments);
 
@@ -57,7 +57,7 @@ public class CommandLineTests
     [InlineData("[suggest:13]", "run --scheme ", "flchain")]
     [InlineData("[suggest:13]", "run --set net", "network.mec-nodes=")]
     [InlineData("[suggest:3]", "val", "validate")]
-    public void Words_are_completed(string directive, string line, string expected)
+    public void Shell_completion_suggests_matching_arguments(string directive, string line, string expected)
     {
         var result = InProcessCli.Run(directive, line);
 
@@ -66,7 +66,7 @@ public class CommandLineTests
     }
 
     [Fact]
-    public void The_example_of_every_verb_is_a_valid_command_line()
+    public void The_example_of_every_command_parses()
     {
         foreach (var verb in (string[])["compare", "run", "validate", "show-config", "list", "campaign"])
         {
@@ -82,7 +82,8 @@ public class CommandLineTests
     [Fact]
     public void The_version_is_that_of_the_assembly()
     {
-        var version = typeof(TwoLayerChainSim.Experiments.Scenario.ScenarioKeys).Assembly.GetName().Version!.ToString(3);
+        var version =
+            typeof(TwoLayerChainSim.Experiments.Scenario.ScenarioKeys).Assembly.GetName().Version!.ToString(3);
 
         using var cli = new CliRunner();
         Assert.StartsWith(version, cli.Run("--version").Out, StringComparison.Ordinal);

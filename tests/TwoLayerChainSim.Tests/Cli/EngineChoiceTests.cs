@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.Cli;
 public class EngineChoiceTests
 {
     [Fact]
-    public void Each_word_is_an_engine_of_its_own() => Assert.Equal(
+    public void Each_engine_name_selects_its_own_calendar() => Assert.Equal(
         [typeof(LadderCalendar), typeof(SimSharpCalendar)],
         EngineChoice.Names.Select(name => EngineChoice.GetCalendarFactory(name)().GetType()));
 }

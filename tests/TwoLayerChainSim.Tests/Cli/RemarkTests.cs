@@ -29,13 +29,15 @@ public sealed class RemarkTests : IDisposable
 
     [Fact]
     public void The_four_MEC_nodes_that_a_warning_asks_for_are_accepted() => Assert.Equal("", Remarks(
-        "run", Scenario(TwoLayerChainSim.Experiments.Scenario.ScenarioTemplate.Write("mine")), "--set", "network.mec-nodes=4"));
+        "run", Scenario(TwoLayerChainSim.Experiments.Scenario.ScenarioTemplate.Write("mine")), "--set",
+        "network.mec-nodes=4"));
 
     [Theory]
     [InlineData("seed:\u00a01\nepisodes: 2\n", 1)]
     [InlineData("seed: 1\nnetwork:\n\tmec-nodes: 4\n", 3)]
-    public void What_only_looks_like_a_space_is_named(string text, int line) => Assert.Contains(
-        $"Line {line} has a tab or a non-breaking space", InProcessCli.Run("validate", Scenario(text)).Error, StringComparison.Ordinal);
+    public void A_character_that_looks_like_a_space_is_named_in_the_error(string text, int line) => Assert.Contains(
+        $"Line {line} has a tab or a non-breaking space", InProcessCli.Run("validate", Scenario(text)).Error,
+        StringComparison.Ordinal);
 
     [Fact]
     public void Booleans_may_be_written_as_in_Python() => Assert.Equal(

@@ -8,10 +8,10 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>
-/// The program with an experiment that does what the study's description says, so that exit codes and signals can be tested
-/// in a child process: <c>expected</c>, <c>unexpected</c>, <c>input</c>, <c>folder</c>, <c>disk</c>, <c>bug</c>,
-/// <c>cleanup</c> (keeps its results for
-/// some seconds after a signal), <c>cancelled</c> (throws on a signal), <c>deaf</c> (ignores signals).
+/// The program with an experiment that does what the study's description says, so that exit codes and signals can be
+/// tested in a child process: <c>expected</c>, <c>unexpected</c>, <c>input</c>, <c>folder</c>, <c>disk</c>, <c>bug</c>,
+/// <c>cleanup</c> (keeps its results for some seconds after a signal), <c>cancelled</c> (throws on a signal),
+/// <c>deaf</c> (ignores signals).
 /// </summary>
 internal sealed class ScriptedProgram : IExperimentRunner
 {
@@ -24,7 +24,7 @@ internal sealed class ScriptedProgram : IExperimentRunner
         return await Create(interruption, new ScriptedProgram()).RunAsync(args);
     }
 
-    /// <summary>The command line with all verbs.</summary>
+    /// <summary>The command line with all commands.</summary>
     public static CommandLine Create(Interruption interruption, IExperimentRunner runner) =>
         new(CommandCatalog.Create(interruption, runner), interruption);
 

@@ -27,8 +27,9 @@ public sealed class ShippedScenarioTests
     [InlineData("privacy", false, "privacy")]
     [InlineData("privacy", true, "games/privacy")]
     [InlineData("feng2022.yaml", false, null)]
-    public void Names_and_paths_of_the_manual_are_built_in_but_a_missing_copy_is_not(string word, bool isGame, string? name) =>
-        Assert.Equal(name, ShippedScenario.For(word, isGame)?.Name);
+    public void Names_and_paths_of_the_manual_are_built_in_but_a_missing_copy_is_not(
+        string word, bool isGame, string? name) =>
+            Assert.Equal(name, ShippedScenario.For(word, isGame)?.Name);
 
     [Theory]
     [InlineData("did you mean 'feng2022'?", "compare", "feng2020")]
@@ -44,15 +45,20 @@ public sealed class ShippedScenarioTests
     }
 
     [Fact]
-    public void A_changed_copy_is_never_passed_over_for_the_built_in_scenario()
+    public void A_modified_copy_is_never_silently_replaced_by_the_built_in_scenario()
     {
         using var cli = new CliRunner();
         var copy = Path.Combine(cli.Folder, "feng2022.yaml");
 
-        Assert.Contains("try: twolayerchain compare feng2022.yaml", cli.Run("new", "--from", "feng2022").Out, StringComparison.Ordinal);
-        Assert.Equal(ScenarioReader.ReadFile("feng2022").Scenario!.ConfigHash, ScenarioReader.ReadFile(copy).Scenario!.ConfigHash);
+        Assert.Contains(
+            "try: twolayerchain compare feng2022.yaml", cli.Run("new", "--from", "feng2022").Out,
+            StringComparison.Ordinal);
+        Assert.Equal(
+            ScenarioReader.ReadFile("feng2022").Scenario!.ConfigHash,
+            ScenarioReader.ReadFile(copy).Scenario!.ConfigHash);
 
         File.AppendAllText(copy, "scheme: flchain\n");
-        Assert.Contains("did you mean 'feng2022.yaml'?", cli.Run("validate", "feng2022").Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "did you mean 'feng2022.yaml'?", cli.Run("validate", "feng2022").Error, StringComparison.Ordinal);
     }
 }

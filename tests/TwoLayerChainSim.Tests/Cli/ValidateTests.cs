@@ -32,7 +32,7 @@ public sealed class ValidateTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Unusable))]
-    public void Both_refuse_in_the_same_words(string yaml, string named)
+    public void Validate_and_run_report_the_same_error(string yaml, string named)
     {
         _cli.Write("empty.graphml", """
             <graphml xmlns="http://graphml.graphdrawing.org/xmlns"><graph edgedefault="undirected"/></graphml>
@@ -52,7 +52,7 @@ public sealed class ValidateTests : IDisposable
     }
 
     [Fact]
-    public void A_point_of_a_sweep_without_room_is_found_before_it_is_run()
+    public void A_sweep_point_whose_devices_do_not_fit_is_rejected_before_running()
     {
         var file = Path.Combine(_cli.Folder, _cli.Write("study.yaml", """
             network: { placement: uniform, cell-radius: 100 m, min-distance: 100 m, device-spacing: 20 m }
@@ -63,7 +63,9 @@ public sealed class ValidateTests : IDisposable
         var result = InProcessCli.RunReal("validate", file);
 
         Assert.Equal(2, result.ExitCode);
-        Assert.Contains("study.yaml:3:27: compare.delay-devices: network.devices-per-mec: only", result.Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "study.yaml:3:27: compare.delay-devices: network.devices-per-mec: only", result.Error,
+            StringComparison.Ordinal);
     }
 
     /// <summary>In one of them the hot spot is so close to a base station that a part of it is not free.</summary>
@@ -82,7 +84,7 @@ public sealed class ValidateTests : IDisposable
     }
 
     [Fact]
-    public void Many_devices_that_only_take_time_are_valid()
+    public void Many_devices_are_valid_without_training()
     {
         var file = Path.Combine(_cli.Folder, _cli.Write("study.yaml", """
             scheme: vanilla-ideal

@@ -4,8 +4,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>
-/// Input that cannot be used is refused with exit code 2 and lines that name the place, the key, the value and what is allowed;
-/// nothing is written.
+/// Input that cannot be used is refused with exit code 2 and lines that name the place, the key, the value and what is
+/// allowed; nothing is written.
 /// </summary>
 [Collection(InProcessCli.Collection)]
 public class BadInputTests(TinyStudy study)
@@ -19,15 +19,20 @@ public class BadInputTests(TinyStudy study)
     [InlineData("backbone:\n  rate: 3 kg\n", "bad.yaml:2:9: ", "backbone.rate", "'3 kg'", "allowed: ")]
     [InlineData("time-unit: 3\n", "bad.yaml:1:12: ", "time-unit", "unit is missing", "allowed: ")]
     [InlineData("time-unit: -1 s\n", "bad.yaml:1:12: ", "time-unit", "'-1 s'", "out of range", "allowed: ")]
-    [InlineData("learning:\n  learning-rate: .nan\n", "bad.yaml:2:18: ", "learning.learning-rate", "'.nan'", "allowed: ")]
-    [InlineData("learning:\n  learning-rate: 1e400\n", "bad.yaml:2:18: ", "learning.learning-rate", "'1e400'", "allowed: ")]
+    [InlineData(
+        "learning:\n  learning-rate: .nan\n", "bad.yaml:2:18: ", "learning.learning-rate", "'.nan'", "allowed: ")]
+    [InlineData(
+        "learning:\n  learning-rate: 1e400\n", "bad.yaml:2:18: ", "learning.learning-rate", "'1e400'", "allowed: ")]
     [InlineData("network:\n  devices-per-mec: 0\n", "bad.yaml:2:20: ", "network.devices-per-mec", "'0'", "allowed: ")]
-    [InlineData("network:\n  devices-per-mec: 010\n", "bad.yaml:2:20: ", "network.devices-per-mec", "'010'", "allowed: ")]
-    [InlineData("network:\n  mec-nodes: 1000000000\n", "bad.yaml:2:14: ", "network.mec-nodes", "out of range", "allowed: ")]
-    [InlineData("attacks:\n  malicious-fraction: 1.5\n", "bad.yaml:2:23: ", "attacks.malicious-fraction", "'1.5'", "allowed: ")]
+    [InlineData(
+        "network:\n  devices-per-mec: 010\n", "bad.yaml:2:20: ", "network.devices-per-mec", "'010'", "allowed: ")]
+    [InlineData(
+        "network:\n  mec-nodes: 1000000000\n", "bad.yaml:2:14: ", "network.mec-nodes", "out of range", "allowed: ")]
+    [InlineData(
+        "attacks:\n  malicious-fraction: 1.5\n", "bad.yaml:2:23: ", "attacks.malicious-fraction", "'1.5'", "allowed: ")]
     [InlineData("scheme: twolayer\n", "bad.yaml:1:9: ", "scheme", "'twolayer'", "allowed: two-layer,")]
     [InlineData("name: ../../etc\n", "bad.yaml:1:7: ", "name", "'../../etc'", "allowed: ")]
-    public void A_bad_scenario(string yaml, params string[] named)
+    public void An_invalid_scenario_is_rejected(string yaml, params string[] named)
     {
         var folder = study.NewFolder();
         File.WriteAllText(Path.Combine(folder, "bad.yaml"), yaml);
@@ -36,12 +41,14 @@ public class BadInputTests(TinyStudy study)
     }
 
     [Fact]
-    public void A_scenario_nested_too_deeply()
+    public void A_scenario_nested_too_deeply_is_rejected()
     {
         var folder = study.NewFolder();
         File.WriteAllText(Path.Combine(folder, "deep.yaml"), "seed: " + new string('[', 6_000));
 
-        AssertRefused(folder, ["deep.yaml"], ["deep.yaml:1:", "nested deeper than 64 levels"], "run", Path.Combine(folder, "deep.yaml"));
+        AssertRefused(
+            folder, ["deep.yaml"], ["deep.yaml:1:", "nested deeper than 64 levels"], "run",
+            Path.Combine(folder, "deep.yaml"));
     }
 
     [Theory]
@@ -51,14 +58,18 @@ public class BadInputTests(TinyStudy study)
     [InlineData("--set: learning.learning-rate: found '1e400'", "run", "--set", "learning.learning-rate=1e400")]
     [InlineData("--set: attacks.malicious-fraction: found '0,5'", "run", "--set", "attacks.malicious-fraction=0,5")]
     [InlineData("--set: time-unit: found '1 kg'", "run", "--set", "time-unit=1 kg")]
-    [InlineData("--set: network.mec-node: unknown key; did you mean 'network.mec-nodes'?", "run", "--set", "network.mec-node=3")]
+    [InlineData(
+        "--set: network.mec-node: unknown key; did you mean 'network.mec-nodes'?", "run", "--set",
+        "network.mec-node=3")]
     [InlineData("--seed: seed: found '-1'", "run", "--seed", "-1")]
     [InlineData("--threads: found '0'", "run", "--threads", "0")]
     [InlineData("--data: learning.data-directory: found '/nowhere' (no such folder)", "run", "--data", "/nowhere")]
     [InlineData("/proc: no file for train-images", "run", "--data", "/proc")]
-    [InlineData("--set: backbone.file: found '/nowhere.graphml' (no such file)", "run", "--set", "backbone.file=/nowhere.graphml")]
+    [InlineData(
+        "--set: backbone.file: found '/nowhere.graphml' (no such file)", "run", "--set",
+        "backbone.file=/nowhere.graphml")]
     [InlineData("/dev/zero:1: not XML", "run", "--set", "backbone.file=/dev/zero")]
-    public void A_bad_command_line(string named, params string[] arguments) =>
+    public void An_invalid_command_line_is_rejected(string named, params string[] arguments) =>
         AssertRefused(study.NewFolder(), [], [named], arguments);
 
     [Theory]
@@ -67,7 +78,7 @@ public class BadInputTests(TinyStudy study)
     [InlineData("train-images", "offset 0", "magic")]
     [InlineData("train-labels", "offset 4, number of labels: found 1, expected 2", "mismatch")]
     [InlineData("train-labels", "offset 9, label of image 1: found 255, expected 0..9", "label")]
-    public void Damaged_images(string file, params string[] namedAndDamage)
+    public void Corrupt_image_files_are_rejected(string file, params string[] namedAndDamage)
     {
         var folder = study.NewFolder();
         foreach (var set in (string[])["train", "t10k"])
@@ -84,7 +95,7 @@ public class BadInputTests(TinyStudy study)
     }
 
     [Fact]
-    public void Too_few_images()
+    public void A_data_set_with_too_few_images_is_rejected()
     {
         var folder = study.NewFolder();
         foreach (var set in (string[])["train", "t10k"])
@@ -109,7 +120,8 @@ public class BadInputTests(TinyStudy study)
         Assert.All(named, text => Assert.Contains(text, result.Error, StringComparison.Ordinal));
         Assert.DoesNotContain("   at ", result.Error, StringComparison.Ordinal);
         Assert.InRange(result.Error.TrimEnd('\n').Split('\n').Length, 1, 3);
-        Assert.Equal(files, Directory.EnumerateFileSystemEntries(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            files, Directory.EnumerateFileSystemEntries(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal));
     }
 
     /// <summary>Two images of 28 x 28.</summary>

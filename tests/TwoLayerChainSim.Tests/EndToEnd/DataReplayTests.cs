@@ -18,7 +18,8 @@ public class DataReplayTests(TinyStudy study)
         Assert.Contains($"  data-name: \"{name}\"\n  data-sha256: \"{hash}\"\n", config, StringComparison.Ordinal);
         Assert.All(
             ResultFolderCheck.Hashes(folder).Keys,
-            file => Assert.DoesNotContain(images, File.ReadAllText(Path.Combine(folder, file)), StringComparison.Ordinal));
+            file =>
+                Assert.DoesNotContain(images, File.ReadAllText(Path.Combine(folder, file)), StringComparison.Ordinal));
     }
 
     [Fact]
@@ -32,7 +33,7 @@ public class DataReplayTests(TinyStudy study)
     }
 
     [Fact]
-    public void Other_data_and_none_are_refused()
+    public void Different_or_missing_data_are_rejected()
     {
         var config = Path.Combine(Done(study.Scenario, study.MakeImages()), "config.yaml");
         var others = study.MakeImages();

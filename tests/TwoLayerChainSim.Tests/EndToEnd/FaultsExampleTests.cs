@@ -3,14 +3,16 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The shipped scenario with faults in phases: it runs, its phases show, and its configuration replays.</summary>
+/// <summary>
+/// The shipped scenario with faults in phases: it runs, its phases show, and its configuration replays.
+/// </summary>
 [Collection(InProcessCli.Collection)]
 public class FaultsExampleTests(TinyStudy study)
 {
     private static readonly string Example = Path.Combine(SourceTree.Root, "topologies", "faults-example.yaml");
 
     [Fact]
-    public void The_phases_show_in_the_results_and_the_global_chain_lives()
+    public void The_fault_phases_affect_the_results_and_the_global_chain_stays_live()
     {
         var folder = Run(Example);
 
@@ -24,7 +26,10 @@ public class FaultsExampleTests(TinyStudy study)
         Assert.True(Value("delay_train", 6) > 2 * Value("delay_train", 1), "slow devices in episode 6");
 
         // Of 8 episodes its MEC node is down in 2, and in one its committee gives up.
-        Assert.Equal("5", ResultFolderCheck.Rows(Path.Combine(folder, "verdicts.csv")).Single(row => row["ledger"] == "lmuc-1")["blocks"]);
+        Assert.Equal(
+            "5",
+            ResultFolderCheck.Rows(Path.Combine(folder, "verdicts.csv"))
+                .Single(row => row["ledger"] == "lmuc-1")["blocks"]);
     }
 
     [Fact]
@@ -33,7 +38,8 @@ public class FaultsExampleTests(TinyStudy study)
         var first = Run(Example);
         var again = Run(Path.Combine(first, "config.yaml"));
 
-        Assert.Contains("kind: mec-down", File.ReadAllText(Path.Combine(first, "config.yaml")), StringComparison.Ordinal);
+        Assert.Contains(
+            "kind: mec-down", File.ReadAllText(Path.Combine(first, "config.yaml")), StringComparison.Ordinal);
         Assert.Equal(ResultFolderCheck.Hashes(first), ResultFolderCheck.Hashes(again));
     }
 

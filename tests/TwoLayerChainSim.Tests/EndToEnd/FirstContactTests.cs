@@ -19,7 +19,8 @@ public sealed class FirstContactTests : IDisposable
         var folder = result.Error.TrimEnd('\n').Split('\n')[^1];
         Assert.Equal(Path.Combine(_cli.Folder, "output", "built-in"), Path.GetDirectoryName(folder));
         Assert.Empty(ResultFolderCheck.Problems(folder));
-        string[] files = ["config.yaml", "figures/fig5a.svg", "manifest.json", "metrics.csv", "report.html", "summary.csv"];
+        string[] files =
+            ["config.yaml", "figures/fig5a.svg", "manifest.json", "metrics.csv", "report.html", "summary.csv"];
         Assert.All(files, file => Assert.True(File.Exists(Path.Combine(folder, file)), file));
         Assert.Equal(folder, File.ReadAllText(Path.Combine(_cli.Folder, "output", "built-in", "latest")).TrimEnd('\n'));
         Assert.Equal(["output"], Directory.EnumerateFileSystemEntries(_cli.Folder).Select(Path.GetFileName));
@@ -28,14 +29,17 @@ public sealed class FirstContactTests : IDisposable
         Assert.Equal(8, result.Out.Split('\n').Count(line => line.TrimStart() is [>= '1' and <= '8', ' ', ..]));
     }
 
-    /// <summary>Lines of a terminal end with CR LF; .NET itself sends two codes that switch the keypad when it finds a terminal.</summary>
+    /// <summary>
+    /// Lines of a terminal end with CR LF; .NET itself sends two codes that switch the keypad when it finds a terminal.
+    /// </summary>
     [ProgramFact("script")]
     public void On_a_terminal_of_80_columns_nothing_is_wider_and_there_are_no_colours()
     {
         _cli.Environment["NO_COLOR"] = "1";
         _cli.Environment["TERM"] = "xterm";
 
-        var result = _cli.Execute("script", "-qec", $"stty cols 80; dotnet '{_cli.Program}' run --output results", "/dev/null");
+        var result =
+            _cli.Execute("script", "-qec", $"stty cols 80; dotnet '{_cli.Program}' run --output results", "/dev/null");
 
         var text = result.Out.Replace("\u001b[?1h\u001b=", "", StringComparison.Ordinal);
         Assert.Equal(0, result.ExitCode);
@@ -46,7 +50,7 @@ public sealed class FirstContactTests : IDisposable
     }
 
     [Fact]
-    public void Formats_for_programs_are_alone_on_standard_output()
+    public void Machine_readable_output_is_the_only_standard_output()
     {
         string[] run = ["run", _cli.Write("tiny.yaml", TinyStudy.Yaml), "--progress", "plain", "--format"];
 

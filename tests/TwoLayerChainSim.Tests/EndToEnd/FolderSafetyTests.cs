@@ -42,10 +42,11 @@ public class FolderSafetyTests(TinyStudy study)
     }
 
     [Fact]
-    public void What_an_earlier_version_began_is_recognised_and_moved_by_force()
+    public void Force_moves_an_unfinished_folder_of_an_earlier_version()
     {
         var folder = study.NewFolder();
-        foreach (var file in Directory.EnumerateFiles(Path.Combine(AppContext.BaseDirectory, "Data", "earlier", "interrupted")))
+        foreach (var file in Directory.EnumerateFiles(
+            Path.Combine(AppContext.BaseDirectory, "Data", "earlier", "interrupted")))
         {
             File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
         }
@@ -65,13 +66,16 @@ public class FolderSafetyTests(TinyStudy study)
         var folder = study.NewFolder();
         Assert.Equal(0, Run(folder).ExitCode);
         var manifest = Path.Combine(folder, "manifest.json");
-        File.WriteAllText(manifest, File.ReadAllText(manifest).Replace("\"sweptKeys\"", "\"unknown\"", StringComparison.Ordinal));
+        File.WriteAllText(
+            manifest, File.ReadAllText(manifest).Replace("\"sweptKeys\"", "\"unknown\"", StringComparison.Ordinal));
 
         Assert.Equal(0, Run(folder, "--force").ExitCode);
         Assert.True(Directory.Exists(folder + ".bak-1"));
     }
 
-    /// <summary>A folder that is renamed takes the user's shell with it, also when it was named through a link.</summary>
+    /// <summary>
+    /// A folder that is renamed takes the user's shell with it, also when it was named through a link.
+    /// </summary>
     [Theory]
     [InlineData("results", ".")]
     [InlineData("results/figures", "..")]
@@ -83,11 +87,13 @@ public class FolderSafetyTests(TinyStudy study)
         Assert.Equal(0, Run(folder).ExitCode);
         Directory.CreateSymbolicLink(Path.Combine(cli.Folder, "link"), cli.Folder);
 
-        var result = cli.Execute("sh", "-c", $"cd '{current}' && dotnet '{cli.Program}' run --progress off --force --output '{output}'");
+        var result = cli.Execute(
+            "sh", "-c", $"cd '{current}' && dotnet '{cli.Program}' run --progress off --force --output '{output}'");
 
         Assert.Equal(2, result.ExitCode);
         Assert.Contains("because it is the current folder or one above it", result.Error, StringComparison.Ordinal);
-        Assert.Equal(["link", "results"], Directory.EnumerateFileSystemEntries(cli.Folder).Select(Path.GetFileName).Order());
+        Assert.Equal(
+            ["link", "results"], Directory.EnumerateFileSystemEntries(cli.Folder).Select(Path.GetFileName).Order());
         Assert.Empty(ResultFolderCheck.Problems(folder));
     }
 
@@ -143,15 +149,18 @@ public class FolderSafetyTests(TinyStudy study)
     public void A_full_disk_is_explained_in_one_line_and_keeps_what_was_finished_for_later()
     {
         using var cli = new CliRunner();
-        var later = $"mount -o remount,size=9m small && {Program(cli)} --resume >/dev/null 2>&1 && cp -r small/results whole";
+        var later =
+            $"mount -o remount,size=9m small && {Program(cli)} --resume >/dev/null 2>&1 && cp -r small/results whole";
 
         var result = Confined(cli, $"{Mount} && {Program(cli)}; code=$?; ls small/results; {later}; exit $code");
 
         Assert.Equal(1, result.ExitCode);
-        Assert.Matches(@"\Aerror: cannot write \S+: No space left on device[^\n]*are kept in that folder\n\z", result.Error);
+        Assert.Matches(
+            @"\Aerror: cannot write \S+: No space left on device[^\n]*are kept in that folder\n\z", result.Error);
         Assert.Contains("journal.ndjson", result.Out, StringComparison.Ordinal);
         Assert.DoesNotContain("manifest.json", result.Out, StringComparison.Ordinal);
-        Assert.Equal(ResultFolderCheck.Hashes(study.Baseline), ResultFolderCheck.Hashes(Path.Combine(cli.Folder, "whole")));
+        Assert.Equal(
+            ResultFolderCheck.Hashes(study.Baseline), ResultFolderCheck.Hashes(Path.Combine(cli.Folder, "whole")));
     }
 
     [ProgramFact("unshare", "-rm", "mount", "-t", "tmpfs", "tmpfs", "/mnt")]

@@ -41,11 +41,12 @@ public sealed class InputFileTests : IDisposable
         Done("run", config, "--output", PathOf("second"));
 
         Assert.Equal(
-            File.ReadAllBytes(PathOf("moved", "out", "first", "metrics.csv")), File.ReadAllBytes(PathOf("second", "metrics.csv")));
+            File.ReadAllBytes(PathOf("moved", "out", "first", "metrics.csv")),
+            File.ReadAllBytes(PathOf("second", "metrics.csv")));
     }
 
     [Fact]
-    public void Parts_on_two_networks_are_no_study()
+    public void Parts_with_different_network_files_cannot_be_collected()
     {
         Done("run", PathOf("study", "s.yaml"), "--output", PathOf("parts"), "--part", "1/2");
         Use("far");
@@ -55,7 +56,7 @@ public sealed class InputFileTests : IDisposable
     }
 
     [Fact]
-    public void Another_network_under_the_same_name_is_noticed_by_whoever_looks()
+    public void A_changed_network_file_with_the_same_name_is_detected()
     {
         Done("run", PathOf("study", "s.yaml"), "--output", PathOf("study", "out"));
         Use("far");
@@ -64,13 +65,18 @@ public sealed class InputFileTests : IDisposable
         Refused("its content is not that of input-files", "validate", PathOf("study", "out", "config.yaml"));
         var doctor = InProcessCli.RunReal("doctor", PathOf("study", "out"));
         Assert.Equal(1, doctor.ExitCode);
-        Assert.Contains("networks/net.graphml, which the runs read, was changed", doctor.Error, StringComparison.Ordinal);
-        Done("validate", PathOf("study", "out", "config.yaml"), "--set", "input-files=[]", "--set", $"backbone.file={Network}");
+        Assert.Contains(
+            "networks/net.graphml, which the runs read, was changed", doctor.Error, StringComparison.Ordinal);
+        Done(
+            "validate", PathOf("study", "out", "config.yaml"), "--set", "input-files=[]", "--set",
+            $"backbone.file={Network}");
     }
 
-    /// <summary>Sweeping the rate until it saturates is what a planner does; what is beyond is named, and ends at once.</summary>
+    /// <summary>
+    /// Sweeping the rate until it saturates is what a planner does; what is beyond is named, and ends at once.
+    /// </summary>
     [Fact]
-    public void A_load_above_what_links_carry_is_refused_alone_and_named_in_a_sweep()
+    public void An_overload_is_rejected_in_a_single_run_and_reported_in_a_sweep()
     {
         File.WriteAllText(PathOf("load.yaml"), """
             episodes: 2
@@ -85,14 +91,17 @@ public sealed class InputFileTests : IDisposable
 
         Refused(carried, "run", PathOf("load.yaml"), "--set", "transactions.rate=15000", "--output", PathOf("refused"));
         var swept = InProcessCli.RunReal(
-            "sweep", PathOf("load.yaml"), "--axis", "transactions.rate=100,15000", "--output", PathOf("swept"), "--progress", "off");
+            "sweep", PathOf("load.yaml"), "--axis", "transactions.rate=100,15000", "--output", PathOf("swept"),
+            "--progress", "off");
 
         Assert.True(swept.ExitCode == 0, swept.Error);
         Assert.Contains(
-            "Overloaded and not run: flchain, transactions.rate = 15000. There " + carried, Words(swept.Out), StringComparison.Ordinal);
+            "Overloaded and not run: flchain, transactions.rate = 15000. There " + carried, Words(swept.Out),
+            StringComparison.Ordinal);
         Assert.Contains(carried, File.ReadAllText(PathOf("swept", "report.html")), StringComparison.Ordinal);
 
-        var near = InProcessCli.RunReal("run", PathOf("load.yaml"), "--set", "transactions.rate=9700", "--output", PathOf("near"));
+        var near = InProcessCli.RunReal(
+            "run", PathOf("load.yaml"), "--set", "transactions.rate=9700", "--output", PathOf("near"));
         Assert.Contains("9,700 transactions/s fill 99 % of the link", Words(near.Out), StringComparison.Ordinal);
         Assert.DoesNotContain("transactions/s fill", Words(swept.Out), StringComparison.Ordinal);
     }
@@ -101,11 +110,13 @@ public sealed class InputFileTests : IDisposable
 
     private string Network => PathOf("study", "networks", "net.graphml");
 
-    private static string Words(string text) => string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    private static string Words(string text) =>
+        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     private static void Done(string verb, params string[] arguments)
     {
-        var result = InProcessCli.RunReal([verb, .. arguments, .. verb == "run" ? (string[])["--progress", "off"] : []]);
+        var result =
+            InProcessCli.RunReal([verb, .. arguments, .. verb == "run" ? (string[])["--progress", "off"] : []]);
         Assert.True(result.ExitCode == 0, result.Error);
     }
 
@@ -119,5 +130,6 @@ public sealed class InputFileTests : IDisposable
     private string PathOf(params string[] names) => Path.Combine([_folder, .. names]);
 
     private void Use(string network) =>
-        File.Copy(Path.Combine(AppContext.BaseDirectory, "Data", "parts", $"{network}.graphml"), Network, overwrite: true);
+        File.Copy(
+            Path.Combine(AppContext.BaseDirectory, "Data", "parts", $"{network}.graphml"), Network, overwrite: true);
 }

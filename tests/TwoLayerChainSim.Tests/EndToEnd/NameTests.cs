@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Collection(InProcessCli.Collection)]
 public class NameTests(TinyStudy study)
 {
-    /// <summary>Data Package 1.0: names are lower case, with digits and three other characters; those of resources are distinct.</summary>
+    /// <summary>
+    /// Data Package 1.0: names are lower case, with digits and three other characters; those of resources are distinct.
+    /// </summary>
     [Theory]
     [InlineData("My_Study.2")]
     [InlineData("007")]
@@ -15,14 +17,19 @@ public class NameTests(TinyStudy study)
     {
         var folder = study.NewFolder();
         var result = InProcessCli.RunReal(
-            "sweep", study.Scenario, "--set", $"name={name}", "--axis", "scheme=flchain,vanilla-plain", "--replications", "1",
+            "sweep", study.Scenario, "--set", $"name={name}", "--axis", "scheme=flchain,vanilla-plain",
+            "--replications", "1",
             "--progress", "off", "--output", folder);
 
         Assert.True(result.ExitCode == 0, result.Error);
         using var package = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "datapackage.json")));
         string[] resources =
-            [.. package.RootElement.GetProperty("resources").EnumerateArray().Select(one => one.GetProperty("name").GetString()!)];
-        Assert.All(resources.Append(package.RootElement.GetProperty("name").GetString()!), one => Assert.Matches("^[a-z0-9._-]+$", one));
+            [
+                .. package.RootElement.GetProperty("resources").EnumerateArray()
+                    .Select(one => one.GetProperty("name").GetString()!),
+            ];
+        Assert.All(resources.Append(package.RootElement.GetProperty("name").GetString()!), one =>
+            Assert.Matches("^[a-z0-9._-]+$", one));
         Assert.Distinct(resources);
     }
 
@@ -31,7 +38,7 @@ public class NameTests(TinyStudy study)
     [InlineData("007", "a number")]
     [InlineData("1e5", "a number")]
     [InlineData("study-7", null)]
-    public void A_name_that_other_programs_take_for_something_else_is_remarked_upon(string name, string? taken)
+    public void A_name_that_other_programs_misread_gives_a_warning(string name, string? taken)
     {
         var result = InProcessCli.RunReal("validate", study.Scenario, "--set", $"name={name}");
 

@@ -5,14 +5,16 @@ using TwoLayerChainSim.Tests.Simulation;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>A GraphML file as backbone: what it says in place of keys, which nodes it gives, and what is wrong with it.</summary>
+/// <summary>
+/// A GraphML file as backbone: what it says in place of keys, which nodes it gives, and what is wrong with it.
+/// </summary>
 [Collection(InProcessCli.Collection)]
 public class NetworkFileTests(TinyStudy study)
 {
     private static readonly string Traps = $"backbone.file={SensitivityContexts.GraphMl("traps.graphml")}";
 
     [Fact]
-    public void Keys_in_whose_place_the_file_says_something_are_shown()
+    public void Keys_that_the_network_file_overrides_are_shown()
     {
         var result = Show("traps.graphml", "backbone.rate=5 Mbit/s");
 
@@ -23,13 +25,17 @@ public class NetworkFileTests(TinyStudy study)
         Assert.Contains(
             "backbone.delay-mean,2 t,0.2 s,default; not used: backbone.file gives the delays,\"Feng 2022",
             result.Out, StringComparison.Ordinal);
-        Assert.DoesNotContain("backbone.file gives", InProcessCli.Run("show-config", study.Scenario).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "backbone.file gives", InProcessCli.Run("show-config", study.Scenario).Out, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("disconnected.graphml", ":6: the network is disconnected", "backbone.largest-component", "true")]
-    [InlineData("missing-positions.graphml", ":9: node hub has no position", "backbone.missing-position", "median-of-neighbours")]
-    public void A_refusal_names_path_and_line_and_a_key_that_helps(string file, string message, string key, string value)
+    [InlineData(
+        "missing-positions.graphml", ":9: node hub has no position", "backbone.missing-position",
+        "median-of-neighbours")]
+    public void A_refusal_names_path_and_line_and_a_key_that_helps(
+        string file, string message, string key, string value)
     {
         var refused = Show(file);
         var helped = Show(file, $"{key}={value}");
@@ -40,7 +46,9 @@ public class NetworkFileTests(TinyStudy study)
     }
 
     [Theory]
-    [InlineData("the network has 3 nodes: network.mec-nodes must be at least 3, found 2", "network.mec-nodes=2", "backbone.sites=all")]
+    [InlineData(
+        "the network has 3 nodes: network.mec-nodes must be at least 3, found 2", "network.mec-nodes=2",
+        "backbone.sites=all")]
     [InlineData(
         "traps.graphml: backbone.site-names: 'Twin', 'x' is neither the id nor the label of one node",
         "backbone.sites=by-name", "backbone.site-names=[3, Twin, x]")]
@@ -48,14 +56,18 @@ public class NetworkFileTests(TinyStudy study)
     {
         var scenario = SchemeRuns.Scenario([Traps, .. settings]);
 
-        Assert.Contains(message, Assert.Throws<InputException>(() => BackboneFile.Load(scenario)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            message, Assert.Throws<InputException>(() => BackboneFile.Load(scenario)).Message,
+            StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("found [] (backbone.sites is by-name, network.mec-nodes is 3); allowed: 3 names", "backbone.sites=by-name")]
+    [InlineData(
+        "found [] (backbone.sites is by-name, network.mec-nodes is 3); allowed: 3 names", "backbone.sites=by-name")]
     [InlineData("found [\"3\"] (backbone.sites is first, ", "backbone.site-names=[3]")]
-    public void Names_that_do_not_fit_the_choice_of_sites_are_refused(string message, string setting) => Assert.Contains(
-        message, string.Join('\n', SchemeRuns.Read([Traps, setting]).Diagnostics), StringComparison.Ordinal);
+    public void Names_that_do_not_fit_the_choice_of_sites_are_refused(string message, string setting) =>
+        Assert.Contains(
+            message, string.Join('\n', SchemeRuns.Read([Traps, setting]).Diagnostics), StringComparison.Ordinal);
 
     [Fact]
     public void Sites_in_a_full_mesh_are_refused() => Assert.Contains(

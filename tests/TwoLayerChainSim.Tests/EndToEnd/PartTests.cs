@@ -10,7 +10,7 @@ public class PartTests(TinyStudy study)
     private static readonly string[] Small = ["--set", "learning.mode=timing-only", "--progress", "off"];
 
     [Fact]
-    public void Parts_together_are_the_whole()
+    public void Collected_parts_equal_the_undivided_study()
     {
         var (whole, parts, all) = (study.PathOf("whole"), study.PathOf("parts"), study.PathOf("all"));
         Works(Sweep("--output", whole));
@@ -44,12 +44,14 @@ public class PartTests(TinyStudy study)
     [InlineData(1)]
     [InlineData(3)]
     [InlineData(7)]
-    public void Every_run_is_in_one_part_and_parts_are_alike(int count)
+    public void Every_run_is_in_exactly_one_part_and_parts_are_balanced(int count)
     {
         var runs = Study.OfScheme(Model.Schemes.SchemeRuns.Scenario("replications=21")).Runs();
         var parts = Enumerable.Range(1, count).Select(number => new StudyPart(number, count).Of(runs)).ToArray();
 
-        Assert.Equal(runs.Select(run => run.Key.RunId).Order(), parts.SelectMany(part => part).Select(run => run.Key.RunId).Order());
+        Assert.Equal(
+            runs.Select(run => run.Key.RunId).Order(),
+            parts.SelectMany(part => part).Select(run => run.Key.RunId).Order());
         Assert.InRange(parts.Max(part => part.Length) - parts.Min(part => part.Length), 0, 1);
     }
 
@@ -62,9 +64,11 @@ public class PartTests(TinyStudy study)
     [InlineData("auto/5", "SLURM_ARRAY_TASK_ID=7", null)]
     [InlineData("0/5", "", null)]
     [InlineData("3", "", null)]
-    public void The_number_of_a_part_comes_from_the_job_and_their_count_never(string text, string environment, int? expected)
+    public void The_job_array_supplies_the_part_number_but_never_the_part_count(
+        string text, string environment, int? expected)
     {
-        var variables = environment.Split(',').Select(pair => pair.Split('=')).ToDictionary(pair => pair[0], pair => pair[^1]);
+        var variables =
+            environment.Split(',').Select(pair => pair.Split('=')).ToDictionary(pair => pair[0], pair => pair[^1]);
 
         if (expected is null)
         {

@@ -47,7 +47,7 @@ public class PlayerTests(TinyStudy study)
     }
 
     [Fact]
-    public void Names_stay_text_and_moving_devices_have_a_way()
+    public void Names_are_escaped_and_moving_devices_have_a_path()
     {
         const string Name = "</script><b a=\"1\"> & {0} ]]>";
 
@@ -71,7 +71,9 @@ public class PlayerTests(TinyStudy study)
         Assert.Equal(["Two-layer", "FLchain"], episodes.Select(one => (string?)one["label"]));
         Assert.All(episodes, one =>
         {
-            Assert.Contains(FormattableString.Invariant($"took {(double)one["seconds"]!:f9} s"), result.Out, StringComparison.Ordinal);
+            Assert.Contains(
+                FormattableString.Invariant($"took {(double)one["seconds"]!:f9} s"), result.Out,
+                StringComparison.Ordinal);
             Assert.Equal((int)one["ticks"]!, (int)one["path"]!.AsArray()[^1]![0]!);
         });
     }
@@ -89,14 +91,15 @@ public class PlayerTests(TinyStudy study)
         Assert.All([path, Path.Combine(folder, "report.html")], page => Assert.Equal(
             [("With D2D", true), ("<b>, no D2D", false)],
             Episodes(File.ReadAllText(page)).Select(one => (
-                (string)one["label"]!, one["events"]!.AsArray().Chunk(5).Any(numbers => (int)numbers[2]! == (int)Activity.D2D)))));
+                (string)one["label"]!,
+                one["events"]!.AsArray().Chunk(5).Any(numbers => (int)numbers[2]! == (int)Activity.D2D)))));
     }
 
     [Theory]
     [InlineData("ends in .html", "--play", "mine.yaml")]
     [InlineData("--beside", "--beside", "flchian")]
     [InlineData("at most 10000", "--play", "--set", "network.devices-per-mec=200", "--set", "network.mec-nodes=60")]
-    public void What_cannot_be_played_is_refused(string message, params string[] options)
+    public void An_invalid_play_request_is_rejected(string message, params string[] options)
     {
         var result = InProcessCli.RunReal(["why", study.Scenario, .. options]);
 
@@ -111,7 +114,8 @@ public class PlayerTests(TinyStudy study)
     private static JsonNode[] Episodes(string page)
     {
         Assert.All(Regex.Matches(page, "<script>(.*?)</script>", RegexOptions.Singleline), script => Assert.Contains(
-            Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script.Groups[1].Value))), page, StringComparison.Ordinal));
+            Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script.Groups[1].Value))), page,
+            StringComparison.Ordinal));
         var root = XElement.Parse(page[page.IndexOf("<html", StringComparison.Ordinal)..]);
         return [.. root.Descendants().Attributes("data-episode").Select(data => JsonNode.Parse(data.Value)!)];
     }

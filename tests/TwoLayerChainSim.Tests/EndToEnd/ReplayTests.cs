@@ -27,7 +27,7 @@ public class ReplayTests(TinyStudy study)
     }
 
     [Fact]
-    public void The_doctor_finds_files_that_are_not_as_they_were_written()
+    public void The_doctor_command_detects_changed_files()
     {
         var folder = study.Compare("doctor");
         Assert.Equal(0, InProcessCli.RunReal("doctor", folder).ExitCode);
@@ -95,11 +95,14 @@ public class ReplayTests(TinyStudy study)
         cli.Environment["TZ"] = "Asia/Kathmandu";
 
         var result = cli.Run(
-            "compare", study.Scenario, "--set", "attacks.malicious-fraction=0.5", "--output", "results", "--progress", "off");
+            "compare", study.Scenario, "--set", "attacks.malicious-fraction=0.5", "--output", "results", "--progress",
+            "off");
 
         Assert.Equal(0, result.ExitCode);
         var folder = Path.Combine(cli.Folder, "results");
-        Assert.Contains("malicious-fraction: 0.5\n", File.ReadAllText(Path.Combine(folder, "config.yaml")), StringComparison.Ordinal);
+        Assert.Contains(
+            "malicious-fraction: 0.5\n", File.ReadAllText(Path.Combine(folder, "config.yaml")),
+            StringComparison.Ordinal);
         Assert.Equal(ResultFolderCheck.Hashes(study.Baseline), ResultFolderCheck.Hashes(folder));
     }
 }

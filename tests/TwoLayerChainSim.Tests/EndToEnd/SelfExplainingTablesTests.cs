@@ -3,7 +3,9 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>Each row says what it belongs to, also among the rows of other experiments, and what was asked for was run.</summary>
+/// <summary>
+/// Each row says what it belongs to, also among the rows of other experiments, and what was asked for was run.
+/// </summary>
 [Collection(InProcessCli.Collection)]
 public class SelfExplainingTablesTests(TinyStudy study)
 {
@@ -25,7 +27,8 @@ public class SelfExplainingTablesTests(TinyStudy study)
         var (result, folder) = Run("--replications", "4", "--format", "csv");
 
         Assert.Equal(4, ResultFolderCheck.Manifest(folder).GetProperty("usedRuns").GetInt32());
-        var delays = Rows(folder, "metrics.csv").Where(row => row["metric"] == "delay" && row["episode"] == "2").ToArray();
+        var delays =
+            Rows(folder, "metrics.csv").Where(row => row["metric"] == "delay" && row["episode"] == "2").ToArray();
         Assert.Equal(["0", "1", "2", "3"], delays.Select(row => row["replication"]));
         var lines = result.Out.Split('\n');
         var shown = lines[2].Split(',')[Array.IndexOf(lines[0].Split(','), "delay_s")];
@@ -33,13 +36,15 @@ public class SelfExplainingTablesTests(TinyStudy study)
     }
 
     [Fact]
-    public void Several_replications_are_said_to_be_means()
+    public void Results_of_several_replications_are_labelled_as_means()
     {
         Assert.Contains("Episodes, means of 2 replications", Run().Result.Out, StringComparison.Ordinal);
         Assert.DoesNotContain("means of", Run("--replications", "1").Result.Out, StringComparison.Ordinal);
     }
 
-    /// <summary>Runs that train have a delay too, that of other episodes: the study keeps it from the curve of delay.</summary>
+    /// <summary>
+    /// Runs that train have a delay too, that of other episodes: the study keeps it from the curve of delay.
+    /// </summary>
     [Theory]
     [InlineData("metrics.csv")]
     [InlineData("summary.csv")]
@@ -57,7 +62,10 @@ public class SelfExplainingTablesTests(TinyStudy study)
     {
         var folder = study.NewFolder();
         var result = InProcessCli.RunReal(
-            ["run", study.Scenario, "--set", "learning.mode=timing-only", "--progress", "off", "--output", folder, .. more]);
+            [
+                "run", study.Scenario, "--set", "learning.mode=timing-only", "--progress", "off", "--output", folder,
+                .. more,
+            ]);
         Assert.True(result.ExitCode == 0, result.Error);
         return (result, folder);
     }

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The verb stress from the command line to the folder.</summary>
+/// <summary>The command stress from the command line to the folder.</summary>
 [Collection(InProcessCli.Collection)]
 public class StressTests(TinyStudy study)
 {
@@ -15,7 +15,8 @@ public class StressTests(TinyStudy study)
         var folder = study.NewFolder();
         var result = InProcessCli.RunReal(
         [
-            "stress", Gmuc, "--quick", "--progress", "off", "--output", folder, "--set", "episodes=1", "--set", "stress.trials=10",
+            "stress", Gmuc, "--quick", "--progress", "off", "--output", folder, "--set", "episodes=1", "--set",
+            "stress.trials=10",
             "--set", "stress.malicious-devices=[0, 60]", "--set", "learning.model=softmax",
         ]);
 
@@ -27,20 +28,25 @@ public class StressTests(TinyStudy study)
         Assert.Empty(ResultFolderCheck.Problems(folder));
         string[] figures =
         [
-            "accuracy-by-malicious", "failure-collude", "failure-equivocate", "failure-silent", "map-accuracy", "map-failure",
+            "accuracy-by-malicious", "failure-collude", "failure-equivocate", "failure-silent", "map-accuracy",
+            "map-failure",
         ];
         Assert.Equal(
             figures.SelectMany(ResultFolderCheck.FilesOf),
             Directory.GetFiles(Path.Combine(folder, "figures")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         var ledgers = ResultFolderCheck.Rows(Path.Combine(folder, "verdicts.csv"));
         Assert.Contains(ledgers, row => row["verdict"] == "no-progress" && row["stress.byzantine-mec-nodes"] == "5");
-        Assert.All(ledgers.Where(row => row["stress.byzantine-mec-nodes"] == "0"), row => Assert.Equal("safe-and-live", row["verdict"]));
+        Assert.All(ledgers.Where(row => row["stress.byzantine-mec-nodes"] == "0"), row =>
+            Assert.Equal("safe-and-live", row["verdict"]));
     }
 
     [Fact]
-    public void Its_configuration_gives_the_same_bytes_again_on_any_number_of_threads()
+    public void The_stored_configuration_gives_the_same_bytes_on_any_number_of_threads()
     {
-        string[] small = ["--set", "stress.trials=3", "--set", "stress.replications=1", "--set", "stress.byzantine-mec-nodes=[0, 2]"];
+        string[] small =
+        [
+            "--set", "stress.trials=3", "--set", "stress.replications=1", "--set", "stress.byzantine-mec-nodes=[0, 2]",
+        ];
         var first = study.Done("stress", study.Scenario, "stress", [.. small, "--threads", "2"]);
         var again = study.Done("stress", Path.Combine(first, "config.yaml"), "stress-again", "--threads", "1");
 

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The verb sweep from the command line to the folder.</summary>
+/// <summary>The command sweep from the command line to the folder.</summary>
 [Collection(InProcessCli.Collection)]
 public class SweepTests(TinyStudy study)
 {
@@ -18,7 +18,8 @@ public class SweepTests(TinyStudy study)
         foreach (var shards in (string[])["1", "2"])
         {
             // The same random numbers: a point does not depend on the others.
-            var alone = study.Done("run", study.Scenario, $"shards-{shards}", "--set", $"gmuc.shards={shards}", "--set", Sound);
+            var alone =
+                study.Done("run", study.Scenario, $"shards-{shards}", "--set", $"gmuc.shards={shards}", "--set", Sound);
             Assert.Equal(Numbers(alone), Numbers(folder, row => row["gmuc.shards"] == shards));
         }
 
@@ -27,7 +28,8 @@ public class SweepTests(TinyStudy study)
             figures.SelectMany(ResultFolderCheck.FilesOf),
             Directory.GetFiles(Path.Combine(folder, "figures")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         Assert.Matches(
-            @"With Two-layer, delay does not change .* from shards 1 to 2 \(95 % CI .*\)\.", result.Out.ReplaceLineEndings(" "));
+            @"With Two-layer, delay does not change .* from shards 1 to 2 \(95 % CI .*\)\.",
+            result.Out.ReplaceLineEndings(" "));
         Assert.Matches(@"\n\s+gmuc\.shards\s+Two-layer\n[^\n]+\n\s+1\s+\S+ ± \S+\n\s+2\s+\S+ ± \S+\n", result.Out);
     }
 
@@ -35,13 +37,15 @@ public class SweepTests(TinyStudy study)
     public void Each_value_of_the_second_axis_has_a_curve()
     {
         var (result, folder) = Sweep(
-            "--axis", "backbone.delay-mean=2 t,400 ms", "--axis", "network.devices-per-mec=2,3", "--metric", "messages_gmuc");
+            "--axis", "backbone.delay-mean=2 t,400 ms", "--axis", "network.devices-per-mec=2,3", "--metric",
+            "messages_gmuc");
 
         Assert.Equal(0, result.ExitCode);
         Assert.Empty(ResultFolderCheck.Problems(folder));
         var figure = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "messages-gmuc-by-delay-mean.csv"));
         Assert.Equal(["0.2", "0.4"], figure.Select(row => row["backbone_delay_mean_s"]));
-        Assert.All(figure, row => Assert.NotEmpty(row["devices_per_mec_2_messages_gmuc"] + row["devices_per_mec_3_messages_gmuc"]));
+        Assert.All(figure, row =>
+            Assert.NotEmpty(row["devices_per_mec_2_messages_gmuc"] + row["devices_per_mec_3_messages_gmuc"]));
         var again = PathOfResults();
         var replay = InProcessCli.RunReal(
             "sweep", Path.Combine(folder, "config.yaml"), "--axis", "backbone.delay-mean=2 t,400 ms", "--output", again,
@@ -51,10 +55,11 @@ public class SweepTests(TinyStudy study)
     }
 
     [Fact]
-    public void A_scenario_has_its_axes_and_shares_over_words_are_a_map()
+    public void Axes_come_from_the_scenario_and_shares_over_categories_are_drawn_as_a_map()
     {
         var (result, folder) = Sweep(
-            "--set", "sweep.axes=['attacks.label-attack+attacks.update-attack=flip+none,none+noise','aggregation.rule=fedavg,median']",
+            "--set",
+            "sweep.axes=['attacks.label-attack+attacks.update-attack=flip+none,none+noise','aggregation.rule=fedavg,median']",
             "--set", "sweep.metrics=[accuracy]", "--set", "scheme=flchain");
 
         Assert.True(result.ExitCode == 0, result.Error);
@@ -78,21 +83,26 @@ public class SweepTests(TinyStudy study)
     [Fact]
     public void Schemes_are_an_axis_like_any_other()
     {
-        var (result, folder) = Sweep("--axis", "scheme=two-layer,flchain", "--axis", "two-layer.lmuc-consensus=pbft,hotstuff");
+        var (result, folder) =
+            Sweep("--axis", "scheme=two-layer,flchain", "--axis", "two-layer.lmuc-consensus=pbft,hotstuff");
 
         Assert.Equal(0, result.ExitCode);
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.Matches(@"\n\s+Two-layer\s+\S+ ± \S+\s+\S+ ± \S+\n", result.Out);
-        Assert.Contains(">FLchain<", File.ReadAllText(Path.Combine(folder, "figures", "delay-by-scheme.svg")), StringComparison.Ordinal);
         Assert.Contains(
-            "xticklabels={{Two-layer},{FLchain}}", File.ReadAllText(Path.Combine(folder, "figures", "delay-by-scheme.tex")),
+            ">FLchain<", File.ReadAllText(Path.Combine(folder, "figures", "delay-by-scheme.svg")),
+            StringComparison.Ordinal);
+        Assert.Contains(
+            "xticklabels={{Two-layer},{FLchain}}",
+            File.ReadAllText(Path.Combine(folder, "figures", "delay-by-scheme.tex")),
             StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_dry_run_lists_the_runs_and_writes_nothing()
     {
-        var (result, folder) = Sweep("--axis", "gmuc.shards=2,1", "--axis", "scheme=two-layer,flchain", "--dry-run", "--format", "csv");
+        var (result, folder) =
+            Sweep("--axis", "gmuc.shards=2,1", "--axis", "scheme=two-layer,flchain", "--dry-run", "--format", "csv");
 
         Assert.True(result.ExitCode == 0, result.Error);
         Assert.Equal(
@@ -118,7 +128,8 @@ public class SweepTests(TinyStudy study)
     [Fact]
     public void One_point_is_a_sweep_too()
     {
-        var (result, folder) = Sweep("--axis", "scheme=flchain", "--set", "learning.mode=timing-only", "--replications", "1");
+        var (result, folder) =
+            Sweep("--axis", "scheme=flchain", "--set", "learning.mode=timing-only", "--replications", "1");
 
         Assert.Equal(0, result.ExitCode);
         Assert.Empty(ResultFolderCheck.Problems(folder));
@@ -135,7 +146,7 @@ public class SweepTests(TinyStudy study)
     [InlineData("--axis gmuc.shards: write --axis key=a,b,c", "--axis", "gmuc.shards")]
     [InlineData("nothing varies")]
     [InlineData("'speed' not recognized", "--axis", "gmuc.shards=1", "--metric", "speed")]
-    public void What_cannot_be_swept_is_refused_before_anything_runs(string named, params string[] arguments)
+    public void An_invalid_sweep_is_rejected_before_anything_runs(string named, params string[] arguments)
     {
         var (result, folder) = Sweep(arguments);
 
@@ -149,9 +160,14 @@ public class SweepTests(TinyStudy study)
     public void Only_the_same_axes_are_resumed()
     {
         var (_, folder) = Sweep("--axis", "gmuc.shards=1");
-        string[] again = ["sweep", study.Scenario, "--set", "attacks.malicious-fraction=0.5", "--resume", "--output", folder, "--axis"];
+        string[] again =
+        [
+            "sweep", study.Scenario, "--set", "attacks.malicious-fraction=0.5", "--resume", "--output", folder,
+            "--axis",
+        ];
 
-        Assert.Contains("complete already", InProcessCli.RunReal([.. again, "gmuc.shards=1"]).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "complete already", InProcessCli.RunReal([.. again, "gmuc.shards=1"]).Out, StringComparison.Ordinal);
         var other = InProcessCli.RunReal([.. again, "gmuc.shards=1,2"]);
         Assert.Equal(2, other.ExitCode);
         Assert.Contains("# Swept gmuc.shards was 1, is 1, 2", other.Error, StringComparison.Ordinal);

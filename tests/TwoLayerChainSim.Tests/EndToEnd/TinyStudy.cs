@@ -2,7 +2,9 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>A comparison of all schemes that takes about a second, in a temporary folder that goes when all tests are done.</summary>
+/// <summary>
+/// A comparison of all schemes that takes about a second, in a temporary folder that goes when all tests are done.
+/// </summary>
 public sealed class TinyStudy : IDisposable
 {
     /// <summary>The scenario file.</summary>
@@ -29,7 +31,8 @@ public sealed class TinyStudy : IDisposable
     /// <summary>Settings that make any scenario as small; <c>--set</c> goes before each.</summary>
     private static readonly string[] SmallSettings =
     [
-        "episodes=2", "replications=2", "learning.model=softmax", "learning.train-samples=2000", "learning.test-samples=100",
+        "episodes=2", "replications=2", "learning.model=softmax", "learning.train-samples=2000",
+        "learning.test-samples=100",
         "learning.samples-per-device=10", "learning.validation-samples=10", "compare.delay-replications=2",
         "compare.delay-devices=[2, 3]", "stress.trials=3", "stress.replications=1",
     ];
@@ -58,12 +61,15 @@ public sealed class TinyStudy : IDisposable
     /// <summary>Compares and returns the result folder.</summary>
     public string Compare(string output, params string[] more) => Done("compare", Scenario, output, more);
 
-    /// <summary>Executes a verb with a malicious fraction of 0.5 and returns the result folder.</summary>
+    /// <summary>Executes a command with a malicious fraction of 0.5 and returns the result folder.</summary>
     public string Done(string verb, string scenario, string output, params string[] more)
     {
         var folder = PathOf(output);
         var result = InProcessCli.RunReal(
-            [verb, scenario, "--output", folder, "--set", "attacks.malicious-fraction=0.5", "--progress", "off", .. more]);
+            [
+                verb, scenario, "--output", folder, "--set", "attacks.malicious-fraction=0.5", "--progress", "off",
+                .. more,
+            ]);
         Assert.True(result.ExitCode == 0, $"exit code {result.ExitCode}: {result.Error}");
         return folder;
     }
@@ -86,9 +92,12 @@ public sealed class TinyStudy : IDisposable
         return folder;
     }
 
-    /// <summary>Arguments that make a scenario small, without those for keys that the arguments set themselves.</summary>
+    /// <summary>
+    /// Arguments that make a scenario small, without those for keys that the arguments set themselves.
+    /// </summary>
     public static IEnumerable<string> Small(IReadOnlyCollection<string> arguments) => SmallSettings
-        .Where(setting => !arguments.Any(argument => argument.StartsWith(setting[..(setting.IndexOf('=') + 1)], StringComparison.Ordinal)))
+        .Where(setting => !arguments.Any(
+            argument => argument.StartsWith(setting[..(setting.IndexOf('=') + 1)], StringComparison.Ordinal)))
         .SelectMany(setting => new[] { "--set", setting });
 
     /// <inheritdoc/>

@@ -8,8 +8,11 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <summary>The program as people install it, and the version by which they cite it.</summary>
 public sealed class ToolPackageTests : IDisposable
 {
-    /// <summary>What the README says to install it; here the package is made of what is built already, and goes to a folder.</summary>
-    public static readonly string[] Commands = ["dotnet pack -c Release src/TwoLayerChainSim.Cli ", "dotnet tool install "];
+    /// <summary>
+    /// What the README says to install it; here the package is made of what is built already, and goes to a folder.
+    /// </summary>
+    public static readonly string[] Commands =
+        ["dotnet pack -c Release src/TwoLayerChainSim.Cli ", "dotnet tool install "];
 
     private readonly CliRunner _cli = new();
 
@@ -23,7 +26,9 @@ public sealed class ToolPackageTests : IDisposable
             """);
 
         Works(_cli.Execute("dotnet", "pack", "--no-build", "-c", SourceTree.Configuration, project, "-o", packages));
-        Works(_cli.Execute("dotnet", "tool", "install", "TwoLayerChainSim.Tool", "--tool-path", "tool", "--configfile", "nuget.config"));
+        Works(_cli.Execute(
+            "dotnet", "tool", "install", "TwoLayerChainSim.Tool", "--tool-path", "tool", "--configfile",
+            "nuget.config"));
 
         // None for a single kind of machine.
         Assert.InRange(Assert.Single(new DirectoryInfo(packages).EnumerateFiles()).Length, 1, 5_000_000);
@@ -38,9 +43,10 @@ public sealed class ToolPackageTests : IDisposable
     }
 
     [Fact]
-    public void The_version_is_the_same_wherever_it_stands()
+    public void The_version_is_the_same_in_every_file()
     {
-        var version = XDocument.Load(Path.Combine(SourceTree.Root, "Directory.Build.props")).Descendants("Version").Single().Value;
+        var version = XDocument.Load(Path.Combine(SourceTree.Root, "Directory.Build.props")).Descendants("Version")
+            .Single().Value;
         var citation = new DeserializerBuilder().Build()
             .Deserialize<Dictionary<string, object>>(File.ReadAllText(Path.Combine(SourceTree.Root, "CITATION.cff")));
         var changes = File.ReadAllText(Path.Combine(SourceTree.Root, "CHANGELOG.md"));

@@ -4,8 +4,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>
-/// The first release did not record which build made a run. What it began goes on where this build has the same numbers, and not where
-/// it has others.
+/// The first release did not record which build made a run. What it began goes on where this build has the same
+/// numbers, and not where it has others.
 /// </summary>
 [Collection(InProcessCli.Collection)]
 public partial class UnknownBuildTests(TinyStudy study)
@@ -16,7 +16,7 @@ public partial class UnknownBuildTests(TinyStudy study)
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void What_the_first_release_began_goes_on_if_its_numbers_are_the_same(bool areSame)
+    public void A_study_of_the_first_release_resumes_if_its_runs_reproduce(bool areSame)
     {
         var (whole, begun) = (study.NewFolder(), study.NewFolder());
         Assert.Equal(0, Run(whole).ExitCode);
@@ -30,7 +30,9 @@ public partial class UnknownBuildTests(TinyStudy study)
         Assert.Equal(areSame ? 0 : 2, resumed.ExitCode);
         if (areSame)
         {
-            Assert.Equal(File.ReadAllText(Path.Combine(whole, "metrics.csv")), File.ReadAllText(Path.Combine(folder, "metrics.csv")));
+            Assert.Equal(
+                File.ReadAllText(Path.Combine(whole, "metrics.csv")),
+                File.ReadAllText(Path.Combine(folder, "metrics.csv")));
         }
         else
         {

@@ -17,7 +17,8 @@ public class VariantTests(TinyStudy study)
         var folder = study.Compare("variants", Two);
         var again = study.Done("compare", Path.Combine(folder, "config.yaml"), "variants-again");
 
-        Assert.Matches("Fastest [^:]*: Plain [0-9.]+ s, then Slow, 50 % &lt;b&gt; &amp; more", Text(folder, "report.html"));
+        Assert.Matches(
+            "Fastest [^:]*: Plain [0-9.]+ s, then Slow, 50 % &lt;b&gt; &amp; more", Text(folder, "report.html"));
         Assert.Contains(@"Slow, 50 \% $<$b$>$ \& more", Text(folder, "figures/fig5a.tex"), StringComparison.Ordinal);
         Assert.Contains($"slow-50-b-more,\"{Slow}\"", Text(folder, "variants.csv"), StringComparison.Ordinal);
         Assert.Equal(Text(folder, "metrics.csv"), Text(again, "metrics.csv"));
@@ -27,7 +28,9 @@ public class VariantTests(TinyStudy study)
 
     [Theory]
     [InlineData("sweep --axis network.devices-per-mec=2,3", "delay-by-devices-per-mec", "Slow, 50")]
-    [InlineData("stress --quick --set stress.trials=1 --set stress.byzantine-mec-nodes=[1]", "accuracy-by-malicious", "Slow, 50")]
+    [InlineData(
+        "stress --quick --set stress.trials=1 --set stress.byzantine-mec-nodes=[1]", "accuracy-by-malicious",
+        "Slow, 50")]
     [InlineData("map --x network.devices-per-mec=2 --y network.mec-nodes=4", "map-delay", "Plain")]
     public void Other_studies_draw_the_variants(string command, string figure, string name)
     {
@@ -66,13 +69,16 @@ public class VariantTests(TinyStudy study)
     }
 
     [Fact]
-    public void Ids_are_distinct_words_and_a_name_picks_from_the_file()
+    public void Variant_ids_are_distinct_and_a_name_selects_a_variant_of_the_file()
     {
         var result = InProcessCli.RunReal(
             "sweep", study.Scenario, "--dry-run", "--format", "csv", "--set", "compare.variants={NA: {}, Unused: {}}",
-            "--variant", "NA", "--variant", "快:", "--variant", "慢: devices.cpu-shares=[1 GHz=1, 2 GHz=1], d2d.enabled=false");
+            "--variant", "NA", "--variant", "快:", "--variant",
+            "慢: devices.cpu-shares=[1 GHz=1, 2 GHz=1], d2d.enabled=false");
 
-        Assert.Equal(["scheme", "variant-na", "variant", "variant-2"], result.Out.Trim().Split('\n').Select(line => line.Split(',')[0]));
+        Assert.Equal(
+            ["scheme", "variant-na", "variant", "variant-2"],
+            result.Out.Trim().Split('\n').Select(line => line.Split(',')[0]));
     }
 
     private static string Text(string folder, string file) => File.ReadAllText(Path.Combine(folder, file));

@@ -20,7 +20,7 @@ public sealed class VectorInstructionTests : IDisposable
     [InlineData("DOTNET_EnableHWIntrinsic")]
     [InlineData("DOTNET_EnableAVX2")]
     [InlineData("DOTNET_EnableAVX512")]
-    public void Metrics_have_the_same_bytes_without(string instructions)
+    public void Metrics_have_the_same_bytes_without_vector_instructions(string instructions)
     {
         _cli.Write("tiny.yaml", TinyStudy.Yaml);
         var expected = Metrics();

@@ -12,12 +12,16 @@ public class WhyTests(TinyStudy study)
     [Fact]
     public void The_path_sums_to_the_delay_and_the_savings_come_largest_first()
     {
-        var result = InProcessCli.RunReal("why", study.Scenario, "--scheme", "flchain", "--episode", "2", "--format", "json");
+        var result =
+            InProcessCli.RunReal("why", study.Scenario, "--scheme", "flchain", "--episode", "2", "--format", "json");
 
         Assert.True(result.ExitCode == 0, result.Error);
         var answer = JsonDocument.Parse(result.Out).RootElement;
         double[] Numbers(string table, string column) =>
-            [.. answer.GetProperty("tables").GetProperty(table).EnumerateArray().Select(row => row.GetProperty(column).GetDouble())];
+            [
+                .. answer.GetProperty("tables").GetProperty(table).EnumerateArray()
+                    .Select(row => row.GetProperty(column).GetDouble()),
+            ];
         Assert.Equal(2, answer.GetProperty("episode").GetInt32());
         Assert.Equal(answer.GetProperty("delay_s").GetDouble(), Numbers("path", "time_s").Sum(), 1e-9);
         var savings = Numbers("savings", "saved_s");
@@ -26,7 +30,7 @@ public class WhyTests(TinyStudy study)
     }
 
     [Fact]
-    public void A_comparison_says_why_and_shows_the_stages()
+    public void A_comparison_explains_the_delay_gap_and_shows_the_stages()
     {
         var folder = study.Compare(
             "reason", "--set", "learning.mode=timing-only", "--set", "compare.delay-schemes=[flchain, vanilla-ideal]",
@@ -34,23 +38,29 @@ public class WhyTests(TinyStudy study)
         var page = File.ReadAllText(Path.Combine(folder, "report.html"));
         var shares = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "fig5b-stages.csv"));
 
-        Assert.Matches(@"<p class=""answer"">FLchain is slower than Vanilla [^<]+ because of [^<]+ s median episode", page);
-        Assert.All(shares, scheme => Assert.Equal(1, scheme.Where(cell => cell.Key.EndsWith("_share", StringComparison.Ordinal))
-            .Sum(cell => double.Parse(cell.Value, CultureInfo.InvariantCulture)), 1e-9));
+        Assert.Matches(
+            @"<p class=""answer"">FLchain is slower than Vanilla [^<]+ because of [^<]+ s median episode", page);
+        Assert.All(
+            shares,
+            scheme => Assert.Equal(1, scheme.Where(cell => cell.Key.EndsWith("_share", StringComparison.Ordinal))
+                .Sum(cell => double.Parse(cell.Value, CultureInfo.InvariantCulture)), 1e-9));
     }
 
-    /// <summary>ui.perfetto.dev needs names for all tracks, no overlap on a track, and arrows between open slices.</summary>
+    /// <summary>
+    /// ui.perfetto.dev needs names for all tracks, no overlap on a track, and arrows between open slices.
+    /// </summary>
     [Theory]
     [InlineData("two-layer", "movement.model=random-waypoint")]
     [InlineData("flchain", "load.tasks=2")]
     [InlineData("blockfl-pow", "consensus.fork-policy=longest-chain")]
-    public void A_trace_keeps_the_rules_of_its_viewer(string scheme, string setting)
+    public void A_trace_meets_the_requirements_of_Perfetto(string scheme, string setting)
     {
         var path = Path.Combine(study.NewFolder(), "trace.json");
         var result = InProcessCli.RunReal("why", study.Scenario, "--scheme", scheme, "--set", setting, "--trace", path);
 
         Assert.True(result.ExitCode == 0, result.Error);
-        var events = JsonDocument.Parse(File.ReadAllText(path)).RootElement.GetProperty("traceEvents").EnumerateArray().ToArray();
+        var events = JsonDocument.Parse(File.ReadAllText(path)).RootElement.GetProperty("traceEvents").EnumerateArray()
+            .ToArray();
         var named = events.Where(one => Text(one, "name") == "thread_name").Select(Track).ToHashSet();
         var (open, arrows) = (new Dictionary<int, (decimal Begin, decimal End)>(), new Dictionary<int, decimal>());
         var last = 0m;

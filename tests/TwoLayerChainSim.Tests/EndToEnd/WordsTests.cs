@@ -16,7 +16,7 @@ public class WordsTests(TinyStudy study)
     [InlineData("table")]
     [InlineData("csv")]
     [InlineData("json")]
-    public void List_shows_every_word_that_can_be_selected(string format)
+    public void List_shows_every_choice(string format)
     {
         var list = InProcessCli.RunReal("list", "--format", format).Out;
 
@@ -28,7 +28,8 @@ public class WordsTests(TinyStudy study)
     [Fact]
     public void List_shows_every_key()
     {
-        var words = InProcessCli.RunReal("list", "--keys").Out.Split('\n').Select(line => line.TrimStart().Split(' ')[0]);
+        var words =
+            InProcessCli.RunReal("list", "--keys").Out.Split('\n').Select(line => line.TrimStart().Split(' ')[0]);
 
         Assert.Empty(ScenarioKeys.WithFaultFields.Select(key => key.Path).Except(words));
     }
@@ -47,7 +48,7 @@ public class WordsTests(TinyStudy study)
     [InlineData("new")]
     [InlineData("schema")]
     [InlineData("completion")]
-    public void The_example_in_the_help_of_a_verb_works(string verb)
+    public void The_example_in_the_help_of_a_command_works(string verb)
     {
         var help = InProcessCli.RunReal(verb, "--help").Out;
 
@@ -74,7 +75,9 @@ public class WordsTests(TinyStudy study)
         }
     }
 
-    /// <summary>The lines in blocks of shell commands; a backslash at the end continues a line, and # begins a comment.</summary>
+    /// <summary>
+    /// The lines in blocks of shell commands; a backslash at the end continues a line, and # begins a comment.
+    /// </summary>
     private static IEnumerable<string> Commands(string page) => File
         .ReadAllText(Path.Combine(SourceTree.Root, page))
         .Split("```")
@@ -83,7 +86,9 @@ public class WordsTests(TinyStudy study)
         .Select(line => string.Join(' ', line.Split('#')[0].Split(' ', StringSplitOptions.RemoveEmptyEntries)))
         .Where(line => line.Length > 0);
 
-    /// <summary>Calls the program with the paths of the repository, and with small numbers where it would run for long.</summary>
+    /// <summary>
+    /// Calls the program with the paths of the repository, and with small numbers where it would run for long.
+    /// </summary>
     private void Execute(string[] arguments)
     {
         string[] paths =
@@ -106,7 +111,8 @@ public class WordsTests(TinyStudy study)
             ],
             "map" =>
             [
-                "--x", "network.devices-per-mec=1,2", "--y", "network.mec-nodes=4,6", "--set", "episodes=2", "--set", "replications=2",
+                "--x", "network.devices-per-mec=1,2", "--y", "network.mec-nodes=4,6", "--set", "episodes=2", "--set",
+                "replications=2",
                 "--progress", "off", "--output", study.NewFolder(),
             ],
             "why" when arguments[^1] == "--play" => [study.PathOf("episode.html")],

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>validate, show-config and list as a user calls them.</summary>
 [Collection(InProcessCli.Collection)]
-public sealed class ScenarioVerbsTests : IDisposable
+public sealed class ScenarioCommandTests : IDisposable
 {
     private const string SixErrors = """
         sead: 1
@@ -51,7 +51,7 @@ public sealed class ScenarioVerbsTests : IDisposable
     [InlineData("compare")]
     [InlineData("run")]
     [InlineData("show-config")]
-    public void Every_verb_refuses_a_bad_scenario_before_anything_else(string verb)
+    public void Every_command_rejects_an_invalid_scenario_first(string verb)
     {
         var result = InProcessCli.Run(verb, Written("six.yaml", SixErrors), "--format", "json");
 
@@ -87,7 +87,10 @@ public sealed class ScenarioVerbsTests : IDisposable
     public void The_culture_of_the_user_changes_no_number(string culture)
     {
         string[] arguments =
-            ["show-config", MainJob, "--set", "attacks.malicious-fraction=0.5", "--set", "time-unit=1.5e2 ms", "--format", "csv"];
+            [
+                "show-config", MainJob, "--set", "attacks.malicious-fraction=0.5", "--set", "time-unit=1.5e2 ms",
+                "--format", "csv",
+            ];
         var neutral = InProcessCli.Run(arguments);
         _cli.Environment["LC_ALL"] = culture;
         _cli.Environment["LANG"] = culture;
@@ -108,7 +111,8 @@ public sealed class ScenarioVerbsTests : IDisposable
 
         using var document = JsonDocument.Parse(result.Out);
         var values = document.RootElement.GetProperty("values").EnumerateArray()
-            .ToDictionary(value => value.GetProperty("key").GetString()!, value => value.GetProperty("from").GetString());
+            .ToDictionary(
+                value => value.GetProperty("key").GetString()!, value => value.GetProperty("from").GetString());
         Assert.Equal(ScenarioKeys.All.Length, values.Count);
         Assert.Equal(file + ":1:11", values["episodes"]);
         Assert.Equal("--seed", values["seed"]);
@@ -125,7 +129,9 @@ public sealed class ScenarioVerbsTests : IDisposable
 
         Assert.Contains("learning.data,idx,,--data,\n", found.Out, StringComparison.Ordinal);
         Assert.Equal(2, missing.ExitCode);
-        Assert.Contains("--data: learning.data-directory: found 'nowhere' (no such folder)", missing.Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "--data: learning.data-directory: found 'nowhere' (no such folder)", missing.Error,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -151,7 +157,9 @@ public sealed class ScenarioVerbsTests : IDisposable
         Assert.All(rows, row => Assert.NotEmpty(row.GetProperty("source").GetString()!));
     }
 
-    /// <summary>YamlDotNet's own tree builder overflows the stack at about 6,000 levels, which ends the process with 134.</summary>
+    /// <summary>
+    /// YamlDotNet's own tree builder overflows the stack at about 6,000 levels, which ends the process with 134.
+    /// </summary>
     [Fact]
     public void Six_thousand_brackets_do_not_kill_the_process()
     {

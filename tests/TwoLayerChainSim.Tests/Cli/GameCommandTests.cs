@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary><c>game</c>: the example of every kind, forms of the output, exit codes.</summary>
 [Collection(InProcessCli.Collection)]
-public sealed class GameVerbTests : IDisposable
+public sealed class GameCommandTests : IDisposable
 {
     private readonly CliRunner _folder = new();
 
@@ -15,13 +15,16 @@ public sealed class GameVerbTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Examples))]
-    public void The_example_of_a_kind_is_written_and_its_configuration_gives_the_same_bytes(string kind)
+    public void Each_example_game_is_reproducible_from_its_stored_configuration(string kind)
     {
         var result = Play(kind, "a");
 
         Assert.Equal((0, Path.Combine(_folder.Folder, "a") + "\n"), (result.ExitCode, result.Error));
         Assert.NotEmpty(result.Out);
-        foreach (var file in (string[])["results.csv", "config.yaml", "manifest.json", "timing.json", "datapackage.json"])
+        foreach (var file in (string[])
+        [
+            "results.csv", "config.yaml", "manifest.json", "timing.json", "datapackage.json",
+        ])
         {
             Assert.True(File.Exists(Path.Combine(_folder.Folder, "a", file)), file);
         }
@@ -40,7 +43,7 @@ public sealed class GameVerbTests : IDisposable
     [InlineData("csv", "nodes,edge_servers,reply_quorum_s")]
     [InlineData("json", "\"edge_servers\": 5")]
     [InlineData("table", "the requestor waits")]
-    public void The_result_comes_in_all_forms(string format, string expected) =>
+    public void The_result_is_available_in_every_format(string format, string expected) =>
         Assert.Contains(expected, Play("pbft-timing", "a", "--format", format).Out, StringComparison.Ordinal);
 
     [Fact]

@@ -5,13 +5,15 @@ namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary><c>campaign</c>: its tables, replay of a record, exit codes.</summary>
 [Collection(InProcessCli.Collection)]
-public class CampaignVerbTests
+public class CampaignCommandTests
 {
     [Fact]
     public void A_campaign_prints_the_same_whatever_the_number_of_threads()
     {
-        var one = InProcessCli.Run("campaign", "--scenarios", "1500", "--seed", "3", "--threads", "1", "--progress", "off");
-        var three = InProcessCli.Run("campaign", "--scenarios", "1500", "--seed", "3", "--threads", "3", "--progress", "off");
+        var one =
+            InProcessCli.Run("campaign", "--scenarios", "1500", "--seed", "3", "--threads", "1", "--progress", "off");
+        var three =
+            InProcessCli.Run("campaign", "--scenarios", "1500", "--seed", "3", "--threads", "3", "--progress", "off");
         Assert.Equal((0, one.Out), (three.ExitCode, three.Out));
         Assert.Contains("1500 scenarios", one.Out, StringComparison.Ordinal);
         Assert.Contains("scenarios/s", one.Error, StringComparison.Ordinal);
@@ -21,17 +23,18 @@ public class CampaignVerbTests
     [InlineData("json", "\"trace_hash\"")]
     [InlineData("csv", "protocol,scenarios,safe_live")]
     [InlineData("table", "prepared_value_carried")]
-    public void The_report_comes_in_all_forms(string format, string expected) => Assert.Contains(
+    public void The_report_is_available_in_every_format(string format, string expected) => Assert.Contains(
         expected,
         InProcessCli.Run("campaign", "--scenarios", "300", "--progress", "off", "--format", format).Out,
         StringComparison.Ordinal);
 
     [Fact]
-    public void A_record_is_told_message_by_message()
+    public void Replay_prints_every_message_of_a_record()
     {
         using var folder = new CliRunner();
         var file = Path.Combine(folder.Folder, "record.yaml");
-        File.WriteAllText(file, SwarmRecordText.Write(new() { HealUs = 1, Decisions = [new(0, 1, 0, MessageFate.Drop)] }));
+        File.WriteAllText(
+            file, SwarmRecordText.Write(new() { HealUs = 1, Decisions = [new(0, 1, 0, MessageFate.Drop)] }));
         var result = InProcessCli.Run("campaign", "replay", file);
         Assert.Equal(0, result.ExitCode);
         Assert.Contains("0 loses 1: PrePrepare height 0 view 0", result.Out, StringComparison.Ordinal);
@@ -50,7 +53,7 @@ public class CampaignVerbTests
     }
 
     [Fact]
-    public void Twins_are_counted()
+    public void The_twins_option_reports_the_number_of_schedules()
     {
         var result = InProcessCli.Run(
             "campaign", "--twins", "--every", "20000", "--protocol", "pbft", "--progress", "off", "--format", "csv");
@@ -59,9 +62,10 @@ public class CampaignVerbTests
     }
 
     [Fact]
-    public void A_protocol_that_tolerates_no_twin_is_left_out()
+    public void The_twins_option_skips_crash_tolerant_protocols()
     {
-        var result = InProcessCli.Run("campaign", "--twins", "--protocol", "raft", "--progress", "off", "--format", "csv");
+        var result =
+            InProcessCli.Run("campaign", "--twins", "--protocol", "raft", "--progress", "off", "--format", "csv");
         Assert.Equal(0, result.ExitCode);
         Assert.Contains("raft: skipped", result.Error, StringComparison.Ordinal);
         Assert.DoesNotContain("raft,", result.Out, StringComparison.Ordinal);

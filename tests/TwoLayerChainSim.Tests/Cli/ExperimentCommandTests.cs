@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>What compare and run make of an experiment: output, exit codes, signals.</summary>
 [Collection(InProcessCli.Collection)]
-public sealed class ExperimentVerbsTests : IDisposable
+public sealed class ExperimentCommandTests : IDisposable
 {
     private readonly CliRunner _cli = new() { Program = typeof(ScriptedProgram).Assembly.Location };
 
@@ -39,7 +39,7 @@ public sealed class ExperimentVerbsTests : IDisposable
     [InlineData("folder", 2, "error: results exists already\n")]
     [InlineData("disk", 1, "error: the disk is full\n")]
     [InlineData("bug", 1, "error: something unforeseen\n")]
-    public void The_exit_code_says_how_it_ended(string script, int exitCode, string error)
+    public void The_exit_code_reflects_the_outcome(string script, int exitCode, string error)
     {
         var result = Run(script);
 
@@ -49,7 +49,7 @@ public sealed class ExperimentVerbsTests : IDisposable
     }
 
     [Fact]
-    public void A_debugger_gets_the_whole_exception()
+    public void Debug_mode_prints_the_whole_exception()
     {
         _cli.Environment["TLC_DEBUG"] = "1";
 
@@ -57,8 +57,8 @@ public sealed class ExperimentVerbsTests : IDisposable
     }
 
     /// <summary>
-    /// System.CommandLine alone ends the process 2 s after the signal; the scripted clean-up takes 3 s. GNU timeout signals the
-    /// program and then its process group, so that the program gets the signal twice.
+    /// System.CommandLine alone ends the process 2 s after the signal; the scripted clean-up takes 3 s. GNU timeout
+    /// signals the program and then its process group, so that the program gets the signal twice.
     /// </summary>
     [Theory]
     [InlineData("TERM", 143)]
@@ -78,7 +78,7 @@ public sealed class ExperimentVerbsTests : IDisposable
     }
 
     [Fact]
-    public void A_run_that_gives_up_on_a_signal_ends_with_its_code_and_no_message_of_failure()
+    public void A_cancelled_run_exits_with_the_signal_code_and_no_error()
     {
         using var process = Start("cancelled");
 
@@ -120,7 +120,8 @@ public sealed class ExperimentVerbsTests : IDisposable
 
     private static void Send(string signal, Process process)
     {
-        using var kill = Process.Start("kill", [$"-{signal}", process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture)]);
+        using var kill = Process.Start(
+            "kill", [$"-{signal}", process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture)]);
         kill.WaitForExit();
     }
 }

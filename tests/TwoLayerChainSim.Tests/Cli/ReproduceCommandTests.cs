@@ -2,12 +2,12 @@ namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary><c>reproduce</c>: its tables and files, exit codes, wrong ids.</summary>
 [Collection(InProcessCli.Collection)]
-public sealed class ReproduceVerbTests : IDisposable
+public sealed class ReproduceCommandTests : IDisposable
 {
     private readonly CliRunner _folder = new();
 
     [Fact]
-    public void A_figure_is_judged_and_written()
+    public void A_figure_is_written_with_verdicts_on_its_claims()
     {
         var result = Reproduce("a", "wang2022/fig5");
 
@@ -23,7 +23,7 @@ public sealed class ReproduceVerbTests : IDisposable
 
     /// <summary>A build can be guarded: some claims of this figure are contradicted, as it is on record.</summary>
     [Fact]
-    public void Recorded_verdicts_are_no_failure_whatever_they_are()
+    public void A_verdict_that_matches_the_record_is_not_a_failure()
     {
         var result = Reproduce("a", "wang2022/fig4");
 
@@ -46,7 +46,7 @@ public sealed class ReproduceVerbTests : IDisposable
     [Theory]
     [InlineData("json", "\"verdict\": \"reproduced\"")]
     [InlineData("csv", "id,source,claim,statistic,reading,verdict,found")]
-    public void Verdicts_come_in_forms_for_programs(string format, string expected) =>
+    public void Verdicts_are_available_in_machine_readable_formats(string format, string expected) =>
         Assert.Contains(expected, Reproduce("a", "wang2022/fig6", "--format", format).Out, StringComparison.Ordinal);
 
     [Theory]
@@ -55,7 +55,8 @@ public sealed class ReproduceVerbTests : IDisposable
     [InlineData("give one of them", "--all", "wang2022/fig2")]
     [InlineData("give one of them", "wang2022/fig2", "--quick", "--full")]
     [InlineData("figures: feng2022/fig5a")]
-    [InlineData("--data: learning.data-directory: found 'nowhere' (no such folder)", "hu2021/fig5", "--data", "nowhere")]
+    [InlineData(
+        "--data: learning.data-directory: found 'nowhere' (no such folder)", "hu2021/fig5", "--data", "nowhere")]
     [InlineData("--seed: found '-1'", "wang2022/fig2", "--seed", "-1")]
     public void A_wrong_call_is_explained(string message, params string[] arguments)
     {
@@ -72,7 +73,9 @@ public sealed class ReproduceVerbTests : IDisposable
 
         var page = File.ReadAllText(Path.Combine(_folder.Folder, "a", "report.html"));
         Assert.Equal(5, page.Split("<section id=\"wang2022/").Length - 1);
-        Assert.Equal(Directory.GetFiles(Path.Combine(_folder.Folder, "a", "figures"), "*.svg").Length, page.Split("<figure").Length - 1);
+        Assert.Equal(
+            Directory.GetFiles(Path.Combine(_folder.Folder, "a", "figures"), "*.svg").Length,
+            page.Split("<figure").Length - 1);
         Assert.DoesNotContain("<mark>", page, StringComparison.Ordinal);
     }
 
