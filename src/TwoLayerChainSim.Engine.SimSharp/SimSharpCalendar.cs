@@ -31,6 +31,7 @@ public sealed class SimSharpCalendar : IEventCalendar
             scheduled.Sequence > _lastSequence, "events must be scheduled in the order of their sequence numbers");
         Require.That(scheduled.At.Nanoseconds < DateTime.MaxValue.Ticks, $"{scheduled.At} is beyond the clock of Sim#");
         _lastSequence = scheduled.Sequence;
+        // A lambda cannot capture an "in" parameter.
         var copy = scheduled;
         var delay = TimeSpan.FromTicks((scheduled.At - Now).Nanoseconds);
         _simulation.Timeout(delay, scheduled.Priority).AddCallback(_ => _popped = copy);
@@ -59,6 +60,7 @@ public sealed class SimSharpCalendar : IEventCalendar
     {
         protected override EventQueueNode DoSchedule(DateTime date, Event @event, int priority = 0)
         {
+            // Grow the full queue here, re-inserting the events in their original order, before Sim# would grow it.
             if (ScheduleQ.Count == ScheduleQ.MaxSize)
             {
                 var grown = new EventQueue(2 * ScheduleQ.MaxSize);

@@ -35,7 +35,8 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
 
     /// <summary>Runs <paramref name="callback"/> after <paramref name="delay"/>.</summary>
     /// <param name="priority">Lower runs first among events of one instant.</param>
-    public void After(SimDuration delay, Action callback, int priority = 0) => Enqueue(delay, priority, callback, 0);
+    public void After(SimDuration delay, Action callback, int priority = 0) =>
+        Enqueue(delay, priority, callback, token: 0);
 
     /// <summary>Calls <paramref name="handler"/> after <paramref name="delay"/>, with no allocation.</summary>
     public void After(SimDuration delay, IEventHandler handler, long token, int priority = 0) =>
@@ -49,11 +50,12 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     {
         if (Causes is { } causes)
         {
+            // Apply any what-if factor to the delay, and record the activity as the cause of the event scheduled below.
             delay = causes.Changed(cause, delay);
             causes.Expect(causes.Current, Now + delay, cause);
         }
 
-        Enqueue(delay, 0, handler, token);
+        Enqueue(delay, priority: 0, handler, token);
     }
 
     /// <summary>Returns an awaitable that resumes a process after <paramref name="delay"/>.</summary>
@@ -153,7 +155,8 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     internal void AssertOnLoop() => Require.That(
         Environment.CurrentManagedThreadId == _loopThread, "a process was resumed outside the event loop");
 
-    internal void Resume(SimDuration delay, Action continuation) => Enqueue(delay, 0, continuation, 0);
+    internal void Resume(SimDuration delay, Action continuation) =>
+        Enqueue(delay, priority: 0, continuation, token: 0);
 
     private void Enqueue(SimDuration delay, int priority, object target, long token)
     {

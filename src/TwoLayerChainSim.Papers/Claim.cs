@@ -21,7 +21,10 @@ public enum ClaimVerdict
     Contradicted,
 }
 
-/// <summary>A claim of a paper, with one finding for each reading (interpretation) of the paper.</summary>
+/// <summary>
+/// A claim of a paper and the results of checking it. If the paper can be interpreted in several ways, each
+/// interpretation is called a "reading" and gets its own finding.
+/// </summary>
 /// <param name="Source">The place of the claim in the paper, e.g. <c>Theorem 3.1</c>.</param>
 /// <param name="Says">The claim, in one sentence.</param>
 /// <param name="Statistic">A description of the statistic by which the claim is checked.</param>

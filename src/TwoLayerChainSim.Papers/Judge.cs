@@ -23,7 +23,8 @@ public static class Judge
         new Finding(reading, isSo ? ClaimVerdict.Reproduced : ClaimVerdict.Contradicted, found);
 
     /// <summary>
-    /// Checks that the whole 95 % interval of a difference is positive. An interval that contains 0 decides nothing.
+    /// Checks that the whole 95 % interval of a difference is positive. If the interval contains 0, the verdict is
+    /// NotReproducible, which means undecided.
     /// </summary>
     /// <param name="difference">The difference; without an interval it is exact.</param>
     /// <param name="what">The label printed before the difference.</param>
@@ -39,11 +40,15 @@ public static class Judge
     }
 
     /// <summary>
-    /// The original description of the statistic of <see cref="Agrees"/>, kept because a public constant cannot change.
+    /// An earlier wording of <see cref="AgreementInWords"/>. Reports do not use it; it is kept because the value of a
+    /// public constant must not change.
     /// </summary>
     public const string Agreement = "formula less simulated mean, at most three standard errors,";
 
-    /// <summary>The description of the statistic of <see cref="Agrees"/> that reports print.</summary>
+    /// <summary>
+    /// The description of the test in <see cref="Agrees"/> that reports print. Callers append the point at which they
+    /// test, such as "at the best rate".
+    /// </summary>
     internal const string AgreementInWords = "formula minus simulated mean, at most three standard errors,";
 
     /// <summary>Checks that a formula is within three standard errors of a simulated mean.</summary>
@@ -63,6 +68,8 @@ public static class Judge
     {
         var rounding = RelativeTolerance * Math.Max(1, Math.Abs(value.Mean!.Value));
         var best = others.MaxBy(other => other.Value.Mean!.Value);
+        // The value's lead over the alternatives in the worst and in the best case that the intervals allow. An exact
+        // number has no interval, so its mean serves as both ends.
         var minLead =
             (value.Low ?? value.Mean!.Value) - others.Max(other => other.Value.High ?? other.Value.Mean!.Value);
         var maxLead = (value.High ?? value.Mean!.Value) - (best.Value.Low ?? best.Value.Mean!.Value);
@@ -79,7 +86,8 @@ public static class Judge
     /// <param name="low">Lower end of the range.</param>
     /// <param name="high">Upper end of the range.</param>
     /// <param name="unstated">
-    /// A note on an input that the paper does not state, which makes a miss undecided; null if it states all inputs.
+    /// If the paper omits an input that the value depends on, a note that says so. A value outside the range then
+    /// counts as undecided instead of contradicted.
     /// </param>
     public static Finding Level(string reading, double value, double low, double high, string? unstated = null)
     {

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Papers;
 /// </summary>
 /// <typeparam name="T">The result at one x position.</typeparam>
 /// <param name="Name">The name of the reading, e.g. <c>as published</c>.</param>
-/// <param name="Points">The positions, in increasing order, each with its result.</param>
+/// <param name="Points">The x positions in increasing order, each with the result at (<c>At</c>) that position.</param>
 internal sealed record Reading<T>(string Name, IReadOnlyList<(double X, T At)> Points)
 {
     public Reading(string name, IEnumerable<double> positions, Func<double, T> evaluate)

@@ -12,10 +12,11 @@ public sealed class RecordedVerdicts(string page)
 {
     private readonly string[] _lines = page.ReplaceLineEndings("\n").Split('\n');
 
-    /// <summary>The record of this version of the program.</summary>
+    /// <summary>The verdicts in the page that was built into this program.</summary>
     public static RecordedVerdicts OfThisVersion { get; } = new(BuiltInFile.Read(ReproductionPage.FileName));
 
     /// <summary>Returns one sentence for each verdict of a run that differs from the record.</summary>
+    /// <remarks>A run is one reproduced figure with its results. A check without a record differs too.</remarks>
     public IEnumerable<string> Changes(ReproductionRun run) =>
         from row in run.Findings
         let recorded = Find(run, row.Claim, row.Finding)
@@ -29,9 +30,11 @@ public sealed class RecordedVerdicts(string page)
     {
         var heading = ReproductionPage.Heading(run);
         var start = ReproductionPage.StartOfRow(claim);
+        // Find the claim's row under the figure's heading. What follows its known start is the cell of verdicts.
         var section = _lines.SkipWhile(line => line != heading).Skip(1).TakeWhile(line => !line.StartsWith('#'));
         var row = section.FirstOrDefault(line => line.StartsWith(start, StringComparison.Ordinal));
         var cell = row?[start.Length..].Trim(' ', '|').Replace("\\|", "|", StringComparison.Ordinal);
+        // Format this reading with each possible verdict, and take the verdict whose text begins an entry of the cell.
         return (
             from entry in cell?.Split(ReproductionPage.LineBreak) ?? []
             from verdict in Enum.GetValues<ClaimVerdict>()

@@ -20,7 +20,10 @@ public abstract class Reproduction(string id, string title, string source)
     /// <summary>The citation of the paper and the figure.</summary>
     public string Source => source;
 
-    /// <summary>Whether it runs scenarios, which takes a minute rather than a second. Default false.</summary>
+    /// <summary>
+    /// True if the reproduction runs full network simulations from scenarios. It then takes about a minute instead of a
+    /// second. Default false.
+    /// </summary>
     public virtual bool RunsScenarios => false;
 
     /// <summary>Computes the figure and checks its claims.</summary>
@@ -59,6 +62,7 @@ public sealed record ReproductionSettings
     /// <summary>Simulates each replication.</summary>
     /// <param name="simulate">Computes the result of a replication from its streams; may run on any thread.</param>
     /// <param name="most">Maximum number of replications. Default: no limit.</param>
+    /// <remarks>Runs in parallel as soon as there is more than one replication (<c>small: 1</c>).</remarks>
     internal T[] Replicate<T>(Func<RandomStreams, T> simulate, int most = int.MaxValue) => ParallelLoop.Array(
         Math.Min(Replications, most), replication => simulate(Streams(replication)), small: 1, Threads);
 }

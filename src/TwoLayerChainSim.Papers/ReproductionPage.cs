@@ -41,7 +41,10 @@ public static class ReproductionPage
         return text.ToString();
     }
 
-    /// <summary>Returns the page with its generated section replaced; null if it has none.</summary>
+    /// <summary>
+    /// Returns the page with the text between its markers for generated content replaced by a new section; null if it
+    /// has no such markers.
+    /// </summary>
     public static string? Replace(string page, string section) => GeneratedSection.Replace(page, section);
 
     /// <summary>Returns the heading of a figure.</summary>

@@ -41,11 +41,14 @@ internal static class ReproductionReport
         const string Title = "The papers' claims, checked";
         const string Legend =
             "Where a paper can be read in several ways, a claim gets one check per reading. ± gives the 95 % interval.";
+        // Html.Add escapes every interpolated value unless it is wrapped in Markup, which marks trusted HTML.
         var html = ReportPage.BeginStyled(Title, Css, ReportScript.Text);
         html.Add($"<header><h1>{Title}</h1><p class=\"soft\">TwoLayerChainSim {ToolVersion.Text}.")
             .Add($"This run: {Describe(settings)}.")
+            // The recorded verdicts were computed with the default settings.
             .Add($"The built-in record: {Describe(new ReproductionSettings())}.</p>")
             .Add($"</header><main><p class=\"answer\">{VerdictTables.Headline(runs, record)}</p>");
+        // Warnings: missing figures, and verdicts that differ from the recorded ones.
         AddList(html, [.. missing, .. runs.SelectMany(record.Changes)]);
         html.Add($"<p>{new Markup(Legend)}</p>");
         AddList(html, [.. Verdicts.Select(entry => $"{VerdictTables.GetName(entry.Verdict)}: {entry.Meaning}")]);
@@ -56,6 +59,7 @@ internal static class ReproductionReport
             html.Add($"<section id=\"{run.Reproduction.Id}\"><h2>{run.Reproduction.Title}</h2>")
                 .Add($"<p class=\"soft\">{run.Reproduction.Source}. <code>{command}</code></p>");
             AddList(html, run.Result.Choices);
+            // Two columns: the figures on the left, the claims on the right.
             html.Add($"<div class=\"beside\"><div>");
             foreach (var figure in run.Result.Figures)
             {
@@ -88,6 +92,7 @@ internal static class ReproductionReport
 
         foreach (var run in runs)
         {
+            // Each row begins by closing the previous one; the last row is closed after the loop.
             html.Add($"</tr><tr><td><a href=\"#{run.Reproduction.Id}\">{run.Reproduction.Id}</a></td>")
                 .Add($"<td>{new Markup(record.Changes(run).Any() ? "<mark>differs</mark>" : "matches")}</td>");
             foreach (var (verdict, _) in Verdicts)
@@ -109,6 +114,7 @@ internal static class ReproductionReport
             var recorded = findRecorded(finding);
             var mark = new Markup(recorded?.Verdict == finding.Verdict ? "" : " <mark>differs</mark>");
             html.Add($"<tr><td>{finding.Reading}{mark}</td>");
+            // Two cells: the recorded result, which may be missing, and this run's.
             foreach (var shown in (Finding?[])[recorded, finding])
             {
                 var word = shown is null ? "not on record" : VerdictTables.GetName(shown.Verdict);

@@ -46,6 +46,7 @@ public sealed class Shape
         _tolerance = RelativeTolerance * _points.Max(point => Math.Abs(point.Y));
         for (var i = 1; i < _points.Count; i++)
         {
+            // A step in the same direction as the last piece extends that piece.
             var sign = Sign(i - 1, i);
             if (_pieces.Count > 0 && _pieces[^1].Sign == sign)
             {
@@ -116,6 +117,10 @@ public sealed class Shape
     /// <summary>Returns the directions of the pieces that are not constant.</summary>
     private int[] GetDirections() => [.. _pieces.Select(piece => piece.Sign).Where(sign => sign != 0)];
 
+    /// <summary>
+    /// Describes one piece by its direction and its end. Only the first piece gets a <c>start</c> text, such as " from
+    /// 2 at 0.1".
+    /// </summary>
     private string Describe((int Sign, int End) piece, string start) => piece.Sign == 0
         ? $"is constant{start} to {FormatX(piece.End)}"
         : $"{(piece.Sign > 0 ? "rises" : "falls")}{start} to {FormatY(piece.End)} at {FormatX(piece.End)}";
@@ -125,6 +130,7 @@ public sealed class Shape
     /// <summary>Formats a y value with enough digits (4 to 9) to distinguish the two ends of the curve.</summary>
     private string FormatY(int point)
     {
+        // Try 4 to 9 significant digits; use 4 if the first and last y look the same with all of them.
         var digits = Enumerable.Range(4, 6).FirstOrDefault(
             digits => Papers.Judge.Text(_points[0].Y, digits) != Papers.Judge.Text(_points[^1].Y, digits), 4);
         return Papers.Judge.Text(_points[point].Y, digits);

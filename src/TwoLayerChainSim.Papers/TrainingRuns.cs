@@ -27,11 +27,13 @@ internal static class TrainingRuns
     public static ResolvedScenario ReadScenario(
         this ReproductionSettings settings, string text, string file, params IEnumerable<string> changes)
     {
+        // The environment supplies the default radio, link and processor values; here those of Feng et al. 2022.
         string[] common = ["environment=feng2022", $"seed={settings.Seed}"];
         var overrides = common.Concat(changes).Concat(settings.Overrides)
             .Select(change => change.Split('=', 2))
             .GroupBy(pair => pair[0], pair => pair[1])
             .Select(values => new ScenarioOverride(values.Key, values.Last()));
+        // Use the user's images, if any. The third argument is the origin that error messages name.
         ScenarioOverride[] images = settings.Data is null
             ? []
             :
@@ -53,6 +55,7 @@ internal static class TrainingRuns
     {
         ResolvedScenario[] scenarios =
             [.. points.Select(changes => settings.ReadScenario(scenario, "reproduce.yaml", changes))];
+        // All variants use the same images, so they are loaded once.
         var images = DataSource.Load(scenarios[0]).Images;
         var replications = Math.Min(settings.Replications, MaxReplications);
         var runs = points.Select(_ => new EpisodeReport[replications][]).ToArray();

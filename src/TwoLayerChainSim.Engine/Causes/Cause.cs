@@ -13,7 +13,8 @@ namespace TwoLayerChainSim.Engine;
 public readonly record struct Cause(string? What, int Who = Cause.Any, int Whom = Cause.Any, string? With = null)
 {
     /// <summary>
-    /// The value of an unused number. A resource without numbers stands for all resources of its kind.
+    /// The value of Who or Whom if the template does not use it. When a label selects resources, as in a what-if
+    /// change, one without numbers selects all resources with that template.
     /// </summary>
     public const int Any = -1;
 
@@ -96,6 +97,7 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     {
         Cause = cause;
         Shared = shared;
+        // The first step of a chain only marks its start and is never merged.
         if (cause.What is not null && Before is { Before: not null } previous && previous.Cause == cause)
         {
             Before = previous.Before;

@@ -62,6 +62,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
             return;
         }
 
+        // The inner calendar holds the step in place of the callback; Pop swaps them back.
         var step = new CausalStep(_expected ?? Current, scheduled.At) { Target = scheduled.Target };
         inner.Schedule(scheduled with { Target = step });
         _expected = null;
@@ -92,7 +93,8 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
     public void Ended(Cause cause) => Label(Current, cause);
 
     /// <summary>
-    /// Records an activity that ends now but was not caused by the scheduling event, and makes it the current step.
+    /// Records an activity that began at an earlier step and ends now, and makes it the current step. Use it when the
+    /// event that scheduled the running one is not what caused the wait.
     /// </summary>
     /// <param name="since">The step at which the activity began.</param>
     /// <param name="shared">The part of its duration caused by sharing the resource.</param>
@@ -160,6 +162,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
     public SimDuration Changed(Cause cause, SimDuration duration) =>
         Slowness(cause) is var factor && factor == 1 ? duration : duration.Scale(factor);
 
+    /// <summary>Labels a step, and adds its duration to the totals of that label.</summary>
     private CausalStep Label(CausalStep step, Cause cause, SimDuration shared = default)
     {
         if (!Remembers)

@@ -34,7 +34,8 @@ public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
                 return null;
             }
 
-            // Steps without duration pass their runner-up and remark on to the preceding segment.
+            // The walk goes backwards in time. A step without duration gets no segment, so its remark and its runner-up
+            // (see PathSegment.Next) are carried to the next earlier step that has a duration.
             runnerUp ??= step.RunnerUp;
             note = note.What is null ? step.Note : note;
             var time = step.At - SimTime.Max(start, step.Before.At);

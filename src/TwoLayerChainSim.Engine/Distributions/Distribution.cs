@@ -34,7 +34,7 @@ public sealed record DelayDistribution(Distribution Distribution, SimDuration Un
     public static SimDuration UsualUnit { get; } = SimDuration.FromMilliseconds(100);
 
     /// <summary>No delay at all.</summary>
-    public static DelayDistribution None { get; } = new(new NormalDistribution(0, 0), new(1));
+    public static DelayDistribution None { get; } = new(new NormalDistribution(0, 0), new SimDuration(Nanoseconds: 1));
 
     /// <summary>Mean in seconds.</summary>
     public double MeanSeconds => Distribution.Mean * Unit.TotalSeconds;

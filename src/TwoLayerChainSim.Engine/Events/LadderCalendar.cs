@@ -22,7 +22,8 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
     private readonly EventHeap _near = new();
     private readonly long[] _sample = new long[SampleSize];
 
-    // All events. Buckets, the far list and the free list are linked through Entry.Next.
+    // All events; a "slot" is an index into this array. Buckets, the far list and the list of free slots are linked
+    // through Entry.Next. _used counts the slots ever handed out, and _free is the head of the free list.
     private Entry[] _entries = new Entry[256];
     private int _used;
     private int _free = None;
@@ -60,6 +61,7 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         }
 
         _near.Push(new EventKey(scheduled.At.Nanoseconds, _entries[slot].Order, slot));
+        // An unbounded heap means heap-only mode. Leave that mode once the heap is large.
         if (_near.Count > HeapOnlyUpTo && _nearUntil == long.MaxValue)
         {
             MoveHeapToFarList();
@@ -161,6 +163,10 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         }
     }
 
+    /// <summary>
+    /// Leaves heap-only mode. With both bounds at the minimum, every event goes to the far list until FillHeap divides
+    /// it into buckets.
+    /// </summary>
     private void MoveHeapToFarList()
     {
         _nearUntil = long.MinValue;

@@ -31,6 +31,7 @@ public static class PortableMath
             Exp(Vector256.Create<float>(values)).CopyTo(values);
         }
 
+        // Process the last, partial vector in a padded buffer.
         Span<float> rest = stackalloc float[Lanes];
         values.CopyTo(rest);
         Exp(Vector256.Create<float>(rest)).CopyTo(rest);
@@ -84,7 +85,8 @@ public static class PortableMath
             series = (series * r) + Vector256.Create(coefficient);
         }
 
-        // Multiply by 2^n by adding n to the exponent bits.
+        // Multiply by 2^n by adding n to the exponent bits. The low bits of "rounded" hold n; the shift moves them into
+        // the exponent field and discards the rest.
         return (series.AsInt64() + (rounded.AsInt64() << 52)).AsDouble();
     }
 }

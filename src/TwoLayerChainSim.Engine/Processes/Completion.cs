@@ -22,6 +22,7 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
     {
         Require.That(!IsCompleted, "completed twice");
         IsCompleted = true;
+        // Causes is null unless the run records causes; LastName is the label of the latest labelled activity.
         _end = (simulator.Causes?.Current.LastName ?? default, simulator.Now);
         foreach (var continuation in _waiting ?? [])
         {
@@ -32,7 +33,8 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
     }
 
     /// <summary>
-    /// Tells the cause recorder, if there is one, which of the awaited signals completed second to last.
+    /// Tells the cause recorder, if there is one, which of the awaited signals completed second to last. This shows how
+    /// much time a faster last activity could have saved.
     /// </summary>
     internal static void RecordRunnerUp(IReadOnlyList<Completion> completions)
     {

@@ -33,6 +33,7 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
     /// <summary>Waits for the last event. Call it after the last call of <see cref="Expect"/>.</summary>
     public async Task End()
     {
+        // No event was ever expected, so the signal would never complete.
         if (_remaining == 0 && !_done.IsCompleted)
         {
             return;
@@ -41,7 +42,7 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
         await _done;
         if (_ends.Count > 1)
         {
-            // Record which event came second to last.
+            // Record which event came second to last; it limits what a faster last event could have saved.
             simulator.Causes!.Second(_ends);
         }
     }

@@ -22,11 +22,13 @@ public static class StableHash
 
     /// <summary>Combines a running hash with the next word; order matters.</summary>
     public static ulong Combine(ulong hash, ulong word) =>
+        // Multiplying the hash and adding a constant (both are odd and well mixed) makes the two arguments asymmetric.
         Mix(unchecked((hash * 0xD1342543DE82EF95UL) + 0x9E3779B97F4A7C15UL) ^ Mix(word));
 
     /// <summary>Returns the hash of a text.</summary>
     public static ulong Of(ReadOnlySpan<char> text)
     {
+        // The offset basis and, below, the prime of 64-bit FNV-1a.
         var hash = 0xCBF29CE484222325UL;
         foreach (var character in text)
         {

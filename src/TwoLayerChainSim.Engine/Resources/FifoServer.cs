@@ -30,7 +30,7 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
         }
     }
 
-    /// <summary>Accepts a job now and returns when its service ends.</summary>
+    /// <summary>Accepts a job now and returns the time at which its service will end.</summary>
     /// <param name="service">Its service time, not negative.</param>
     public SimTime Enter(SimDuration service)
     {
@@ -46,7 +46,8 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
 
         if (simulator.Causes is { } causes)
         {
-            // If the job must wait, its end is caused by the preceding job, not by its own arrival.
+            // Only when causes of delays are recorded. Changed applies any what-if speed-up or slowdown. Expect records
+            // the job as the cause of the next scheduled event; a job that must wait is caused by the preceding job.
             service = causes.Changed(name, service);
             var begin = _freeAt[server] > simulator.Now ? _lastJob[server]! : causes.Current;
             _lastJob[server] = causes.Expect(begin, SimTime.Max(_freeAt[server], simulator.Now) + service, name);

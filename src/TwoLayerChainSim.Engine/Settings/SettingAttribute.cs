@@ -48,8 +48,9 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     public string? Before { get; init; }
 
     /// <summary>
-    /// For a setting with <see cref="Before"/>, the first model revision that had it. A config.yaml that an earlier
-    /// revision stored gets that value. Revisions count the releases from 0. Default 1.
+    /// For a setting with <see cref="Before"/>, the first revision of the simulation model that had the setting.
+    /// Revisions number the releases from 0. When a result's config.yaml from an earlier revision is read, the setting
+    /// gets the value <see cref="Before"/>. Default 1.
     /// </summary>
     public int SinceRevision { get; init; } = 1;
 

@@ -67,6 +67,7 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     public static SimDuration FromSeconds(double seconds)
     {
         var nanoseconds = Math.Round(seconds * 1e9);
+        // The limit is just below long.MaxValue; the comparison also rejects NaN.
         Require.That(Math.Abs(nanoseconds) < 9.2e18, $"duration of {seconds} s does not fit the clock");
         return new((long)nanoseconds);
     }

@@ -43,6 +43,9 @@ public sealed class CombinedIncentive : IIncentive
     /// <inheritdoc/>
     public IReadOnlyList<Payment> Settle(EpisodeWork work) => [.. _contract.Settle(work), .. _game.Settle(work)];
 
+    /// <summary>
+    /// Combines the terms of a device that the contract has admitted. The game decides whether it takes part.
+    /// </summary>
     private static DeviceTerms Merge(DeviceTerms contract, DeviceTerms game)
     {
         if (!game.TakesPart)

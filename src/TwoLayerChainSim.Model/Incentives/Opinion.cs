@@ -17,7 +17,9 @@ public readonly record struct Opinion(double Belief, double Disbelief, double Un
     /// <summary>Forms an opinion from the interactions of one time slot, Eq. (6) of Kang et al. 2019.</summary>
     /// <param name="positive">Number of positive interactions, at least 0.</param>
     /// <param name="negative">Number of negative interactions, at least 0.</param>
-    /// <param name="successProbability">Probability q that a packet arrives, [0, 1].</param>
+    /// <param name="successProbability">
+    /// Probability q that a packet of the worker arrives, [0, 1]. The model takes 1 - q as the uncertainty.
+    /// </param>
     /// <param name="options">Weights of positive and negative interactions.</param>
     public static Opinion FromInteractions(
         double positive, double negative, double successProbability, SubjectiveLogicOptions options)

@@ -45,7 +45,9 @@ public sealed class ReputationBook
         InvalidateCaches(mec);
     }
 
-    /// <summary>Transfers the histories of devices that have moved to their new MEC node.</summary>
+    /// <summary>
+    /// Transfers the opinion histories of devices that have changed cell to the MEC node that now serves them.
+    /// </summary>
     /// <remarks>
     /// A device keeps one history, as if it had never moved. Recommendations could not carry its reputation over,
     /// because MEC nodes without a common device give each other's recommendations no weight.
@@ -58,7 +60,8 @@ public sealed class ReputationBook
             var first = Array.FindIndex(_histories[device], known => known.History.HasInteractions);
             if (first >= 0 && _histories[device][first].Mec is var former && former != mec)
             {
-                // Swap the two MEC nodes in the device's entries.
+                // Give the former node's history to the new node. If the new node already has an entry, the former node
+                // gets it, so that each node still has at most one.
                 int SwapNode(int node) => node == mec ? former : node;
                 _histories[device] = [.. _histories[device]
                     .Select(known => (Mec: known.Mec == former ? mec : SwapNode(known.Mec), known.History))
@@ -122,8 +125,11 @@ public sealed class ReputationBook
         where other.Mec != mec && other.History.HasInteractions
         select (other.History.Current, GetTrust(mec)[other.Mec]));
 
-    // Deviation: a negative similarity would give an invalid opinion in Eq. (8), so it counts as weight 0. The paper's
-    // factor δ is the same for all recommenders and cancels.
+    /// <summary>Returns the weight that a MEC node gives to the recommendations of each MEC node.</summary>
+    /// <remarks>
+    /// Deviation: a negative similarity would give an invalid opinion in Eq. (8), so it counts as weight 0. The paper's
+    /// factor δ on these weights is left out, because it is the same for all and cancels in their mean.
+    /// </remarks>
     private double[] GetTrust(int mec) => _trust[mec] ??=
     [
         .. Enumerable.Range(0, _trust.Length).Select(other => _options.Recommendations == Recommendations.Equally

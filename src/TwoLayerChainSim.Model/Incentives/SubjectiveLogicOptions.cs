@@ -16,6 +16,7 @@ public sealed record SubjectiveLogicOptions
     /// <summary>Weight η of a negative interaction.</summary>
     public double NegativeWeight => 1 - PositiveWeight;
 
+    // With one update per slot, a slot is all positive or all negative, so the weight kappa cancels.
     [Setting("Checked updates per device and time slot; kappa matters only from 2 up",
         "[P] Kang 2019 measures slots in time", 1, 10_000)]
     public int SlotInteractions { get; init; } = 1;

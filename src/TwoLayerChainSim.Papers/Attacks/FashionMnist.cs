@@ -32,6 +32,7 @@ internal sealed class FashionMnist() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // The result holds one entry per rule for IID data, followed by one per rule for skewed (Dirichlet) data.
         var runs = settings.Run(
             Scenario, [.. CreateOverrides("iid", malicious: 0.3), .. CreateOverrides("dirichlet", malicious: 0.1)]);
         var iid = runs[..Rules.Length];
@@ -42,6 +43,8 @@ internal sealed class FashionMnist() : Reproduction(
                 PlotAccuracy("skewed", "strongly skewed data, 1 of 10 clients flips labels", skewed),
             ],
             [
+                // A claim's arguments: the experiment, the statement, a description of the statistic, and the checks.
+                // "Paired" means that the two accuracies of a difference come from the same replication.
                 new Claim(
                     "label flipping, IID",
                     "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
@@ -54,7 +57,7 @@ internal sealed class FashionMnist() : Reproduction(
                     "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
                     CompareWithFedAvg(skewed, (rule, fedAvg) => fedAvg.PairedDifference(rule))),
             ],
-            // Notes on the modelling choices, shown with the results.
+            // Notes shown with the results. Images names the data set in use; "there" is the published experiment.
             $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds "
                 + "as there; at most 5 replications.",
             "The robust rules know how many clients flip labels.");
@@ -93,6 +96,8 @@ internal sealed class FashionMnist() : Reproduction(
                from measure in measures
                let robust = runs[rule].Select(measure.Accuracy).ToArray()
                let fedAvg = runs[0].Select(measure.Accuracy).ToArray()
+               // Checks that the difference is significantly positive. The text is printed before that difference:
+               // "<rule's mean>, FedAvg <FedAvg's mean>, difference", with 3 significant digits.
                select Judge.Positive(
                    $"{Rules[rule]}, {measure.Name}", difference(robust, fedAvg),
                    $"{Judge.Text(robust.Average(), 3)}, FedAvg {Judge.Text(fedAvg.Average(), 3)}, difference"),

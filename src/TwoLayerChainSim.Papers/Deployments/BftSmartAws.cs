@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Papers.Deployments;
@@ -21,27 +22,31 @@ internal sealed class BftSmartAws() : Reproduction(
 
     private static readonly ImmutableArray<string> Regions = ["us-west-2", "eu-west-1", "sa-east-1", "ap-southeast-2"];
 
-    /// <summary>Measured times in ms of the clients in some regions.</summary>
+    /// <summary>The measured time in ms from a client's request to its third reply, for two of the regions.</summary>
     private static readonly (string Region, double Measured)[] Clients =
         [("eu-west-1", 415.892), ("ap-southeast-2", 437.612)];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // One replica per region. Replica 0, in the first region, is the leader.
         var network = LatencyMatrix.Aws.Between(Regions, Regions.Length, LinkBitsPerSecond);
         var deployment = new Deployment("pbft", Regions.Length, network);
-        double SimulateLeaderMs(double processingMicroseconds) =>
-            (deployment with { ProcessingMicroseconds =
-                processingMicroseconds }).Decide(settings.Streams(0)).Leader!.Value.TotalSeconds * 1e3;
-        double SimulateClientMs(double processingMicroseconds, string region) =>
+        DecisionTimes Simulate(double processingMicroseconds, int? clientNode) =>
             (deployment with { ProcessingMicroseconds = processingMicroseconds })
-                .Decide(settings.Streams(0), Regions.IndexOf(region)).Client!.Value.TotalSeconds * 1e3;
+                .Decide(settings.Streams(replication: 0), clientNode);
+        double SimulateLeaderMs(double processingMicroseconds) =>
+            Simulate(processingMicroseconds, clientNode: null).Leader!.Value.TotalSeconds * 1e3;
+        double SimulateClientMs(double processingMicroseconds, string region) =>
+            Simulate(processingMicroseconds, Regions.IndexOf(region)).Client!.Value.TotalSeconds * 1e3;
 
+        // Search 0 to 10,000 µs per message for the value at which the leader's simulated time is the measured one.
         var fittedProcessing = Deployment.Fit(SimulateLeaderMs, MeasuredLeaderMs, most: 1e4);
         var otherPredictions = Regions.Except(Clients.Select(client => client.Region))
             .Select(region => $"{region} {Judge.Text(SimulateClientMs(fittedProcessing, region))} ms");
         return MeasuredTime.CreateResult(
-            Id, "Delphi-BFT/tool",
+            Id, source: "Delphi-BFT/tool",
             [
+                // Each entry: a label, a sentence that the measured time completes, that time, and the simulated times.
                 new MeasuredTime(
                     "leader", "The leader, in us-west-2, decides after its proposal", MeasuredLeaderMs,
                     (MeasuredTime.LinksOnly, SimulateLeaderMs(0))),
@@ -55,6 +60,8 @@ internal sealed class BftSmartAws() : Reproduction(
             $"Fitted to the time of the leader alone: {Judge.Text(fittedProcessing)} µs to process a message. The "
                 + $"clients are predictions.",
             $"Predicted for clients in the other regions: {string.Join(", ", otherPredictions)}.",
+            // The simulator runs PBFT, and a link takes half the round-trip time between its two AWS regions. The
+            // scenario key backbone.regions uses the same table, so the named file repeats this experiment.
             "PBFT over half the round trips of `backbone.regions`; topologies/bft-smart-aws.yaml is the same as "
                 + "a scenario.");
     }

@@ -14,6 +14,7 @@ internal sealed class DagLatencies() : Reproduction(
     "real/dag", "Block latency of DAG protocols over ten regions of AWS",
     "iotaledger/starfish, README and benchmark results (2026)")
 {
+    // The names of the second and third reading in reports.
     private const string Timed = "links and timers", Fitted = "with a fitted overhead";
 
     private static readonly (string Protocol, DagTestbed Testbed, double MeasuredMs)[] Rows =
@@ -24,7 +25,8 @@ internal sealed class DagLatencies() : Reproduction(
         ("Starfish", new DagTestbed(
             Nodes: 40, settings => new Mysticeti(settings), NeedsAcknowledgements: true), 590.92),
 
-        // The fast path of Sailfish++ needs ⌈(n+2f-2)/2⌉ echoes besides the author's own.
+        // An echo acknowledges a block. The fast path of Sailfish++ certifies a block after ⌈(n+2f-2)/2⌉ echoes besides
+        // the author's own; the integer division below computes this ceiling.
         ("Sailfish++", new DagTestbed(Nodes: 10, settings =>
             new Sailfish(settings, 1 + ((settings.Replicas + (2 * settings.Faults) - 1) / 2))), 557.1),
     ];
@@ -33,6 +35,7 @@ internal sealed class DagLatencies() : Reproduction(
     {
         double SimulateWithTimers(DagTestbed testbed, double extraMs) =>
             (testbed with { HasTimers = true, ExtraMs = extraMs }).MedianLatencyMs(settings.Streams(0));
+        // Search 0 to 20 ms of extra delay per message for the value that gives the first row its measured latency.
         var fitMs =
             Deployment.Fit(extraMs => SimulateWithTimers(Rows[0].Testbed, extraMs), Rows[0].MeasuredMs, most: 20);
         MeasuredTime Compare((string Protocol, DagTestbed Testbed, double MeasuredMs) row, int index)
@@ -55,9 +58,11 @@ internal sealed class DagLatencies() : Reproduction(
         }
 
         return MeasuredTime.CreateResult(
-            Id, "iotaledger/starfish",
+            Id, source: "iotaledger/starfish",
             [.. Rows.Select(Compare)],
-            // Notes on the modelling choices, shown with the results.
+            // Notes shown with the results. The first defines the latency: the time from a block's creation until a
+            // node adds it to the total order. The second names the built-in protocols that stand in for the measured
+            // ones. 69cd889 is the commit of iotaledger/starfish from which the timers were read.
             "From making a block to its place in the order: the median over all nodes and the blocks of 40 rounds, in "
                 + "one run. A link takes half its round trip, ±3 %.",
             "Starfish is `mysticeti` that orders a block once a quorum has acknowledged it. Sailfish++ is `sailfish` "

@@ -17,13 +17,22 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// </param>
 internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rules, bool NeedsAcknowledgements = false)
 {
-    /// <summary>Number of measured rounds; every region leads equally often in them.</summary>
+    /// <summary>
+    /// Number of measured rounds. It is a multiple of 10, so every region provides the leader equally often.
+    /// </summary>
     private const int CountedRounds = 40;
 
     /// <summary>Number of unmeasured rounds before and after the measured ones.</summary>
     private const int MarginRounds = 8;
 
-    private const double Jitter = 0.03, EchoBatchMs = 5, CommitPollMs = 10;
+    /// <summary>Each link delay varies uniformly by up to this share in either direction.</summary>
+    private const double Jitter = 0.03;
+
+    /// <summary>Period at which a node sends its collected echoes (acknowledgements of received blocks).</summary>
+    private const double EchoBatchMs = 5;
+
+    /// <summary>Period at which a polling node checks whether it can commit.</summary>
+    private const double CommitPollMs = 10;
 
     /// <summary>Round-trip times between ten AWS regions; node i is in region i mod 10.</summary>
     private static readonly int[][] RoundTripsMs =
@@ -55,6 +64,9 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
     public double MedianLatencyMs(RandomStreams streams) =>
         new Run(this, streams.Stream("dag-links")).LatenciesMs().Median();
 
+    /// <summary>
+    /// One simulation. It also acts as the network: the transport asks it for the delay of each message.
+    /// </summary>
     private sealed class Run(DagTestbed testbed, RandomStream draws) : IMessageDelays
     {
         private readonly Simulator _simulator = new();
@@ -67,20 +79,27 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
         private readonly double[] _batchPhases =
             [.. Enumerable.Range(0, testbed.Nodes).Select(_ => draws.NextDouble())];
 
+        /// <summary>
+        /// One entry per node and measured block: when the node could order it, and whether it notices that only at its
+        /// next poll.
+        /// </summary>
         private readonly List<(int Node, double AtMs, DagBlock Block, bool IsPolled)> _ordered = [];
 
         private double NowMs => _simulator.Now.TotalSeconds * 1e3;
 
         public IEnumerable<double> LatenciesMs()
         {
+            // The content of the blocks does not matter: every node proposes the same empty one.
             var application = new AgreedProposal(new Proposal(Digest.Of([1]), SizeBits: 0));
             CommitteeMember[] members =
                 [.. Enumerable.Range(0, testbed.Nodes).Select(node => new CommitteeMember(node, application))];
             CommitteeRun.Start(
                 _simulator, new CommitteeOptions { ProcessingTime = SimDuration.Zero, ViewsMax = CountedRounds },
-                new CommitteeWiring(members, new DelayTransport(this), new KeyRing(1))
+                new CommitteeWiring(members, new DelayTransport(this), new KeyRing(seed: 1))
                 {
-                    Protocol = DagReplica.CreateProtocol(testbed.Rules, _ => 0) with { Create = CreateNode },
+                    // Replace the usual replica, which stops at one decision, by a node that runs all rounds. The
+                    // protocol's message count is not needed here.
+                    Protocol = DagReplica.CreateProtocol(testbed.Rules, messages: _ => 0) with { Create = CreateNode },
                 });
             _simulator.Run();
             Require.That(
@@ -98,6 +117,8 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
         public void Fill(
             int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits, Span<SimDuration> delays)
         {
+            // A node broadcasts one block per round, so the list index is the round. A leader's block has the kind
+            // PrePrepare.
             if (kind is MessageKind.Block or MessageKind.PrePrepare)
             {
                 _createdMs[from].Add(NowMs);
@@ -114,6 +135,7 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
             }
         }
 
+        /// <summary>Returns the first time start + k × period that is not before now.</summary>
         private static double NextTick(double now, double start, double period) =>
             start + (Math.Ceiling((now - start) / period) * period);
 
@@ -131,13 +153,16 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
             var seen = new HashSet<Vertex>();
             var acknowledgements = new Dictionary<Vertex, int>();
 
-            // Only protocols that do not certify their blocks (one echo suffices) poll for commits.
+            // RequiredEchoes counts the author's own echo, so 1 means that the protocol does not certify blocks. In the
+            // measured code, only such protocols poll for commits.
             var isPolled = testbed.HasTimers && rules.RequiredEchoes == 1;
             return new DagNode(
                 rules, context, application, height: 0, CountedRounds + (2 * MarginRounds), RecordCommit);
 
             void RecordCommit(Vertex leader)
             {
+                // Committing a leader's block orders it and all its ancestors that no earlier commit reached. With
+                // acknowledgements, each of these blocks instead counts as one reference to each of its parents.
                 var past = leader.CollectAncestry(seen);
                 var ordered = testbed.NeedsAcknowledgements
                     ? past.SelectMany(vertex => vertex.Parents).Where(AcknowledgeAndCheckQuorum)

@@ -31,7 +31,8 @@ internal sealed class HotStuffPaper() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // The reply to the client adds one delayed hop. The request comes from outside and is not delayed.
+        // Returns the client's latency, for a link delay of "hop" ms and a processing time in µs per message: the time
+        // until the last replica decides, plus one hop for the reply. The paper does not delay the request.
         double SimulateMs(int replicas, double hop, double processing)
         {
             var deployment = new Deployment(ConsensusCatalog.HotStuff, replicas, CreateNetwork(replicas, hop))
@@ -43,7 +44,8 @@ internal sealed class HotStuffPaper() : Reproduction(
             return (deployment.Decide(settings.Streams(0)).Last.TotalSeconds * 1e3) + hop;
         }
 
-        // Fit the processing time to the growth between the two rows, then the constant to the first row.
+        // Fit the processing time so that the latency grows from 4 to 128 replicas as measured. Then choose the
+        // constant overhead so that the latency of 4 replicas matches.
         var (first, last) = (DelayedRows[0], DelayedRows[^1]);
         var fit = Deployment.Fit(
             processing =>
@@ -64,21 +66,25 @@ internal sealed class HotStuffPaper() : Reproduction(
         }
 
         int[] otherSizes = [8, 32, 64];
-        var others =
-            otherSizes.Select(replicas => $"{replicas} {Judge.Text(SimulateMs(replicas, 10, fit) + constant)} ms");
+        var others = otherSizes.Select(
+            replicas => $"{replicas} {Judge.Text(SimulateMs(replicas, hop: 10, fit) + constant)} ms");
         return MeasuredTime.CreateResult(
-            Id, "PODC 2019",
+            Id, source: "PODC 2019",
             [
                 .. DelayedRows.Select(row => Compare("10 ms", hop: 10, row)),
                 .. LanRows.Select(row => Compare("LAN", hop: 0.5, row)),
             ],
             // Notes on the modelling choices, shown with the results.
             "Every link has 10 ms, or 0.5 in the LAN.",
+            // The fit uses only the two rows with 4 and 128 replicas and 10 ms links.
             $"Fitted to 4 and 128 replicas with 10 ms alone: {Judge.Text(fit)} µs to process a message, and "
                 + $"{Judge.Text(constant)} ms in every row (client, batching).",
             $"Predicted with 10 ms for other numbers of replicas: {string.Join(", ", others)}.",
+            // Why blocks are assumed to hold digests only: full transactions would exceed the leader's 1.2 GB/s link.
             "Blocks carry digests of 32 B: to send the transactions themselves to 127 others, the leader would have "
                 + "needed 2.9 GB/s; it had 1.2.",
+            // Latency × rate is the number of transactions in flight; a batch (block) has 400. With 10 ms links that
+            // gives four blocks, which is HotStuff's pipeline. The LAN has about six, so blocks also queue there.
             $"Latency times rate is {FormatInFlight(DelayedRows)} transactions with 10 ms, that is four batches in "
                 + $"flight, and {FormatInFlight(LanRows)} in the LAN, about six: there, blocks wait for each other at "
                 + "busy replicas. The simulator decides one block at a time, so it gives a lower bound.");
@@ -93,6 +99,7 @@ internal sealed class HotStuffPaper() : Reproduction(
         BackboneGraph.FullMesh(replicas, new BackboneOptions
         {
             RateBitsPerSecond = 9.6e9,
+            // A constant delay of "hop" ms: the second argument is the unit of the distribution.
             Delay = new DelayDistribution(new NormalDistribution(hop, sigma: 0), SimDuration.FromMilliseconds(1)),
         });
 }

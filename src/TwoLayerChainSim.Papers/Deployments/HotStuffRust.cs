@@ -21,7 +21,8 @@ internal sealed class HotStuffRust() : Reproduction(
         ["us-east-1", "eu-north-1", "ap-southeast-2", "us-west-1", "ap-northeast-1"];
 
     /// <summary>
-    /// The measured runs with the lowest load: rate in transactions per second and mean latency in ms.
+    /// For each protocol and number of replicas, the measured run with the lowest load: its rate in transactions per
+    /// second and its mean latency in ms.
     /// </summary>
     private static readonly (string Protocol, int Replicas, int Rate, double Latency)[] Rows =
     [
@@ -32,6 +33,8 @@ internal sealed class HotStuffRust() : Reproduction(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         var orders = Math.Min(MaxOrders, settings.Replications);
+        // Returns the mean time until the first replica commits, for a processing time in µs per message and a
+        // background load in transactions per second.
         double SimulateMs(
             (string Protocol, int Replicas, int Rate, double Latency) row, double processing, int rate = 0)
         {
@@ -47,6 +50,7 @@ internal sealed class HotStuffRust() : Reproduction(
                 .Average(order => deployment.Decide(settings.Streams(order)).First.TotalSeconds * 1e3);
         }
 
+        // Search 0 to 20 ms per message for the processing time that gives the first row its measured latency.
         var fit = Deployment.Fit(processing => SimulateMs(Rows[0], processing), Rows[0].Latency, most: 2e4);
         MeasuredTime Compare((string Protocol, int Replicas, int Rate, double Latency) row)
         {
@@ -67,15 +71,19 @@ internal sealed class HotStuffRust() : Reproduction(
         }
 
         return MeasuredTime.CreateResult(
-            Id, "asonnino/hotstuff",
+            Id, source: "asonnino/hotstuff",
             [.. Rows.Select(Compare)],
             // Notes on the modelling choices, shown with the results.
             $"From the making of a block to the first commit anywhere, mean over {orders} random orders of "
                 + $"the replicas.",
+            // The fitted time is implausibly long, so the simulated times are only a lower bound.
             $"Fitted to the first row alone: {Judge.Text(fit / 1e3)} ms to process a message. That is far more than a "
                 + "signature takes, so the fit explains nothing: a lower bound is all that the simulator has here.",
+            // The load does not change the latency. A batch of transactions travels straight to each replica, whereas
+            // the block that refers to it takes a detour through the leader, so the batch is there first.
             "Spreading the transactions (512 B, batches of 500 kB or 100 ms) over ports of 10 Gbit/s before the vote "
                 + "adds nothing: a batch comes directly, and the block that names it by way of its leader.",
+            // The protocol cannot explain why more replicas were faster; the cause must lie in the test machines.
             "The measured latency of the 2-chain falls with the number of replicas at the same load, which no part of "
                 + "the protocol does. What is missing lies in the machines and their connections. These leave Nagle's "
                 + "algorithm on, for one thing, so that the end of a batch may wait for an acknowledgement from the "

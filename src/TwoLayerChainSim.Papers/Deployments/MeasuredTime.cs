@@ -27,6 +27,8 @@ internal sealed record MeasuredTime(
         string id, string source, IReadOnlyList<MeasuredTime> times, params IReadOnlyList<string> choices)
     {
         var readings = times.SelectMany(time => time.Simulated).Select(simulated => simulated.Reading).Distinct();
+        // The i-th time gets a group of bars at x = i + 1: one measured bar, and one bar per reading. The axis shows
+        // the names instead of numbers. Colours are palette indices; the readings use 0 to 2.
         var figure = CurveChart.WithBars(CurveChart.Of(
             id.Replace('/', '-'), "Measured and simulated times",
             "Times that were measured on the deployment, and what the simulator gives.",
@@ -44,6 +46,7 @@ internal sealed record MeasuredTime(
             ]));
         return new ReproductionResult(
             [figure],
+            // Each claim states a measured time. It holds under a reading if the simulated time is within 5 % of it.
             [.. times.Select(time => new Claim(
                 source, $"{time.Description}: {Judge.Text(time.Milliseconds, 5)} ms",
                 "simulated time, within 5 % of it",

@@ -53,12 +53,16 @@ internal sealed class Fig2() : Reproduction(
                     ]),
             ],
             [
+                // A claim's arguments: its place in the paper, its statement, a description of the statistic, and the
+                // checks. This one requires the formula to be within three standard errors of the simulated mean.
                 new Claim(
                     "Eq. (8)", "The formula gives the revenue of the selfish miner",
                     $"{Judge.AgreementInWords} at 40 % of the hash power",
                     [.. Gammas.Select((gamma, i) => Judge.Agrees(
                         $"γ = {Judge.Text(gamma)}", simulated[i][^1].Revenue,
                         SelfishMining.Revenue(pools[^1], gamma)))]),
+                // Selfish mining pays if the revenue exceeds the pool. The next two claims test pools 0.05 above and
+                // 0.05 below the threshold of Eq. (9). With γ = 1 the threshold is 0, so that case is left out.
                 new Claim(
                     "Eq. (9)", "It pays for every miner above (1 − γ) / (3 − 2γ) of the hash power",
                     "revenue minus hash power, 5 % above this, with 95 % interval",
@@ -73,6 +77,7 @@ internal sealed class Fig2() : Reproduction(
                         .. Gammas.Where(gamma => gamma < 1)
                             .Select(gamma => CheckThreshold(gamma, offset: -0.05, sign: -1, settings)),
                     ]),
+                // With 60 % of the hash power, the selfish miner must get at least 95 % of the blocks.
                 new Claim(
                     "Sec. 4", "A majority has all the revenue", "mean share of the blocks with 60 % of the hash power",
                     Judge.Level(
@@ -104,13 +109,15 @@ internal sealed class Fig2() : Reproduction(
     private static double Simulate(double pool, double gamma, RandomStreams streams)
     {
         var simulator = new Simulator();
+        // The arguments are each miner's block rate (miner 0 is selfish), the block delay, and each miner's stream.
         var miners = new PowMiners(
             [pool, .. Enumerable.Repeat((1 - pool) / HonestMiners, HonestMiners)],
             (_, _) => SimDuration.Zero, // Blocks propagate instantly.
             [.. Enumerable.Range(0, HonestMiners + 1).Select(miner => streams.Stream("selfish-mining", miner))]);
         var chain = new SelfishMining(simulator, miners, attacker: 0, gamma, streams.Stream("ties"));
-        // All miners start at time 0 and mine a fixed number of blocks.
-        _ = chain.Settle([.. Enumerable.Repeat(SimTime.Zero, HonestMiners + 1)], int.MaxValue, Blocks);
+        // All miners start at time 0. The confirmations are never reached, so mining ends after blocksMax blocks.
+        _ = chain.Settle(
+            [.. Enumerable.Repeat(SimTime.Zero, HonestMiners + 1)], confirmations: int.MaxValue, blocksMax: Blocks);
         simulator.Run();
         var counted = chain.Tip.Chain()
             .Where(block => block.Height > Margin && block.Height <= chain.Tip.Height - Margin).ToArray();

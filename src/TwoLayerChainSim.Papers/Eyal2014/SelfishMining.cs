@@ -13,7 +13,10 @@ internal sealed class SelfishMining(
     Simulator simulator, PowMiners miners, int attacker, double gamma, RandomStream ties)
     : LongestChain(simulator, miners)
 {
+    /// <summary>The attacker's unpublished blocks, lowest first.</summary>
     private readonly Queue<MinedBlock> _withheld = new();
+
+    /// <summary>The height of the highest honest block that the attacker has received.</summary>
     private int _honestHeight;
 
     /// <summary>Returns the attacker's share of the main chain if blocks propagate instantly, Eq. (8).</summary>
@@ -44,8 +47,8 @@ internal sealed class SelfishMining(
     {
         if (receiver == attacker)
         {
-            // If its lead has shrunk to one block or less, the attacker publishes everything. Otherwise it publishes up
-            // to the honest height.
+            // An honest block has arrived. If the attacker now leads by one block or less, it publishes everything.
+            // Otherwise it publishes only up to the height of that block and keeps the rest of its lead secret.
             var privateHeight = GetTip(attacker).Height;
             _honestHeight = Math.Max(_honestHeight, block.Height);
             PublishUpTo(block.Height >= privateHeight - 1 ? privateHeight : block.Height);
@@ -54,7 +57,10 @@ internal sealed class SelfishMining(
         base.OnBlockReceived(block, receiver);
     }
 
-    /// <inheritdoc/>
+    /// <summary>
+    /// Returns whether a miner switches from its tip to a block: always if the block is higher, and with probability
+    /// gamma if it is the attacker's block and ties with an honest tip.
+    /// </summary>
     protected override bool IsBetter(MinedBlock block, MinedBlock tip) => base.IsBetter(block, tip)
         || (block.Height == tip.Height && block.Miner == attacker && tip.Miner != attacker
             && ties.NextDouble() < gamma);

@@ -19,8 +19,9 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
     public override bool RunsScenarios => true;
 
     /// <summary>
-    /// Scenario overrides for comparing delays as the paper does. Nobody misbehaves, FLchain sends the decided model
-    /// even to nodes that could compute it, and BlockFL sends a copy of each vote to every device.
+    /// Scenario overrides for comparing delays as the paper does. No device is malicious. FLchain sends the new global
+    /// model separately, although nodes could compute it from the block. BlockFL sends a separate copy of each vote to
+    /// every device.
     /// </summary>
     protected static readonly ImmutableArray<string> PaperOverrides =
         ["attacks.malicious-fraction=0", "flchain.transfer=separate", "consensus.relay=each"];
@@ -29,16 +30,23 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
     protected static readonly ImmutableArray<string> NoRedundancyOverrides =
         ["attacks.malicious-fraction=0", "flchain.transfer=block", "consensus.relay=once"];
 
-    /// <summary>Returns the number of replications for runs that train models, at least 5, as text.</summary>
+    /// <summary>
+    /// Returns the number of replications for runs that train models, as text for an override. Training is slow, so it
+    /// is a twentieth of the requested number, but at least 5.
+    /// </summary>
     protected static string CountTrainingRuns(ReproductionSettings settings) =>
         Format(Math.Max(5, settings.Replications / 20));
 
-    /// <summary>Returns the number of replications for runs that only measure delay, at least 30, as text.</summary>
+    /// <summary>
+    /// Returns the number of replications for timing-only runs, as text for an override: a quarter of the requested
+    /// number, but at least 30.
+    /// </summary>
     protected static string CountTimingRuns(ReproductionSettings settings) =>
         Format(Math.Max(30, settings.Replications / 4));
 
     /// <summary>
-    /// Reads a shipped scenario and applies overrides of the form <c>key=value</c>. Delay runs get one episode.
+    /// Reads a shipped scenario and applies overrides of the form <c>key=value</c>. Runs that only measure delay are
+    /// limited to one episode.
     /// </summary>
     protected static ResolvedScenario ReadScenario(
         string file, ReproductionSettings settings, params IEnumerable<string> changes) =>
@@ -81,10 +89,18 @@ internal sealed record SchemeResults(string Name, MetricTable Table, FigureRows 
 internal static class Schemes
 {
     public static readonly string TwoLayer = TwoLayerScheme.Entry.Name;
+
+    /// <summary>The two-layer scheme with a limit on the size of each cell's committee.</summary>
     public static readonly string Capped = TwoLayerScheme.Capped.Name;
     public static readonly string FlChain = FlChainScheme.Entry.Name;
+
+    /// <summary>BlockFL with BFT consensus: all devices share one chain.</summary>
     public static readonly string OneChain = BlockFlBft.Entry.Name;
+
+    /// <summary>BlockFL with proof of work.</summary>
     public static readonly string Mined = BlockFlPow.Entry.Name;
+
+    /// <summary>Federated learning without a chain, attacks or malfunctions.</summary>
     public static readonly string Ideal = VanillaFl.Ideal.Name;
 
     /// <summary>Returns a scheme's display name.</summary>

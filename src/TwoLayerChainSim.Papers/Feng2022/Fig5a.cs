@@ -19,7 +19,8 @@ internal sealed class Fig5a() : FengFigure(
     /// <summary>Maximum difference at which two accuracies count as close.</summary>
     private const double Margin = 0.02;
 
-    private static readonly ImmutableArray<string> Readings =
+    /// <summary>The names of the two cases that each measurement covers: 0 and 1 malfunctioning MEC nodes.</summary>
+    private static readonly ImmutableArray<string> MalfunctionCases =
         ["cheating devices alone", "and 1 of 3 MEC nodes malfunctions"];
 
     /// <summary>Name suffix of the readings in which every scheme uses the two-layer scheme's quality check.</summary>
@@ -30,13 +31,17 @@ internal sealed class Fig5a() : FengFigure(
         var scenario =
             ReadScenario("topologies/feng2022.yaml", settings, $"replications={CountTrainingRuns(settings)}");
         var (figures, withOwnChecks) = Measure(scenario, settings, suffix: "");
+        // "reference" is the quality check of the two-layer scheme; this override turns it on in every scheme.
         var allChecking = scenario.With([new ScenarioOverride("aggregation.check", "reference")]).Scenario!;
         var (_, withSameCheck) = Measure(allChecking, settings, SameCheck);
-        SchemeResults[] numbers = [.. withOwnChecks, .. withSameCheck];
+        SchemeResults[] results = [.. withOwnChecks, .. withSameCheck];
         var lastEpisode = scenario.Settings.Episodes;
         return new ReproductionResult(
             figures,
             [
+                // Each claim is about the two-layer scheme's final accuracy minus another scheme's. The second string
+                // is inserted into the description of that statistic; see CreateClaim below. Mined is BlockFL with
+                // mining.
                 CreateClaim(
                     "The ideal case, vanilla FL without cheating and malfunctions, is at least as accurate",
                     "minus that of the ideal case", Schemes.Ideal, CheckNotHigher),
@@ -63,14 +68,17 @@ internal sealed class Fig5a() : FengFigure(
             "Fig. 5a", says,
             $"accuracy of the two-layer scheme after the last episode {what}, paired, with 95 % interval",
             [
-                .. numbers.Select(reading =>
+                // The confidence intervals are widened for three comparisons, one with each of the other schemes.
+                .. results.Select(reading =>
                     check(reading.Name, reading.Difference(Schemes.TwoLayer, other, lastEpisode, comparisons: 3))),
             ]);
     }
 
+    /// <summary>Checks that the difference is not significantly above 0.</summary>
     private static Finding CheckNotHigher(string reading, Estimate difference) =>
         Judge.That(reading, difference.Low is not > 0, $"difference {Judge.Text(difference)}");
 
+    /// <summary>Checks that the whole confidence interval of the difference is within the margin around 0.</summary>
     private static Finding CheckClose(string reading, Estimate difference)
     {
         var isClose = (difference.Low ?? difference.Mean) > -Margin && (difference.High ?? difference.Mean) < Margin;
@@ -81,7 +89,7 @@ internal sealed class Fig5a() : FengFigure(
     /// Runs all schemes without and with the malfunction; returns a figure and the values of each case.
     /// </summary>
     /// <param name="suffix">Text appended to the names of the two readings.</param>
-    private static (Figure[] Figures, SchemeResults[] Numbers) Measure(
+    private static (Figure[] Figures, SchemeResults[] Results) Measure(
         ResolvedScenario scenario, ReproductionSettings settings, string suffix)
     {
         var runs = Comparison.Accuracy(
@@ -89,14 +97,16 @@ internal sealed class Fig5a() : FengFigure(
             new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
             new Axis(Comparison.MalfunctioningNodes, ["0", "1"])).Runs();
         var table = RunBatch.Measure(scenario, runs, settings.Threads);
+        // There is one figure per case. Its Rows select the runs of that case from the table.
         Figure[] figures =
-            [.. ComparisonFigures.Accuracy(Summary.Of(table)).Zip(Readings, (figure, reading) => figure with
+            [.. ComparisonFigures.Accuracy(Summary.Of(table)).Zip(MalfunctionCases, (figure, reading) => figure with
             {
                 Id = $"feng2022-{figure.Id}",
                 Title = $"Accuracy by episode, {reading}",
             })];
         return (
             figures,
-            [.. figures.Zip(Readings, (figure, reading) => new SchemeResults(reading + suffix, table, figure.Rows!))]);
+            [.. figures.Zip(
+                MalfunctionCases, (figure, reading) => new SchemeResults(reading + suffix, table, figure.Rows!))]);
     }
 }

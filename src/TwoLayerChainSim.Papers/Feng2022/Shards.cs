@@ -20,8 +20,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
     private const string ShardsKey = "gmuc.shards", ChainsKey = "gmuc.chains", NodesKey = "network.mec-nodes";
 
     /// <summary>
-    /// Members of a task's chain: the minimum that tolerates one Byzantine member. There is one task per this many MEC
-    /// nodes.
+    /// Number of MEC nodes in the committee of a task's own chain: the minimum that tolerates one Byzantine member. The
+    /// number of tasks is the number of MEC nodes divided by this.
     /// </summary>
     private const int Members = 4;
 
@@ -41,13 +41,16 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
         Study CreateStudy(int nodes) => new(
             scenario,
             [
+                // The two readings; Word is a reading's value of the key "delays".
                 new Axis("delays", [.. ComparisonFigures.DelayReadings.Select(reading => reading.Word)]),
 
                 // A key "a+b" with values "x+y" varies two settings together.
                 new Axis($"{NodesKey}+load.tasks", [$"{nodes}+{nodes / Members}"])
                 {
+                    // Result tables show only the number of MEC nodes for this combined axis.
                     Column = new Axis(NodesKey, [$"{nodes}"]),
                 },
+                // Chains by area with each number of shards, and finally one chain per task.
                 new Axis(
                     $"{ChainsKey}+{ShardsKey}",
                     [.. ListShardCounts(nodes).Select(shards => $"area+{shards}"), "task+1"]),
@@ -56,6 +59,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
         var table =
             RunBatch.Measure(scenario, [.. MecNodes.SelectMany(nodes => CreateStudy(nodes).Runs())], settings.Threads);
         var delay = MetricCatalog.Find("load_delay");
+        // A panel holds one curve of the episode delay against the number of shards. There is one panel per reading,
+        // number of MEC nodes and kind of chains.
         var panels = FigureRows.Panels(Summary.Of(table), delay, ShardsKey);
         return new ReproductionResult(
             [
@@ -80,13 +85,16 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                         .. ComparisonFigures.DelayReadings.SelectMany(
                             reading => MecNodes.Select(nodes => CheckSpeedup(reading, nodes))),
                     ]),
+                // The statistic: with as many Byzantine nodes as a single chain of all MEC nodes just tolerates, the
+                // probability that some shard of four contains more than one of them.
                 new Claim(
                     "Sharding", "Sharding gives both security and efficiency",
                     $"probability that some shard of {Members} has too many Byzantine members where one "
                         + $"chain just holds",
                     [.. MecNodes.Select(CheckSafety)]),
             ],
-            // Notes on the modelling choices, shown with the results.
+            // Notes shown with the results. Only the second of the two episodes is measured. There is one task per four
+            // MEC nodes, and blocks contain the model updates themselves.
             $"{CountTimingRuns(settings)} replications of an episode of each task after the first. Tasks share the "
                 + $"MEC nodes: "
                 + $"there is one for {Members} of them, with devices in 3 cells. A block repeats the updates, as the "
@@ -105,6 +113,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             var (areas, tasks) = (FindDelayCurve(reading, nodes, "area"), FindDelayCurve(reading, nodes, "task"));
             var points = areas.Curve.Points;
             var gain = PairedComparison.Of(GetValuesAtFirstPoint(areas), GetValuesAtFirstPoint(tasks)).Difference;
+            // Prints "<delay of one chain> minus <delay with a chain per task>: <difference>; knee at <k> shards".
             var found = Judge.Positive(
                 $"{reading.Name}, {nodes} MEC nodes", gain,
                 $"{Judge.Text(points[0].Y, 3)} minus {Judge.Text(tasks.Curve.Points[0].Y, 3)}:");
@@ -128,6 +137,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
     {
         const double maxRisk = 0.05;
         var byzantine = BftQuorum.Faults(nodes);
+        // Each of the shards is given as (its size, the number of Byzantine members that it tolerates).
         var probability = HypergeometricLaw.SomeHasMore(
             nodes, byzantine, Enumerable.Repeat((Members, BftQuorum.Faults(Members)), nodes / Members));
         return Judge.That(

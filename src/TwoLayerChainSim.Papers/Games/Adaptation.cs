@@ -5,8 +5,9 @@ using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>
-/// The simulated course of the repeated payment game of Hu et al. 2021, in which a blockchain leader publishes models
-/// and a requestor adapts its probability of paying for them (its cooperation probability).
+/// The simulated results of the repeated payment game of Hu et al. 2021. In each round a blockchain leader publishes a
+/// model or withholds it, and the requestor of the model adapts its probability of paying for a published model (its
+/// cooperation probability).
 /// </summary>
 /// <param name="Start">The requestor's initial cooperation probability.</param>
 /// <param name="Windows">Means over consecutive windows of rounds, each with the window's last round.</param>
@@ -21,8 +22,10 @@ internal sealed record Adaptation(
     private const double CooperationThreshold = 0.95;
 
     /// <summary>Plays the game in all replications.</summary>
-    /// <param name="createContract">Creates the payment contract of a replication from its random streams.</param>
-    /// <param name="start">Initial cooperation probability.</param>
+    /// <param name="createContract">
+    /// Creates, from a replication's random streams, the smart contract that plays the rounds of the game.
+    /// </param>
+    /// <param name="start">The initial cooperation probability of those contracts; used only as a label.</param>
     /// <param name="rounds">Rounds, at least 40.</param>
     /// <param name="replications">Number of replications, at least 2.</param>
     public static Adaptation Simulate(
@@ -53,12 +56,14 @@ internal sealed record Adaptation(
     {
         public Play(PaymentContract contract, int rounds)
         {
+            // The contract can serve many requestors; this game has only one.
             const int requestor = 0;
             Cooperation = new double[rounds];
             Leader = new double[rounds];
             Requestor = new double[rounds];
             for (var round = 0; round < rounds; round++)
             {
+                // Record the probability of paying after a published model, before the round adapts it.
                 Cooperation[round] = contract.StateOf(requestor).Mix.AfterCooperation;
                 var played = contract.Play(requestor);
                 Leader[round] = played.LeaderPayoff;
@@ -72,6 +77,10 @@ internal sealed record Adaptation(
 
         public double[] Requestor { get; }
 
+        /// <summary>
+        /// Returns the number of rounds before the cooperation probability first reaches a value, or all rounds if it
+        /// never does.
+        /// </summary>
         public int RoundsTo(double probability)
         {
             var round = Array.FindIndex(Cooperation, value => value >= probability);

@@ -10,6 +10,7 @@ internal class ClientGroup
 {
     public const int MaxClients = 10_000;
 
+    // Setting's arguments: meaning, source, minimum, maximum. A number in parentheses is the paper's value.
     [Setting("Number of clients of this kind", "[P]", 1, MaxClients)]
     public int Count { get; init; } = 1;
 
@@ -34,6 +35,7 @@ internal class ClientGroup
             var (low, high) = (group.TrainingGhzMin, group.TrainingToGhzMin);
             if (high != 0 && high < low)
             {
+                // Reports an error at the named key; the first argument describes the values that are allowed.
                 item.Reject(
                     FormattableString.Invariant($"0, or at least training-ghz-min = {low}"), "training-to-ghz-min");
             }

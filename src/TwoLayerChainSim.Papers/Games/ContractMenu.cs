@@ -15,6 +15,7 @@ namespace TwoLayerChainSim.Papers.Games;
 internal sealed class ContractMenu() : Game(
     "contract", "A task publisher offers workers of hidden types a menu of frequency and reward", Kang)
 {
+    // The source of the defaults. In a [Setting], the source is followed by the minimum and the maximum.
     private const string Kang = "Kang et al. 2019, Table II";
 
     [Setting("Number of equally common types", Kang + " (10)", 1, 1000)]
@@ -26,10 +27,15 @@ internal sealed class ContractMenu() : Game(
     [Setting("Local accuracy epsilon of the best type", Kang + " (0.92)", 1e-6, 0.999999)]
     public double AccuracyHigh { get; init; } = 0.92;
 
+    // If false, the paper's solution is used, in which a better type may get a lower frequency than a worse one.
+    // "Ironing" prevents this by giving such adjacent types one common frequency.
     [Setting(
         "Whether frequencies are kept in order, so that nobody gains by choosing another type's item", "[P] ironing")]
     public bool InOrder { get; init; } = true;
 
+    /// <summary>
+    /// The remaining parameters: costs, budget and time limit. Their keys are keys of the game file too.
+    /// </summary>
     [Section]
     public ContractOptions Problem { get; init; } = new();
 
@@ -42,6 +48,7 @@ internal sealed class ContractMenu() : Game(
         }
 
         var options = Problem with { Types = ContractOptions.EvenTypes(Types, AccuracyLow, AccuracyHigh) };
+        // Objection is null unless a setting makes every contract infeasible.
         if (options.Objection is var (key, allowed))
         {
             file.Reject(allowed, key);
@@ -49,6 +56,7 @@ internal sealed class ContractMenu() : Game(
         }
 
         var contract = InOrder ? Contract.Make(options) : Contract.MakeUnironed(options);
+        // The conditions: no worker loses, each type prefers its own item, and order, time limit and budget are kept.
         var violations = ContractCheck.Violations(contract.Items, options);
         return new GameResult
         {
@@ -58,6 +66,7 @@ internal sealed class ContractMenu() : Game(
                     + $"{Judge.Text(contract.TotalWorkerUtility)} in sum, for rewards of "
                     + $"{Judge.Text(contract.TotalReward)}{(contract.IsBudgetBinding ? ", the whole budget." : ".")}",
                 violations.Count == 0
+                    // An "item" is the menu's entry for one type: a frequency and a reward.
                     ? "Every worker gets the most from the item of its own type, and none loses."
                     : $"{violations.Count} conditions are violated, first {violations[0]}.",
             ],

@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Papers.Games;
 /// </summary>
 /// <remarks>
 /// The server offers a "profit" s, the device asks a "value" v by its rule v*(s), and the server pays both. The result
-/// compares the exact optimum with the paper's pair (s, v), which ignores the bounds on s and v.
+/// compares the exact optimum with the paper's pair (s, v), which ignores the bounds on s and v. In messages,
+/// "eta xi" is the device's privacy loss per unit of value (LossPerValue).
 /// </remarks>
 internal sealed class DataSubmission() : Game(
     "data-submission", "A device sells a sensing datum to its edge server by a rule that it commits to", Hu)
@@ -20,12 +21,15 @@ internal sealed class DataSubmission() : Game(
     [Section]
     public DataSubmissionOptions Mechanism { get; init; } = new();
 
+    // Theta is the degree to which the server leaks data for extra income; the paper's value is 0.5.
     [Setting("Privacy leakage theta of the server", Hu + " (0.5)", 0, 1)]
     public double PrivacyLeakage { get; init; } = 0.5;
 
     public override GameResult? Play(GameFile file)
     {
         var options = Mechanism with { PrivacyLeakage = PrivacyLeakage };
+        // The rule v*(s) is defined only if the loss exceeds 1 and the value has some weight in the probability that
+        // the datum is submitted. Reject takes a description of the allowed values and the key at fault.
         if (options.LossPerValue <= 1)
         {
             file.Reject(
@@ -58,6 +62,7 @@ internal sealed class DataSubmission() : Game(
                             + $"and declines.",
                     _ => "The server is silent: no offer pays.",
                 },
+                // Says whether the paper's pair equals the exact optimum, which it does if it lies within the bounds.
                 published.IsWithinBounds
                     ? "The published pair is within its bounds and the same."
                     : "The published pair leaves its bounds: it is not the optimum.",
@@ -87,6 +92,7 @@ internal sealed class DataSubmission() : Game(
 
     private static Figure PlotUtilities(SubmissionGame game, DataSubmissionOptions options)
     {
+        // No server offers more than the datum is worth to it. "Per period" means per unit of time.
         var maxOffer = Math.Min(options.MaxProfit, options.Worth);
         var offers = Enumerable.Range(0, CurvePoints + 1).Select(i => maxOffer * i / CurvePoints).ToArray();
         return CurveChart.Of(

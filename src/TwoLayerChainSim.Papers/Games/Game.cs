@@ -13,9 +13,13 @@ namespace TwoLayerChainSim.Papers.Games;
 /// <param name="source">The paper and section that the game comes from.</param>
 internal abstract class Game(string kind, string description, string source)
 {
+    /// <summary>
+    /// The name of the game. Its attribute is a setting whose choices are the games of the catalogue.
+    /// </summary>
     [GameSetting]
     public string Kind { get; init; } = kind;
 
+    // Setting's arguments: meaning, source, minimum, maximum. The reader replaces this default with the file's name.
     [Setting("Name of the result folder; default: the name of the file", "[P]")]
     public string Name { get; init; } = "game";
 
@@ -27,11 +31,12 @@ internal abstract class Game(string kind, string description, string source)
     public string Source => source;
 
     /// <summary>
-    /// Creates an item of the list <c>clients</c> with default values; returns null if the game has no such list.
+    /// Creates an item, with default values, of the game file's optional list <c>clients</c>, which describes the
+    /// players. Returns null if this kind of game has no such list.
     /// </summary>
     public virtual ClientGroup? NewClient() => null;
 
-    /// <summary>Plays the game. Returns null after reporting invalid settings with their allowed ranges.</summary>
+    /// <summary>Plays the game. If settings are invalid, it reports them to the file and returns null.</summary>
     /// <param name="file">The parsed game file, which also collects the errors.</param>
     public abstract GameResult? Play(GameFile file);
 }

@@ -14,6 +14,7 @@ internal static class GameCatalog
     ];
 
     /// <summary>The keys that all games share; the first one, <c>kind</c>, selects the game.</summary>
+    /// <remarks>They are declared in the base class, so any game can supply them.</remarks>
     public static ImmutableArray<ScenarioKey> Common { get; } = Keys(All[0], isCommon: true);
 
     /// <summary>Returns the keys that are specific to a game.</summary>
@@ -21,6 +22,7 @@ internal static class GameCatalog
 
     private static ImmutableArray<ScenarioKey> Keys(Game game, bool isCommon) =>
     [
+        // Setting.Of finds the properties that are marked [Setting], by reflection.
         .. from setting in Setting.Of(game)
            let isDeclaredInBase = setting.Property.DeclaringType == typeof(Game)
            where isDeclaredInBase == isCommon
@@ -28,7 +30,10 @@ internal static class GameCatalog
     ];
 }
 
-/// <summary>The setting that selects the kind of a game.</summary>
+/// <summary>
+/// The attribute of the setting <c>kind</c>. Its allowed words are the games of the catalogue; the source "[P]" marks a
+/// choice made by this project.
+/// </summary>
 internal sealed class GameSettingAttribute() : SettingAttribute("Which game is played", "[P]")
 {
     public override ImmutableArray<KeyChoice> Choices { get; } =

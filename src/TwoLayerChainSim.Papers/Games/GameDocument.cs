@@ -20,6 +20,7 @@ public static class GameDocument
 
     private static string CreateTables()
     {
+        // First the keys that every kind of game has, then one section per kind.
         var text = new StringBuilder("### Every kind\n\n");
         Append(text, GameCatalog.Common);
         foreach (var game in GameCatalog.All)
@@ -49,6 +50,7 @@ public static class GameDocument
         }
     }
 
+    /// <summary>Returns a key's description, followed by its allowed words and their meanings if it has any.</summary>
     private static string Describe(ScenarioKey key) => key.Choices.IsEmpty
         ? key.Description
         : $"{key.Description}: "

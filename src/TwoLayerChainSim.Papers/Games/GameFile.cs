@@ -16,6 +16,7 @@ internal sealed record GameFile(
     object Record, string KeyPrefix, ImmutableArray<ResolvedValue> Values, ValueOrigin Origin,
     DiagnosticList Diagnostics)
 {
+    /// <summary>The game. Valid only for the file itself, not for an item of its list <c>clients</c>.</summary>
     public Game Game => (Game)Record;
 
     /// <summary>The items of the list <c>clients</c>.</summary>
@@ -24,7 +25,8 @@ internal sealed record GameFile(
     /// <summary>Reports an invalid value.</summary>
     /// <param name="allowed">A description of the allowed values.</param>
     /// <param name="keys">
-    /// The keys that may be at fault. The error names the first one that the file sets, or else the first one.
+    /// The keys that may be at fault. The error names the first of them that the file sets. If the file sets none,
+    /// it names the first key and points at the start of the game or list item.
     /// </param>
     public void Reject(string allowed, params IReadOnlyList<string> keys)
     {
@@ -39,6 +41,7 @@ internal sealed record GameFile(
     /// <summary>Returns YAML that lists every value, including the defaults, and describes the same game.</summary>
     public string ToYaml()
     {
+        // Each client group becomes one line of the form "- {key: value, key: value}".
         var clients = Clients.Select(client =>
             $"- {{{string.Join(", ", client.Values.Select(value => $"{value.Key.Path}: {value.Value.Yaml}"))}}}");
         return string.Concat(Values.Select(value => $"{value.Key.Path}: {value.Value.Yaml}")

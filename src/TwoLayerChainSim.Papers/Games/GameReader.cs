@@ -13,6 +13,7 @@ internal sealed class GameReader(DiagnosticList diagnostics)
 
     /// <summary>Reads a game file; returns null after reporting errors.</summary>
     public GameFile? ReadFile(string file) =>
+        // If no such file exists, the name may refer to an example game that is embedded in the program.
         ScenarioText.LoadOrShipped(file, isGame: true, diagnostics) is { } text ? Read(text, file) : null;
 
     /// <summary>Parses the text of a game file; returns null after reporting errors.</summary>
@@ -71,21 +72,29 @@ internal sealed class GameReader(DiagnosticList diagnostics)
         var settings = Setting.Of(record);
         var table = new KeyTable([.. settings.Select(setting => setting.Key)]);
         var binder = new KeyBinder(table, diagnostics);
+        // The binder parses the section's values and reports unknown keys. Games have no path settings, so they need no
+        // base folder.
         binder.BindDocument(section, folder: "");
         if (file is not null)
         {
+            // If the key "name" is not set, it gets the file's name.
             binder.BindName(file);
         }
 
-        var values = ScenarioResolver.Values(table.Keys, binder.Written, diagnostics, []);
+        // The values are in the order of the settings. Keys that are missing or invalid get their defaults.
+        var values = ScenarioResolver.Values(table.Keys, binder.Written, diagnostics, failed: []);
         foreach (var (setting, value) in settings.Zip(values))
         {
+            // The last argument is the length of the scenario time unit t, which games leave at its default.
             setting.Set(record, value.Value, DelayDistribution.UsualUnit);
         }
 
-        return new GameFile(record, diagnostics.Around, values, section.Origin, diagnostics);
+        return new GameFile(record, KeyPrefix: diagnostics.Around, values, section.Origin, diagnostics);
     }
 
+    /// <summary>
+    /// Reads the list of clients; <c>lists</c> holds every occurrence of its key, which must occur once.
+    /// </summary>
     private ImmutableArray<GameFile> ReadClients(
         (TextNode Key, ScenarioNode Value)[] lists, Game game, ValueOrigin root)
     {

@@ -22,6 +22,7 @@ public sealed class GameRunner(TimeProvider clock)
             return (null, [.. diagnostics.Sorted()]);
         }
 
+        // A game has no simulation runs, so the plan of its folder holds only a name and the configuration.
         var plan = new ResultPlan(gameFile.Game.Name, gameFile.ToYaml(), [], []);
         using var folder = ResultFolder.Create(settings.Location, plan, new DiskStore(), clock);
         Publish(folder, gameFile, result);
@@ -30,6 +31,7 @@ public sealed class GameRunner(TimeProvider clock)
             Folder = folder.Path,
             Findings = result.Findings,
             Tables = [result.Table],
+            // The condensed tables that the console shows.
             Digest = [result.Digest],
         };
         return (outcome, []);
@@ -38,14 +40,17 @@ public sealed class GameRunner(TimeProvider clock)
     private static void Publish(ResultFolder folder, GameFile game, GameResult result)
     {
         folder.Write("results.csv", result.Table.ToCsv(), result.Table.Rows.Length);
+        // Each figure writes its drawing and its data, and returns a description of the data's columns. The data
+        // package is a JSON file of these descriptions; Plan.Scenario is the name of the game.
         var tables = result.Figures.Select(figure => figure.WriteTo(folder)).ToArray();
-        folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, []));
+        folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, metrics: []));
         var facts = new ExperimentFacts
         {
             Title = game.Game.Description,
             ToolVersion = ToolVersion.Text,
             Notes = [.. result.Findings],
         };
+        // Writes the manifest, which marks the folder as complete.
         folder.Finish(facts);
     }
 }

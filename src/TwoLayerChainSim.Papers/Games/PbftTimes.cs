@@ -18,6 +18,7 @@ internal sealed class PbftTimes() : Game(
     private const string Hu = "Hu et al. 2021, Fig. 6";
     private const int MaxCurves = 5;
 
+    // Whether the nodes have their own machines or share one, and whether votes carry the whole block.
     [Setting("What the nodes share", "[P]")]
     public PbftTimingMode Mode { get; init; }
 
@@ -40,6 +41,7 @@ internal sealed class PbftTimes() : Game(
         var (first, last) = (times[0], times[^1]);
         List<string> findings =
         [
+            // Compares the first combination with the last: "From <n> nodes and <s> edge servers to <n> and <s> ...".
             $"From {first.Nodes} nodes and {first.EdgeServers} edge servers to {last.Nodes} and {last.EdgeServers} the "
                 + $"requestor waits {Judge.Text(first.Times.ReplyQuorum.TotalSeconds)} to "
                 + $"{Judge.Text(last.Times.ReplyQuorum.TotalSeconds)} s for f+1 replies.",
@@ -65,6 +67,7 @@ internal sealed class PbftTimes() : Game(
                 point.Times.LastCommit.TotalSeconds,
                 point.Times.LeaderCommit.TotalSeconds, point.Times.Messages)),
         ])
+    // The first two columns together identify a row.
     { KeyColumns = 2 };
 
     /// <summary>Plots the time against one of the two numbers, with a curve for each value of the other.</summary>
@@ -86,5 +89,6 @@ internal sealed class PbftTimes() : Game(
             curves);
     }
 
+    /// <summary>One combination of the two numbers, with the times of its PBFT round.</summary>
     private readonly record struct Point(int Nodes, int EdgeServers, Model.Incentives.PbftTiming.PbftTimes Times);
 }

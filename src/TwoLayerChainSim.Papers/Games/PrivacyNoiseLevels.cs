@@ -29,9 +29,12 @@ internal sealed class PrivacyNoiseLevels() : Game(
 
     public override GameResult? Play(GameFile file)
     {
+        // The probability that a given record is sampled in at least one release. If it is at most delta, the guarantee
+        // holds even without noise, so there is nothing to compute.
         var participationProbability = SampledGaussian.GetSamplingProbability(Rate, Releases);
         if (participationProbability <= Delta)
         {
+            // The message describes the allowed values of delta; any of the three keys may be at fault.
             file.Reject(
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -56,6 +59,8 @@ internal sealed class PrivacyNoiseLevels() : Game(
         {
             Findings =
             [
+                // "Keeps" means guarantees. The second sentence compares the noise of the other two accountants with
+                // the exact noise, as in "3.0% more", and gives the true epsilon of the central limit's noise.
                 string.Create(
                     CultureInfo.InvariantCulture,
                     $"Noise of {exact:G4} times the sensitivity keeps epsilon {Epsilon:G4}, delta {Delta:G2} "
@@ -67,6 +72,7 @@ internal sealed class PrivacyNoiseLevels() : Game(
             Table = ResultTable.Of<Row>(
                 "noise", "Noise by way of counting",
                 [
+                    // A column's arguments: name, data type, description, value. Word converts a name to kebab case.
                     new Column<Row>("accountant", "string", "How the privacy of all releases is counted.", row =>
                         KeyChoice.Word($"{row.Accountant}")),
                     new Column<Row>("noise", "number", "Standard deviation over sensitivity.", row => row.Noise),

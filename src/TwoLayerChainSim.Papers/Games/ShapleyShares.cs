@@ -19,9 +19,11 @@ internal sealed class ShapleyShares() : Game(
     [Setting("Money to share", Wang + " (1500 less 250 for mining)", 1e-6, 1e12)]
     public double Budget { get; init; } = 1250;
 
+    /// <summary>The target work, and the rule that turns a set's distance from the target into its value.</summary>
     [Section]
     public ContributionOptions Contribution { get; init; } = new();
 
+    // If no exact method is fast enough, the values are estimated from random orders in which the clients join.
     [Setting("Random orders to use when values must be sampled", "[P]", 2, 10_000_000)]
     public int Orders { get; init; } = 4000;
 
@@ -57,11 +59,13 @@ internal sealed class ShapleyShares() : Game(
             ShapleyMethod.SubsetSums => "counts of sets by size and sum",
             _ => "random orders: see the standard errors",
         };
-        var all = game.Value(game.Works.Count, game.Works.Sum());
+        var valueOfAll = game.Value(size: game.Works.Count, game.Works.Sum());
         return
         [
+            // The values always sum to the value of the set of all clients minus that of the empty set ("nobody").
             $"The values of {game.Works.Count} clients sum to {Judge.Text(shapley.Values.Sum())}, what all of them add "
-                + $"to nobody: {Judge.Text(all)} minus {Judge.Text(game.Value(0, 0))}. Found by {method}.",
+                + $"to nobody: {Judge.Text(valueOfAll)} minus {Judge.Text(game.Value(size: 0, work: 0))}. "
+                + $"Found by {method}.",
             negative == 0
                 ? "No value is negative."
                 : $"{negative} of the values {(negative == 1 ? "is" : "are")} negative, which gives a share of 0: such "
@@ -73,6 +77,7 @@ internal sealed class ShapleyShares() : Game(
     private static ResultTable CreateTable(double[] works, ShapleyValues shapley, double budget)
     {
         var shares = shapley.Shares;
+        // The column "bound" is the client's share of the budget in money: the most that it can be paid.
         return new ResultTable(
             "clients", "Clients", ["client", "training_ghz_min", "shapley_value", "standard_error", "share", "bound"],
             [
@@ -81,6 +86,9 @@ internal sealed class ShapleyShares() : Game(
             ]);
     }
 
+    /// <summary>
+    /// Plots each client's share of the budget beside its share of the total work, by increasing work.
+    /// </summary>
     private static Figure PlotShares(double[] works, ShapleyValues shapley)
     {
         var shares = shapley.Shares;

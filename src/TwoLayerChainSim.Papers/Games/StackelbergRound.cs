@@ -36,6 +36,7 @@ internal sealed class StackelbergRound() : Game(
         var works = clients
             .Select(client => ((StackelbergClient)client.Item.Record).Work(client.Training, DeadlineSeconds / 60))
             .ToArray();
+        // Problem is null unless the work is empty or impossible within the deadline. Report it once per list item.
         foreach (var (item, problem) in clients.Zip(works, (client, work) => (client.Item, work.Problem)).Distinct())
         {
             if (problem is not null)
@@ -58,6 +59,7 @@ internal sealed class StackelbergRound() : Game(
             new StackelbergGame(Options, works).Play(new RandomStreams(Seed, replication: 0).Stream("shapley"));
         if (outcome.Clients.All(client => client.Decision == ClientDecision.Abstains))
         {
+            // Nobody takes part. Report the deadline as invalid, with the shortest one that would admit a client.
             var shortestDeadline = outcome.Clients.Min(FindShortestDeadline);
             file.Reject(
                 double.IsFinite(shortestDeadline)
@@ -82,12 +84,15 @@ internal sealed class StackelbergRound() : Game(
     {
         bool IsTooShort(double minutes) =>
             LeaderOptimum.Of(client.Work with { DeadlineMinutes = minutes }, client.Bounds) is null;
+        // The search doubles its upper end as needed. First is the smallest deadline that is not too short.
+        // LeaderOptimum is null if no payment within the client's bounds covers the energy to meet the deadline.
         return Bisection.Of(client.Work.DeadlineMinutes, 2 * client.Work.DeadlineMinutes, IsTooShort).First;
     }
 
     private ImmutableArray<string> Summarise(StackelbergOutcome outcome)
     {
         var participants = outcome.Clients.Count(client => client.TakesPart);
+        // Prices are per minute, so some client strategies can earn more than the budget by working slowly.
         var isOverBudget = outcome.Payment > Options.Budget * (1 + 1e-9);
         return
         [
@@ -108,6 +113,7 @@ internal sealed class StackelbergRound() : Game(
         ],
         [
             .. outcome.Clients.Select((client, i) => ImmutableArray.Create<ResultCell>(
+                // The decision is printed in lower-case words, such as "as quoted".
                 i + 1, client.Work.TrainingGhzMinutes, KeyChoice.Word(client.Decision.ToString()).Replace('-', ' '),
                 client.Prices?.TrainingPerMinute, client.Prices?.MiningPerMinute,
                 IfTakingPart(client, client.Reply.TrainingGhz), IfTakingPart(client, client.Reply.MiningGhz),
@@ -151,6 +157,7 @@ internal sealed class StackelbergClient : ClientGroup
     [Setting("Mining work psi in GHz min", Wang + " (up to 5)", 0, 1e9)]
     public double MiningGhzMin { get; init; } = 5;
 
+    // The energy cost: rho × q² for each GHz min of work that is done at q GHz.
     [Setting("Chip constant: a GHz min of work at q GHz costs rho q^2 money", Wang + " (0.01)", 1e-9, 1e9)]
     public double Rho { get; init; } = 0.01;
 

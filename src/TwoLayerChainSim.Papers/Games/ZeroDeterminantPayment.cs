@@ -46,12 +46,15 @@ internal sealed class ZeroDeterminantPayment() : Game(
 
     public override GameResult? Play(GameFile file)
     {
+        // Each player's payoffs must be in the order of a prisoner's dilemma. An objection names the section of keys
+        // that is not, and the required order.
         foreach (var (section, order) in Payoffs.Objections)
         {
             file.Reject(
                 order, [.. Setting.KeysOf(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
         }
 
+        // Chi and phi must give probabilities within [0, 1]. They constrain each other, so either may be at fault.
         if (!file.Diagnostics.HasErrors && Leader == LeaderPolicy.ZeroDeterminant
             && ZeroDeterminant.Objection(Payoffs) is var (key, allowed))
         {
@@ -63,11 +66,13 @@ internal sealed class ZeroDeterminantPayment() : Game(
             return null;
         }
 
+        // The leader's probability of publishing after each outcome of the previous round.
         var leader = Leader.Strategy(Payoffs, ZeroDeterminant);
         var start = new RequestorMix(Q1, Q2);
         var plays = Adaptation.Simulate(
             streams => new PaymentContract(Payoffs, leader, Requestor, start, streams, Step), start.AfterCooperation,
             Rounds, Seed, Replications);
+        // The expected payoffs if the requestor kept its initial ("first") mix for ever; null if they are not unique.
         var longRun = LongRunPayoffs.Of(Payoffs, leader, start);
         return new GameResult
         {
@@ -81,6 +86,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
     {
         var findings = new List<string>
         {
+            // An outcome names the leader's move first: cd means published but not paid.
             $"The leader publishes with probability {Judge.Text(strategy.Cc)} after cc, {Judge.Text(strategy.Cd)} "
                 + $"after cd, {Judge.Text(strategy.Dc)} after dc, {Judge.Text(strategy.Dd)} after dd.",
             "In the last quarter of the rounds the requestor pays with probability "
@@ -89,6 +95,8 @@ internal sealed class ZeroDeterminantPayment() : Game(
         };
         if (Leader == LeaderPolicy.ZeroDeterminant && longRun is { } payoffs)
         {
+            // The distance from the line E_b - x = chi (E_r - y), where x and y are the payoffs of mutual cooperation.
+            // It should be 0 apart from rounding.
             var deviation =
                 payoffs.Leader - Payoffs.Leader.Cc
                     - (ZeroDeterminant.Slope * (payoffs.Requestor - Payoffs.Requestor.Cc));
@@ -125,6 +133,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
                     longRun?.Leader,
                     ResultCell.Missing, longRun?.Requestor, ResultCell.Missing,
                 ],
+                // The rounds are divided into 40 windows of equal length.
                 CreateRow("first window", plays.Windows[0].Means),
                 CreateRow("last quarter", plays.Final),
             ]);

@@ -38,12 +38,13 @@ internal sealed class Fig3() : Reproduction(
             [
                 .. CheckShapes(published, exact),
                 CheckLowLosses([.. lowLosses.Select(CreateGame)]),
+                // The paper's general claims about this game, which have no figure of their own.
                 SubmissionClaims.CheckOptimum(settings),
                 SubmissionClaims.CheckTruthfulness(Setting, settings),
                 SubmissionClaims.CheckLeakage(Setting),
                 SubmissionClaims.CheckCommitment(Setting),
             ],
-            // Notes on the modelling choices, shown with the results.
+            // A note shown with the results. U / T is the paper's total utility U divided by its number of periods T.
             "Only the product ηξ matters; it is swept on a logarithmic axis. Utilities are per period: U / T.");
     }
 
@@ -55,7 +56,7 @@ internal sealed class Fig3() : Reproduction(
             + "refuses.",
         HuSetting.Loss,
         HuSetting.Utility,
-        Utilities.Curves(published, exact, utility => utility));
+        Utilities.Curves(published, exact, shown: utility => utility));
 
     private static Claim[] CheckShapes(Reading<Utilities> published, Reading<Utilities> exact)
     {
@@ -69,6 +70,8 @@ internal sealed class Fig3() : Reproduction(
         const string statistic = "shape of the curve for ηξ > 1";
         return
         [
+            // Each claim is checked under every reading by the shape of one utility's curve. "Behind it" means at
+            // larger ηξ.
             readings.Claim(
                 "Fig. 3", "The utility of the device falls with η and ξ to a stable value", Course.Falls,
                 at => at.Device) with { Statistic = statistic },
@@ -80,6 +83,7 @@ internal sealed class Fig3() : Reproduction(
         ];
     }
 
+    /// <summary>Checks the paper's sweep below ηξ = 1, where its rule is undefined and no datum is sold.</summary>
     private static Claim CheckLowLosses(SubmissionGame[] lowLosses)
     {
         var defined = lowLosses.Count(game => game.Published() is not null);
@@ -87,6 +91,7 @@ internal sealed class Fig3() : Reproduction(
         return new Claim(
             "Eq. (4)",
             "The rule v*(s) serves all η and ξ of the sweep from 0 on",
+            // The findings count the points at which the paper's Eq. (4) is defined, and those with a sale.
             $"of {lowLosses.Length} points with ηξ ≤ 1: those where (4) is defined, and where a datum is sold",
             Judge.That(Finding.AsPublished, defined == lowLosses.Length, $"defined at {defined}"),
             Judge.That(

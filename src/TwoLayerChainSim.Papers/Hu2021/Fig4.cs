@@ -54,9 +54,12 @@ internal sealed class Fig4() : Reproduction(
             // Notes on the modelling choices, shown with the results.
             FormattableString.Invariant(
                 $"ηξ = {string.Join(" and ", Losses)}: the paper does not state it for this figure."),
+            // Outside its range of validity, the paper's formula gives a negative v, or the offer s that minimises the
+            // server's utility instead of maximising it.
             "The published pair has no bounds: its v becomes negative at a small ε or a large ηξ, and below about ε = "
                 + "0.04 its s is a minimum.");
 
+        // For each loss there are four findings: as published and exact, then both with the two curves swapped.
         Claim ClaimShape(string says, Course course, Func<Utilities, double> utility) => new(
             "Fig. 4", says, "shape of the curve; at its end at most 5 % of its greatest size",
             [
@@ -85,6 +88,10 @@ internal sealed class Fig4() : Reproduction(
             HuSetting.Utility with { IsLogarithmic = true },
             Utilities.Curves(published, exact, utility => utility > 0 ? utility : null));
 
+    /// <summary>
+    /// Checks that a curve has the claimed shape and ends near zero. The verdict is "trend only" if it has the shape
+    /// but ends elsewhere, or ends near zero with only roughly that shape.
+    /// </summary>
     private static Finding CheckCurve(
         string name, Course course, Reading<Utilities> reading, Func<Utilities, double> utility)
     {
@@ -104,6 +111,8 @@ internal sealed class Fig4() : Reproduction(
     /// <summary>Checks the paper's remark on Eq. (4): the larger ε, the lower v*.</summary>
     private Claim CheckValueFalls()
     {
+        // The paper's v* is the unclipped linear rule, evaluated at one fixed offer. The exact reading instead solves
+        // the game anew for each ε.
         var offer = new SubmissionGame(Setting with { LossPerValue = Losses[0] }).Solve().Profit;
         Reading<double>[] readings =
         [

@@ -26,43 +26,49 @@ internal sealed class Fig5() : Reproduction(
           local-epochs: 1
         """;
 
-    /// <summary>Samples per server, each with the fraction of FEMNIST that has as many samples per class.</summary>
+    /// <summary>
+    /// The amounts of data: samples per server, and the fraction of the paper's data set, FEMNIST, that gives a server
+    /// the same number of samples per class.
+    /// </summary>
     private static readonly (int Samples, double Share)[] Amounts = [(3, 0.001), (17, 0.005), (165, 0.05)];
 
     /// <summary>Numbers of servers with their samples per server; the total is always 5775.</summary>
-    private static readonly (int Servers, int Samples)[] Divisions = [(35, 165), (105, 55), (175, 33)];
+    private static readonly (int Servers, int Samples)[] ServerCounts = [(35, 165), (105, 55), (175, 33)];
 
     public override bool RunsScenarios => true;
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // The learners are spread over the scenario's five cells.
         string[] CreateOverrides(int samples, int servers) =>
             [$"learning.samples-per-device={samples}", $"network.devices-per-mec={servers / 5}"];
         var runs = settings.Run(
             Scenario,
             [
-                .. Amounts.Select(entry => CreateOverrides(entry.Samples, Divisions[0].Servers)),
-                .. Divisions.Skip(1).Select(entry => CreateOverrides(entry.Samples, entry.Servers)),
+                .. Amounts.Select(entry => CreateOverrides(entry.Samples, ServerCounts[0].Servers)),
+                .. ServerCounts.Skip(1).Select(entry => CreateOverrides(entry.Samples, entry.Servers)),
             ]);
-        // The largest amount is also the first division, so that run is shared.
-        var amounts = runs[..Amounts.Length];
-        var divisions = runs[(Amounts.Length - 1)..];
+        // The largest amount (35 servers with 165 samples) is also the first server count, so both share that run.
+        var byAmount = runs[..Amounts.Length];
+        var byServers = runs[(Amounts.Length - 1)..];
         string[] shares = [.. Amounts.Select(entry => FormattableString.Invariant($"data fraction {entry.Share}"))];
-        string[] servers = [.. Divisions.Select(entry => $"{entry.Servers} servers")];
-        double[][] finalAccuracies = [.. amounts.Select(run => run.GetFinalValues(report => report.Accuracy))];
-        double[][] rounds = RoundsToCommonAccuracy(divisions);
+        string[] servers = [.. ServerCounts.Select(entry => $"{entry.Servers} servers")];
+        double[][] finalAccuracies = [.. byAmount.Select(run => run.GetFinalValues(report => report.Accuracy))];
+        double[][] rounds = RoundsToCommonAccuracy(byServers);
         return new ReproductionResult(
             [
                 TrainingRuns.PlotAccuracyByRound(
                     "hu2021-fig5-data", "Accuracy by the amount of data",
                     "Test accuracy against the round for three amounts of data.",
-                    shares.Zip(amounts)),
+                    shares.Zip(byAmount)),
                 TrainingRuns.PlotAccuracyByRound(
                     "hu2021-fig5-servers", "Accuracy by the number of edge servers",
                     "Test accuracy against the round when 35, 105 or 175 edge servers share the same data.",
-                    servers.Zip(divisions)),
+                    servers.Zip(byServers)),
             ],
             [
+                // Each claim compares every configuration with the previous one. The third string describes the
+                // statistic.
                 new Claim(
                     "Fig. 5, left", "The more data, the higher the accuracy",
                     "accuracy after the last round minus that with the next smaller amount, paired, with 95 % interval",
@@ -73,7 +79,8 @@ internal sealed class Fig5() : Reproduction(
                         + "95 % interval",
                     CheckIncreases(servers, rounds)),
             ],
-            // Notes on the modelling choices, shown with the results.
+            // Notes shown with the results. The images in use have 10 classes, whereas FEMNIST has 62; a server gets
+            // the same number of samples per class as in the paper.
             $"{settings.Images} instead of FEMNIST: 10 classes for 62, with as many samples of each at a server. An "
                 + "MLP instead of a CNN, 40 rounds instead of 2000; at most 5 replications.",
             "No chain: the paper simulates the learning alone, too.");

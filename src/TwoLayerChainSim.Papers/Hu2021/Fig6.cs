@@ -16,6 +16,7 @@ internal sealed class Fig6() : Reproduction(
     "hu2021/fig6", "Time of the PBFT consensus by the number of edge servers and of blockchain nodes",
     $"{HuSetting.Paper}, Fig. 6")
 {
+    /// <summary>Minimum R² of a straight line at which a curve counts as linear.</summary>
     private const double MinLinearFit = 0.999;
 
     private static FigureAxis ServersAxis { get; } = new("edge_servers", "Number of edge servers", Unit: "1");
@@ -35,7 +36,8 @@ internal sealed class Fig6() : Reproduction(
         var byNodes = Sweep(Nodes, (nodes, timing) => PbftRound.Time(nodes, edgeServers: 10, timing));
         return new ReproductionResult(
             [
-                // Votes that carry the block (the third reading) get a linear figure of their own.
+                // "shown" selects readings by index. The third reading, with votes that carry the block, gets a
+                // separate figure by edge servers.
                 PlotTimes("edge-servers", ServersAxis, byServers, isLogarithmic: false, shown: ..2),
                 PlotTimes("edge-servers-full-votes", ServersAxis, byServers, isLogarithmic: false, shown: 2..),
                 PlotTimes(
@@ -49,6 +51,7 @@ internal sealed class Fig6() : Reproduction(
                     [.. byServers.Select(CheckLinear)]),
                 byNodes.Claim(
                     "Fig. 6, right", "The time grows with the number of blockchain nodes", Course.Rises, time => time),
+                // Holds if an exponential fits the times better (has a higher R²) than a power law does.
                 new Claim(
                     "Fig. 6, right", "The time grows nearly exponentially with the number of blockchain nodes",
                     "R² of log time against the number (exponential) above that against its logarithm (power law)",
@@ -65,6 +68,7 @@ internal sealed class Fig6() : Reproduction(
     {
         Reading<double> SweepMode(string name, PbftTimingMode mode) => new(
             name, numbers.Select(number => (double)number),
+            // The time ends when the requestor of the task has f+1 replies.
             number => simulate((int)number, Timing with { Mode = mode }).ReplyQuorum.TotalSeconds);
         return
         [
@@ -82,6 +86,7 @@ internal sealed class Fig6() : Reproduction(
             + "machines of their own, on one laptop, or on one laptop with votes that carry the block.",
         x,
         new FigureAxis("delay", "Time of the consensus", "s", isLogarithmic),
+        // Each reading gets its own colour and line style.
         readings.Select((reading, i) => reading.Curve(reading.Name, i, (CurveLine)i, time => time)).Take(shown));
 
     private static Finding CheckLinear(Reading<double> reading)
@@ -120,6 +125,7 @@ internal sealed class Fig6() : Reproduction(
         return new Claim(
             "Sec. IV-C",
             "f + 1 replies at the leader are enough to agree",
+            // The statistic is 2q - n - f at the number of nodes where it is smallest. It must be at least 1.
             "nodes that two quorums share at least, minus the f that may lie, least over the swept numbers of "
                 + "nodes: at least 1",
             CheckSize("f + 1 replies, as published", faults => faults + 1),

@@ -21,12 +21,16 @@ internal sealed class Fig7() : PaymentFigure(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // Each result has one entry per adaptation rule of the requestor, with one simulation per initial probability
+        // of paying ("start"). Game holds the payoffs, and ZeroDeterminant holds χ and φ.
         var zd = Play(ZeroDeterminant.Strategy(Game), settings);
         var tft = Play(LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant), settings);
         var wsls = Play(LeaderPolicy.WinStayLoseShift.Strategy(Game, ZeroDeterminant), settings);
         return new ReproductionResult(
             [.. zd.Select((rule, i) => PlotCooperation(rule.Name, ("ZD", rule), ("TFT", tft[i]), ("WSLS", wsls[i])))],
             [
+                // The statistic is the mean probability of paying in the last quarter of the rounds, for the start at
+                // which it is lowest.
                 Claim(
                     "Fig. 7", "ZD drives the requestor to full cooperation from every start",
                     "cooperation in the last quarter of the rounds, least over the starts, with its 95 % interval: "
@@ -38,7 +42,7 @@ internal sealed class Fig7() : PaymentFigure(
                 CheckTitForTatDiffers(),
                 CheckStableState(),
             ],
-            // Notes on the modelling choices, shown with the results.
+            // Notes shown with the results; 0.02 is the step size with which the requestor adapts its probability.
             RuleNote,
             FormattableString.Invariant(
                 $"ZD with χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; {Rounds} rounds."));
@@ -59,6 +63,10 @@ internal sealed class Fig7() : PaymentFigure(
                 Curve(leader.Name, i, CurveLine.Dotted, leader.Plays.Points[^1].At, means => means.Cooperation),
             ]));
 
+    /// <summary>
+    /// Creates the claim that a strategy does not lead to full cooperation. Its wording refers to the ZD claim, which
+    /// is printed before it.
+    /// </summary>
     private static Claim ClaimFailure(string source, string leader, Reading<Adaptation>[] plays) => Claim(
         source, $"{leader} fails to do so", "the same for this strategy: below 0.99 from some start", plays,
         (rule, plays) => CheckCooperation(rule, plays, isClaimed: false));
@@ -89,6 +97,7 @@ internal sealed class Fig7() : PaymentFigure(
             (from slope in (double[])[1, 1.5, 2, 3, 5, 10]
              from scale in (double[])[-0.1, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1]
              select new ZeroDeterminantOptions { Slope = slope, Scale = scale }).ToArray();
+        // Objection is null if the pair gives probabilities within [0, 1].
         var valid = pairs.Count(pair => pair.Objection(Game) is null);
         return new Claim(
             "Theorem IV.2",
@@ -100,12 +109,17 @@ internal sealed class Fig7() : PaymentFigure(
                     $"{valid}; for χ = 2: 0 < γ ≤ {ZeroDeterminantOptions.GreatestScale(Game, 2)}")));
     }
 
+    /// <summary>
+    /// Checks whether TFT differs from every ZD strategy, as the paper implies. The candidate is the ZD strategy with
+    /// the smallest slope and the largest scale.
+    /// </summary>
     private Claim CheckTitForTatDiffers()
     {
         var minSlope = ZeroDeterminantOptions.LeastSlope(Game);
         var maxScale = ZeroDeterminantOptions.GreatestScale(Game, minSlope);
         var zd = new ZeroDeterminantOptions { Slope = minSlope, Scale = maxScale }.Strategy(Game);
         var tft = LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant);
+        // Cc to Dd are the leader's probabilities of cooperating after each outcome (c cooperate, d defect).
         var distance = new[] { zd.Cc - tft.Cc, zd.Cd - tft.Cd, zd.Dc - tft.Dc, zd.Dd - tft.Dd }.Max(Math.Abs);
         return new Claim(
             "Sec. V-C",

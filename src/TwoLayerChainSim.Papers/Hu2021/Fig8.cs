@@ -17,7 +17,10 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 internal sealed class Fig8() : PaymentFigure(
     "hu2021/fig8", "Utilities of leader and requestor when the leader plays ZD", $"{HuSetting.Paper}, Fig. 8")
 {
+    /// <summary>Maximum difference at which two utilities count as equal.</summary>
     private const double Tolerance = 0.05;
+
+    /// <summary>Number of steps from 0 to 1 in the grid of q1 and of q2.</summary>
     private const int GridSteps = 20;
 
     public override ReproductionResult Run(ReproductionSettings settings)
@@ -27,6 +30,8 @@ internal sealed class Fig8() : PaymentFigure(
         return new ReproductionResult(
             [.. plays.Select(PlotUtilities)],
             [
+                // A claim's arguments: its place in the paper, its statement, a description of the statistic, the
+                // simulations, and the check that is applied to each rule's simulations.
                 Claim(
                     "Fig. 8, left",
                     "In the stable state both have the utility of mutual cooperation, 6, whatever the start",
@@ -45,7 +50,8 @@ internal sealed class Fig8() : PaymentFigure(
                     plays, CheckSpeed),
                 CheckEnforcedLine(leader),
             ],
-            // Notes on the modelling choices, shown with the results.
+            // Notes shown with the results. The requestor adapts its probability with step size 0.02, and the curves
+            // show means over 40 windows of rounds.
             RuleNote,
             string.Create(
                 CultureInfo.InvariantCulture,
@@ -65,6 +71,10 @@ internal sealed class Fig8() : PaymentFigure(
         Curve("leader", color: 0, CurveLine.Dotted, rule.Points[^1].At, means => means.Leader),
         Curve("requestor", color: 1, CurveLine.Dotted, rule.Points[^1].At, means => means.Requestor));
 
+    /// <summary>
+    /// Checks that both final utilities equal those of mutual cooperation (Cc) from every start. The utility that is
+    /// farthest from its target decides, with its whole confidence interval.
+    /// </summary>
     private Finding CheckStableState(string rule, IEnumerable<Adaptation> plays)
     {
         var (target, farthest) = plays
@@ -83,6 +93,9 @@ internal sealed class Fig8() : PaymentFigure(
         return Judge.That(rule, gap <= Tolerance, Judge.Text(gap));
     }
 
+    /// <summary>
+    /// Checks that full cooperation is reached from every start, and in fewer rounds from higher starts.
+    /// </summary>
     private Finding CheckSpeed(string rule, IEnumerable<Adaptation> plays) =>
         plays.All(play => play.RoundsToCooperate.High < Rounds)
             ? new Shape(plays.Select(play => (play.Start, play.RoundsToCooperate.Mean!.Value)))

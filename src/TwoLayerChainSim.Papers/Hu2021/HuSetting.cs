@@ -44,6 +44,8 @@ internal static class HuSetting
         double Uniform(double low, double high) => low + (draws.NextDouble() * (high - low));
         return new DataSubmissionOptions
         {
+            // Reward and the leakage terms give the datum's worth to the edge server that buys it. The server pays an
+            // offered "profit" plus a "value" that the device asks. The two maxima are log-uniform.
             Reward = Uniform(5, 20),
             LeakageSlope = Uniform(0, 5),
             LeakageConstant = Uniform(0, 5),
@@ -51,6 +53,7 @@ internal static class HuSetting
             MaxValue = Math.Pow(10, Uniform(1, 2)),
             MaxProfit = Math.Pow(10, Uniform(1, 3)),
             SensingCost = Uniform(0, 5),
+            // The device's privacy loss per unit of value: 1 plus a log-uniform number from 0.1 to about 32.
             LossPerValue = 1 + Math.Pow(10, Uniform(-1, 1.5)),
             ValueWeight = Uniform(0.05, 1),
         };

@@ -13,7 +13,10 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// </remarks>
 internal abstract class PaymentFigure(string id, string title, string source) : Reproduction(id, title, source)
 {
-    /// <summary>The note shown with every figure that depends on the requestor's rule.</summary>
+    /// <summary>
+    /// The note shown with every figure that depends on the requestor's rule. It describes the three rules below, in
+    /// their order; to "climb" a payoff is to take a gradient step on it.
+    /// </summary>
     protected const string RuleNote =
         "The paper gives no rule by which the requestor adapts; each claim is judged under three: it climbs its "
             + "long-run payoff, it cooperates more while it is ahead of the leader (our proposal), it climbs the "
@@ -40,8 +43,10 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     public int Rounds { get; init; } = 800;
 
     /// <summary>Simulates the game against a leader's strategy, for each rule and each initial probability.</summary>
+    /// <param name="leader">The leader's probability of publishing after each outcome of the previous round.</param>
     protected Reading<Adaptation>[] Play(PerOutcome leader, ReproductionSettings settings)
     {
+        // The mix holds the probabilities of paying after a published and after a withheld model; both start equal.
         Adaptation Simulate(RequestorPolicy policy, double start) => Adaptation.Simulate(
             streams => new PaymentContract(Game, leader, policy, new RequestorMix(start, start), streams),
             start, Rounds, settings.Seed, settings.Replications);
@@ -52,6 +57,10 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     }
 
     /// <summary>Creates a claim with one finding per rule.</summary>
+    /// <remarks>
+    /// The strings are the claim's place in the paper, its statement and a description of its statistic. The last
+    /// argument checks one rule, given its name and its simulation from each initial probability.
+    /// </remarks>
     protected static Claim Claim(
         string source, string says, string statistic, Reading<Adaptation>[] plays,
         Func<string, IEnumerable<Adaptation>, Finding> judge) =>

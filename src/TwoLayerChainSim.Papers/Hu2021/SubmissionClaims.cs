@@ -11,7 +11,10 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// </remarks>
 internal static class SubmissionClaims
 {
+    /// <summary>Number of random parameter sets per replication.</summary>
     private const int DrawsPerReplication = 20;
+
+    /// <summary>Number of steps in which θ is varied from 0 to 1.</summary>
     private const int GridSteps = 10;
 
     /// <summary>
@@ -30,6 +33,8 @@ internal static class SubmissionClaims
         return new Claim(
             "Sec. IV-B",
             "The pair v*(s), s* gives the maximized utilities",
+            // The claim holds if the published pair is within the bounds and optimal for over 99 % of the parameter
+            // sets. "(exact)" refers to the kind of confidence interval for that share.
             "share of random parameters with ηξ > 1 for which it is within 0 ≤ v ≤ v̄, 0 ≤ s ≤ s̄ and best there; 95 % "
                 + "interval (exact)",
             Judge.That(Finding.AsPublished, share.Low > 0.99, FormatShare(share)));
@@ -38,6 +43,8 @@ internal static class SubmissionClaims
     /// <summary>Checks Theorem IV.1: the server cannot gain by making the offer that belongs to a false θ.</summary>
     public static Claim CheckTruthfulness(DataSubmissionOptions options, ReproductionSettings settings)
     {
+        // The shares of random parameter sets in which lying gains nothing (beyond rounding), if the server computes
+        // its offer exactly and if it uses the paper's formula.
         var exact = EstimateShare(settings, drawn =>
             ComputeLyingGain(drawn, reported => new SubmissionGame(reported).Solve().Profit) <= 1e-12);
         var published = EstimateShare(settings, drawn => ComputeLyingGain(drawn, PublishedOffer) <= 1e-12);
@@ -45,6 +52,7 @@ internal static class SubmissionClaims
         return new Claim(
             "Theorem IV.1",
             "The server gets the greatest utility only by acting on its real privacy leakage θ",
+            // The first finding prints the largest gain with the paper's parameters; the other two print the shares.
             "greatest gain of a reported θ in steps of 0.1 over the real one, at most 1e-12; share of random "
                 + "parameters without a gain",
             Judge.That(
@@ -79,8 +87,8 @@ internal static class SubmissionClaims
         var game = new SubmissionGame(options);
         var outcome = game.Solve();
 
-        // The alternative is an ultimatum: "I ask v if you offer at least s, otherwise v̄". The server accepts as long
-        // as v + s ≤ K, because it then loses nothing.
+        // The alternative is an ultimatum: "I ask v if you offer at least K - v, otherwise v̄". The server accepts,
+        // because paying K in total loses it nothing. Search a grid for the v that is best for the device.
         const int steps = 20_000;
         var maxValue = Math.Min(options.MaxValue, options.Worth);
         var best = Enumerable.Range(0, steps + 1)

@@ -4,7 +4,8 @@ using TwoLayerChainSim.Model.Incentives.DataSubmission;
 namespace TwoLayerChainSim.Papers.Hu2021;
 
 /// <summary>
-/// The utilities per period of the edge server and the device in the data submission game of Hu et al. 2021.
+/// The utilities per unit of time in the data submission game of Hu et al. 2021, in which an edge server buys a datum
+/// from a device.
 /// </summary>
 internal readonly record struct Utilities(double Server, double Device)
 {
@@ -12,13 +13,14 @@ internal readonly record struct Utilities(double Server, double Device)
     public Utilities Exchanged => new(Device, Server);
 
     /// <summary>
-    /// Returns the utilities at the paper's solution, which ignores the bounds; null where it is undefined.
+    /// Returns the utilities at the paper's solution, which ignores the bounds on the two parts of the payment (the
+    /// server's offered "profit" and the device's asked "value"); null if the paper's formula is undefined.
     /// </summary>
     public static Utilities? Published(SubmissionGame game) => game.Published() is { } pair
         ? new Utilities(game.ServerUtility(pair.Value, pair.Profit), game.DeviceUtility(pair.Value, pair.Profit))
         : null;
 
-    /// <summary>Returns the utilities at the optimum within the bounds.</summary>
+    /// <summary>Returns the utilities at the server's best offer within those bounds.</summary>
     public static Utilities Exact(SubmissionGame game)
     {
         var best = game.Solve();

@@ -26,12 +26,15 @@ internal sealed class ContractFigure() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // "Ironing" forces the order: adjacent types whose frequencies would decrease get one common frequency.
         var published = CreateMenus(Finding.AsPublished, Contract.MakeUnironed);
         var ordered = CreateMenus("in order", Contract.Make);
         Menu[] all = [.. published, .. ordered];
         return new ReproductionResult(
             [PlotChoices(ordered[0].Contract, "kang2019-contract-choices"), PlotFrequencies(published, ordered)],
             [
+                // A claim's arguments: its place in the paper, its statement, a description of the statistic, and the
+                // checks. This one counts violations of IR, IC, increasing order, the time limit and the budget.
                 new Claim(
                     "Eqs. (18), (19), Fig. 5",
                     "No worker loses, and every worker gets the most from the item of its own type",
@@ -72,6 +75,7 @@ internal sealed class ContractFigure() : Reproduction(
             + "own type when the contract makes workers choose their own items.",
         new FigureAxis("item", "Item made for type", Unit: "1"),
         new FigureAxis("utility", "Utility of the worker", Unit: "1"),
+        // Types are numbered from 1 here. A contract with a single type shows that one.
         new[] { 2, 4, 6, 8 }.Where(type => type <= contract.Items.Count).DefaultIfEmpty(1)
             .Select((type, i) => CurveChart.Curve(
                 $"type {type}", i, CurveLine.Solid,
@@ -113,8 +117,9 @@ internal sealed class ContractFigure() : Reproduction(
         new Shape(ByType(menu, quantity)).Judge(menu.Name, Course.Rises);
 
     /// <summary>
-    /// Checks Eq. (19) as printed, with the item's type instead of the worker's in the cost. It then requires that no
-    /// type has a higher utility from its own item than any other type has.
+    /// Checks the IC condition, Eq. (19), as printed. It computes the cost of an item with the type that the item was
+    /// made for, not the type of the worker that chooses it. The condition then says that no other type earns more from
+    /// its own item than this type does, which fails whenever the types' utilities differ.
     /// </summary>
     private static Finding CheckCompatibilityAsPrinted(Menu menu)
     {
@@ -128,6 +133,8 @@ internal sealed class ContractFigure() : Reproduction(
         new(
             "Fig. 7", says, "the number, within a thousandth of the printed one",
             [
+                // The last argument makes a miss undecided instead of contradicted, because the paper omits these
+                // inputs.
                 .. menus.Select(menu => Judge.Level(
                     menu.Name, quantity(menu.Contract), printed * 0.999, printed * 1.001,
                     "accuracies and logarithm are not stated")),

@@ -29,15 +29,16 @@ internal sealed class ReputationFigure() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // Indexed by reputation scheme, replication and week.
         var trials = ReputationScheme.All.Select(scheme => RunTrials(TemporaryAttack, scheme, settings)).ToArray();
-        var steady = RunTrials(PermanentAttack, ReputationScheme.MultiWeight, settings);
+        var permanentTrials = RunTrials(PermanentAttack, ReputationScheme.MultiWeight, settings);
         return new ReproductionResult(
             [
                 PlotReputations(trials),
-                PlotByGroup("selection", "Selection rate", steady, group => group.SelectionRate),
-                PlotByGroup("income", "Weekly income (tokens)", steady, group => group.Income),
+                PlotByGroup("selection", "Selection rate", permanentTrials, group => group.SelectionRate),
+                PlotByGroup("income", "Weekly income (tokens)", permanentTrials, group => group.Income),
             ],
-            [.. CompareSchemes(trials), .. CheckUnreliableWorkers(steady)],
+            [.. CompareSchemes(trials), .. CheckUnreliableWorkers(permanentTrials)],
             // Notes on the modelling choices, shown with the results.
             $"At most {MaxReplications} replications; all schemes see the same workers and tasks.",
             "The paper does not state how often the quality check rejects: 2 % of honest updates, 50 % of "
@@ -93,6 +94,9 @@ internal sealed class ReputationFigure() : Reproduction(
         var lastWeek = TemporaryAttack.Weeks;
         return
         [
+            // The third string describes the difference in reputation that must be positive. "After it" in the second
+            // claim means after the misbehaviour has ended. Compromised publishers report the opposite of what they
+            // saw.
             Compare(
                 "Fig. 3",
                 "Misbehaviour costs more reputation under the multi-weight logic than under the traditional one",
@@ -114,13 +118,14 @@ internal sealed class ReputationFigure() : Reproduction(
         {
             var differences = multiWeight.Select((trial, i) =>
                 sign * (reputation(unweighted[i][week - 1]) - reputation(trial[week - 1])));
+            // The finding's label says that both logics use the opinions that other publishers recommend.
             return new Claim(
                 source, says, $"mean reputation of {subject}, paired, with 95 % interval",
                 Judge.Positive("with recommendations", Estimate.OfMean([.. differences]), "difference"));
         }
     }
 
-    private Claim[] CheckUnreliableWorkers(IReadOnlyList<ReputationWeek>[] steady)
+    private Claim[] CheckUnreliableWorkers(IReadOnlyList<ReputationWeek>[] permanentTrials)
     {
         return
         [
@@ -135,10 +140,13 @@ internal sealed class ReputationFigure() : Reproduction(
                 week => week.Honest.SelectionRate - week.LowQuality.SelectionRate),
         ];
 
+        // Checks that honest workers lead another group in the last week. The finding's label gives the reputation
+        // below which a worker is not selected.
         Claim ClaimGap(string says, string what, string others, Func<ReputationWeek, double> gap) => new(
             "Sec. VII", says, $"{what} in week {PermanentAttack.Weeks}, honest minus {others}, with 95 % interval",
             Judge.Positive(
-                "threshold 0.5", Estimate.OfMean([.. steady.Select(trial => gap(trial[PermanentAttack.Weeks - 1]))]),
+                "threshold 0.5",
+                Estimate.OfMean([.. permanentTrials.Select(trial => gap(trial[PermanentAttack.Weeks - 1]))]),
                 "difference"));
     }
 }

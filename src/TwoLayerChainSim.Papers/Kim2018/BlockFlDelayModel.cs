@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Papers.Kim2018;
 /// </summary>
 /// <remarks>
 /// In an attempt, all miners wait <see cref="WaitSeconds"/> for updates, race for a block and propagate it. A fork
-/// forces another attempt. Devices then download the block and aggregate it. Deviation: Eq. (4) is taken literally,
-/// with the propagation time in every attempt; the paper's Eqs. (6), (7) and (9) drop it or have a sign error. The
-/// printed formulas are in <see cref="AsPublished"/>.
+/// forces another attempt. After a successful attempt, devices download the block and aggregate its updates.
+/// Deviation: this model follows the paper's Eq. (4), in which every attempt includes the propagation time. The
+/// paper's later Eqs. (6), (7) and (9) omit that time or have a sign error; see <see cref="AsPublished"/>.
 /// </remarks>
 internal sealed record BlockFlDelayModel
 {
@@ -49,7 +49,10 @@ internal sealed record BlockFlDelayModel
     /// <summary>Aggregation at a device, T_global, in seconds.</summary>
     public double GlobalUpdateSeconds => UpdateBits * Devices / ClockHz;
 
-    /// <summary>Sum of the transfer times to the other miners, Σ_bp, in seconds.</summary>
+    /// <summary>
+    /// The sum Σ_bp of a block's transfer times to all other miners, in seconds. Each of them can cause a fork by
+    /// finding a block of its own before this one arrives.
+    /// </summary>
     public double PropagationSumSeconds => (Miners - 1) * BlockTransferSeconds;
 
     /// <summary>
@@ -71,6 +74,7 @@ internal sealed record BlockFlDelayModel
     /// <summary>Returns the mean time of an epoch by Eq. (4), in seconds.</summary>
     /// <param name="rateHz">Block generation rate λ per miner, above 0.</param>
     public double EpochSeconds(double rateHz) =>
+        // (waiting + mean time until some miner finds a block + propagation) × attempts + download + aggregation.
         ((WaitSeconds + (1 / (rateHz * Miners)) + BlockTransferSeconds) * MeanAttempts(rateHz))
         + BlockTransferSeconds + GlobalUpdateSeconds;
 
@@ -83,11 +87,13 @@ internal sealed record BlockFlDelayModel
         return sum == 0 ? double.PositiveInfinity : 2 / (sum * (1 + Math.Sqrt(1 + (4 * Miners * fixedSeconds / sum))));
     }
 
-    /// <summary>The forms as printed, for comparison.</summary>
+    /// <summary>The formulas as the paper prints them, for comparison.</summary>
     /// <param name="model">The parameters.</param>
     public sealed class PublishedForms(BlockFlDelayModel model)
     {
-        /// <summary>The optimal rate of Proposition 1; exact only for two miners.</summary>
+        /// <summary>
+        /// The optimal rate according to the paper's Proposition 1; it is the true optimum only for two miners.
+        /// </summary>
         public double OptimalRateHz
         {
             get
@@ -97,7 +103,9 @@ internal sealed record BlockFlDelayModel
             }
         }
 
-        /// <summary>The rate that minimises Eq. (9).</summary>
+        /// <summary>
+        /// The rate that minimises the paper's epoch time, Eq. (9), which has no propagation in an attempt.
+        /// </summary>
         public double MinimiserOfEpochHz => model.OptimalRate(model.WaitSeconds);
 
         /// <summary>Returns the mean time of an epoch by Eq. (9), in seconds.</summary>

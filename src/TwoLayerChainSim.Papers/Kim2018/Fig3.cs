@@ -46,6 +46,7 @@ internal sealed class Fig3() : Reproduction(
                     ]),
             ],
             [
+                // The epoch time must fall to a minimum and then rise again, under both readings.
                 new[] { published, exact }.Claim(
                     "Fig. 3a", "The time falls with the block generation rate to a least value and rises behind it",
                     Course.FallsThenRises, seconds => seconds),
@@ -61,24 +62,29 @@ internal sealed class Fig3() : Reproduction(
         "best rate and its time at 10, 9 and 8 dB",
         Judge.That(
             LiteralReading,
-            channels.Zip(channels.Skip(1)).All(pair => pair.First.OptimalRateHz > pair.Second.OptimalRateHz
-                && pair.First.EpochSeconds(pair.First.OptimalRateHz) < pair.Second.EpochSeconds(
-                    pair.Second.OptimalRateHz)),
+            channels.Zip(channels.Skip(1), IsFasterAndMinesMoreOften).All(holds => holds),
             string.Join(", ", channels.Select(
-                model =>
-                    $"{Judge.Text(model.OptimalRateHz)} Hz {Judge.Text(model.EpochSeconds(model.OptimalRateHz))} s"))));
+                model => $"{Judge.Text(model.OptimalRateHz)} Hz {Judge.Text(GetBestSeconds(model))} s"))));
+
+    private static bool IsFasterAndMinesMoreOften(BlockFlDelayModel better, BlockFlDelayModel worse) =>
+        better.OptimalRateHz > worse.OptimalRateHz && GetBestSeconds(better) < GetBestSeconds(worse);
+
+    /// <summary>Returns the time of an epoch at the model's optimal block generation rate.</summary>
+    private static double GetBestSeconds(BlockFlDelayModel model) => model.EpochSeconds(model.OptimalRateHz);
 
     /// <summary>Checks both formulas against a simulated mining race.</summary>
     private Claim CheckFormulas(ReproductionSettings settings)
     {
         var rate = Setting.OptimalRateHz;
         var simulated = SimulatedEpochs.EstimateSeconds(Setting, rate, settings);
+        // A formula passes if it is within three standard errors of the simulated mean.
         return new Claim(
             "Eq. (9)", "The formula gives the mean time of an epoch", $"{Judge.AgreementInWords} at the best rate",
             Judge.Agrees("as published, Eq. (9)", simulated, Setting.AsPublished.EpochSeconds(rate)),
             Judge.Agrees(LiteralReading, simulated, Setting.EpochSeconds(rate)));
     }
 
+    /// <summary>Checks whether the rate of Proposition 1 gives an epoch time within 1 % of the true minimum.</summary>
     private Claim CheckProposition()
     {
         var best = Setting.OptimalRateHz;
@@ -101,6 +107,10 @@ internal sealed class Fig3() : Reproduction(
         }
     }
 
+    /// <summary>
+    /// Checks the best rate that the paper's figure shows. Because no printed formula yields it, a miss gets the note
+    /// in the last argument and counts as undecided.
+    /// </summary>
     private Claim CheckBestRate() => new(
         "Fig. 3a", "At 10 dB the best rate is about 0.11 Hz", "best rate in Hz",
         Judge.Level(

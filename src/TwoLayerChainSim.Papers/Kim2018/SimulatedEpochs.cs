@@ -21,6 +21,7 @@ internal static class SimulatedEpochs
         var simulator = new Simulator();
         var wait = SimDuration.FromSeconds(model.WaitSeconds);
         var transfer = SimDuration.FromSeconds(model.BlockTransferSeconds);
+        // The arguments are each miner's block rate, the block delay between two miners, and each miner's stream.
         var miners = new PowMiners(
             [.. Enumerable.Repeat(rateHz, model.Miners)],
             (_, _) => transfer, // The same block delay between all miners.
@@ -30,9 +31,11 @@ internal static class SimulatedEpochs
         {
             for (var epoch = 0; epoch < EpochsPerReplication; epoch++)
             {
-                // The callback gives the time at which each miner starts an attempt.
+                // Run repeats the race until an attempt ends without a fork. Before each attempt it calls the callback
+                // for the time at which each miner starts.
                 await round.Run(_ => Task.FromResult<IReadOnlyList<SimTime>>(
                     [.. Enumerable.Repeat(simulator.Now + wait, model.Miners)]));
+                // The devices download the block and aggregate its updates.
                 await simulator.Delay(transfer + SimDuration.FromSeconds(model.GlobalUpdateSeconds));
             }
         });

@@ -20,6 +20,7 @@ internal sealed class Fig2() : Reproduction(
     {
         Reading<double[]> Sweep(string name, string decay)
         {
+            // "published" selects the noise formula of the code that the paper's authors released; see the last note.
             var runs = MaSetting.Run(settings, [.. Levels.Select(level => (string[])
             [
                 FormattableString.Invariant($"privacy.epsilon={level}"), $"privacy.decay={decay}",
@@ -36,6 +37,7 @@ internal sealed class Fig2() : Reproduction(
 
         Reading<double[]>[] readings =
             [Sweep("constant noise", decay: "false"), Sweep("decaying noise", decay: "true")];
+        // Returns one number per replication: its final accuracy, averaged over all ε.
         double[] AverageOverLevels(Reading<double[]> reading) =>
             [
                 .. reading.Points[0].At.Select(
@@ -59,12 +61,14 @@ internal sealed class Fig2() : Reproduction(
                 new Claim(
                     "Fig. 2", "Noise that decays when the accuracy stops rising brings a higher accuracy at the same ε",
                     "accuracy with decaying minus that with constant noise, mean over ε, paired, with 95 % interval",
+                    // The finding's label says that the noise decays by the rule in the authors' released code.
                     Judge.Positive(
                         "rule of the released code",
                         AverageOverLevels(readings[1]).PairedDifference(AverageOverLevels(readings[0])), "difference")),
             ],
             // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings),
+            // T is the number of rounds, and updates are clipped to a norm of 10. The paper itself prints no formula.
             "Noise by the formula of the released code, sqrt(2 T ln(1/δ)) / ε with δ = 0.01, for updates of length 10 "
                 + "at most; the paper has none. For such ε the formula promises more privacy than it gives.");
     }

@@ -22,6 +22,7 @@ internal sealed class Fig3() : Reproduction(
     /// <summary>The time to mine a block, t_B in the paper.</summary>
     private const double BlockTime = 2;
 
+    /// <summary>The two values of θ.</summary>
     private static readonly double[] Ratios = [0.4, 2];
 
     public override ReproductionResult Run(ReproductionSettings settings)
@@ -35,6 +36,7 @@ internal sealed class Fig3() : Reproduction(
             ],
             // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings),
+            // "Step" is the learning rate.
             "T_sum = 200 and t_B = 2 as in the paper; each round trains as many epochs as fit; 20 samples per client, "
                 + "step 0.01, loss of the test set.");
     }
@@ -48,6 +50,7 @@ internal sealed class Fig3() : Reproduction(
         var runs = MaSetting.Run(settings, [.. rounds.Select(number => (string[])
         [
             $"episodes={number}", $"learning.local-epochs={MaxEpochs(ratio, number)}", "learning.samples-per-device=20",
+            // The proximal term penalises a local model's distance from the global one, as in FedProx.
             "learning.batch-size=10", "learning.learning-rate=0.01", "learning.proximal=0.01",
         ])]);
         return new Reading<double[]>(
@@ -69,6 +72,7 @@ internal sealed class Fig3() : Reproduction(
         readings.Select((reading, i) => CurveChart.Curve(
             reading.Name, i, CurveLine.Solid, reading.Points.Select(point => (point.X, Estimate.OfMean(point.At))))));
 
+    /// <summary>Returns the point with the lowest mean loss: its number of rounds (X) and its losses (At).</summary>
     private static (double X, double[] At) FindBest(Reading<double[]> reading) =>
         reading.Points.MinBy(point => point.At.Average());
 
@@ -96,6 +100,10 @@ internal sealed class Fig3() : Reproduction(
             "best numbers of rounds", FindBest(readings[^1]).At.PairedDifference(FindBest(readings[0]).At),
             "difference"));
 
+    /// <summary>
+    /// Checks the paper's optimum of 14 rounds with 15 epochs each: whether it fits into the total time at two values
+    /// of θ, and whether 14 is the best number of rounds in the simulation.
+    /// </summary>
     private static Claim CheckPrintedSplit(Reading<double[]> reading)
     {
         return new Claim(
@@ -113,9 +121,13 @@ internal sealed class Fig3() : Reproduction(
     }
 
     /// <summary>
-    /// Checks the closed form for the best number of rounds. Its one free parameter, the gain per epoch, is fitted at
-    /// the smaller θ; the prediction at the larger θ must lie between the neighbours of the measured optimum.
+    /// Checks the formula K = T / sqrt(β² + αβx) for the best number of rounds K, with total time T, epoch time α and
+    /// block time β. This project derived it from the convergence bound of Wang et al. 2019.
     /// </summary>
+    /// <remarks>
+    /// Its free parameter x, the gain per epoch, is found by solving the formula at the measured optimum of the smaller
+    /// θ. The prediction for the larger θ must lie between the swept numbers next to its measured optimum.
+    /// </remarks>
     private static Claim CheckClosedForm(Reading<double[]>[] readings)
     {
         var fittedEpochTime = Ratios[0] * BlockTime;
@@ -129,6 +141,7 @@ internal sealed class Fig3() : Reproduction(
             "arXiv 2101.06905", "The best number of rounds follows from a bound of the loss",
             "closed form derived from the bound of Wang 2019, fitted at θ = 0.4: at θ = 2 next to the best "
                 + "number in runs",
+            // The last argument makes a miss undecided, because the formula is not the paper's own.
             Judge.Level(
                 "derived", ResourceSplit.BestRounds(TotalTime, predictedEpochTime, BlockTime, gain),
                 low: sweptRounds[Math.Max(0, best - 1)], high: sweptRounds[Math.Min(sweptRounds.Count - 1, best + 1)],

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Papers.Ma2022;
 internal sealed class Fig4() : Reproduction(
     "ma2022/fig4", "Accuracy with 30 % lazy clients, with and without watermarks", $"{MaSetting.Paper}, Fig. 4")
 {
+    /// <summary>The label of every finding. The attack "copy" always disguises its copies with 5 % noise.</summary>
     private const string FindingLabel = "copies with 5 % noise";
 
     private static readonly string[] Lazy = ["attacks.malicious-fraction=0.3", "attacks.update-attack=copy"];
@@ -29,6 +30,8 @@ internal sealed class Fig4() : Reproduction(
                     names.Zip(runs)),
             ],
             [
+                // The second string completes the description of the statistic: accuracy without lazy clients minus
+                // accuracy with them, and below, accuracy with watermarks minus accuracy without them.
                 ClaimPositive(
                     "Lazy clients lower the accuracy", "without minus that with lazy clients",
                     honest.PairedDifference(lazy)),
@@ -38,6 +41,8 @@ internal sealed class Fig4() : Reproduction(
                 new Claim(
                     "Fig. 4", "30 % lazy clients cost 20 % of the accuracy",
                     "the share that is lost, within 0.15 to 0.25",
+                    // The last argument says that the data and models differ from the paper's. It makes a result
+                    // outside the range undecided instead of contradicted.
                     Judge.Level(
                         FindingLabel, 1 - (lazy.Average() / honest.Average()), low: 0.15, high: 0.25,
                         "data and models are others")),

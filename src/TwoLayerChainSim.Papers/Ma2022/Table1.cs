@@ -16,14 +16,19 @@ internal sealed class Table1() : Reproduction(
     /// <summary>Number of parameters of the simulated model.</summary>
     private const int Parameters = 25_450;
 
-    /// <summary>Number of independent parameters at which theory would give the paper's detection rates.</summary>
+    /// <summary>
+    /// A much smaller number of parameters, at which the theoretical detection rates match the paper's. The theory
+    /// assumes that parameters are independent.
+    /// </summary>
     private const int EffectiveParameters = 70;
 
+    /// <summary>The paper's table: the SNR in dB and the detection rate.</summary>
     private static readonly (double Snr, double Rate)[] Printed = [(3, 0.999), (6, 0.989), (9, 0.931)];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // With a stake of 0, detected clients keep taking part.
+        // With a stake (deposit) of 0, detected clients lose nothing and keep taking part. The counts call lazy clients
+        // "malicious".
         var runs = MaSetting.Run(settings, [.. Printed.Select(row => (string[])
         [
             "episodes=5", "attacks.malicious-fraction=0.3", "attacks.update-attack=copy", "aggregation.check=watermark",
@@ -50,6 +55,7 @@ internal sealed class Table1() : Reproduction(
                         + "watermark: in runs, as printed, and by theory if only 70 parameters were independent.",
                     new FigureAxis("snr", "Update over watermark", "dB"),
                     new FigureAxis("detection_rate", "Lazy clients found", Unit: "1") { Lowest = 0, Highest = 1 },
+                    // "In runs" means simulated, and "printed" means the paper's table.
                     CurveChart.Curve(
                         "in runs", color: 0, CurveLine.Solid, Printed.Zip(detected, (row, rate) => (row.Snr, rate))),
                     CurveChart.Curve("printed", color: 1, CurveLine.Dashed, Printed),
@@ -78,9 +84,14 @@ internal sealed class Table1() : Reproduction(
             ],
             // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings),
+            // The simulator looks for each client's watermark separately in each update. The paper's detection formula
+            // sums over all watermarks instead.
             "Each pair of updates is tested; the printed test sums over all watermarks.");
     }
 
+    /// <summary>
+    /// Estimates the mean, over replications, of the ratio of two counts that are summed over all episodes.
+    /// </summary>
     private static Estimate EstimateRate(
         EpisodeReport[][] runs, Func<EpisodeCounts, int> hits, Func<EpisodeCounts, int> all) => Estimate.OfMean(
             [

@@ -17,10 +17,15 @@ internal sealed class Eq3() : Reproduction(
     "Nguyen et al. 2021 (IEEE Internet of Things Journal 8(16)), Eq. (3) and Sec. IV")
 {
     private const string WithPropagation = "with the propagation of the block";
+
+    // For the queue by the number of miners: updates that arrive per second, and blocks that all miners together find
+    // per second.
     private const double ArrivalsHz = 4;
     private const double BlocksHz = 5;
 
-    /// <summary>The parameters of the chain. Default: those of BlockFL.</summary>
+    /// <summary>
+    /// The parameters of the chain. The survey gives none, so the defaults are those of BlockFL (Kim 2018).
+    /// </summary>
     public BlockFlDelayModel Setting { get; init; } = new();
 
     /// <summary>Returns the mean time of a round in seconds, by Eq. (3).</summary>
@@ -38,7 +43,7 @@ internal sealed class Eq3() : Reproduction(
         var published = new Reading<double>(Finding.AsPublished, rates, rate => PredictRound(rate, propagation: 0));
         var withPropagation =
             new Reading<double>(WithPropagation, rates, rate => PredictRound(rate, Setting.BlockTransferSeconds));
-        var checkedRate = Array.IndexOf(rates, 0.4);
+        var checkedRateIndex = Array.IndexOf(rates, 0.4);
 
         // The time until an update is in a block by the number of miners: as a simulated race, and as an M/M/c queue.
         int[] miners = [1, 2, 5, 10, 20];
@@ -51,9 +56,10 @@ internal sealed class Eq3() : Reproduction(
             .Select(count =>
                 (Miners: (double)count, Time: new ErlangQueue(ArrivalsHz, BlocksHz / count, count).TotalSeconds))
             .ToArray();
-        var checkedMiners = Array.IndexOf(miners, 10);
+        var checkedMinersIndex = Array.IndexOf(miners, 10);
 
-        // That time by the block size. Ten updates arrive per block, so smaller blocks could not keep up.
+        // The same waiting time by the block size. On average ten updates arrive while a block is mined, so with blocks
+        // of ten or fewer the queue would grow without limit.
         int[] sizes = [12, 20, 50, 100];
         var blocks =
             sizes.Select(size =>
@@ -78,21 +84,24 @@ internal sealed class Eq3() : Reproduction(
                     CurveChart.Curve("simulated", color: 2, CurveLine.Dotted, blocks)),
             ],
             [
+                // Judge.Agrees requires a formula to be within three standard errors of the simulated mean.
                 new Claim(
                     "Eq. (3)", "A round takes (τ_out + T_g) / (1 − p_fork) + τ_global + τ_gdn",
                     $"{Judge.AgreementInWords} at 0.4 Hz",
-                    Judge.Agrees(published.Name, rounds[checkedRate].Time, published.Points[checkedRate].At),
                     Judge.Agrees(
-                        withPropagation.Name, rounds[checkedRate].Time, withPropagation.Points[checkedRate].At)),
+                        published.Name, rounds[checkedRateIndex].Time, published.Points[checkedRateIndex].At),
+                    Judge.Agrees(
+                        withPropagation.Name, rounds[checkedRateIndex].Time,
+                        withPropagation.Points[checkedRateIndex].At)),
                 new[] { published, withPropagation }.Claim(
                     "Sec. IV-A", "There is a block arrival rate with the least delay", Course.FallsThenRises,
                     seconds => seconds),
                 new Claim(
                     "Sec. IV-B", "Updates wait in an M/M/c queue whose c servers are the miners",
                     $"{Judge.AgreementInWords} with 10 miners",
-                    Judge.Agrees("M/M/c", races[checkedMiners].Time, queues[checkedMiners].Time),
+                    Judge.Agrees("M/M/c", races[checkedMinersIndex].Time, queues[checkedMinersIndex].Time),
                     Judge.Agrees(
-                        "M/M/1 with the rate of all miners", races[checkedMiners].Time,
+                        "M/M/1 with the rate of all miners", races[checkedMinersIndex].Time,
                         new ErlangQueue(ArrivalsHz, BlocksHz, Servers: 1).TotalSeconds)),
                 new Claim(
                     "Sec. IV-A", "There is a block size with the least delay",
@@ -102,6 +111,7 @@ internal sealed class Eq3() : Reproduction(
             ],
             // Notes on the modelling choices, shown with the results.
             "τ_out, T_g, p_fork and the transfers are those of BlockFL with its defaults: the survey gives no numbers.",
+            // Why M/M/1 fits and M/M/c does not: all miners work on the same block, not on separate ones.
             "Miners who race for one block are one server, however many they are.");
     }
 

@@ -10,7 +10,9 @@ internal sealed record ErlangQueue(double ArrivalsHz, double ServiceHz, int Serv
     {
         get
         {
-            // The Erlang B recursion avoids factorials; the last line converts Erlang B to Erlang C.
+            // The load is the mean number of busy servers. The loop computes Erlang B, the probability that all servers
+            // are busy in a system without a queue, by a recursion that avoids factorials. The last line converts it to
+            // Erlang C.
             var load = ArrivalsHz / ServiceHz;
             var blocked = 1.0;
             for (var server = 1; server <= Servers; server++)

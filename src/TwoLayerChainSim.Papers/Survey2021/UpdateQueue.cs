@@ -21,6 +21,7 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
     {
         var simulator = new Simulator();
         var queue = new BatchQueue<(int Number, SimTime Arrived)>(simulator, new BatchLimits(BlockSize));
+        // The arguments are each miner's block rate, the block delay between two miners, and each miner's stream.
         var miners = new PowMiners(
             [.. Enumerable.Repeat(BlocksHz / Miners, Miners)],
             (_, _) => SimDuration.Zero, // Blocks propagate instantly.
@@ -45,6 +46,8 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
         {
             while (served < MeasuredUpdates)
             {
+                // Take waits for a full block of updates. The race starts all miners now and ends when one finds the
+                // block. Leave then removes the updates from the queue.
                 var block = await queue.Take();
                 await race.Run([.. Enumerable.Repeat(simulator.Now, Miners)]);
                 queue.Leave(block);

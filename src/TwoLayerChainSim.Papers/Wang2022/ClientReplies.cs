@@ -3,14 +3,17 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 namespace TwoLayerChainSim.Papers.Wang2022;
 
 /// <summary>
-/// Helpers that compute a client's responses to a range of prices in the Stackelberg game of Wang et al. 2022, without
-/// bounds on the payments. A frequency is null if the client takes no part.
+/// Helpers for the Stackelberg game of Wang et al. 2022, in which a client responds to prices per minute of training
+/// and mining by choosing its CPU frequencies. Payments are not bounded here.
 /// </summary>
 internal static class ClientReplies
 {
     private static readonly PaymentBounds Unbounded = new(double.PositiveInfinity, double.PositiveInfinity);
 
-    /// <summary>Returns two series of replies: by the paper's Theorem 3.1, then the utility-maximising ones.</summary>
+    /// <summary>
+    /// Returns the client's replies along a figure's x axis under two readings (interpretations): first by the paper's
+    /// formula, Theorem 3.1, then by exact maximisation of its utility.
+    /// </summary>
     /// <param name="getPrices">Returns the prices at a position of the figure's x axis.</param>
     public static Reading<ClientReply>[] Replies(
         this ClientWork client, IEnumerable<double> positions, Func<double, Prices> getPrices) =>
@@ -21,7 +24,9 @@ internal static class ClientReplies
                 Finding.Exact, positions, x => ClientRule.Exact.Reply(client, getPrices(x), Unbounded)),
         ];
 
+    /// <summary>Returns the CPU frequency of training; null if the client takes no part.</summary>
     public static double? TrainingGhz(ClientReply reply) => reply.TakesPart ? reply.TrainingGhz : null;
 
+    /// <summary>Returns the CPU frequency of mining; null if the client takes no part.</summary>
     public static double? MiningGhz(ClientReply reply) => reply.TakesPart ? reply.MiningGhz : null;
 }

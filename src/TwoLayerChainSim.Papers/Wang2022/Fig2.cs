@@ -18,14 +18,15 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 internal sealed class Fig2() : Reproduction(
     "wang2022/fig2", "Utilities for four pairs of strategies, by the number of clients", $"{WangSetting.Paper}, Fig. 2")
 {
-    private const int NumberStep = 5;
+    /// <summary>The x axis has 5, 10, 15, ... clients.</summary>
+    private const int ClientCountStep = 5;
 
     /// <summary>The game's parameters. Default: those of the paper.</summary>
     public WangSetting Setting { get; init; } = new();
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        int[] numbers = [.. Enumerable.Range(1, Setting.Clients / NumberStep).Select(i => i * NumberStep)];
+        int[] numbers = [.. Enumerable.Range(1, Setting.Clients / ClientCountStep).Select(i => i * ClientCountStep)];
         var pairs = numbers.Select(number => StrategyPairs.Compute(Setting, number, settings)).ToArray();
         return new ReproductionResult(
             [PlotUtilities(numbers, pairs, isOwner: false), PlotUtilities(numbers, pairs, isOwner: true)],
@@ -38,6 +39,7 @@ internal sealed class Fig2() : Reproduction(
             ],
             // Notes on the modelling choices, shown with the results.
             "ψ = 5 GHz min and f(x) = x: the paper states neither.",
+            // A payment above the client's share of the budget is reduced to that share.
             "Random strategies are uniform over what is feasible, and payments are cut at the bounds of the budget "
                 + "unless a row says otherwise: the paper defines neither.");
     }
@@ -57,6 +59,7 @@ internal sealed class Fig2() : Reproduction(
                 + "mean over replications.",
             new FigureAxis("clients", "Number of clients", Unit: "1"),
             WangSetting.Utility,
+            // Each label reads "client strategy - owner strategy".
             Plot("Thm 3.1 - Thm 3.2", color: 0, CurveLine.Solid, pair => pair.Published),
             Plot("random - Thm 3.2", color: 1, CurveLine.Dotted, pair => pair.RandomClient),
             Plot("Thm 3.1 - random", color: 2, CurveLine.Dotted, pair => pair.RandomOwner),
@@ -66,6 +69,7 @@ internal sealed class Fig2() : Reproduction(
             Plot("exact - exact", color: 0, CurveLine.Dashed, pair => pair.Exact));
     }
 
+    /// <summary>Checks the paper's ranking of the strategy pairs, at the largest number of clients.</summary>
     private IEnumerable<Claim> CheckRankings(StrategyPairs last)
     {
         var at = $"at {Setting.Clients} clients, mean over replications with 95 % interval";
@@ -73,6 +77,7 @@ internal sealed class Fig2() : Reproduction(
             "Fig. 2, left",
             "Clients get the most when both sides play their optimal strategies",
             $"total client utility {at}: both optimal against the best of the other pairs",
+            // Judge.Best checks that its first value is at least as high as each of the named alternatives.
             Judge.Best(
                 Finding.AsPublished, last.Published.Clients,
                 ("random clients, optimal owner", last.RandomClient.Clients),
@@ -101,6 +106,9 @@ internal sealed class Fig2() : Reproduction(
                 Finding.Exact, last.Exact.Owner, ("optimal clients, random owner", last.ExactAgainstRandom.Owner)));
     }
 
+    /// <summary>
+    /// Checks that the utilities reach the values that can be read off the axes of the paper's figure.
+    /// </summary>
     private static IEnumerable<Claim> CheckAxisRanges(int[] numbers, StrategyPairs[] pairs)
     {
         var last = pairs[^1];
@@ -121,9 +129,11 @@ internal sealed class Fig2() : Reproduction(
             Judge.Level(Finding.Exact, last.Exact.Owner.Mean!.Value, low: 200, high: 400, unstated));
     }
 
+    /// <summary>Checks whether other prices give the owner more than those of Theorem 3.2.</summary>
     private Claim CheckTheorem32(StrategyPairs last)
     {
         var bounds = Setting.EqualBounds(Setting.Clients);
+        // The owner's utility with the prices of Theorem 4.1, as an exact estimate without an interval.
         var incomplete = LeaderRule.PublishedIncomplete.Quote(Setting.Client, bounds)!.Value;
         var reply = ClientRule.Published.Reply(Setting.Client, incomplete, bounds);
         var incompleteUtility = new Estimate(
@@ -141,6 +151,9 @@ internal sealed class Fig2() : Reproduction(
                 ("Theorem 4.1", incompleteUtility), ("Theorem 3.2", last.Published.Owner)));
     }
 
+    /// <summary>
+    /// Checks that mining is paid exactly R_m, with Theorem 3.2 as printed and with its misprinted exponent corrected.
+    /// </summary>
     private Claim CheckMiningBound()
     {
         var bounds = Setting.EqualBounds(Setting.Clients);
@@ -160,19 +173,27 @@ internal sealed class Fig2() : Reproduction(
         }
     }
 
+    /// <summary>
+    /// Checks whether the budget can be divided among identical clients whose work equals the target.
+    /// </summary>
+    /// <remarks>
+    /// W is the largest distance of any set from the target. Over non-empty sets it is 0 here, so v(N) = 0 and every
+    /// share is 0/0. Including the empty set, as the simulator does, makes W positive.
+    /// </remarks>
     private Claim CheckIdenticalClients()
     {
         var works = Enumerable.Repeat(Setting.Training, 10).ToArray();
         var game = new ContributionGame(works, new ContributionOptions { TargetGhzMin = Setting.Training });
+        // These values have a closed form, so the two arguments for random sampling are not used.
         var shapley = ShapleyValues.Of(game, orders: 2, new RandomStream(0));
-        var printed = works.Max(work => Math.Abs(work - game.Target));
+        var valueAsPrinted = works.Max(work => Math.Abs(work - game.Target));
         return new Claim(
             "Eqs. (5), (6)",
             "Eq. (6) divides the budget among identical clients whose work is the target g, as in Fig. 2",
             "value v(N) of all clients, by which Eq. (6) divides",
             Judge.That(
-                "W over non-empty sets, as printed", printed > 0,
-                $"v(N) = {Judge.Text(printed)}{(printed > 0 ? "" : ", so each share is 0/0")}"),
+                "W over non-empty sets, as printed", valueAsPrinted > 0,
+                $"v(N) = {Judge.Text(valueAsPrinted)}{(valueAsPrinted > 0 ? "" : ", so each share is 0/0")}"),
             Judge.That(
                 "W over all sets", game.Value(works.Length, works.Sum()) > 0,
                 $"v(N) = {Judge.Text(game.Value(works.Length, works.Sum()))}, each share is "

@@ -66,6 +66,8 @@ internal sealed class Fig3() : Reproduction(
 
     private static Claim[] CheckClaims(Reading<Utilities>[] byTraining, Reading<Utilities>[] byMining)
     {
+        // The owner's utility with incomplete information minus that with complete information, at every point of both
+        // sweeps. If knowledge never harms the owner, none of these is positive.
         var gains = new[] { byTraining, byMining }
             .SelectMany(readings => readings[0].Points.Zip(
                 readings[1].Points, (complete, incomplete) => incomplete.At.Owner - complete.At.Owner))
@@ -75,6 +77,8 @@ internal sealed class Fig3() : Reproduction(
             byTraining.Claim(
                 "Fig. 3, left", "The utility of the model owner rises with the work of training", Course.Rises,
                 at => at.Owner),
+            // Checked as published and exact. Subtracting the model's worth f leaves only the owner's costs of time and
+            // payments, so the curve shows whether more work really lowers these costs.
             new[] { byTraining[0], byTraining[2] }.Claim(
                 "Sec. 5.2", "More work of training shortens the round, and that raises the utility of the model owner",
                 Course.Rises,
@@ -85,6 +89,7 @@ internal sealed class Fig3() : Reproduction(
             byMining.Claim(
                 "Fig. 3, right", "The utility of the model owner rises with the work of mining", Course.Rises,
                 at => at.Owner),
+            // Checked as published for both sweeps, and exact for the sweep of training.
             new[]
             {
                 byTraining[0] with { Name = "as published, training" },
@@ -106,7 +111,8 @@ internal sealed class Fig3() : Reproduction(
     }
 
     /// <summary>
-    /// Checks Eq. (18): whether a client gains by misreporting its work, under Theorem 4.1 and under a posted price.
+    /// Checks Eq. (18): whether a client gains by misreporting its training work. It is checked for the prices of
+    /// Theorem 4.1 and for a posted price, which is the same whatever a client reports.
     /// </summary>
     private static Claim CheckTruthfulness()
     {
@@ -125,6 +131,8 @@ internal sealed class Fig3() : Reproduction(
             // The prices follow the reported work, and the reply follows the true work.
             double Utility(double factor)
             {
+                // The true work is 5 GHz min. The posted price is set to suit a work of up to 10; if there is no price
+                // for the report, the client earns nothing.
                 var reported = client with { TrainingGhzMinutes = factor * 5 };
                 if (pricing.Quote(reported, bounds, largestGhzMinutes: 10) is not { } prices)
                 {
@@ -135,6 +143,7 @@ internal sealed class Fig3() : Reproduction(
                 return reply.TakesPart ? reply.Utility : 0;
             }
 
+            // The most profitable factor among 0.8, 0.9, ..., 3.0.
             var best = Enumerable.Range(8, 23).Select(i => i / 10.0).MaxBy(Utility);
             var gain = Utility(best) - Utility(1);
             return Judge.That(
@@ -154,6 +163,7 @@ internal sealed class Fig3() : Reproduction(
             var count = setting.Clients;
             var bounds = setting.EqualBounds(count);
             var reply = client.Reply(work, owner.Quote(work, bounds)!.Value, bounds);
+            // With f(x) = x, the model is worth the total training work.
             return new Utilities(
                 count * WangSetting.ClientUtility(reply), count * setting.OwnerUtility(work, reply),
                 count * setting.Training);

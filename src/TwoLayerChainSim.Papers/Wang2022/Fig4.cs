@@ -54,6 +54,8 @@ internal sealed class Fig4() : Reproduction(
 
     private Claim[] CheckClaims(Reading<ClientReply>[] byTraining, Reading<ClientReply>[] byMining) =>
     [
+        // Each claim is checked under both readings; Claim(..., Course.Rises, ...) checks that a quantity's curve
+        // rises.
         byTraining.Claim(
             "Fig. 4, left", "The utility of the model owner rises with the unit price of training", Course.Rises,
             GetOwnerUtility),
@@ -82,6 +84,8 @@ internal sealed class Fig4() : Reproduction(
     private Claim CheckTheorem31()
     {
         var grid = WangSetting.Positions(MaxPrice, count: 28);
+        // For each pair of prices at which the client can take part: the share of its best utility that it loses by
+        // following Theorem 3.1.
         var losses =
             (from training in grid
              let replies = Setting.Client.Replies(grid, mining => new Prices(training, mining))
@@ -98,6 +102,7 @@ internal sealed class Fig4() : Reproduction(
             Judge.That(
                 Finding.AsPublished,
                 optimal == losses.Length,
+                // Prints the share of pairs at which the theorem is optimal, then the mean and the largest loss.
                 $"at {Judge.Text((double)optimal / losses.Length)} of them; loss {Judge.Text(losses.Average())} of the "
                     + $"best on average, {Judge.Text(losses.Max())} at most"));
     }
@@ -107,6 +112,10 @@ internal sealed class Fig4() : Reproduction(
     private double? GetOwnerUtility(ClientReply reply) =>
         reply.TakesPart ? Setting.OwnerUtility(Setting.Client, reply) : null;
 
+    /// <summary>
+    /// Checks that the utility levels off: the upper half of the price range must bring at most a quarter of its total
+    /// growth.
+    /// </summary>
     private static Finding CheckSaturation(Reading<ClientReply> reading)
     {
         var points = reading.Points;

@@ -23,6 +23,7 @@ internal sealed class Fig5() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // Each client has a different training work, so the clients are the points of the x axis.
         var works = WangSetting.Positions(MaxWorkGhzMinutes, Setting.Clients);
         var (published, exact) = (LeaderRule.PublishedComplete, LeaderRule.Exact);
         Reading<Trade>[] readings =
@@ -56,6 +57,7 @@ internal sealed class Fig5() : Reproduction(
     private Reading<Trade> Play(
         string name, double[] works, Func<int, double> share, LeaderRule owner, ClientRule client)
     {
+        // The budget for training: what is left after reserving every client's maximum payment for mining.
         var budget = Setting.Budget - (Setting.Clients * Setting.MiningBound);
         return new Reading<Trade>(
             name,
@@ -71,9 +73,16 @@ internal sealed class Fig5() : Reproduction(
             ]);
     }
 
+    /// <summary>
+    /// Computes the clients' Shapley values. All works are below the default target of 10 GHz min, so a closed form
+    /// applies and the two arguments for random sampling are not used.
+    /// </summary>
     private static ShapleyValues ComputeShapley(double[] works) =>
         ShapleyValues.Of(new ContributionGame(works, new ContributionOptions()), orders: 2, new RandomStream(0));
 
+    /// <summary>
+    /// Checks that no share of the budget is negative: as printed, and with negative values replaced by 0.
+    /// </summary>
     private static Claim CheckShares(double[] works)
     {
         var shapley = ComputeShapley(works);
@@ -94,8 +103,8 @@ internal sealed class Fig5() : Reproduction(
     }
 
     /// <summary>
-    /// Checks whether Shapley values distinguish clients. As printed, G in Eq. (5) is the mean over all clients,
-    /// whatever the set.
+    /// Checks whether clients with different work get different Shapley values. As printed, G in Eq. (5) is the mean
+    /// over all clients, so every set has the same value and every Shapley value is 0.
     /// </summary>
     private static Claim CheckContributions()
     {
@@ -108,6 +117,7 @@ internal sealed class Fig5() : Reproduction(
             CheckSpread("as printed, G the mean over all clients", _ => game.Value(works.Length, works.Sum())),
             CheckSpread("G the mean over the set", game.Value));
 
+        // The function gives the value of a set of clients, which is passed as a bit mask.
         Finding CheckSpread(string reading, Func<uint, double> value)
         {
             var values = ShapleyEnumeration.Of(works.Length, value);
@@ -137,6 +147,7 @@ internal sealed class Fig5() : Reproduction(
         readings.Claim(
             "Fig. 5, left", "The frequency of training rises with the work of training", Course.Rises,
             trade => trade.Reply.TrainingGhz),
+        // The next two claims compare with the axis ranges of the paper's figure.
         new Claim(
             "Fig. 5, right", "Prices stay within the axis, 0 to 10", "greatest price of training",
             [
@@ -158,6 +169,9 @@ internal sealed class Fig5() : Reproduction(
     private static (double Min, double Max) GetRange(Reading<Trade> reading, Func<Trade, double> quantity) =>
         (reading.Points.Min(point => quantity(point.At)), reading.Points.Max(point => quantity(point.At)));
 
+    /// <summary>
+    /// Checks that the price and the frequency of mining each vary by a factor of at most 1.25 over all clients.
+    /// </summary>
     private static Finding CheckMiningIsSteady(Reading<Trade> reading)
     {
         double Ratio(Func<Trade, double> quantity)

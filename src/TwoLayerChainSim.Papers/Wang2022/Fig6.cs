@@ -42,6 +42,7 @@ internal sealed class Fig6() : Reproduction(
                 statedChip.Claim(
                     "Fig. 6", "The frequency of mining falls with the unit price of training", Course.Falls,
                     ClientReplies.MiningGhz),
+                // The paper's figure has an axis of 0 to 5 GHz. Index 0 is Theorem 3.1 and index 1 the exact optimum.
                 new Claim(
                     "Fig. 6",
                     "Frequencies stay within the axis, 0 to 5 GHz",
@@ -79,6 +80,10 @@ internal sealed class Fig6() : Reproduction(
             FormattableString.Invariant($"{reading.Name}, ρ = {chip}"), reading.Points[^1].At.TrainingGhz, low: 0,
             high: 5);
 
+    /// <summary>
+    /// Checks that the reply of Theorem 3.1 never mines at a loss, which Eq. (9) forbids. Prices at which training
+    /// alone uses up the deadline are not counted.
+    /// </summary>
     private Claim CheckTheorem31(IReadOnlyList<(double Price, ClientReply Reply)> points)
     {
         var losing =
@@ -91,6 +96,7 @@ internal sealed class Fig6() : Reproduction(
                 $"prices of the sweep at which mining runs at a loss, Eq. (9), with ρ = {SecondChipConstant}: none"),
             Judge.That(
                 Finding.AsPublished, losing.Length == 0,
+                // Prints how many of the counted prices give a loss, and the highest such price.
                 $"at a loss at {losing.Length} of {points.Count - late} prices that leave time, the greatest "
                     + Judge.Text(losing.DefaultIfEmpty(0).Max())));
     }

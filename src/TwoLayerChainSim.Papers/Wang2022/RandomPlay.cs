@@ -22,6 +22,7 @@ internal static class RandomPlay
     {
         for (var draw = 0; draw < MaxDraws; draw++)
         {
+            // The durations in minutes: work in GHz min divided by a frequency in GHz.
             var training =
                 work.TrainingGhzMinutes / DrawFrequency(work, work.TrainingGhzMinutes, prices.TrainingPerMinute, draws);
             var mining =
@@ -30,6 +31,7 @@ internal static class RandomPlay
             {
                 var forTraining = prices.TrainingPerMinute * training;
                 var forMining = prices.MiningPerMinute * mining;
+                // Interior only marks the client as taking part; the reply is not an optimum.
                 return ClientReply.Paid(
                     ReplyKind.Interior,
                     work,
@@ -67,6 +69,7 @@ internal static class RandomPlay
     private static double DrawFrequency(ClientWork work, double taskGhzMinutes, double price, RandomStream draws)
     {
         var slowest = taskGhzMinutes / work.DeadlineMinutes;
+        // A minute at frequency q costs ChipConstant × q³ in energy, which must not exceed the price per minute.
         var fastest = Math.Cbrt(price / work.ChipConstant);
         return slowest + (draws.NextOpenDouble() * (fastest - slowest));
     }

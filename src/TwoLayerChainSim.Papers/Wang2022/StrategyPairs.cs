@@ -10,7 +10,10 @@ public readonly record struct PairUtility(Estimate Clients, Estimate Owner);
 /// The utilities in Fig. 2 of Wang et al. 2022 for a number of identical clients, under each pair of a client strategy
 /// and a pricing strategy of the model owner.
 /// </summary>
-/// <remarks>Theorem 3.1 is the paper's client strategy, and Theorem 3.2 its pricing strategy.</remarks>
+/// <remarks>
+/// Theorem 3.1 is the paper's client strategy, and Theorem 3.2 its pricing strategy. Each client's share of the
+/// budget bounds its payments; "cut at the bounds" means that a higher payment is reduced to that bound.
+/// </remarks>
 /// <param name="Published">Theorem 3.1 against Theorem 3.2.</param>
 /// <param name="ExactClient">
 /// Clients that maximise their utility against Theorem 3.2, payments cut at the bounds.
@@ -33,6 +36,7 @@ internal sealed record StrategyPairs(
     {
         var work = setting.Client;
         var bounds = setting.EqualBounds(clients);
+        // The prices of Theorem 3.2, which also serve as the upper limits of random prices, and the optimal prices.
         var published = LeaderRule.PublishedComplete.Quote(work, bounds)!.Value;
         var exact = LeaderOptimum.Of(work, bounds)!.Value.Prices;
 
@@ -44,6 +48,7 @@ internal sealed record StrategyPairs(
                 ToExactEstimate(clients * setting.OwnerUtility(work, reply)));
         }
 
+        // Pairs that use the same stream name get the same random draws.
         PairUtility PlayRandomly(string streamName, Func<RandomStream, ClientReply> play) =>
             EstimateUtilities(setting, work, clients, settings, streamName, play);
 
@@ -61,6 +66,7 @@ internal sealed record StrategyPairs(
             ExactAgainstRandom: PlayRandomly("random-owner", draws => AgainstRandom(ClientRule.Capped, draws)),
             BothRandom: PlayRandomly("both-random", draws =>
             {
+                // Draw prices that a client of Theorem 3.1 would accept; the client then replies at random.
                 var prices = RandomPlay.DrawPrices(work, published, bounds, ClientRule.Published, draws).Prices;
                 return RandomPlay.DrawReply(work, prices, bounds, isCapped: true, draws);
             }));

@@ -18,7 +18,9 @@ public sealed record WangSetting
     /// <summary>Work of mining ψ in GHz min. Default 5; the paper does not state it.</summary>
     public double Mining { get; init; } = 5;
 
-    /// <summary>Chip constant ρ: one GHz min of work at q GHz costs ρ q² in energy. Default 0.01.</summary>
+    /// <summary>
+    /// Chip constant ρ: the energy for one GHz min of work at q GHz costs ρ q² units of money. Default 0.01.
+    /// </summary>
     public double ChipConstant { get; init; } = 0.01;
 
     /// <summary>Deadline T in min. Default 15.</summary>
@@ -46,13 +48,14 @@ public sealed record WangSetting
     };
 
     /// <summary>
-    /// Returns the payment bounds for each of some identical clients, which share the budget equally.
+    /// Returns the bounds on one client's payments for training and for mining, if the given number of clients share
+    /// the budget equally. Training gets what the mining bound leaves of a client's share.
     /// </summary>
     public PaymentBounds EqualBounds(int clients) => new((Budget / clients) - MiningBound, MiningBound);
 
     /// <summary>
-    /// Returns one client's contribution to the model owner's utility, Eq. (2), where the model is worth its training
-    /// work.
+    /// Returns one client's contribution to the model owner's utility, Eq. (2): the worth that it adds to the model,
+    /// taken to equal its training work, minus its weighted time and payment.
     /// </summary>
     public double OwnerUtility(ClientWork client, ClientReply reply, double paid) =>
         client.TrainingGhzMinutes - (Weight * (reply.TrainingMinutes + reply.MiningMinutes + paid));

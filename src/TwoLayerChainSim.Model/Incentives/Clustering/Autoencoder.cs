@@ -38,6 +38,7 @@ internal sealed class Autoencoder
             AddGradient(points);
             foreach (var layer in _layers)
             {
+                // One Adam update, which also resets the layer's gradient to 0.
                 layer.Step(step, LearningRate);
             }
         }
@@ -49,6 +50,7 @@ internal sealed class Autoencoder
     /// <summary>Adds the gradient of the mean squared reconstruction error to the gradients of the layers.</summary>
     public void AddGradient(IReadOnlyList<double[]> points)
     {
+        // outputs[l] is the input of layer l, and outputs[l + 1] is its output.
         var outputs = new double[_layers.Length + 1][];
         foreach (var point in points)
         {

@@ -3,6 +3,7 @@ namespace TwoLayerChainSim.Model.Incentives.Clustering;
 /// <summary>A dense layer, y = Wx + b or y = tanh(Wx + b), trained with Adam (Kingma and Ba 2015).</summary>
 internal sealed class AutoencoderLayer
 {
+    // Adam's decay rates of the first and second moments, and its guard against division by zero.
     private const double FirstDecay = 0.9;
     private const double SecondDecay = 0.999;
     private const double Epsilon = 1e-8;
@@ -46,6 +47,7 @@ internal sealed class AutoencoderLayer
         var output = new double[Outputs];
         for (var o = 0; o < Outputs; o++)
         {
+            // Start with the bias of this output; the biases are stored after the weights.
             var sum = Parameters[(Outputs * _inputs) + o];
             for (var i = 0; i < _inputs; i++)
             {

@@ -6,6 +6,7 @@ public enum ClusteringMethod
     [Choice("By z-scores of six features of reputation and behaviour", "[P]")]
     KMeans,
 
+    // The network is an autoencoder with these layer widths; the two numbers are its middle layer.
     [Choice("By the two numbers to which a 6-8-2-8-6 network reduces these scores", "Feng 2022; [P] network")]
     Autoencoder,
 }

@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.Incentives.Clustering;
 
-/// <summary>The assignment of devices to the types for which the contract incentive offers one item each.</summary>
+/// <summary>
+/// The assignment of devices to types. The contract incentive offers each type its own CPU frequency and reward.
+/// </summary>
 /// <remarks>
 /// It stands in for the learned clustering of Feng et al. 2022, whose network the paper does not give. Devices below
 /// the minimum reputation are rejected. The others are clustered by k-means, on the z-scores of their features or on
@@ -32,6 +34,8 @@ public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<doubl
         var scores = KMeans.ZScores([.. trusted.Select(n => ToVector(devices[n]))]);
         var points = options.Method == ClusteringMethod.Autoencoder ? Encode(scores, stream) : scores;
         var clusters = KMeans.Of(points, options.Types, Restarts, stream);
+        // The devices of each cluster, with the clusters ordered by mean reputation. Members gives the cluster of each
+        // clustered point, so it is indexed by a device's position in "trusted".
         int[][] ranked =
         [
             .. trusted.GroupBy(n => clusters.Members[Array.IndexOf(trusted, n)])

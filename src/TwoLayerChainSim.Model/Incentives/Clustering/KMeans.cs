@@ -57,6 +57,7 @@ public static class KMeans
     {
         List<double[]> centres = [points[stream.NextInt(points.Count)]];
         var distances = points.Select(point => SquaredDistance(point, centres[0])).ToArray();
+        // A total of 0 means that every point coincides with a centre, so no further centre can be chosen.
         while (centres.Count < clusters && distances.Sum() is > 0 and var total)
         {
             var drawn = Draw(distances, stream.NextDouble() * total);
@@ -97,6 +98,7 @@ public static class KMeans
     /// <param name="centres">The initial centres, at most one per distinct point; updated in place.</param>
     internal static Clusters RunLloyd(IReadOnlyList<double[]> points, List<double[]> centres)
     {
+        // The cluster of each point; -1 until the first assignment.
         var members = new int[points.Count];
         Array.Fill(members, -1);
         for (var pass = 0; Assign(points, centres, members) && pass < MaxPasses; pass++)

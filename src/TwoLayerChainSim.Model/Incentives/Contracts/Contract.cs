@@ -77,10 +77,14 @@ public sealed class Contract
     /// Adds the rewards of Eq. (36) to the frequencies. The first type is paid exactly its cost; each higher type is
     /// paid just enough not to prefer the item below its own.
     /// </summary>
-    /// <remarks>Erratum: Eq. (35) prints the rule of the first type for every type.</remarks>
+    /// <remarks>
+    /// Erratum: Eq. (35) of the paper says that every type is paid exactly its cost; that holds only for the first.
+    /// </remarks>
     private ContractItem[] CreateItems(double[] frequencies)
     {
         var items = new ContractItem[frequencies.Length];
+        // Every reward covers the energy of sending the update. Each type then adds what it would cost that type to
+        // train at its own frequency instead of at the frequency of the type below.
         var reward = Options.EnergyCost * Options.CommunicationEnergy;
         var previousEnergy = 0.0;
         for (var n = 0; n < items.Length; n++)
@@ -97,6 +101,7 @@ public sealed class Contract
     private double SumOverWorkers(Func<int, double> amountOfType) =>
         Options.Workers * Options.Types.Select((type, n) => type.Share * amountOfType(n)).Sum();
 
+    // Objection is null unless a setting makes every contract infeasible.
     private static ContractOptions Validate(ContractOptions options) => options.Objection is var (key, allowed)
         ? throw new ArgumentException($"contract: {key} must be {allowed}", nameof(options))
         : options;

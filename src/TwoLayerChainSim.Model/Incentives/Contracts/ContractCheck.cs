@@ -26,6 +26,7 @@ public static class ContractCheck
         {
             var own = options.WorkerUtility(n, items[n]);
             var time = options.Time(n, items[n].Frequency);
+            // The time of one local iteration. Both it and the whole global iteration must fit the time limit.
             var iteration = options.IterationCycles / items[n].Frequency;
             Check(own >= -tolerance, $"IR: type {n + 1} would lose {-own:g6}");
             Check(time < options.LongestTime, $"type {n + 1} would need {time:g6}, T_max is {options.LongestTime}");

@@ -49,6 +49,7 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         var types =
             DeviceTypes.Of(
                 _records.GetFeatures(jobs), options.Clustering, streams.Stream("device-types", task, episode));
+        // A device whose reputation is too low has no type. If no device has one, there is no contract.
         var contract = types.Shares.Count > 0
             ? Contract.Make(options.ProblemFor(types.Shares, types.TypeOf.Count(type => type is not null)))
             : null;
@@ -63,10 +64,12 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     {
         var trainingRewards = work.Used.Where(_agreed.ContainsKey)
             .Select(device => CreatePayment(device, _agreed[device].Reward));
+        // Proposers of local blocks get a fixed reward, and devices are paid per megabyte sent to other devices.
         var blockRewards = work.Proposers
             .Select(proposer => new Payment(proposer, Tokens.FromTokens(options.BlockReward)));
         var relayRewards = work.D2dBits.Select(sent =>
             CreatePayment(sent.Device, Tokens.FromTokens(options.RelayReward * sent.Bits / BitsPerMegabyte)));
+        // A device whose update was rejected loses all its rewards, including those for blocks and relaying.
         var rejected = work.Refused.ToHashSet();
         return
         [
@@ -121,6 +124,7 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         return new DeviceTerms(job.Device)
         {
             TrainingHz = ToHertz(item),
+            // Patience is the factor by which a device may exceed its expected time for training and consensus.
             DeadlineSeconds = options.Patience * (seconds + (job.ConsensusCycles / job.FrequencyMaxHz)),
             Reason = reason,
         };

@@ -29,6 +29,8 @@ public sealed record ContractIncentiveOptions
     [Setting("Logarithm in the local iterations log(1/accuracy) of a type", "[P]; not given")]
     public IterationLogarithm Logarithm { get; init; } = PaperDefaults.Logarithm;
 
+    // A global iteration is one episode. The limit is in the paper's unnamed time unit and must exceed the fixed
+    // communication time of 10.
     [Setting("Time limit of a global iteration", Kang, 10.001, 1e9)]
     public double LongestTime { get; init; } = PaperDefaults.LongestTime;
 
@@ -44,6 +46,7 @@ public sealed record ContractIncentiveOptions
     [Setting("Energy per cycle divided by the squared frequency", Kang, 1e-9, 1e9)]
     public double EnergyCoefficient { get; init; } = PaperDefaults.EnergyCoefficient;
 
+    // The contract's frequencies have no unit and are typically 0.5 to 0.7; this setting converts them to Hz.
     [Setting(
         "CPU frequency per frequency unit of the contract; items of 0.5 to 0.7 then fit devices of 1 to 3 GHz", "[P]",
         "1 kHz", "1000 GHz")]

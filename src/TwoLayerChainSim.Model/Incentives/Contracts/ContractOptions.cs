@@ -47,6 +47,7 @@ public sealed record ContractOptions
     [Setting("Energy coefficient of a chip", Kang, 1e-9, 1e12)]
     public double EnergyCoefficient { get; init; } = 2;
 
+    // The publisher's satisfaction is this weight times ln(time limit - time taken), so it prefers fast workers.
     [Setting("Weight of the publisher's satisfaction", Kang, 1e-9, 1e12)]
     public double SatisfactionWeight { get; init; } = 800;
 
@@ -131,6 +132,7 @@ public sealed record ContractOptions
                 return ("longest-time", Invariant($"greater than the communication time {CommunicationTime}"));
             }
 
+            // Type 1 is the lowest type, and T_max is the time limit.
             return Budget <= LeastBudget() * (1 + 1e-9)
                 ? ("budget", Invariant($"greater than {LeastBudget():g6}: what type 1 needs to finish by T_max"))
                 : null;

@@ -22,6 +22,7 @@ public readonly record struct ContractItem(double Frequency, double Reward);
 /// </remarks>
 public enum IterationLogarithm
 {
+    // Each description says how the base affects the optimal frequencies of the types.
     [Choice("Frequencies of items come out in order", "[P]")]
     Base10,
 

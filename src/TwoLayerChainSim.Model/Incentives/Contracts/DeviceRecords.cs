@@ -17,11 +17,13 @@ internal sealed class DeviceRecords(int rounds)
         var used = work.Used.ToHashSet();
         var rejected = work.Refused.ToHashSet();
         var late = work.Late.ToHashSet();
+        // Either every update has a parameter change (Delta), or none has, as in timing-only runs. The similarities
+        // therefore have the same indices as the updates.
         ImmutableArray<ModelUpdate> deltas =
         [
             .. from update in work.Updates
                where update.Delta is not null
-               select new ModelUpdate(update.Device, 1, update.Delta),
+               select new ModelUpdate(update.Device, Weight: 1, update.Delta),
         ];
         var similarities = deltas.Length > 0 ? UpdateQuality.CosinesToMedian(deltas) : new double[work.Updates.Count];
         foreach (var (i, update) in work.Updates.Index())
@@ -61,6 +63,7 @@ internal sealed class DeviceRecords(int rounds)
                     .Select(round => round.IsAccepted == true ? 1.0 : 0).DefaultIfEmpty(0.5).Average(),
                 Similarity: known.Select(round => round.Similarity).DefaultIfEmpty(0).Average(),
                 ElapsedRatio: known.Select(round => round.ElapsedRatio).OfType<double>().DefaultIfEmpty(1).Average(),
+                // The training cycles stand in for the number of samples.
                 RelativeSamples: job.TrainingCycles / meanCycles,
                 CompletionRate: known.Select(round => round.IsComplete ? 1.0 : 0).DefaultIfEmpty(1).Average());
         })];

@@ -31,8 +31,9 @@ internal sealed class FrequencyProgram
         var iterations = Enumerable.Range(0, types.Count).Select(options.Iterations).ToArray();
         _cycles = [.. iterations.Select(count => count * options.IterationCycles)];
 
-        // Eq. (37): g_n = p_n I_n + (I_n − I_{n+1}) Σ_{i>n} p_i, where p_n is the share of type n and I_n = ψ/θ_n its
-        // number of local iterations. Erratum: the conference version prints 1/θ_{n+1} for ψ/θ_{n+1}.
+        // Eq. (37): g_n = p_n I_n + (I_n − I_{n+1}) Σ_{i>n} p_i, where p_n is the share of type n and I_n its number of
+        // local iterations. The second term is the extra reward that keeps higher types from choosing the item of type
+        // n. Erratum: the paper writes I_n as ψ/θ_n, and its conference version omits ψ in I_{n+1}.
         _weights = new double[types.Count];
         double higherShare = 0;
         for (var n = types.Count - 1; n >= 0; n--)
@@ -54,6 +55,7 @@ internal sealed class FrequencyProgram
             return (blocks, 0);
         }
 
+        // A larger multiplier lowers the rewards. First is the smallest one at which they fit the budget.
         var multiplier = Bisection.Of(0, 1, trial => TotalReward(SolveBlocks(trial, isIroned)) > _options.Budget).First;
         return (SolveBlocks(multiplier, isIroned), multiplier);
     }
@@ -67,6 +69,10 @@ internal sealed class FrequencyProgram
             * (_options.CommunicationEnergy + (_options.EnergyCoefficient * _options.IterationCycles * energy));
     }
 
+    /// <summary>
+    /// Solves each type in turn. With ironing, a type whose frequency is below that of the previous block is merged
+    /// into that block, and the merged block is solved again.
+    /// </summary>
     private FrequencyBlock[] SolveBlocks(double multiplier, bool isIroned)
     {
         var blocks = new List<FrequencyBlock>();
@@ -100,9 +106,11 @@ internal sealed class FrequencyProgram
         var computingTime = _options.LongestTime - _options.CommunicationTime;
         var cost = 2 * (_options.RewardCost + multiplier) * _options.EnergyCost * _options.EnergyCoefficient
             * _options.IterationCycles * _weights[first..(last + 1)].Sum();
+        // At this frequency the first type of the range would use up the whole time limit.
         var minimum = _cycles[first] / computingTime;
         return Bisection.Of(minimum, 2 * minimum, frequency => Slope(frequency) > 0).First;
 
+        // The derivative of the Lagrangian. A type's satisfaction is its weight times ln(time left before the limit).
         double Slope(double frequency)
         {
             var slope = -cost * frequency;

@@ -74,7 +74,11 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
         return new PublishedSubmission(profit, value, isWithin);
     }
 
-    /// <summary>Lists the offers at which the server's piecewise quadratic utility can have its maximum.</summary>
+    /// <summary>
+    /// Lists the offers at which the server's utility can have its maximum. The rule has up to three pieces (v = 0,
+    /// linear, v = v̄), and the utility is quadratic in s on each. The candidates are therefore the vertices of these
+    /// parabolas and the ends of the pieces.
+    /// </summary>
     private IEnumerable<double> ListCandidateOffers()
     {
         yield return options.MaxProfit;
@@ -109,6 +113,7 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
     /// </summary>
     private double LinearVertex()
     {
+        // The derivative of the submission probability with respect to s, along the linear rule.
         var probabilitySlope = (options.ValueWeight / (2 * (options.LossPerValue - 1) * options.MaxValue))
             + ((1 - options.ValueWeight) / (2 * options.MaxProfit));
         return ((options.Worth + Rule.Offset) / (2 * (Rule.Slope + 1)))

@@ -30,7 +30,7 @@ public readonly record struct SubmissionRule(double Greatest, double Slope, doub
         var weight = options.ValueWeight;
         if (excess > 0 && weight > 0)
         {
-            // Eq. (4) of Hu et al. 2021 in the form a s - b, with A1 = 2 (ηξ - 1).
+            // Eq. (4) of Hu et al. 2021 in the form a s - b; a1 is the paper's abbreviation A1 = 2 (ηξ - 1).
             var a1 = 2 * excess;
             var slope = (1 / a1) - ((1 - weight) * options.MaxValue / (2 * weight * options.MaxProfit));
             return new SubmissionRule(options.MaxValue, slope, options.SensingCost / a1, JumpsAbove: double.NaN);
@@ -38,6 +38,7 @@ public readonly record struct SubmissionRule(double Greatest, double Slope, doub
 
         // The device prefers v̄ to 0 when gain (ε + (1-ε) s/s̄) + (s - sensing cost) ε > 0, with gain = v̄ (1 - ηξ).
         var gain = -excess * options.MaxValue;
+        // That condition is linear in s with this slope; the jump is at its root.
         var rise = weight + ((1 - weight) * gain / options.MaxProfit);
         var jump = rise > 0 ? weight * (options.SensingCost - gain) / rise : double.PositiveInfinity;
         return new SubmissionRule(options.MaxValue, Slope: double.NaN, Offset: double.NaN, jump);

@@ -19,8 +19,8 @@ public sealed record TaskRates
 }
 
 /// <summary>
-/// The bill of a task's requestor: the sensing payments plus the rewards for learning, aggregation and blocks. It is
-/// summed entry by entry, so the total equals the sum of the payments to the micro-token.
+/// The bill of a task's requestor: the payments for sensing data plus the rewards for learning, aggregation and blocks.
+/// Each amount is rounded to micro-tokens before it is added, so the total is exactly the sum of the payments.
 /// </summary>
 public sealed class TaskBill(TaskRates rates)
 {
@@ -32,7 +32,7 @@ public sealed class TaskBill(TaskRates rates)
     /// <summary>The sum of all amounts due.</summary>
     public Tokens Total { get; private set; }
 
-    /// <summary>Adds a sensing payment that an edge server advanced to a device.</summary>
+    /// <summary>Adds the refund of a payment that an edge server made to a device for sensing data.</summary>
     public void AddSensing(Account server, Tokens payment) => Add(server, payment);
 
     /// <summary>Adds one round of learning of one edge server.</summary>

@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
 /// <summary>
-/// An incremental audit of a token ledger. It replays each journal entry once and checks that no account was ever
-/// overdrawn, that every balance matches the journal, and that the supply equals the amount minted.
+/// An incremental audit of a token ledger. It replays each entry of the ledger's journal (its list of mints and
+/// transfers) once. It checks that no account was ever overdrawn, that every balance matches the journal, and that the
+/// supply equals the amount minted.
 /// </summary>
 public sealed class TokenAudit
 {

@@ -18,6 +18,7 @@ public readonly record struct Tokens(long Micro)
     public static Tokens FromTokens(double tokens)
     {
         var micro = Math.Round(tokens * MicroPerToken);
+        // The limit is just below long.MaxValue; the comparison also rejects NaN.
         Require.That(Math.Abs(micro) < 9.2e18, $"{tokens} tokens do not fit an amount");
         return new Tokens((long)micro);
     }

@@ -27,6 +27,7 @@ public sealed class ReputationTrial
     {
         _options = options;
         _streams = streams;
+        // Each worker's probability that a packet arrives; packet loss is the uncertainty of an opinion about it.
         var success = Enumerable.Range(0, Workers).Select(worker =>
             SuccessProbabilityMin
             + ((1 - SuccessProbabilityMin) * streams.Stream("reputation-link", worker).NextDouble()));
@@ -48,6 +49,7 @@ public sealed class ReputationTrial
             var (accepted, rejected) = SimulateTasks(publisher, worker, week);
             if (publisher < HonestPublishers)
             {
+                // A week is one time slot of the reputation model. Each accepted update is paid one token.
                 _book.RecordSlot(publisher, worker, accepted, rejected);
                 selected[(int)group]++;
                 paid[(int)group] += accepted;

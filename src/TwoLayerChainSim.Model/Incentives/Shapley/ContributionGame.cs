@@ -11,6 +11,7 @@ public enum ContributionReading
     [Choice("By the distance of its mean training work from the target", "arXiv:2202.10938, (5)")]
     Mean,
 
+    // That is, the set's total work divided by the number of all clients, not only those in the set.
     [Choice("By the distance of its total training work, divided among all devices", "[P]")]
     Sum,
 
@@ -77,6 +78,7 @@ public sealed class ContributionGame(IReadOnlyList<double> works, ContributionOp
     public double Value(uint members)
     {
         double work = 0;
+        // Visit each set bit; rest &= rest - 1 clears the lowest one.
         for (var rest = members; rest != 0; rest &= rest - 1)
         {
             work += Works[System.Numerics.BitOperations.TrailingZeroCount(rest)];

@@ -36,6 +36,10 @@ public static class ShapleyBySubsetSums
         return [.. game.Works.Select(work => byWork[work])];
     }
 
+    /// <summary>
+    /// Returns a client's Shapley value: its mean marginal contribution to the sets of each size, averaged over the
+    /// sizes.
+    /// </summary>
     private static double ComputeClientValue(ContributionGame game, int ownWork)
     {
         var others = game.Works.Select(work => (int)work).ToList();
@@ -70,6 +74,7 @@ public static class ShapleyBySubsetSums
         counts[0][0] = 1;
         var seen = 0;
         var maxSum = 0;
+        // Add one client at a time. Sizes are visited downwards, so that no subset gets the same client twice.
         foreach (var work in works)
         {
             for (var size = seen++; size >= 0; size--)

@@ -35,14 +35,15 @@ public static class ShapleyClosedForm
     private static double MeanOfOthers(ContributionGame game, double work, double total) =>
         game.Works.Count == 1 ? 0 : (total - work) / (game.Works.Count - 1);
 
-    // A client that joins s ≥ 1 others moves their mean by (work - mean) / (s+1). In expectation, that mean is the mean
-    // of all other clients.
+    // Joining the empty set gains the client's work. Joining s ≥ 1 others raises their mean by (work - mean) / (s+1),
+    // where the expected mean is that of all other clients. Summing 1/(s+1) over the sizes gives the harmonic number.
     private static double ValueBelowTarget(ContributionGame game, double work, double othersMean)
     {
         var harmonic = Harmonic(game.Works.Count);
         return (harmonic * work) - ((harmonic - 1) * othersMean);
     }
 
+    // Above the target, joining the empty set gains 2 target - work, and raising a mean is a loss.
     private static double ValueAboveTarget(ContributionGame game, double work, double othersMean) =>
         (2 * game.Target) - work - ((Harmonic(game.Works.Count) - 1) * (work - othersMean));
 
@@ -52,7 +53,8 @@ public static class ShapleyClosedForm
         var target = game.Target;
         var variance = n == 0 ? 0 : Math.Max(0, (SumOfSquares(game, othersMean) - Square(work - othersMean)) / n);
 
-        // Sum the expected marginal contributions to sets of 0 to n other clients.
+        // Sum the expected marginal contributions to sets of 0 to n other clients. Each is the expected squared
+        // distance before joining minus that after, by E[(mean - target)²] = variance of the mean + squared bias.
         var sum = Square(target) - Square(work - target);
         for (var size = 1; size <= n; size++)
         {

@@ -71,6 +71,8 @@ public sealed record ShapleyValues(
     /// </summary>
     private static ShapleyValues FromExactValues(ContributionGame game, double[] values, ShapleyMethod method)
     {
+        // The rounding error scales with the largest number in the computation: the largest work in the linear closed
+        // forms, and otherwise the largest value that a set can have (Ceiling).
         var isLinear = method == ShapleyMethod.ClosedForm && game.Reading != ContributionReading.Squared;
         var rounding = 1e-12 * (isLinear ? game.Works.Max() : game.Ceiling);
         double[] cleaned = [.. values.Select(value => Math.Abs(value) > rounding ? value : 0)];

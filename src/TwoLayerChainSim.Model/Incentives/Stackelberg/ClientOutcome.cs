@@ -9,7 +9,10 @@ public enum ClientDecision
     /// <summary>The client works at the prices first quoted.</summary>
     AsQuoted,
 
-    /// <summary>The client declined the first prices and works at those of <see cref="LeaderOptimum"/>.</summary>
+    /// <summary>
+    /// The client declined the first prices and works at the cheapest prices that cover its energy
+    /// (<see cref="LeaderOptimum"/>).
+    /// </summary>
     Requoted,
 
     /// <summary>The client does only part of its training, at the prices of <see cref="LeaderOptimum"/>.</summary>

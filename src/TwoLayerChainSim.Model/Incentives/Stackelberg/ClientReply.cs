@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 public enum ReplyKind
 {
     /// <summary>
-    /// The client trains as fast as the price covers, Eq. (8), or its CPU allows. This is the solution of Theorem 3.1.
+    /// The client trains at the highest frequency whose energy the price still covers, Eq. (8), and that its CPU
+    /// allows. This is the solution of Theorem 3.1.
     /// </summary>
     ShortestTraining,
 
@@ -17,7 +18,9 @@ public enum ReplyKind
     /// </summary>
     Interior,
 
-    /// <summary>The client mines as fast as the price covers, Eq. (9), or its CPU allows.</summary>
+    /// <summary>
+    /// The client mines at the highest frequency whose energy the price still covers, Eq. (9), and that its CPU allows.
+    /// </summary>
     ShortestMining,
 
     /// <summary>There is nothing to mine.</summary>
@@ -54,7 +57,9 @@ public readonly record struct ClientReply(
     ReplyKind Kind, double TrainingMinutes, double MiningMinutes, double TrainingGhz, double MiningGhz,
     double TrainingPaid, double MiningPaid, double Utility)
 {
-    /// <summary>True when the client takes part.</summary>
+    /// <summary>
+    /// True when the client takes part, which it does in all kinds that are declared before OutOfTime.
+    /// </summary>
     public bool TakesPart => Kind < ReplyKind.OutOfTime;
 
     /// <summary>Sum of the payments for training and mining.</summary>

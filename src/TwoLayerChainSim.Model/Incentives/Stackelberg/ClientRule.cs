@@ -43,6 +43,7 @@ public static class ClientStrategy
             ClientRule.Published => ReplyByTheorem(work, prices),
             ClientRule.JointIr => ReplyWithJointRationality(work, prices),
             ClientRule.Capped => ReplyToCappedPayments(work, prices, bounds),
+            // Exact: each task must last at least long enough for its payment to cover its energy.
             _ => MaximiseUtility(
                 work, prices, work.ShortestPaidMinutes(work.TrainingGhzMinutes, prices.TrainingPerMinute),
                 work.ShortestPaidMinutes(work.MiningGhzMinutes, prices.MiningPerMinute)),
@@ -52,6 +53,7 @@ public static class ClientStrategy
     private static ClientReply MaximiseUtility(
         ClientWork work, Prices prices, double shortestTraining, double shortestMining)
     {
+        // The callback is the slope of the payment: a minute moved from mining to training earns the price difference.
         var (kind, training, mining) = DeadlineSplit.FindBest(
             work, shortestTraining, shortestMining, _ => prices.TrainingPerMinute - prices.MiningPerMinute);
         return kind == ReplyKind.OutOfTime
@@ -100,7 +102,8 @@ public static class ClientStrategy
 
     /// <summary>
     /// Responds by Theorem 3.1, Eqs. (11) and (12): train at the speed at which the payment just covers the energy, and
-    /// mine for the rest of the deadline. This is optimal only if a minute of mining gains at least as much there.
+    /// mine for the rest of the deadline. This is optimal only if moving a minute from mining to training would not
+    /// raise the utility.
     /// </summary>
     /// <remarks>
     /// Deviation: the theorem ignores Eq. (9) and the maximum frequency. A client whose reply violates them takes no

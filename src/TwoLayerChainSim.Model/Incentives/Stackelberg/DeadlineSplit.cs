@@ -22,6 +22,7 @@ internal static class DeadlineSplit
         ClientWork work, double shortestTraining, double shortestMining, Func<double, double> paymentSlope)
     {
         var deadline = work.DeadlineMinutes;
+        // The negated comparison also treats NaN as not fitting.
         if (!(shortestTraining + shortestMining <= deadline * (1 + RelativeSlack)))
         {
             return (ReplyKind.OutOfTime, 0, 0);

@@ -27,7 +27,8 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
             return null;
         }
 
-        // Both speeds are equal unless a bound asks for more time in one of the tasks.
+        // Split the deadline in proportion to the work, which gives both tasks the same frequency. If a task's energy
+        // would then exceed its payment bound, that task gets more time.
         var unbounded = deadline * training / (training + mining);
         var trainingMinutes = Math.Min(Math.Max(unbounded, shortestTraining), deadline - shortestMining);
         var miningMinutes = deadline - trainingMinutes;

@@ -55,7 +55,8 @@ public static class LeaderPricing
 
     /// <summary>
     /// Returns the prices of <see cref="LeaderOptimum"/> plus a margin, so that the client strictly gains by taking
-    /// part. Raising equal prices alike does not change its speeds. A price is not raised beyond its payment bound.
+    /// part. If both prices are equal, raising both by the same share leaves the client's frequencies unchanged. A
+    /// price keeps its value if the raised payment would exceed its bound.
     /// </summary>
     private static Prices? QuoteOptimum(ClientWork work, PaymentBounds bounds, double margin)
     {

@@ -16,6 +16,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     /// <summary>Number of random orders used if the Shapley values have to be sampled.</summary>
     private const int ShapleyOrders = 4000;
 
+    /// <summary>The largest training work of any client; the posted-price rule sets one price that covers it.</summary>
     private readonly double _largestGhzMinutes = clients.Max(client => client.TrainingGhzMinutes);
 
     /// <summary>Plays a round.</summary>
@@ -113,6 +114,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     /// </summary>
     private void CutWork(ClientOutcome[] outcomes)
     {
+        // A minimum share of 1 means that work may not be cut.
         if (options.WorkShareMin == 1)
         {
             return;
@@ -150,6 +152,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
             return;
         }
 
+        // The total training work of the clients accepted so far.
         double work = 0;
         foreach (var i in Enumerable.Range(0, outcomes.Length)
             .Where(i => outcomes[i].TakesPart)

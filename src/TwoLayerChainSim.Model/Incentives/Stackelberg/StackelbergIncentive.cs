@@ -38,6 +38,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
             return [.. jobs.Select(job => new DeviceTerms(job.Device))];
         }
 
+        // Without a configured deadline, it is the time that the busiest device needs at the frequency PaceHz.
         var deadlineSeconds =
             options.DeadlineSeconds > 0 ? options.DeadlineSeconds : jobsWithWork.Max(TotalCycles) / options.PaceHz;
         var clients = jobsWithWork.Select(job => new ClientWork
@@ -97,6 +98,8 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
             Client = options.Client,
             Leader = options.Leader,
             Margin = options.Margin,
+            // The model's worth is ValueScale × (1 - exp(-work / ValueReference)). The reference is the work of
+            // ModelValueDevices average devices.
             Value = ModelValue.Saturating,
             ValueScale = options.ModelValue,
             ValueReference = options.ModelValueDevices * mean,

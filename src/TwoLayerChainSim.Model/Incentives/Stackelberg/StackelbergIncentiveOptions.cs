@@ -25,6 +25,7 @@ public sealed record StackelbergIncentiveOptions
         Wang + " (0.01)", 1e-9, 1e9, Name = "rho")]
     public double ChipConstant { get; init; } = 1;
 
+    // The "exact" leader pays the lowest prices that devices accept. The "published" leaders use the paper's formulas.
     [Setting(
         "Tokens per episode and task. For the exact leader only a cap, with no effect until payments reach it "
             + "(the default is far above them); the published leaders spend it",
@@ -65,6 +66,7 @@ public sealed record StackelbergIncentiveOptions
         "[P] within 1 to 3 GHz", "1 kHz", "1000 GHz")]
     public double PaceHz { get; init; } = 1.5e9;
 
+    // At the optimal prices a device gains exactly nothing (the "knife's edge"). The markup makes it strictly gain.
     [Setting("Markup on the optimal prices; changes payments only", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// <summary>The function that gives a model's worth to its owner from the total training work X.</summary>
 public enum ModelValue
 {
+    // The descriptions are formulas; value-scale and value-reference are keys of StackelbergOptions.
     [Choice("value-scale X", "[P]")]
     Linear,
 
@@ -46,6 +47,7 @@ public sealed record StackelbergOptions
     [Setting("How the model owner sets prices", Wang)]
     public LeaderRule Leader { get; init; } = LeaderRule.Exact;
 
+    // At the exact prices a client gains nothing (the "knife's edge"). The markup makes it strictly gain.
     [Setting("Markup on the exact prices", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 

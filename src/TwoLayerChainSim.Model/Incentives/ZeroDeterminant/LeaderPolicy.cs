@@ -17,6 +17,7 @@ public enum LeaderPolicy
     [Choice("Does what the requestor did: the zero-determinant strategy of chi 1 and phi 1/5", "Hu 2021, Fig. 7")]
     TitForTat,
 
+    // The leader repeats its move if the requestor paid, and switches if it did not.
     [Choice("Repeats what paid and changes what did not", "Hu 2021, Fig. 7")]
     WinStayLoseShift,
 

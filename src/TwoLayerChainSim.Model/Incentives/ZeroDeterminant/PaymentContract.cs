@@ -48,6 +48,7 @@ public sealed class PaymentContract(
             _ => PaymentOutcome.Dd,
         };
         var round = new PaymentRound(outcome, game.Leader[outcome], game.Requestor[outcome]);
+        // A requestor that starts with two equal probabilities adapts them as one.
         var isShared = firstMix.AfterCooperation == firstMix.AfterDefection;
         _states[requestor] = new PaymentState(
             state.Rounds + 1, outcome, state.Mix.Adapt(requestorPolicy, round, game, leader, rate, isShared));

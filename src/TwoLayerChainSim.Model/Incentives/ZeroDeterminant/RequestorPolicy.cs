@@ -12,6 +12,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// </remarks>
 public enum RequestorPolicy
 {
+    // To "climb" a payoff is to take a gradient step on it. There is one round per block.
     [Choice("Climbs its long-run payoff", "Press 2012")]
     LongRunGradient,
 

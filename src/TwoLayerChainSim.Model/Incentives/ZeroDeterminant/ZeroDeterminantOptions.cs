@@ -29,8 +29,8 @@ public sealed record ZeroDeterminantOptions
     /// <param name="slope">χ, at least <see cref="LeastSlope"/>.</param>
     public static double GreatestScale(PaymentGameOptions game, double slope)
     {
-        // With the terms b: p_cd = 1 + φ b_cd with b_cd < 0, and p_dc = φ b_dc. The order of the payoffs gives b_dd <
-        // b_dc, so p_dd never binds.
+        // With the terms b of ComputeTerms, the probabilities are p_cd = 1 + φ b_cd, p_dc = φ b_dc and p_dd = φ b_dd.
+        // As b_cd < 0, the limits are p_cd ≥ 0 and p_dc ≤ 1. The payoffs give b_dd < b_dc, so p_dd adds no limit.
         var terms = ComputeTerms(game, slope);
         return 1 / Math.Max(-terms.Cd, terms.Dc);
     }
