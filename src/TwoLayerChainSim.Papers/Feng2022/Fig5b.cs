@@ -40,7 +40,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
         SchemeResults[] readings = [.. numbers, .. instant, .. withoutRedundancy];
         var byMecNodes = new[] { 3, 30 }.SelectMany(nodes => Measure(
             settings, $", {nodes} MEC nodes",
-            [.. PaperOverrides, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"]).Numbers);
+            [.. PaperOverrides, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"])
+            .Numbers);
         return new ReproductionResult(
             [.. figures.Select(figure => figure with { Id = $"feng2022-{figure.Id}" })],
             [

@@ -80,11 +80,12 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
         var text = new StringBuilder("""
             # The zoo: planted bugs and what finds them
 
-            These bugs exist only in the tests (tests/TwoLayerChainSim.Tests/Zoo). A protocol bug counts as found when the check named
-            here is the first to catch it, in a random scenario with no more faults than the protocol tolerates. The same scenarios pass
-            without the bug. "Scenarios" counts the tries from a fixed seed; a directed campaign draws only the kind that the bug needs.
-            "Shrunk to" gives the size of the reduced scenario: replicas, then the adversary's moves (faulty replicas, partitions, and
-            dropped, delayed or copied messages). Finding and shrinking a bug takes at most 4 s on one core.
+            These bugs exist only in the tests (tests/TwoLayerChainSim.Tests/Zoo). A protocol bug counts as found when
+            the check named here is the first to catch it, in a random scenario with no more faults than the protocol
+            tolerates. The same scenarios pass without the bug. "Scenarios" counts the tries from a fixed seed; a
+            directed campaign draws only the kind that the bug needs. "Shrunk to" gives the size of the reduced
+            scenario: replicas, then the adversary's moves (faulty replicas, partitions, and dropped, delayed or copied
+            messages). Finding and shrinking a bug takes at most 4 s on one core.
             The tests generate this page when UPDATE_GOLDEN=1 is set.
 
             | bug | planted in | found by | scenarios | campaign | shrunk to |

@@ -145,6 +145,8 @@ public class BackboneImportTests
         Assert.Equal(first.Links.Select(Describe), second.Links.Select(Describe));
     }
 
-    private static string Describe(BackboneLink link) => FormattableString.Invariant(
-        $"{link.From}-{link.To}/{link.Parallel} {link.LengthMetres} m {link.RateBitsPerSecond} bit/s {link.Delay.MeanSeconds} s");
+    private static string Describe(BackboneLink link) => string.Create(
+        System.Globalization.CultureInfo.InvariantCulture,
+        $"{link.From}-{link.To}/{link.Parallel} {link.LengthMetres} m {link.RateBitsPerSecond} bit/s "
+            + $"{link.Delay.MeanSeconds} s");
 }

@@ -74,7 +74,8 @@ public class GraphMlWritersTests
     {
         var graph = Import(Text($"""
             <graphml>{Positions}<key attr.name="hyperedge" for="node" id="h"/><graph>
-            <node id="0"><data key="h">1</data></node><node id="1"><data key="h">0</data></node><node id="2"/><node id="3"/>
+            <node id="0"><data key="h">1</data></node><node id="1"><data key="h">0</data></node>
+            <node id="2"/><node id="3"/>
             <edge source="0" target="1"/><edge source="0" target="2"/><edge source="0" target="3"/></graph></graphml>
             """), new() { MissingPosition = MissingPosition.DelayMean }).Graph;
         foreach (var rule in new[] { SiteRule.First, SiteRule.ByDegree, SiteRule.Random })
@@ -96,7 +97,8 @@ public class GraphMlWritersTests
         var document = Text($"""
             <graphml>{Positions}<graph><node id="a"><data key="lat">1</data><data key="lon">1</data></node>
             <node id="b"><data key="lat">2</data><data key="lon">1</data></node>
-            <edge source="a" target="b"><data key="LinkSpeed">{speed}</data><data key="LinkSpeedUnits">{unit}</data></edge></graph>
+            <edge source="a" target="b"><data key="LinkSpeed">{speed}</data>
+            <data key="LinkSpeedUnits">{unit}</data></edge></graph>
             </graphml>
             """);
         if (expected is { } rate)
