@@ -89,7 +89,7 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
             .Distinct();
         foreach (var unknownWord in unknown)
         {
-            if (Suggestion.For(unknownWord, known) is { } suggestion)
+            if (Suggestion.FindClosest(unknownWord, known) is { } suggestion)
             {
                 Console.Error.WriteLine($"did you mean '{suggestion}'?");
             }

@@ -32,7 +32,8 @@ internal static class ScenarioSource
         }
 
         var overrides = SharedOptions.GetOverrides(parsed)
-            .Where(fromOption => forced.All(fromCommand => fromCommand.Key != ScenarioKeys.NameOf(fromOption.Key)))
+            .Where(
+                fromOption => forced.All(fromCommand => fromCommand.Key != ScenarioKeys.GetCurrentName(fromOption.Key)))
             .Concat(forced)
             .ToList();
         var result = file is null

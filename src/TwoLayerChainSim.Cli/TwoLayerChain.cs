@@ -18,7 +18,7 @@ public static class TwoLayerChain
     public static async Task<int> RunAsync(string[] args, params IEnumerable<ICatalogueEntry> own)
     {
         OwnEntries.Add(own);
-        if (OwnParts.Problem() is { } problem)
+        if (OwnParts.FindNameError() is { } problem)
         {
             Console.Error.WriteLine($"error: {problem}");
             return ExitCodes.BadInput;

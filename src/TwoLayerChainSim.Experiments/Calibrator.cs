@@ -44,16 +44,16 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
     /// <summary>Creates a plan that includes the measurements, so <c>--resume</c> rejects runs for others.</summary>
     private ResultPlan CreatePlan(ResolvedScenario scenario)
     {
-        var fileHash = FileHash.Of(File.ReadAllBytes(file.Path));
+        var fileHash = FileHash.Compute(File.ReadAllBytes(file.Path));
         var question = FormattableString.Invariant(
             $"# measurements: {fileHash}, keys [{string.Join(", ", keys)}], within {tolerance}\n");
-        var configYaml = OwnParts.Remark + question + scenario.ToYaml();
+        var configYaml = OwnParts.ConfigComment + question + scenario.ToYaml();
 
         // The plan is open: the fit decides which runs are needed.
         return new ResultPlan(scenario.Name, configYaml, CalibrationRuns.Columns, [])
         {
             IsOpen = true,
-            Configuration = FileHash.Of(Encoding.UTF8.GetBytes(configYaml))[..scenario.Configuration.Length],
+            Configuration = FileHash.Compute(Encoding.UTF8.GetBytes(configYaml))[..scenario.Configuration.Length],
         };
     }
 
@@ -93,7 +93,7 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
             CalibratedScenario.Write(folder, scenario, _constants, answer.Headline);
             var ledgers = new LedgerVerdicts(folder.Results(), expected: null);
             var facts = Facts with { Verdicts = [answer.Verdict], Ledgers = ledgers.Rows };
-            var finalTrial = simulator.TrialOf(_constants);
+            var finalTrial = simulator.GetTrialNumber(_constants);
             return new StudyAnalysis(facts, (_, _) => answer.Content(scenario, _fitRemarks, finalTrial));
         }
 

@@ -26,7 +26,7 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         }
 
         // Choose the slower scheme's median run, and the faster scheme's run with the same random numbers.
-        var slowRows = table.Of(Metrics.Delay)
+        var slowRows = table.GetRows(Metrics.Delay)
             .Where(row => row.Run.Scheme == gap.SlowScheme && gap.Figure.Rows!.IsAt(gap.X, row));
         var medianRow = SelectMedian(slowRows, row => row.Measurement.Value);
         var slowRun = runs.First(run => run.Key == medianRow.Run);
@@ -45,14 +45,15 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         var task = int.Parse(medianRow.Measurement.Task, CultureInfo.InvariantCulture);
         var slow = new Explainer(slowRun.Scenario, replication)
             .Explain(episode, threads, CancellationToken.None, areKindsEnough: true, task);
-        var fastPath = new Explainer(fastRun.Scenario, replication).PathOf(episode, task, CancellationToken.None);
+        var fastPath =
+            new Explainer(fastRun.Scenario, replication).FindCriticalPath(episode, task, CancellationToken.None);
         if (slow.Path is not { } slowPath)
         {
             return [];
         }
 
-        var position = string.Format(CultureInfo.InvariantCulture, gap.Figure.Words!.At, FigureText.OfTick(gap.X));
-        var text = $"{ReportAnswer.PanelOf(gap.Figure, figures)}{legend.Label(gap.SlowScheme)} is slower than "
+        var position = string.Format(CultureInfo.InvariantCulture, gap.Figure.Words!.At, FigureText.FormatTick(gap.X));
+        var text = $"{ReportAnswer.GetPanelPrefix(gap.Figure, figures)}{legend.Label(gap.SlowScheme)} is slower than "
             + $"{legend.Label(gap.FastScheme)} {position}, "
             + $"mainly because of {DelayReason.Describe(slow, slowPath, fastPath)}.";
         return [new StudyFinding("delay-reason", Importance.Detail, text)];
@@ -64,7 +65,7 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         var gaps =
             from figure in figures
             let x = figure.Positions[^1]
-            from pair in SchemeComparisons.Of(table, figure.Rows!, x, legend)
+            from pair in SchemeComparisons.Compare(table, figure.Rows!, x, legend)
             let difference = pair.Comparison.Difference
             where difference is { Low: > 0 } or { High: < 0 }
             orderby Math.Abs(difference.Mean!.Value) descending

@@ -37,14 +37,14 @@ internal static class EpisodeSampler
     /// <summary>Returns the runs of the point that best represents the scenario; none if all are too large.</summary>
     private static PlannedRun[] ChoosePoint(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
     {
-        var scenarioDevices = EpisodePlayer.DevicesOf(scenario);
+        var scenarioDevices = EpisodePlayer.CountDevices(scenario);
         return runs
-            .Where(run => EpisodePlayer.DevicesOf(run.Scenario) <= MaxDevices)
+            .Where(run => EpisodePlayer.CountDevices(run.Scenario) <= MaxDevices)
             .GroupBy(run => string.Join(", ", run.Key.Swept), (_, point) => point.ToArray())
             .OrderByDescending(point => point.Count(run => run.Trains))
             .ThenByDescending(point => point.Length)
-            .ThenBy(point => Math.Abs(EpisodePlayer.DevicesOf(point[0].Scenario) - scenarioDevices))
-            .ThenBy(point => point[0].Key.ValueOf("delays") == "stated") // Prefer points that count all delays.
+            .ThenBy(point => Math.Abs(EpisodePlayer.CountDevices(point[0].Scenario) - scenarioDevices))
+            .ThenBy(point => point[0].Key.GetSweptValue("delays") == "stated") // Prefer points that count all delays.
             .FirstOrDefault([]);
     }
 

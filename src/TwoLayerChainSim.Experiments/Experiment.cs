@@ -34,7 +34,8 @@ internal sealed record Experiment
         FormattableString.Invariant($"{Runs.Count} runs, about {Runs.Sum(run => run.Work):0} s on one core"),
         [
             new("scheme", runs => runs.First().Key.Scheme),
-            .. SweptKeys.Select(key => new Column<IEnumerable<PlannedRun>>(key, runs => runs.First().Key.ValueOf(key))),
+            .. SweptKeys.Select(
+                key => new Column<IEnumerable<PlannedRun>>(key, runs => runs.First().Key.GetSweptValue(key))),
             new("runs", runs => runs.Count()),
             new("core_seconds", runs => runs.Sum(run => run.Work)),
         ],
@@ -48,7 +49,7 @@ internal sealed record Experiment
 
     /// <summary>The function that builds the terminal's tables. By default it adds the figures' tables.</summary>
     internal Func<ReportContent, LedgerVerdicts, OutcomeTables> BuildTables { get; private init; } =
-        (content, _) => content.Tables.With(OutcomeTables.Of(content.Figures));
+        (content, _) => content.Tables.With(OutcomeTables.FromFigures(content.Figures));
 
     /// <summary>Comment lines for config.yaml that record command-line input on which the results depend.</summary>
     internal string ConfigComments { get; private init; } = string.Empty;
@@ -66,12 +67,12 @@ internal sealed record Experiment
     internal Legend Legend { get; private init; } = Legend.OfSchemes;
 
     /// <summary>Creates the study of <c>compare</c>: accuracy and delay of several schemes or incentives.</summary>
-    public static Experiment OfComparison(ResolvedScenario scenario)
+    public static Experiment CreateComparison(ResolvedScenario scenario)
     {
         var compare = scenario.Settings.Compare;
-        var secondEnvironment = compare.HasEdge ? Comparison.AtEdge(scenario)["environment"].Value.Text : null;
+        var secondEnvironment = compare.HasEdge ? Comparison.MoveToEdge(scenario)["environment"].Value.Text : null;
         var report = new ComparisonReport(compare, secondEnvironment);
-        return new Experiment(scenario, Comparison.Runs(scenario))
+        return new Experiment(scenario, Comparison.PlanRuns(scenario))
         {
             BuildContent = report.Build,
             DrawDelays = report.DrawDelays,
@@ -81,12 +82,12 @@ internal sealed record Experiment
     }
 
     /// <summary>Creates the study of <c>run</c>: the replications of one scheme, episode by episode.</summary>
-    public static Experiment OfScheme(ResolvedScenario scenario)
+    public static Experiment CreateSingleScheme(ResolvedScenario scenario)
     {
         var schemeMetrics = SchemeCatalog.Find(scenario.Settings.Scheme).Metrics?.Shown ?? [];
         var means = new RunMeans(
             [.. Metrics.Shown, .. Metrics.ShownOfIncentives, .. schemeMetrics, .. Metrics.SetUp, .. LoadMetrics.All]);
-        return new Experiment(scenario, Study.OfScheme(scenario).Runs())
+        return new Experiment(scenario, Study.FromScenario(scenario).PlanRuns())
         {
             Means = means,
             HasPlayer = true,
@@ -95,7 +96,7 @@ internal sealed record Experiment
     }
 
     /// <summary>Creates the study of <c>stress</c>: consensus failures and accuracy as more nodes misbehave.</summary>
-    public static Experiment OfStress(ResolvedScenario scenario) => new(scenario, new StressPlan(scenario).Runs)
+    public static Experiment CreateStress(ResolvedScenario scenario) => new(scenario, new StressPlan(scenario).Runs)
     {
         BuildContent = (_, summary) => StressReport.Build(summary, CreateLegend(scenario)),
         Legend = CreateLegend(scenario),
@@ -106,18 +107,19 @@ internal sealed record Experiment
     /// <param name="axes">The axes, the horizontal one first. If empty, the scenario's axes are used.</param>
     /// <param name="metric">The name of the metric to draw; null for the scenario's metrics.</param>
     /// <exception cref="InputException">An axis or a metric is invalid.</exception>
-    public static Experiment OfSweep(ResolvedScenario scenario, ImmutableArray<Axis> axes, string? metric)
+    public static Experiment CreateSweep(ResolvedScenario scenario, ImmutableArray<Axis> axes, string? metric)
     {
         axes = ResolveSweepAxes(scenario, axes);
         var metrics = ResolveSweepMetrics(scenario, metric);
-        var runs = new Study(scenario, axes, scenario.Settings.Replications).Runs();
+        var runs = new Study(scenario, axes, scenario.Settings.Replications).PlanRuns();
         var legend = CreateLegend(scenario);
         string[] keys = [.. axes.Select(axis => axis.Key)];
         var metricComment = metric is null ? string.Empty : $"# Drawn: {metric}\n";
         return new Experiment(scenario, runs)
         {
             ConfigComments = string.Concat(axes.Select(FormatAxisComment)) + metricComment,
-            BuildContent = (table, _) => new SweepReport(table, keys, runs.Select(run => run.Key), legend).Of(metrics),
+            BuildContent =
+                (table, _) => new SweepReport(table, keys, runs.Select(run => run.Key), legend).Build(metrics),
             Legend = legend,
             ExpectsVerdicts = false,
         };
@@ -125,7 +127,7 @@ internal sealed record Experiment
 
     /// <summary>Creates the study of <c>map</c>: the best scheme at each combination of two keys' values.</summary>
     /// <exception cref="InputException">An axis is missing or invalid.</exception>
-    public static Experiment OfMap(ResolvedScenario scenario)
+    public static Experiment CreateMap(ResolvedScenario scenario)
     {
         var study = new MapStudy(scenario);
         return new Experiment(scenario, study.Runs)
@@ -155,25 +157,27 @@ internal sealed record Experiment
 
     private static OutcomeTables BuildSchemeTables(ScenarioSettings settings, RunMeans means, LedgerVerdicts ledgers)
     {
-        var tables = OutcomeTables.OfEpisodes(settings.Scheme, means, hasIncentive: settings.Incentive != "none");
+        var tables =
+            OutcomeTables.BuildEpisodeTables(settings.Scheme, means, hasIncentive: settings.Incentive != "none");
         if (settings.Replications == 1)
         {
             // Programs get all ledgers; people get only those with problems.
-            tables = tables.And(exact: ledgers.Table, digest: ledgers.Failed);
+            tables = tables.Append(exact: ledgers.Table, digest: ledgers.Failed);
         }
 
-        var setUp = OutcomeTables.OfRuns("setup", "Once, before the first episode", Metrics.SetUp, means);
-        var load = OutcomeTables.OfRuns("load", "MEC nodes that tasks share, after a warm-up", LoadMetrics.All, means);
+        var setUp = OutcomeTables.BuildRunTable("setup", "Once, before the first episode", Metrics.SetUp, means);
+        var load =
+            OutcomeTables.BuildRunTable("load", "MEC nodes that tasks share, after a warm-up", LoadMetrics.All, means);
         return tables
-            .And(exact: setUp, digest: setUp)
-            .And(exact: load, digest: OutcomeTables.WithBottleneck(load, means));
+            .Append(exact: setUp, digest: setUp)
+            .Append(exact: load, digest: OutcomeTables.WithBottleneck(load, means));
     }
 
     /// <summary>Returns the given axes or else the scenario's, followed by an axis for its variants, if any.</summary>
     private static ImmutableArray<Axis> ResolveSweepAxes(ResolvedScenario scenario, ImmutableArray<Axis> given)
     {
-        var axes = given.IsEmpty ? Axis.OfSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
-        if (Axis.OfVariants(scenario) is { } variants)
+        var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
+        if (Axis.FromVariants(scenario) is { } variants)
         {
             if (axes.FirstOrDefault(axis => axis.Keys.Contains(Swept.Scheme)) is { } schemes)
             {
@@ -191,8 +195,8 @@ internal sealed record Experiment
     private static ImmutableArray<Metric> ResolveSweepMetrics(ResolvedScenario scenario, string? given)
     {
         var names = scenario.Settings.Sweep.Metrics;
-        string[] known = [.. MetricCatalog.OfEpisodes.Select(metric => metric.Name)];
-        if (names.FirstOrDefault(name => !known.Contains(MetricCatalog.NameOf(name))) is { } unknown)
+        string[] known = [.. MetricCatalog.EpisodeMetrics.Select(metric => metric.Name)];
+        if (names.FirstOrDefault(name => !known.Contains(MetricCatalog.GetCurrentName(name))) is { } unknown)
         {
             var origin = scenario["sweep.metrics"].Origin;
             throw new InputException(

@@ -19,7 +19,7 @@ internal static class OwnParts
     /// The comment line for config.yaml that names the added entries and the hash of the user's program, so that
     /// results of different programs are told apart. Empty if nothing was added.
     /// </summary>
-    public static string Remark
+    public static string ConfigComment
     {
         get
         {
@@ -42,7 +42,7 @@ internal static class OwnParts
     /// <summary>
     /// Returns the error message for a duplicate or invalid entry name, or null if all names are valid.
     /// </summary>
-    public static string? Problem()
+    public static string? FindNameError()
     {
         if (OwnEntries.Added.IsEmpty)
         {
@@ -52,7 +52,7 @@ internal static class OwnParts
         IEnumerable<ICatalogueEntry>[] catalogues =
         [
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,
-            MetricCatalog.OfEpisodes,
+            MetricCatalog.EpisodeMetrics,
         ];
         var duplicate = catalogues
             .SelectMany(catalogue => catalogue.GroupBy(entry => entry.Name))

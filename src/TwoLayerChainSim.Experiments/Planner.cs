@@ -124,7 +124,7 @@ internal sealed class Planner(TimeProvider clock)
             var howToResume = "Interrupted: finished runs are saved; "
                 + $"the same command with --resume --output {folder.Path} continues.";
             var errors = results.Select(run => run.CensoredBecause).OfType<string>();
-            return new StudyAnalysis(facts, (table, _) => answer.In(table))
+            return new StudyAnalysis(facts, (table, _) => answer.BuildContent(table))
             {
                 Closing = state.IsInterrupted ? [new StudyFinding("interrupted", Importance.Caveat, howToResume)] : [],
                 Failure = FailedRuns.Summarise([.. errors], results.Count),
@@ -135,7 +135,7 @@ internal sealed class Planner(TimeProvider clock)
         private static ResultPlan CreatePlan(ResolvedScenario scenario, PlanStudy study)
         {
             var recorded = StudyFacts.RecordInputs(scenario, study.Points, study.Data);
-            var configYaml = OwnParts.Remark + "# Planned\n" + recorded.ToYaml();
+            var configYaml = OwnParts.ConfigComment + "# Planned\n" + recorded.ToYaml();
             var firstKey = study.Points[0].Key;
 
             // The question of plan --devices also varies its assumptions, which a further column names.

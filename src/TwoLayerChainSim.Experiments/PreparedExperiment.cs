@@ -43,16 +43,16 @@ internal sealed class PreparedExperiment : IPreparedStudy
         _cancellation = cancellation;
 
         experiment = experiment.WithProgramInfo(programs);
-        var (data, factories) = Preparation.Of(experiment.Scenario, experiment.Runs, settings.Calendar, programs);
+        var (data, factories) = Preparation.Create(experiment.Scenario, experiment.Runs, settings.Calendar, programs);
         _factories = factories;
         _experiment = experiment.WithScenario(StudyFacts.RecordInputs(experiment.Scenario, experiment.Runs, data));
 
         var scenario = _experiment.Scenario;
         var runs = _experiment.Runs;
-        _ownRuns = [.. settings.Share?.Part.Of(runs) ?? [.. runs]];
+        _ownRuns = [.. settings.Share?.Part.SelectRuns(runs) ?? [.. runs]];
         _facts = StudyFacts.Collect(scenario, runs, data);
-        _loadWarnings = [.. runs.Select(run => factories[run.Scenario].HeavyLoad).OfType<string>().Distinct()];
-        var configYaml = OwnParts.Remark + _experiment.ConfigComments + scenario.ToYaml();
+        _loadWarnings = [.. runs.Select(run => factories[run.Scenario].HeavyLoadWarning).OfType<string>().Distinct()];
+        var configYaml = OwnParts.ConfigComment + _experiment.ConfigComments + scenario.ToYaml();
         Plan = new ResultPlan(scenario.Name, configYaml, _experiment.SweptKeys, [.. runs.Select(run => run.Key)]);
     }
 
@@ -63,7 +63,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
     public Legend Legend => _experiment.Legend;
 
     public string? FindResumeObjection(IReadOnlyList<ReplicationResult> keptRuns) =>
-        SameModel.Objection(keptRuns, _experiment.Runs, _factories, _settings.Threads, _cancellation);
+        ResumeCheck.FindObjection(keptRuns, _experiment.Runs, _factories, _settings.Threads, _cancellation);
 
     public void Run(ResultFolder folder)
     {
@@ -99,7 +99,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
         var results = folder.Results();
         ReplicationResult[] ended = [.. results.Where(result => folder.Holds(result.Run))];
         var isInterrupted = ended.Length < results.Count;
-        string[] overloads = [.. Overload.Findings(ended)];
+        string[] overloads = [.. Overload.Summarise(ended)];
         string[] divergences = [.. Divergence.Summarise(ended)];
         string[] errors =
             [.. ended.Select(run => run.CensoredBecause).OfType<string>().Where(reason => !Overload.IsReason(reason))];
@@ -118,9 +118,9 @@ internal sealed class PreparedExperiment : IPreparedStudy
             Notes = [.. buildNotes, .. overloads, .. divergences, .. _loadWarnings, .. _facts.Notes],
         };
 
-        var optional = new Salvage();
-        var map = optional.Make("the map of the scenario", () => WorldMap.Of(_experiment.Scenario), null);
-        var player = canReplay ? optional.Make("the episode player", () => RecordEpisodes(folder), null) : null;
+        var optional = new OptionalSections();
+        var map = optional.TryBuild("the map of the scenario", () => WorldMap.Create(_experiment.Scenario), null);
+        var player = canReplay ? optional.TryBuild("the episode player", () => RecordEpisodes(folder), null) : null;
         ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
             _experiment.BuildContent(table, summary).WithLegend(_experiment.Legend) with { Map = map, Player = player };
 
@@ -139,7 +139,8 @@ internal sealed class PreparedExperiment : IPreparedStudy
                 .. StudyFinding.From("overload", Importance.Caveat, overloads),
                 .. StudyFinding.From("diverged", Importance.Caveat, divergences),
                 .. StudyFinding.From("left-out", Importance.Caveat, optional.LeftOut),
-                .. StudyFinding.From("unequal-checks", Importance.Caveat, ReportLimitations.OfChecks(_experiment.Runs)),
+                .. StudyFinding.From(
+                    "unequal-checks", Importance.Caveat, ReportLimitations.DescribeUnequalChecks(_experiment.Runs)),
                 .. ledgers.Verdicts.Select(DescribeLedgers),
                 .. StudyFinding.From("run-remark", Importance.Detail, Plan.SweptKeys.Count == 0 ? remarks.Take(1) : []),
                 .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),

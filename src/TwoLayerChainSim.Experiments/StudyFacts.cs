@@ -46,7 +46,7 @@ internal static class StudyFacts
             Notes =
                 [
                     .. LearningPrograms.Describe(runs), .. ListNotes(scenario.Settings),
-                    .. ReportLimitations.OfChecks(runs),
+                    .. ReportLimitations.DescribeUnequalChecks(runs),
                 ],
             Limitations = Limitations,
         };

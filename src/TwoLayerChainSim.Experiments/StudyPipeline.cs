@@ -45,7 +45,7 @@ internal sealed class StudyPipeline(
         {
             return DescribeInterruption(folder.Path);
         }
-        catch (Exception failure) when (ReplicationResult.IsOfTheRun(failure))
+        catch (Exception failure) when (ReplicationResult.EndsOnlyItsRun(failure))
         {
             throw WrapFailure(folder, failure);
         }
@@ -90,8 +90,8 @@ internal sealed class StudyPipeline(
         var facts = analysis.Facts;
         var content = Publication.Write(
             folder, facts, analysis.BuildContent, analysis.FindReasons, analysis.Means, analysis.Warnings);
-        var optional = new Salvage();
-        var tables = optional.Make(
+        var optional = new OptionalSections();
+        var tables = optional.TryBuild(
             "the tables on the screen", () => analysis.BuildTables(content), new OutcomeTables([], []));
         return new ExperimentOutcome
         {

@@ -132,6 +132,6 @@ public static class Judge
     {
         null => Text(estimate.Mean!.Value),
         <= RelativeTolerance => $"{Text(estimate.Mean!.Value)} ± 0",
-        _ => EstimateText.Of(estimate),
+        _ => EstimateText.Format(estimate),
     };
 }

@@ -31,7 +31,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
         using var folder = ResultFolder.Create(experiment.Location, plan, new DiskStore(), clock);
 
         // A figure that fails is recorded here and left out; the others are still published.
-        var failures = new Salvage();
+        var failures = new OptionalSections();
         var runs = Execute(reproductions, settings, experiment.Threads, failures, progress, cancellation);
         var points = OutcomeTables.Points([.. runs.SelectMany(run => run.Result.Figures)]);
         var verdicts = VerdictTables.CreateFullTable(runs);
@@ -60,7 +60,8 @@ public sealed class ReproductionRunner(TimeProvider clock)
     }
 
     private static ReproductionRun[] Execute(
-        IReadOnlyList<Reproduction> reproductions, ReproductionSettings settings, int threads, Salvage failures,
+        IReadOnlyList<Reproduction> reproductions, ReproductionSettings settings, int threads,
+        OptionalSections failures,
         IProgress<ExperimentProgress> progress, CancellationToken cancellation)
     {
         var runs = new ReproductionRun?[reproductions.Count];
@@ -72,7 +73,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
                 progress.Report(
                     new ExperimentProgress(Volatile.Read(ref done), reproductions.Count, reproductions[i].Id));
                 var figure = reproductions[i];
-                runs[i] = failures.Make(figure.Id, () => new ReproductionRun(figure, figure.Run(settings)), null);
+                runs[i] = failures.TryBuild(figure.Id, () => new ReproductionRun(figure, figure.Run(settings)), null);
                 progress.Report(
                     new ExperimentProgress(Interlocked.Increment(ref done), reproductions.Count, reproductions[i].Id));
             }

@@ -89,7 +89,7 @@ internal static class TrainingRuns
         // The curves cycle through the three line styles.
         var curves = runs.Select((variant, i) =>
             CurveChart.Curve(variant.Name, color: i, (CurveLine)(i % 3), EstimateAccuracies(variant.Runs)));
-        return CurveChart.Of(
+        return CurveChart.Create(
             id, title, $"{description} Bands are 95 % intervals of the mean over replications.", Round, Accuracy,
             curves);
     }

@@ -82,7 +82,7 @@ internal sealed class RecordFields<T>(T defaults)
             return field.Set(record, text.Value);
         }
 
-        diagnostics.Renamed(text.Origin, field.Key, renamed);
+        diagnostics.WarnRenamed(text.Origin, field.Key, renamed);
 
         // An old name may also stand for a second field, which Adds gives as "key: value", e.g. "pause: true".
         return field.Set(record, renamed.Name)
@@ -96,7 +96,7 @@ internal sealed class RecordFields<T>(T defaults)
             return key;
         }
 
-        diagnostics.Renamed(key.Origin, key.Value, renamed);
+        diagnostics.WarnRenamed(key.Origin, key.Value, renamed);
         return key with { Value = renamed.Name };
     }
 
@@ -106,7 +106,8 @@ internal sealed class RecordFields<T>(T defaults)
         var items = ImmutableArray.CreateBuilder<T>();
 
         // NameOf translates a former name of the key.
-        foreach (var (_, value) in root.Entries.Where(entry => RenamedWords.NameOf(entry.Key.Value, key.Equals) == key))
+        foreach (var (_, value) in root.Entries.Where(
+            entry => RenamedWords.GetCurrentName(entry.Key.Value, key.Equals) == key))
         {
             if (value is not ListNode list)
             {

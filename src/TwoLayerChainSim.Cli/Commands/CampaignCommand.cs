@@ -69,7 +69,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
     private string[] GetProtocols(ParseResult parsed) =>
         [
             .. parsed.GetValue(_protocols)!
-                .Select(name => RenamedWords.NameOf(name, SwarmGenerator.AllProtocols.Contains)).Distinct(),
+                .Select(name => RenamedWords.GetCurrentName(name, SwarmGenerator.AllProtocols.Contains)).Distinct(),
         ];
 
     private static CommandWithExample CreateReplay()

@@ -10,5 +10,5 @@ internal sealed class CompareCommand(Interruption interruption, IExperimentRunne
         "compare", "Compares the schemes: accuracy against episode, and delay against devices per MEC node",
         "compare topologies/feng2022.yaml --quick",
         [SharedOptions.Variant, SharedOptions.Incentive],
-        (scenario, _) => Experiment.OfComparison(scenario));
+        (scenario, _) => Experiment.CreateComparison(scenario));
 }

@@ -25,7 +25,7 @@ internal sealed class DoctorCommand : ICliCommand
 
     private static int CheckResultFolder(string folder)
     {
-        var problems = FolderCheck.Problems(folder, out var files);
+        var problems = FolderCheck.FindProblems(folder, out var files);
         foreach (var problem in problems)
         {
             Console.Error.WriteLine($"error: {problem}");
@@ -47,7 +47,7 @@ internal sealed class DoctorCommand : ICliCommand
         PrintStatus(isWritable, isWritable
             ? "results can be written into this folder"
             : "nothing can be written into this folder: use --output");
-        var hasPng = PngCanvas.Works;
+        var hasPng = PngCanvas.IsAvailable;
         PrintStatus(hasPng, hasPng
             ? "figures have PNG files"
             : "figures have no PNG files, since a library or a font is missing: SVG, LaTeX and the report have all");

@@ -46,11 +46,11 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
         var experiment = createExperiment(scenario, parsed);
 
         // Print the reader's warnings, and warn of settings that affect none of the runs.
-        ScenarioSource.PrintDiagnostics(WithoutEffect.Remarks(read, experiment.Runs));
+        ScenarioSource.PrintDiagnostics(IneffectiveSettings.FindWarnings(read, experiment.Runs));
         if (parsed.GetValue(SharedOptions.DryRun))
         {
             // The preparation is discarded: it only serves to report invalid inputs.
-            Preparation.Of(experiment.Scenario, experiment.Runs);
+            Preparation.Create(experiment.Scenario, experiment.Runs);
             TableWriter.Write(experiment.Plan, parsed.GetValue(SharedOptions.Format)!);
             return ExitCodes.Done;
         }

@@ -85,7 +85,7 @@ internal sealed class ListCommand : ICliCommand
         "scenarios",
         "",
         [
-            new("command", scenario => scenario.Verb),
+            new("command", scenario => scenario.Command),
             new("scenario", scenario => scenario.Name),
             new("question", scenario => scenario.Question),
         ],

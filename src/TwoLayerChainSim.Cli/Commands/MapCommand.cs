@@ -11,5 +11,5 @@ internal sealed class MapCommand(Interruption interruption, IExperimentRunner ru
         "map", "Shows which design wins for each combination of two settings, and why",
         "map topologies/map-size.yaml --x network.devices-per-mec=5,20 --y network.mec-nodes=4,7 --replications 3",
         [.. SharedOptions.MapOptions.Select(entry => entry.Option), SharedOptions.Variant],
-        (scenario, _) => Experiment.OfMap(scenario));
+        (scenario, _) => Experiment.CreateMap(scenario));
 }

@@ -56,14 +56,14 @@ internal sealed class NewCommand : ICliCommand
             ?? ShippedScenario.All.FirstOrDefault(scenario => Path.GetFileName(scenario.Name) == from);
         if (shipped is null)
         {
-            var closest = ShippedScenario.Closest(from, isGame: false);
+            var closest = ShippedScenario.FindClosestName(from, isGame: false);
             var advice = closest is null ? "see list scenarios" : $"did you mean '{closest}'?";
             throw new InputException($"--from: no built-in scenario is called '{from}'; {advice}");
         }
 
         name ??= Path.GetFileName(shipped.Name);
         return ValidateName(name)
-            ? Save([($"{name}.yaml", shipped.CopyNamed(name))], $"twolayerchain {shipped.Verb} {name}.yaml")
+            ? Save([($"{name}.yaml", shipped.CopyNamed(name))], $"twolayerchain {shipped.Command} {name}.yaml")
             : ExitCodes.BadInput;
     }
 

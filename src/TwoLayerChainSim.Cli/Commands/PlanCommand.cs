@@ -92,7 +92,7 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         var number = string.Concat(text.TakeWhile(character => character is '.' || char.IsAsciiDigit(character)));
         var symbol = text[number.Length..].Trim();
         var unit = Dimension.Time.Units.FirstOrDefault(candidate => candidate.Symbol == symbol);
-        var isValidNumber = NumberText.Objection(number) is null;
+        var isValidNumber = NumberText.FindProblem(number) is null;
         return isValidNumber && unit?.ToSi(number, 0) is > 0 and <= MaximumSeconds and var seconds
             ? TimeSpan.FromSeconds(seconds)
             : throw new InputException(
@@ -111,7 +111,7 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
             return ExitCodes.BadInput;
         }
 
-        ScenarioSource.PrintDiagnostics([.. FaultWarnings.Of(scenario, [scenario.Settings.Scheme])]);
+        ScenarioSource.PrintDiagnostics([.. FaultWarnings.Collect(scenario, [scenario.Settings.Scheme])]);
         if (parsed.GetValue(DryRun))
         {
             var (sentences, estimate) = new Planner(TimeProvider.System).Estimate(scenario, stop.Token);

@@ -108,7 +108,7 @@ internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
         var errors = new List<string>();
         foreach (var id in ids.Except(known))
         {
-            var advice = Suggestion.For(id, known) is { } suggestion ? $"; did you mean '{suggestion}'?" : "";
+            var advice = Suggestion.FindClosest(id, known) is { } suggestion ? $"; did you mean '{suggestion}'?" : "";
             errors.Add($"unknown figure '{id}'{advice}");
         }
 

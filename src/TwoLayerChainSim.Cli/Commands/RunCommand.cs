@@ -9,6 +9,6 @@ internal sealed class RunCommand(Interruption interruption, IExperimentRunner ru
     public override Command Create() => Create(
         "run", "Runs one scheme and shows each episode, with means over the replications", "run --scheme flchain",
         [SharedOptions.Scheme],
-        (scenario, _) => Experiment.OfScheme(scenario),
+        (scenario, _) => Experiment.CreateSingleScheme(scenario),
         SharedOptions.CreateFileArgument("Scenario file; without it a small built-in scenario", isRequired: false));
 }

@@ -43,7 +43,7 @@ internal sealed class ShowConfigCommand : ICliCommand
     private static ResultTable ToTable(ResolvedScenario scenario)
     {
         // With a backbone file, these remarks say for each affected key whether the file or the key takes precedence.
-        var remarks = BackboneFile.Precedence(scenario);
+        var remarks = BackboneFile.DescribeOverriddenKeys(scenario);
         var rows = scenario.Values.SelectMany(resolved => resolved.Value.Faults.Length > 0
             ? CreateFaultRows(resolved)
             : [CreateRow(resolved, remarks.GetValueOrDefault(resolved.Key.Path))]);

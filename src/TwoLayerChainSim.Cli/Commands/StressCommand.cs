@@ -10,5 +10,5 @@ internal sealed class StressCommand(Interruption interruption, IExperimentRunner
         "stress", "Sweeps malicious devices and Byzantine MEC nodes: failure of consensus, accuracy, heat maps",
         "stress topologies/stress-gmuc.yaml --quick",
         [SharedOptions.Variant],
-        (scenario, _) => Experiment.OfStress(scenario));
+        (scenario, _) => Experiment.CreateStress(scenario));
 }

@@ -14,7 +14,7 @@ internal sealed class SweepCommand(Interruption interruption, IExperimentRunner 
             "key=a,b,c");
         var metric = SharedOptions.CreateTextOption(
             "--metric", "Metric to plot (default: key sweep.metrics); metrics.csv has them all", "name");
-        string[] metrics = [.. MetricCatalog.OfRuns.Select(known => known.Name)];
+        string[] metrics = [.. MetricCatalog.RunMetrics.Select(known => known.Name)];
 
         // Former metric names remain valid.
         metric.AcceptOnlyFromAmong([.. metrics, .. RenamedWords.OldNames(metrics)]);
@@ -24,7 +24,7 @@ internal sealed class SweepCommand(Interruption interruption, IExperimentRunner 
                 + "scheme=two-layer,flchain",
             [axes, metric, SharedOptions.Scheme, SharedOptions.Variant],
             (scenario, parsed) =>
-                Experiment.OfSweep(scenario, ParseAxes(parsed.GetValue(axes) ?? []), parsed.GetValue(metric)));
+                Experiment.CreateSweep(scenario, ParseAxes(parsed.GetValue(axes) ?? []), parsed.GetValue(metric)));
     }
 
     /// <summary>Parses the values of <c>--axis</c> and prints their warnings.</summary>

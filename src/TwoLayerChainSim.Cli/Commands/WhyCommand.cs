@@ -61,9 +61,9 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         }
 
         var subjects = GetSubjects(scenario, parsed);
-        var page = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.DevicesOf(subject.Scenario)));
+        var page = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
         ProgramNotice.Write(subjects.Select(subject => subject.Scenario));
-        var explainers = Array.ConvertAll(subjects, subject => Explainer.Of(subject.Scenario));
+        var explainers = Array.ConvertAll(subjects, subject => Explainer.Create(subject.Scenario));
         var explanations = new List<Explanation>();
         foreach (var (subject, explainer) in subjects.Zip(explainers))
         {
@@ -88,7 +88,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
                 subjects[i].Label,
                 explanation.Episode.Episode,
                 explanation.Episode.Task,
-                EpisodePlayer.MostEvents,
+                EpisodePlayer.MaximumEvents,
                 interruption.Token));
             var html = ReportPage.WritePlayer(new EpisodePlayer([.. recordings]), scenario.Name);
             Save(Play, page, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
@@ -106,7 +106,8 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         var isOneScheme = parsed.GetValue(SharedOptions.Scheme) is not null
             && parsed.GetValue(SharedOptions.Variant) is null or [];
         var variants = isOneScheme ? [] : scenario.Settings.Compare.Variants;
-        var variantSubjects = variants.Select(variant => new Subject(variant.Name, variant.Name, scenario.As(variant)));
+        var variantSubjects =
+            variants.Select(variant => new Subject(variant.Name, variant.Name, scenario.WithVariant(variant)));
         var besideSubjects = parsed.GetValue(SharedOptions.Beside)!.Distinct()
             .Select(scheme => scenario.Changed(new ScenarioOverride("scheme", scheme, SharedOptions.Beside.Name)))
             .Select(CreateSchemeSubject);
@@ -114,7 +115,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
     }
 
     private static Subject CreateSchemeSubject(ResolvedScenario scenario) =>
-        new(scenario.Settings.Scheme, SchemeStyle.Of(scenario.Settings.Scheme).Label, scenario);
+        new(scenario.Settings.Scheme, SchemeStyle.Get(scenario.Settings.Scheme).Label, scenario);
 
     /// <summary>Returns the path of the page that <c>--play</c> requests, or null without that option.</summary>
     private static string? GetPlayerPath(ParseResult parsed, long devices)
@@ -124,10 +125,10 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             return null;
         }
 
-        if (devices > EpisodePlayer.MostDevices)
+        if (devices > EpisodePlayer.MaximumDevices)
         {
             throw new InputException(
-                $"--play: found {devices} devices; the player shows at most {EpisodePlayer.MostDevices}. "
+                $"--play: found {devices} devices; the player shows at most {EpisodePlayer.MaximumDevices}. "
                 + "Lower network.devices-per-mec");
         }
 
@@ -147,13 +148,14 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         }
 
         var text = string.Join("\n\n", explanations.Select(explanation => string.Join('\n', WrapLines(explanation))));
-        TableWriter.Write(format, document, ExplanationText.Paths(explanations), () => Console.Out.WriteLine(text));
+        TableWriter.Write(
+            format, document, ExplanationText.CreatePathTable(explanations), () => Console.Out.WriteLine(text));
     }
 
     /// <summary>Wraps the lines of an explanation, and indents continuation lines by the width of the margin.</summary>
     private static IEnumerable<string> WrapLines(Explanation explanation)
     {
-        foreach (var line in ExplanationText.Lines(explanation))
+        foreach (var line in ExplanationText.CreateLines(explanation))
         {
             var margin = line.Margin;
             foreach (var words in TextTable.ToLines(line.Words, LineWidth - margin.Length))
@@ -169,7 +171,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         ["scheme"] = explanation.Scheme,
         ["episode"] = explanation.Episode.Episode,
         ["delay_s"] = explanation.Episode.Delay.Total.TotalSeconds,
-        ["tables"] = TableWriter.ToJson(ExplanationText.Tables(explanation)),
+        ["tables"] = TableWriter.ToJson(ExplanationText.CreateTables(explanation)),
     };
 
     private static void WriteTrace(string path, CausalTrace trace)

@@ -67,7 +67,7 @@ internal sealed class Dimension
 
     /// <summary>Returns the dimension that the unit of a quantity belongs to; null if the text has no unit.</summary>
     /// <param name="quantity">Such as <c>10 ms</c>.</param>
-    public static Dimension? OfQuantity(string quantity)
+    public static Dimension? FindByQuantity(string quantity)
     {
         Dimension[] all = [Time, Delay, Frequency, Power, Gain, NoiseDensity, Length, Speed, DataSize, DataRate];
         return all.FirstOrDefault(dimension => dimension.Units.Any(IsUsed));

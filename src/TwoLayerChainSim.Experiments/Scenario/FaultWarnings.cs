@@ -14,7 +14,7 @@ internal static class FaultWarnings
 {
     /// <summary>Returns the warnings for all faults of a scenario.</summary>
     /// <param name="schemes">The names of the schemes that are run.</param>
-    public static IEnumerable<ScenarioDiagnostic> Of(ResolvedScenario scenario, IEnumerable<string> schemes)
+    public static IEnumerable<ScenarioDiagnostic> Collect(ResolvedScenario scenario, IEnumerable<string> schemes)
     {
         SchemeEntry[] run = [.. schemes.Distinct().Select(SchemeCatalog.Find).Where(scheme => !scheme.IgnoresAttacks)];
         foreach (var fault in scenario.Settings.Faults)
@@ -44,7 +44,7 @@ internal static class FaultWarnings
     }
 
     private static ScenarioDiagnostic Warning(ScenarioFault fault, string problem) =>
-        new(Severity.Warning, fault.PlaceOf("kind"), fault.Path, problem);
+        new(Severity.Warning, fault.GetOrigin("kind"), fault.Path, problem);
 
     /// <summary>Returns whether a scheme contains any node or link that a fault targets.</summary>
     private static bool HasEffect(ResolvedScenario scenario, FaultSpec fault, SchemeEntry scheme)
@@ -54,7 +54,7 @@ internal static class FaultWarnings
             return true;
         }
 
-        var population = FaultRules.Among(fault.On);
+        var population = FaultRules.GetPopulation(fault.On);
         var isInEveryCommittee = population is FaultTarget.Validators or FaultTarget.Links;
         return scheme.Committees.Any(committee =>
             fault.Layers.HasFlag(committee.Layer)

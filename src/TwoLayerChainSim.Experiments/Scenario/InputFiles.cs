@@ -20,10 +20,10 @@ internal static class InputFiles
     private const int MaxNameLength = 130;
 
     /// <summary>Hashes the file at a path and returns its list item.</summary>
-    public static string Item(string name, string path) => $"{HashFile(path)} {Truncate(name)}";
+    public static string CreateItem(string name, string path) => $"{HashFile(path)} {Truncate(name)}";
 
     /// <summary>Returns the hash that the items record for a name; null if there is none.</summary>
-    public static string? HashOf(string name, IEnumerable<string> items) =>
+    public static string? FindHash(string name, IEnumerable<string> items) =>
         items.Select(item => item.Split(' ', 2)).FirstOrDefault(item => item[^1] == Truncate(name))?[0];
 
     /// <summary>Returns the path of a file with the recorded content; null if there is none.</summary>

@@ -26,7 +26,7 @@ internal sealed class KeyCondition(string text)
         text.Length == 0 ? [] : text.Split(" and ").Select(clause => new KeyClause(clause));
 
     private static IEnumerable<KeyClause> AddInheritedClauses(KeyClause clause) => clause.Terms is [var only]
-        ? [clause, .. ScenarioKeys.Of(only.Key).When.Clauses]
+        ? [clause, .. ScenarioKeys.Get(only.Key).When.Clauses]
         : [clause];
 }
 

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// </summary>
 internal static partial class NameRule
 {
-    public const int MostCharacters = 64;
+    public const int MaxLength = 64;
 
     /// <summary>
     /// Returns whether the text is 1 to 64 letters, digits, <c>_</c>, <c>.</c> or <c>-</c> and starts with a letter or

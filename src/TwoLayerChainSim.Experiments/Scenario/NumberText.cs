@@ -15,7 +15,7 @@ internal static partial class NumberText
     /// Returns the reason why <paramref name="text"/> is not a finite decimal number; null if it is one.
     /// </summary>
     /// <param name="text">Text without its unit.</param>
-    public static string? Objection(string text)
+    public static string? FindProblem(string text)
     {
         if (DecimalNumber().IsMatch(text))
         {
@@ -57,7 +57,7 @@ internal static partial class NumberText
     }
 
     /// <summary>Returns the shortest text that parses back to <paramref name="value"/>.</summary>
-    public static string Shortest(double value) => value.ToString("R", CultureInfo.InvariantCulture);
+    public static string FormatShortest(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 
     private static ReadOnlySpan<char> Mantissa(string text) =>
         text.AsSpan().IndexOfAny('e', 'E') is var exponentMark && exponentMark >= 0

@@ -48,7 +48,7 @@ internal static class RenamedWords
         isKnown(word) ? null : Find(word, isKnown, 0);
 
     /// <summary>Returns the current name of a word, or the word itself if it was not renamed.</summary>
-    public static string NameOf(string word, Func<string, bool> isKnown) => Find(word, isKnown)?.Name ?? word;
+    public static string GetCurrentName(string word, Func<string, bool> isKnown) => Find(word, isKnown)?.Name ?? word;
 
     /// <summary>Returns the old names of the known words, for options that accept listed words only.</summary>
     public static IEnumerable<string> OldNames(IReadOnlyCollection<string> known) =>

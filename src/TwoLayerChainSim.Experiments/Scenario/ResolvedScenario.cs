@@ -27,7 +27,7 @@ internal sealed class ResolvedScenario
     /// <summary>All keys in the order of the table.</summary>
     public ImmutableArray<ResolvedValue> Values { get; }
 
-    public ScenarioSettings Settings => field ??= ScenarioSettings.Of(Values, _program);
+    public ScenarioSettings Settings => field ??= ScenarioSettings.FromValues(Values, _program);
 
     /// <summary>Name of the study; safe as a folder name.</summary>
     public string Name => Settings.Name;
@@ -75,13 +75,13 @@ internal sealed class ResolvedScenario
         binder.BindResolved(Values.Concat(changes));
         binder.BindOverrides(overrides);
         var read = ScenarioResolver.Resolve(binder.Written, diagnostics);
-        return _program is null ? read : read with { Scenario = read.Scenario?.Knowing(_program) };
+        return _program is null ? read : read with { Scenario = read.Scenario?.WithProgramFacts(_program) };
     }
 
     /// <summary>
     /// Returns a copy that includes the facts that the user's training program reported, such as its model size.
     /// </summary>
-    public ResolvedScenario Knowing(ProgramFacts program) => new(Values, program);
+    public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program);
 
     /// <summary>
     /// Returns the text of config.yaml: every key except folders. Reading and writing it again gives the same text.

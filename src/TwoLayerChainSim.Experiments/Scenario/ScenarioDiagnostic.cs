@@ -61,20 +61,20 @@ internal sealed class DiagnosticList
     public bool HasErrors => _items.Exists(item => item.Severity == Severity.Error);
 
     /// <summary>The prefix for key names in messages while a nested item is read, such as <c>clients[0].</c>.</summary>
-    public string Around { get; set; } = "";
+    public string KeyPrefix { get; set; } = "";
 
     public void Error(
         ValueOrigin origin, string key, string problem, string? allowed = null, string? suggestion = null) =>
-            Add(new(Severity.Error, origin, Around + key, problem, allowed, suggestion));
+            Add(new(Severity.Error, origin, KeyPrefix + key, problem, allowed, suggestion));
 
     /// <summary>Warns, once per word, that a word has been renamed.</summary>
-    public void Renamed(ValueOrigin origin, string key, RenamedWord word)
+    public void WarnRenamed(ValueOrigin origin, string key, RenamedWord word)
     {
         if (_renamed.Add(word.Old))
         {
             var now = word.Adds.Length > 0 ? $"{word.Name} with {word.Adds}" : word.Name;
-            var old = Around + key == word.Old ? "" : $"'{word.Old}' ";
-            Add(new(Severity.Warning, origin, Around + key, $"{old}is called {now} now"));
+            var old = KeyPrefix + key == word.Old ? "" : $"'{word.Old}' ";
+            Add(new(Severity.Warning, origin, KeyPrefix + key, $"{old}is called {now} now"));
         }
     }
 

@@ -10,5 +10,5 @@ internal sealed record ScenarioFault(
     string Path, FaultSpec Spec, string Yaml, ValueOrigin Origin, ImmutableDictionary<string, ValueOrigin> Fields)
 {
     /// <summary>Returns the source location of a field, or of the item if the field is not written.</summary>
-    public ValueOrigin PlaceOf(string field) => Fields.GetValueOrDefault(field, Origin);
+    public ValueOrigin GetOrigin(string field) => Fields.GetValueOrDefault(field, Origin);
 }

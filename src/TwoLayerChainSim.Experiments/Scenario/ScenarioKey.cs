@@ -133,10 +133,10 @@ internal static class ScenarioKeys
     public static int IndexOf(string path) => Table.IndexOf(path);
 
     /// <summary>Returns the current name of a key that may have been renamed.</summary>
-    public static string NameOf(string path) => RenamedWords.NameOf(path, IsKey);
+    public static string GetCurrentName(string path) => RenamedWords.GetCurrentName(path, IsKey);
 
     /// <summary>Returns the text of a key's value with renamed choices replaced by their current names.</summary>
-    public static string WordOf(string path, string value)
+    public static string GetCurrentValue(string path, string value)
     {
         var index = IndexOf(path);
         if (index < 0 || All[index] is not { Kind: KeyKind.Choice or KeyKind.ChoiceList } key)
@@ -146,17 +146,17 @@ internal static class ScenarioKeys
 
         if (!key.IsList)
         {
-            return RenamedWords.NameOf(value, key.IsChoice);
+            return RenamedWords.GetCurrentName(value, key.IsChoice);
         }
 
-        var words = value.Trim('[', ']').Split(", ").Select(word => RenamedWords.NameOf(word, key.IsChoice));
+        var words = value.Trim('[', ']').Split(", ").Select(word => RenamedWords.GetCurrentName(word, key.IsChoice));
         return $"[{string.Join(", ", words)}]";
     }
 
     internal static bool IsKey(string path) => IndexOf(path) >= 0;
 
     /// <summary>Returns the key with this path, which must exist.</summary>
-    public static ScenarioKey Of(string path)
+    public static ScenarioKey Get(string path)
     {
         var index = IndexOf(path);
         Require.That(index >= 0, $"there is no scenario key {path}");

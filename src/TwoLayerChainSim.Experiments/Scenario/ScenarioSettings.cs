@@ -89,12 +89,12 @@ internal sealed record ScenarioSettings
     internal IEnumerable<string> NamedSchemes =>
         Compare.AccuracySchemes.Concat(Compare.DelaySchemes).Append(Scheme).Distinct();
 
-    internal static ImmutableArray<Setting> All { get; } = Setting.Of(new ScenarioSettings());
+    internal static ImmutableArray<Setting> All { get; } = Setting.Discover(new ScenarioSettings());
 
     /// <summary>Builds the settings from the resolved values of a scenario.</summary>
     /// <param name="values">A value for each of <see cref="All"/>.</param>
     /// <param name="program">The facts that the user's training program reported; null if there are none yet.</param>
-    internal static ScenarioSettings Of(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null)
+    internal static ScenarioSettings FromValues(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null)
     {
         var settings = new ScenarioSettings();
         for (var i = 0; i < values.Length; i++)

@@ -38,7 +38,7 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
     /// </summary>
     public string SiText(ScenarioKey key) => key.Kind switch
     {
-        KeyKind.Quantity => $"{NumberText.Shortest(Number)} {key.Dimension!.SiUnit}",
+        KeyKind.Quantity => $"{NumberText.FormatShortest(Number)} {key.Dimension!.SiUnit}",
         KeyKind.FaultList => string.Join("; ", Items),
         _ => Yaml,
     };

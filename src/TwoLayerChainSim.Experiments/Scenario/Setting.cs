@@ -17,10 +17,11 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, Func<object, object> Owner)
 {
     /// <summary>Returns all settings of a tree of default values, in declaration order.</summary>
-    public static ImmutableArray<Setting> Of(object defaults) =>
+    public static ImmutableArray<Setting> Discover(object defaults) =>
         [.. Collect(defaults, outerSection: "", outerCondition: "", findRecord: root => root)];
 
-    public static IEnumerable<ScenarioKey> KeysOf(object defaults) => Of(defaults).Select(setting => setting.Key);
+    public static IEnumerable<ScenarioKey> DiscoverKeys(object defaults) =>
+        Discover(defaults).Select(setting => setting.Key);
 
     /// <summary>Converts a value to the property's type and assigns it.</summary>
     /// <param name="root">The root of the tree. It is changed in place, so its records must not be shared.</param>
@@ -86,7 +87,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
     {
         var type = ItemType(property);
         var choices = type.IsEnum ? KeyChoice.Of(type) : setting.Choices;
-        var dimension = type == typeof(SimTime) ? Dimension.Delay : Dimension.OfQuantity(setting.Minimum);
+        var dimension = type == typeof(SimTime) ? Dimension.Delay : Dimension.FindByQuantity(setting.Minimum);
         var leaf =
             setting.Name ?? KeyChoice.Word(dimension is null ? property.Name : UnitSuffix().Replace(property.Name, ""));
         return new ScenarioKey

@@ -38,7 +38,7 @@ internal sealed record ShippedScenario(string FileName)
     }
 
     /// <summary>The command that the file was written for.</summary>
-    public string Verb =>
+    public string Command =>
         IsGame ? "game" : Array.Find(Sections, section => FindRestOfLine($"{section}:") is not null) ?? "run";
 
     /// <summary>
@@ -52,7 +52,7 @@ internal sealed record ShippedScenario(string FileName)
     /// matches: it names a changed copy, which the original must not silently replace.
     /// </remarks>
     /// <param name="isGame">Whether to look for a game, whose name may then omit <c>games/</c>.</param>
-    public static ShippedScenario? For(string word, bool isGame)
+    public static ShippedScenario? Find(string word, bool isGame)
     {
         return File.Exists(word) ? null : All.FirstOrDefault(shipped => shipped.IsGame == isGame && Matches(shipped));
 
@@ -62,7 +62,7 @@ internal sealed record ShippedScenario(string FileName)
     }
 
     /// <summary>Returns the built-in name that is closest to a misspelt name; null if none is close.</summary>
-    public static string? Closest(string word, bool isGame) => Suggestion.For(
+    public static string? FindClosestName(string word, bool isGame) => Suggestion.FindClosest(
         Path.GetFileNameWithoutExtension(word),
         All.Where(shipped => shipped.IsGame == isGame).Select(shipped => Path.GetFileName(shipped.Name)));
 
@@ -70,7 +70,8 @@ internal sealed record ShippedScenario(string FileName)
     public string CopyNamed(string name) => Text
         .Replace($"\nname: {Name}\n", $"\nname: {name}\n", StringComparison.Ordinal)
         .Replace(FileName, $"{name}.yaml", StringComparison.Ordinal)
-        .Replace($"twolayerchain {Verb} {Name}\n", $"twolayerchain {Verb} {name}.yaml\n", StringComparison.Ordinal)
+        .Replace(
+            $"twolayerchain {Command} {Name}\n", $"twolayerchain {Command} {name}.yaml\n", StringComparison.Ordinal)
         .Replace("README.md in this folder", "`twolayerchain list --keys`", StringComparison.Ordinal);
 
     private string? FindRestOfLine(string start) =>

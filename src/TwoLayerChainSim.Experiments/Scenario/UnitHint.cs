@@ -40,7 +40,7 @@ internal static partial class UnitHint
     };
 
     /// <summary>Returns the symbol of the intended unit; null if the spelling is unknown or ambiguous.</summary>
-    public static string? For(string written, Dimension dimension)
+    public static string? Suggest(string written, Dimension dimension)
     {
         var meant = Words.GetValueOrDefault(written) ?? NormaliseBitUnit(written);
         return dimension.Units.Select(unit => unit.Symbol).FirstOrDefault(symbol => IsSame(meant, symbol));

@@ -26,7 +26,7 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     /// Returns a unique id for a name, in lower case with hyphens. An id that pandas or R would read as a number,
     /// boolean or missing value gets the prefix <c>variant-</c>.
     /// </summary>
-    public static string IdOf(string name, IReadOnlyCollection<Variant> earlier)
+    public static string CreateId(string name, IReadOnlyCollection<Variant> earlier)
     {
         var stem = NonAlphanumeric().Replace(name.ToLowerInvariant(), "-").Trim('-');
         stem = NonTextValue().IsMatch(stem) ? $"variant-{stem}".TrimEnd('-') : stem;

@@ -33,16 +33,16 @@ internal static class DryRun
         ScenarioDiagnostic[] errors = [.. problems.Where(problem => problem.Severity == Severity.Error)];
         return errors.Length > 0
             ? new ScenarioReadResult(null, [.. errors])
-            : read with { Diagnostics = [.. WithoutEffect.Remarks(read, runs), .. problems] };
+            : read with { Diagnostics = [.. IneffectiveSettings.FindWarnings(read, runs), .. problems] };
     }
 
     /// <summary>Returns, for each study that the scenario asks for, a function that plans its runs.</summary>
     private static IEnumerable<Func<IReadOnlyList<PlannedRun>>> ListStudies(ResolvedScenario scenario)
     {
-        yield return () => Study.OfScheme(scenario).Runs();
+        yield return () => Study.FromScenario(scenario).PlanRuns();
         if (SetsKeyOf(scenario, "compare"))
         {
-            yield return () => Comparison.Runs(scenario);
+            yield return () => Comparison.PlanRuns(scenario);
         }
 
         if (SetsKeyOf(scenario, "map"))
@@ -57,7 +57,7 @@ internal static class DryRun
 
         if (SetsKeyOf(scenario, "sweep"))
         {
-            yield return () => new Study(scenario, Axis.OfSweep(scenario), scenario.Settings.Replications).Runs();
+            yield return () => new Study(scenario, Axis.FromSweep(scenario), scenario.Settings.Replications).PlanRuns();
         }
 
         if (SetsKeyOf(scenario, "stress"))
@@ -70,7 +70,7 @@ internal static class DryRun
     private static bool SetsKeyOf(ResolvedScenario scenario, string command)
     {
         // The config.yaml of a result lists every key, so only values that differ from the default count there.
-        var isGenerated = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.KeysOfPeople;
+        var isGenerated = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.MaxHandwrittenKeys;
         return scenario.Values
             .Where(value => value.Key.Section == command && value.Origin != ValueOrigin.Default)
             .Any(value => !isGenerated || value.Value.Yaml != ResolvedScenario.Default[value.Key.Path].Value.Yaml);
@@ -84,7 +84,7 @@ internal static class DryRun
         try
         {
             var planned = plan();
-            var prepared = Preparation.Of(scenario, planned);
+            var prepared = Preparation.Create(scenario, planned);
             runs.AddRange(planned);
             return [.. prepared.Factories.Values.SelectMany(factory => factory.Warnings)];
         }

@@ -26,7 +26,7 @@ internal sealed class FashionMnist() : Reproduction(
         attacks: { malfunctioning-mec-nodes: 0 }
         """;
 
-    private static readonly string[] Rules = ["fedavg", "median", "trimmed-mean", "multi-krum"];
+    private static readonly string[] Rules = "fedavg, median, trimmed-mean, multi-krum".Split(", ");
 
     public override bool RunsScenarios => true;
 

@@ -29,7 +29,7 @@ internal sealed record MeasuredTime(
         var readings = times.SelectMany(time => time.Simulated).Select(simulated => simulated.Reading).Distinct();
         // The i-th time gets a group of bars at x = i + 1: one measured bar, and one bar per reading. The axis shows
         // the names instead of numbers. Colours are palette indices; the readings use 0 to 2.
-        var figure = CurveChart.WithBars(CurveChart.Of(
+        var figure = CurveChart.WithBars(CurveChart.Create(
             id.Replace('/', '-'), "Measured and simulated times",
             "Times that were measured on the deployment, and what the simulator gives.",
             new FigureAxis("row", "", Unit: "1") { Names = [.. times.Select(time => time.Name)] },

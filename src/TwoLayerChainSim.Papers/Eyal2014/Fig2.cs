@@ -36,7 +36,7 @@ internal sealed class Fig2() : Reproduction(
         ];
         return new ReproductionResult(
             [
-                CurveChart.Of(
+                CurveChart.Create(
                     "eyal2014-fig2", "Revenue of a selfish miner",
                     "Share of the blocks of the longest chain that a selfish miner has, against its share of the hash "
                         + "power, if none, half or all of the others prefer its block when two chains are equally "

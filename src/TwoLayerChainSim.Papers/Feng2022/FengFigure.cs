@@ -65,11 +65,11 @@ internal sealed record SchemeResults(string Name, MetricTable Table, FigureRows 
     /// <param name="x">The position on the figure's x axis.</param>
     /// <param name="comparisons">Number of simultaneous comparisons, for which the interval is widened.</param>
     public Estimate Difference(string scheme, string other, double x, int comparisons) =>
-        PairedComparison.Of(GetValues(scheme, x), GetValues(other, x), comparisons).Difference;
+        PairedComparison.Compute(GetValues(scheme, x), GetValues(other, x), comparisons).Difference;
 
     /// <summary>Estimates how much more one scheme's value grows between two x positions than another's.</summary>
     public Estimate ExtraGrowth(string scheme, string other, double from, double to, int comparisons) =>
-        PairedComparison.Of(Growth(scheme, from, to), Growth(other, from, to), comparisons).Difference;
+        PairedComparison.Compute(Growth(scheme, from, to), Growth(other, from, to), comparisons).Difference;
 
     /// <summary>Returns a scheme's mean over the replications at an x position.</summary>
     public double Mean(string scheme, double x) => GetValues(scheme, x).Values.Average();

@@ -95,15 +95,16 @@ internal sealed class Fig5a() : FengFigure(
         var runs = Comparison.Accuracy(
             scenario,
             new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
-            new Axis(Comparison.MalfunctioningNodes, ["0", "1"])).Runs();
+            new Axis(Comparison.MalfunctioningNodes, ["0", "1"])).PlanRuns();
         var table = RunBatch.Measure(scenario, runs, settings.Threads);
         // There is one figure per case. Its Rows select the runs of that case from the table.
         Figure[] figures =
-            [.. ComparisonFigures.Accuracy(Summary.Of(table)).Zip(MalfunctionCases, (figure, reading) => figure with
-            {
-                Id = $"feng2022-{figure.Id}",
-                Title = $"Accuracy by episode, {reading}",
-            })];
+            [.. ComparisonFigures.BuildAccuracy(Summary.Compute(table))
+                .Zip(MalfunctionCases, (figure, reading) => figure with
+                {
+                    Id = $"feng2022-{figure.Id}",
+                    Title = $"Accuracy by episode, {reading}",
+                })];
         return (
             figures,
             [.. figures.Zip(

@@ -42,7 +42,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             scenario,
             [
                 // The two readings; Word is a reading's value of the key "delays".
-                new Axis("delays", [.. ComparisonFigures.DelayReadings.Select(reading => reading.Word)]),
+                new Axis("delays", [.. ComparisonFigures.DelayModels.Select(reading => reading.Value)]),
 
                 // A key "a+b" with values "x+y" varies two settings together.
                 new Axis($"{NodesKey}+load.tasks", [$"{nodes}+{nodes / Members}"])
@@ -57,16 +57,17 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             ],
             scenario.Settings.Replications);
         var table =
-            RunBatch.Measure(scenario, [.. MecNodes.SelectMany(nodes => CreateStudy(nodes).Runs())], settings.Threads);
+            RunBatch.Measure(
+                scenario, [.. MecNodes.SelectMany(nodes => CreateStudy(nodes).PlanRuns())], settings.Threads);
         var delay = MetricCatalog.Find("load_delay");
         // A panel holds one curve of the episode delay against the number of shards. There is one panel per reading,
         // number of MEC nodes and kind of chains.
-        var panels = FigureRows.Panels(Summary.Of(table), delay, ShardsKey);
+        var panels = FigureRows.GroupIntoPanels(Summary.Compute(table), delay, ShardsKey);
         return new ReproductionResult(
             [
-                .. from reading in ComparisonFigures.DelayReadings
-                   select CurveChart.Of(
-                       $"feng2022-shards{reading.Ending}", $"{Title}, {reading.Name}",
+                .. from reading in ComparisonFigures.DelayModels
+                   select CurveChart.Create(
+                       $"feng2022-shards{reading.IdSuffix}", $"{Title}, {reading.Name}",
                        "Mean delay of an episode against the number of shards into which the MEC nodes are divided, "
                            + $"for several numbers of MEC nodes. {reading.Explanation} Bands are 95 % intervals of the "
                            + "mean over replications.",
@@ -82,7 +83,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                     "Sharding", "Task-specific chains are more efficient than one chain of all MEC nodes",
                     "delay on one chain minus that with a chain for each task, in s, paired, with 95 % interval",
                     [
-                        .. ComparisonFigures.DelayReadings.SelectMany(
+                        .. ComparisonFigures.DelayModels.SelectMany(
                             reading => MecNodes.Select(nodes => CheckSpeedup(reading, nodes))),
                     ]),
                 // The statistic: with as many Byzantine nodes as a single chain of all MEC nodes just tolerates, the
@@ -102,17 +103,17 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             "The figure divides the MEC nodes by area. From the knee on, no number of shards gains more than a tenth "
                 + "of the delay.");
 
-        (FigureRows Rows, Curve Curve) FindDelayCurve(DelayReading reading, int nodes, string chains) => panels
+        (FigureRows Rows, Curve Curve) FindDelayCurve(DelayModel reading, int nodes, string chains) => panels
             .Where(
-                panel => panel.Rows.Panel == $"delays = {reading.Word}, {NodesKey} = {nodes}, {ChainsKey} = {chains}")
+                panel => panel.Rows.Panel == $"delays = {reading.Value}, {NodesKey} = {nodes}, {ChainsKey} = {chains}")
             .Select(panel => (panel.Rows, panel.Curves.Single())).Single();
 
         // Compares one chain of all MEC nodes (the first point of the area curve) with one chain per task.
-        Finding CheckSpeedup(DelayReading reading, int nodes)
+        Finding CheckSpeedup(DelayModel reading, int nodes)
         {
             var (areas, tasks) = (FindDelayCurve(reading, nodes, "area"), FindDelayCurve(reading, nodes, "task"));
             var points = areas.Curve.Points;
-            var gain = PairedComparison.Of(GetValuesAtFirstPoint(areas), GetValuesAtFirstPoint(tasks)).Difference;
+            var gain = PairedComparison.Compute(GetValuesAtFirstPoint(areas), GetValuesAtFirstPoint(tasks)).Difference;
             // Prints "<delay of one chain> minus <delay with a chain per task>: <difference>; knee at <k> shards".
             var found = Judge.Positive(
                 $"{reading.Name}, {nodes} MEC nodes", gain,

@@ -83,7 +83,7 @@ internal sealed class ContractMenu() : Game(
                 contract.Options.Time(n, item.Frequency), contract.Options.WorkerUtility(n, item))),
         ]);
 
-    private static Figure PlotRewards(Contract contract) => CurveChart.WithBars(CurveChart.Of(
+    private static Figure PlotRewards(Contract contract) => CurveChart.WithBars(CurveChart.Create(
         "rewards", "Reward and utility by type",
         "Reward of the item of each type, and what is left of it to a worker of that type.",
         new FigureAxis("type", "Type", Unit: "1"), new FigureAxis("money", "Reward and utility", Unit: "1"),

@@ -95,7 +95,7 @@ internal sealed class DataSubmission() : Game(
         // No server offers more than the datum is worth to it. "Per period" means per unit of time.
         var maxOffer = Math.Min(options.MaxProfit, options.Worth);
         var offers = Enumerable.Range(0, CurvePoints + 1).Select(i => maxOffer * i / CurvePoints).ToArray();
-        return CurveChart.Of(
+        return CurveChart.Create(
             "utilities",
             "Utilities by the offered profit",
             "Utilities per period of server and device against the profit that the server offers, when the device "

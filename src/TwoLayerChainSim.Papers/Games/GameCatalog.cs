@@ -23,7 +23,7 @@ internal static class GameCatalog
     private static ImmutableArray<ScenarioKey> Keys(Game game, bool isCommon) =>
     [
         // Setting.Of finds the properties that are marked [Setting], by reflection.
-        .. from setting in Setting.Of(game)
+        .. from setting in Setting.Discover(game)
            let isDeclaredInBase = setting.Property.DeclaringType == typeof(Game)
            where isDeclaredInBase == isCommon
            select setting.Key,

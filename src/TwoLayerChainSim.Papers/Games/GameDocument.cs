@@ -31,7 +31,7 @@ public static class GameDocument
             if (game.NewClient() is { } client)
             {
                 text.Append("\nItems of its list `clients`:\n\n");
-                Append(text, Setting.KeysOf(client));
+                Append(text, Setting.DiscoverKeys(client));
             }
         }
 

@@ -69,7 +69,7 @@ internal sealed class GameReader(DiagnosticList diagnostics)
     /// <param name="file">The file that gives the game its default name; null for a client group.</param>
     private GameFile BindSettings(object record, SectionNode section, string? file)
     {
-        var settings = Setting.Of(record);
+        var settings = Setting.Discover(record);
         var table = new KeyTable([.. settings.Select(setting => setting.Key)]);
         var binder = new KeyBinder(table, diagnostics);
         // The binder parses the section's values and reports unknown keys. Games have no path settings, so they need no
@@ -82,14 +82,14 @@ internal sealed class GameReader(DiagnosticList diagnostics)
         }
 
         // The values are in the order of the settings. Keys that are missing or invalid get their defaults.
-        var values = ScenarioResolver.Values(table.Keys, binder.Written, diagnostics, failed: []);
+        var values = ScenarioResolver.ParseValues(table.Keys, binder.Written, diagnostics, failed: []);
         foreach (var (setting, value) in settings.Zip(values))
         {
             // The last argument is the length of the scenario time unit t, which games leave at its default.
             setting.Set(record, value.Value, DelayDistribution.UsualUnit);
         }
 
-        return new GameFile(record, KeyPrefix: diagnostics.Around, values, section.Origin, diagnostics);
+        return new GameFile(record, KeyPrefix: diagnostics.KeyPrefix, values, section.Origin, diagnostics);
     }
 
     /// <summary>
@@ -121,13 +121,13 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             if (item is SectionNode fields)
             {
                 // Errors in this item get its path as a prefix.
-                diagnostics.Around = path + ".";
+                diagnostics.KeyPrefix = path + ".";
                 clients.Add(BindSettings(client, fields, file: null));
-                diagnostics.Around = "";
+                diagnostics.KeyPrefix = "";
             }
             else
             {
-                var known = Setting.KeysOf(client).Select(key => key.Path);
+                var known = Setting.DiscoverKeys(client).Select(key => key.Path);
                 diagnostics.Error(item.Origin, path, $"found {item.Quoted}", $"fields {string.Join(", ", known)}");
             }
         }

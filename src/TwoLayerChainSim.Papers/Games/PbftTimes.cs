@@ -79,7 +79,7 @@ internal sealed class PbftTimes() : Game(
             .Select((points, i) => CurveChart.Curve(
                 isByNodes ? $"{points.Key} edge servers" : $"{points.Key} nodes", i, CurveLine.Solid,
                 points.Select(point => (GetX(point), point.Times.ReplyQuorum.TotalSeconds))));
-        return CurveChart.Of(
+        return CurveChart.Create(
             "times", "Time of the consensus",
             "Time until f+1 replies have reached the requestor.",
             isByNodes

@@ -81,7 +81,7 @@ internal sealed class PrivacyNoiseLevels() : Game(
                 rows),
             Figures =
             [
-                CurveChart.Of(
+                CurveChart.Create(
                     "noise", "Epsilon by number of releases",
                     "What is spent after each number of releases with the exact noise.",
                     new FigureAxis("releases", "Releases", Unit: "1"), new FigureAxis("epsilon", "Epsilon", Unit: "1"),

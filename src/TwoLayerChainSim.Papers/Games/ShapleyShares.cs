@@ -97,7 +97,7 @@ internal sealed class ShapleyShares() : Game(
         (double Rank, double Share)[] workShares =
             total > 0 ? [.. byWork.Select((pair, rank) => (rank + 1.0, pair.work / total))] : [];
         var proportional = CurveChart.Curve("work over all work", color: 1, CurveLine.Dotted, workShares);
-        return CurveChart.WithBars(CurveChart.Of(
+        return CurveChart.WithBars(CurveChart.Create(
             "shares",
             "Shares of the budget",
             "Share of each client in the budget by its Shapley value, and in the work, with clients in the order of "

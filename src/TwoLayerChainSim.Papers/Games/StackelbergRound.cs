@@ -135,7 +135,7 @@ internal sealed class StackelbergRound() : Game(
         Curve CreateBars(string label, int color, CurveLine line, Func<ClientReply, double> amount) => CurveChart.Curve(
             label, color, line,
             outcome.Clients.Select((client, i) => (i + 1.0, client.TakesPart ? amount(client.Reply) : 0)));
-        return CurveChart.WithBars(CurveChart.Of(
+        return CurveChart.WithBars(CurveChart.Create(
             "clients",
             "Payment and cost of each client",
             "What each client is paid for training and for mining, and what its energy costs; 0 where it "

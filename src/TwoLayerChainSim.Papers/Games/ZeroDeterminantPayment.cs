@@ -51,7 +51,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
         foreach (var (section, order) in Payoffs.Objections)
         {
             file.Reject(
-                order, [.. Setting.KeysOf(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
+                order, [.. Setting.DiscoverKeys(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
         }
 
         // Chi and phi must give probabilities within [0, 1]. They constrain each other, so either may be at fault.
@@ -139,7 +139,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
             ]);
     }
 
-    private static Figure PlotCooperation(Adaptation plays) => CurveChart.Of(
+    private static Figure PlotCooperation(Adaptation plays) => CurveChart.Create(
         "cooperation", "Cooperation of the requestor",
         "Probability that the requestor pays after the leader published, against the round. The band is a 95 % "
             + "interval of the mean.",
@@ -147,7 +147,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
         new FigureAxis("cooperation", "Cooperation probability q1", Unit: "1") { Lowest = 0, Highest = 1 },
         plays.Curve("requestor", color: 0, CurveLine.Solid, means => means.Cooperation));
 
-    private static Figure PlotPayoffs(Adaptation plays) => CurveChart.Of(
+    private static Figure PlotPayoffs(Adaptation plays) => CurveChart.Create(
         "payoffs", "Payoffs per round",
         "Payoffs of leader and requestor against the round. Bands are 95 % intervals of the mean.",
         new FigureAxis("round", "Round", Unit: "1"), new FigureAxis("payoff", "Payoff per round", Unit: "1"),

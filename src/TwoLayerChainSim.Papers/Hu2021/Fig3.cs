@@ -48,7 +48,7 @@ internal sealed class Fig3() : Reproduction(
             "Only the product ηξ matters; it is swept on a logarithmic axis. Utilities are per period: U / T.");
     }
 
-    private static Figure PlotUtilities(Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Of(
+    private static Figure PlotUtilities(Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Create(
         "hu2021-fig3",
         "Maximized utilities by the cost parameters",
         "Utilities per period of server and device against the product of the cost parameters: the published pair "

@@ -78,7 +78,7 @@ internal sealed class Fig4() : Reproduction(
         weight => evaluate(new SubmissionGame(Setting with { LossPerValue = loss, ValueWeight = weight })));
 
     private static Figure PlotUtilities(double loss, Reading<Utilities> published, Reading<Utilities> exact) =>
-        CurveChart.Of(
+        CurveChart.Create(
             FormattableString.Invariant($"hu2021-fig4-loss-{loss}"),
             FormattableString.Invariant($"Maximized utilities by the weight ε of the value, ηξ = {loss}"),
             "Utilities per period of server and device against the weight of the value in the probability of "

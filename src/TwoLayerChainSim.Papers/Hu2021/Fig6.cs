@@ -79,7 +79,7 @@ internal sealed class Fig6() : Reproduction(
     }
 
     private static Figure PlotTimes(
-        string name, FigureAxis x, Reading<double>[] readings, bool isLogarithmic, Range shown) => CurveChart.Of(
+        string name, FigureAxis x, Reading<double>[] readings, bool isLogarithmic, Range shown) => CurveChart.Create(
         $"hu2021-fig6-{name}",
         $"Time of the consensus by the {x.Title.ToLowerInvariant()}",
         $"Time until f+1 replies have reached the requestor against the {x.Title.ToLowerInvariant()}, for nodes with "

@@ -49,7 +49,7 @@ internal sealed class Fig7() : PaymentFigure(
     }
 
     private static Figure PlotCooperation(string rule, params (string Name, Reading<Adaptation> Plays)[] leaders) =>
-        CurveChart.Of(
+        CurveChart.Create(
             $"hu2021-fig7-{rule.Replace(' ', '-')}",
             $"Cooperation of the requestor, rule: {rule}",
             "Cooperation probability of the requestor against the round for the strategies of the leader, from a low "

@@ -59,7 +59,7 @@ internal sealed class Fig8() : PaymentFigure(
                     + $"{Rounds} rounds, drawn in 40 windows."));
     }
 
-    private static Figure PlotUtilities(Reading<Adaptation> rule) => CurveChart.Of(
+    private static Figure PlotUtilities(Reading<Adaptation> rule) => CurveChart.Create(
         $"hu2021-fig8-{rule.Name.Replace(' ', '-')}",
         $"Utilities under ZD, rule: {rule.Name}",
         "Utilities of leader and requestor against the round from a low and from a high initial cooperation; the "

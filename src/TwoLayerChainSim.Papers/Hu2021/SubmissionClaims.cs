@@ -130,7 +130,7 @@ internal static class SubmissionClaims
                 .Count(draw => holds(HuSetting.Draw(streams.Stream("submission-parameters", draw))));
         }
 
-        return Proportion.Of(holding, DrawsPerReplication * settings.Replications);
+        return Proportion.Compute(holding, DrawsPerReplication * settings.Replications);
     }
 
     private static string FormatShare(Proportion share) => FormattableString.Invariant(

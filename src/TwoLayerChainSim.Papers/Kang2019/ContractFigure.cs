@@ -68,7 +68,7 @@ internal sealed class ContractFigure() : Reproduction(
     }
 
     /// <summary>Creates Fig. 5: the utility that workers of selected types get from each item.</summary>
-    internal static Figure PlotChoices(Contract contract, string id) => CurveChart.Of(
+    internal static Figure PlotChoices(Contract contract, string id) => CurveChart.Create(
         id,
         "Utility of workers by the item they choose",
         "Utility of workers of some types against the type for which the chosen item was made. Each is greatest at the "
@@ -87,7 +87,7 @@ internal sealed class ContractFigure() : Reproduction(
                 entry => new Menu($"{reading}, {entry.Name}", make(Setting with { Logarithm = entry.Logarithm }))),
         ];
 
-    private static Figure PlotFrequencies(Menu[] published, Menu[] ordered) => CurveChart.Of(
+    private static Figure PlotFrequencies(Menu[] published, Menu[] ordered) => CurveChart.Create(
         "kang2019-contract-frequencies",
         "CPU frequency of each item",
         "CPU frequency of the item of each type, for three logarithms of the number of local iterations: as published, "

@@ -49,7 +49,7 @@ internal sealed class ReputationFigure() : Reproduction(
         ReputationTrialOptions options, ReputationScheme scheme, ReproductionSettings settings) =>
         settings.Replicate(streams => new ReputationTrial(options, scheme, streams).Run(), MaxReplications);
 
-    private static Figure PlotReputations(IReadOnlyList<ReputationWeek>[][] trials) => CurveChart.Of(
+    private static Figure PlotReputations(IReadOnlyList<ReputationWeek>[][] trials) => CurveChart.Create(
         "kang2019-reputation",
         "Reputation of workers that misbehave for some weeks",
         "Mean reputation, as honest publishers see it, of workers that flip labels for some weeks, and of honest "
@@ -66,7 +66,7 @@ internal sealed class ReputationFigure() : Reproduction(
 
     private static Figure PlotByGroup(
         string name, string title, IReadOnlyList<ReputationWeek>[] trials,
-        Func<GroupWeek, double> quantity) => CurveChart.Of(
+        Func<GroupWeek, double> quantity) => CurveChart.Create(
         $"kang2019-reputation-{name}",
         $"{title} of workers, multi-weight reputation",
         $"{title} of honest workers, of workers with few classes of data, and of workers that flip labels, with honest "

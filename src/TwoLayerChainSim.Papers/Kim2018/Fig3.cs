@@ -31,7 +31,7 @@ internal sealed class Fig3() : Reproduction(
             simulatedRates.Select(rate => (rate, SimulatedEpochs.EstimateSeconds(Setting, rate, settings))).ToArray();
         return new ReproductionResult(
             [
-                CurveChart.Of(
+                CurveChart.Create(
                     "kim2018-fig3", "Time of an epoch by the block generation rate",
                     "Mean time of an epoch of BlockFL against the blocks that a miner finds per second, for "
                         + "three channels.",

@@ -45,7 +45,7 @@ internal sealed class Fig2() : Reproduction(
             ];
         return new ReproductionResult(
             [
-                CurveChart.Of(
+                CurveChart.Create(
                     "ma2022-fig2", "Accuracy by the privacy level",
                     "Test accuracy after 15 rounds against the epsilon of a device, with noise that stays or decays. "
                         + "Bands are 95 % intervals of the mean over replications.",

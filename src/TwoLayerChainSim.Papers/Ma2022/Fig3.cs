@@ -62,7 +62,7 @@ internal sealed class Fig3() : Reproduction(
     private static int MaxEpochs(double ratio, int rounds) => Enumerable.Range(1, 1000).Last(
         epochs => ResourceSplit.MostRounds(TotalTime, BlockTime, ratio, epochs) >= rounds);
 
-    private static Figure PlotLosses(Reading<double[]>[] readings) => CurveChart.Of(
+    private static Figure PlotLosses(Reading<double[]>[] readings) => CurveChart.Create(
         "ma2022-fig3", "Loss by the number of rounds",
         "Loss of the global model at the end of a fixed time against the number of rounds into which it is divided, "
             + "for two ratios θ of the time of an epoch to that of a block. Bands are 95 % intervals of the mean over "

@@ -49,7 +49,7 @@ internal sealed class Table1() : Reproduction(
             [.. Printed.Select(row => (row.Snr, Watermark.Theory(length, row.Snr).Detection))];
         return new ReproductionResult(
             [
-                CurveChart.Of(
+                CurveChart.Create(
                     "ma2022-table1", "Lazy clients that are found",
                     "Share of the lazy clients that are found, against the power of an update over that of its "
                         + "watermark: in runs, as printed, and by theory if only 70 parameters were independent.",

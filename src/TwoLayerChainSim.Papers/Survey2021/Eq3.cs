@@ -115,9 +115,10 @@ internal sealed class Eq3() : Reproduction(
             "Miners who race for one block are one server, however many they are.");
     }
 
-    private static Figure PlotTimes(string name, string title, FigureAxis x, params Curve[] curves) => CurveChart.Of(
-        $"survey2021-eq3-{name}", title, $"{title}: formulas, and means of simulated miners.", x,
-        new FigureAxis("time", "Time", "s") { Lowest = 0 }, curves);
+    private static Figure PlotTimes(string name, string title, FigureAxis x, params Curve[] curves) =>
+        CurveChart.Create(
+            $"survey2021-eq3-{name}", title, $"{title}: formulas, and means of simulated miners.", x,
+            new FigureAxis("time", "Time", "s") { Lowest = 0 }, curves);
 
     /// <summary>Evaluates Eq. (3) with the parameters of the chain.</summary>
     /// <param name="propagation">Seconds that each attempt takes in addition to waiting and mining.</param>

@@ -51,7 +51,7 @@ internal sealed class Fig2() : Reproduction(
             CurveChart.Curve(
                 label, color, line,
                 numbers.Select((n, i) => ((double)n, isOwner ? select(pairs[i]).Owner : select(pairs[i]).Clients)));
-        return CurveChart.Of(
+        return CurveChart.Create(
             isOwner ? "wang2022-fig2-owner" : "wang2022-fig2-clients",
             $"Utility of {who}, client strategy against owner strategy",
             $"Utility of {who} against the number of clients, for pairs of client strategy and model owner strategy: "

@@ -50,7 +50,7 @@ internal sealed class Fig3() : Reproduction(
             name, WangSetting.Positions(last: 5, count: 25), work => Utilities.Compute(withWork(work), client, owner));
     }
 
-    private static Figure PlotUtilities(string name, FigureAxis x, Reading<Utilities>[] readings) => CurveChart.Of(
+    private static Figure PlotUtilities(string name, FigureAxis x, Reading<Utilities>[] readings) => CurveChart.Create(
         $"wang2022-fig3-{name}",
         $"Utilities by the work of {name}",
         $"Utilities of all clients and of the model owner against the work of {name} of each client: Theorems 3.1 and "

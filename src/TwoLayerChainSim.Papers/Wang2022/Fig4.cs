@@ -40,7 +40,7 @@ internal sealed class Fig4() : Reproduction(
                     + $"the paper states none."));
     }
 
-    private Figure PlotUtilities(string name, FigureAxis x, Reading<ClientReply>[] readings) => CurveChart.Of(
+    private Figure PlotUtilities(string name, FigureAxis x, Reading<ClientReply>[] readings) => CurveChart.Create(
         $"wang2022-fig4-{name}",
         $"Utilities by the unit price of {name}",
         $"Utility of a client and what it adds to that of the model owner against the unit price of {name}, with the "

@@ -127,7 +127,7 @@ internal sealed class Fig5() : Reproduction(
 
     private static Figure PlotByWork(
         string name, string title, FigureAxis y, Reading<Trade>[] readings,
-        Func<Trade, double?> quantity) => CurveChart.Of(
+        Func<Trade, double?> quantity) => CurveChart.Create(
         $"wang2022-fig5-{name}",
         $"{title} by the work of training",
         $"{title} against the work of training of a client: the formulas as published under three readings of the "

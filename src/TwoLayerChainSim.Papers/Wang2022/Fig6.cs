@@ -63,17 +63,18 @@ internal sealed class Fig6() : Reproduction(
     private Reading<ClientReply>[] Sweep(double chip) => (Setting with { ChipConstant = chip }).Client.Replies(
         WangSetting.Positions(last: 10, count: 200), price => new Prices(price, MiningPrice));
 
-    private static Figure PlotFrequencies(string name, double chip, Reading<ClientReply>[] readings) => CurveChart.Of(
-        $"wang2022-fig6{name}",
-        FormattableString.Invariant($"CPU frequencies by the unit price of training, ρ = {chip}"),
-        "CPU frequencies of training and of mining against the unit price of training: Theorem 3.1, and the client "
-            + "that maximises its utility. Where a curve is missing the client takes no part.",
-        WangSetting.TrainingPrice,
-        WangSetting.Frequency,
-        readings[0].Curve("training, Thm 3.1", color: 0, CurveLine.Solid, ClientReplies.TrainingGhz),
-        readings[1].Curve("training, exact", color: 0, CurveLine.Dashed, ClientReplies.TrainingGhz),
-        readings[0].Curve("mining, Thm 3.1", color: 1, CurveLine.Solid, ClientReplies.MiningGhz),
-        readings[1].Curve("mining, exact", color: 1, CurveLine.Dashed, ClientReplies.MiningGhz));
+    private static Figure PlotFrequencies(string name, double chip, Reading<ClientReply>[] readings) =>
+        CurveChart.Create(
+            $"wang2022-fig6{name}",
+            FormattableString.Invariant($"CPU frequencies by the unit price of training, ρ = {chip}"),
+            "CPU frequencies of training and of mining against the unit price of training: Theorem 3.1, and the client "
+                + "that maximises its utility. Where a curve is missing the client takes no part.",
+            WangSetting.TrainingPrice,
+            WangSetting.Frequency,
+            readings[0].Curve("training, Thm 3.1", color: 0, CurveLine.Solid, ClientReplies.TrainingGhz),
+            readings[1].Curve("training, exact", color: 0, CurveLine.Dashed, ClientReplies.TrainingGhz),
+            readings[0].Curve("mining, Thm 3.1", color: 1, CurveLine.Solid, ClientReplies.MiningGhz),
+            readings[1].Curve("mining, exact", color: 1, CurveLine.Dashed, ClientReplies.MiningGhz));
 
     private static Finding CheckAxis(double chip, Reading<ClientReply> reading) =>
         Judge.Level(

@@ -22,7 +22,8 @@ internal static partial class FileReferences
         {
             var file = declaredIn[NameOf(type)];
             references[file].UnionWith(
-                Used(type).SelectMany(Parts).Select(NameOf).Where(declaredIn.ContainsKey).Select(name => declaredIn[name]));
+                Used(type).SelectMany(Parts).Select(NameOf).Where(declaredIn.ContainsKey)
+                    .Select(name => declaredIn[name]));
             references[file].Remove(file);
         }
 

@@ -16,7 +16,8 @@ public class FormerNameTests
         var current = new BackboneOptions().Delay;
         DelayLaw former = current;
         GroupFare? fare = (GroupEarnings?)new GroupEarnings(0.5, 2);
-        var entry = SchemeCatalog.Find("flchain") with { Look = new Look("Mine", Look.Green, "", Marker.Circle, false) };
+        var entry =
+            SchemeCatalog.Find("flchain") with { Look = new Look("Mine", Look.Green, "", Marker.Circle, false) };
 
         Assert.True(former == current && current == former && former != DelayLaw.None && former != null);
         Assert.Equal(current, new BackboneLink(0, 1, 1e6, former).Delay);

@@ -11,7 +11,8 @@ internal static class SourceTree
     public static IEnumerable<(string Path, string Text)> CSharpFiles(params string[] folders) =>
         folders.SelectMany(folder => Directory.EnumerateFiles(
                 Path.Combine(Root, folder), "*.cs", SearchOption.AllDirectories))
-            .Where(path => !path.Contains("/obj/", StringComparison.Ordinal) && !path.Contains("/bin/", StringComparison.Ordinal))
+            .Where(path =>
+                !path.Contains("/obj/", StringComparison.Ordinal) && !path.Contains("/bin/", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal)
             .Select(path => (Path.GetRelativePath(Root, path), File.ReadAllText(path)));
 

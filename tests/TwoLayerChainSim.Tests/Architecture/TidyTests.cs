@@ -1,10 +1,12 @@
+using System.Text.RegularExpressions;
+
 namespace TwoLayerChainSim.Tests.Architecture;
 
 /// <summary>Limits of size and form that keep the sources readable.</summary>
 public class TidyTests
 {
     private const int LongestFile = 400;
-    private const int LongestLine = 140;
+    private const int LongestLine = 120;
 
     [Fact]
     public void Source_files_are_short()
@@ -22,7 +24,8 @@ public class TidyTests
         var wrong =
             from file in SourceTree.CSharpFiles("src", "tests")
             from line in file.Text.Split('\n').Select((text, index) => (text, number: index + 1))
-            where line.text.Length > LongestLine || line.text.Contains('\t', StringComparison.Ordinal)
+            let isTooLong = line.text.Length > LongestLine && !IsInRawString(file.Text, line.number)
+            where isTooLong || line.text.Contains('\t', StringComparison.Ordinal)
             select $"{file.Path}:{line.number}";
         Assert.True(!wrong.Any(), string.Join('\n', wrong));
     }
@@ -37,4 +40,24 @@ public class TidyTests
             select file.Path;
         Assert.True(!wrong.Any(), string.Join('\n', wrong));
     }
+
+    [Fact]
+    public void The_editor_configuration_has_the_same_line_limit() => Assert.Contains(
+        $"max_line_length = {LongestLine}", File.ReadAllLines(Path.Combine(SourceTree.Root, ".editorconfig")));
+
+    [Fact]
+    public void Test_classes_have_the_end_to_end_trait_exactly_when_they_are_in_that_folder()
+    {
+        var wrong =
+            from file in SourceTree.CSharpFiles("tests/TwoLayerChainSim.Tests")
+            where Regex.IsMatch(file.Text, @"^public (sealed )?class \w+Tests\b", RegexOptions.Multiline)
+            let hasTrait = file.Text.Contains("[Trait(\"Category\", \"EndToEnd\")]", StringComparison.Ordinal)
+            where hasTrait != file.Path.Contains("/EndToEnd/", StringComparison.Ordinal)
+            select file.Path;
+        Assert.True(!wrong.Any(), string.Join('\n', wrong));
+    }
+
+    /// <summary>Tells whether a line lies in a raw string literal, where a line break would change the text.</summary>
+    private static bool IsInRawString(string source, int lineNumber) =>
+        source.Split('\n').Take(lineNumber - 1).Sum(line => Regex.Count(line, "\"{3}")) % 2 == 1;
 }

@@ -3,8 +3,9 @@ using System.Text;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>
-/// The console's two writers, each of which writes to what the calling flow of control has asked for and else to the console.
-/// What other tests print at the same time, FsCheck's "Ok, passed 100 tests." for one, does not come into a caught output.
+/// The console's two writers, each of which writes to what the calling flow of control has asked for and else to the
+/// console. What other tests print at the same time, FsCheck's "Ok, passed 100 tests." for one, does not come into a
+/// caught output.
 /// </summary>
 internal sealed class CaughtConsole : TextWriter
 {
@@ -26,7 +27,10 @@ internal sealed class CaughtConsole : TextWriter
 
     private TextWriter Target => caught.Value ?? console;
 
-    /// <summary>Catches what this flow of control, and what it starts, writes from here on; null lets it go to the console again.</summary>
+    /// <summary>
+    /// Catches what this flow of control, and what it starts, writes from here on; null lets it go to the console
+    /// again.
+    /// </summary>
     public static void Catch(TextWriter? output, TextWriter? error)
     {
         Output.caught.Value = output;

@@ -31,9 +31,12 @@ internal sealed class CliRunner : IDisposable
         return name;
     }
 
-    /// <summary>What is called: the program where the build puts it, or the test assembly, which has a scripted experiment.</summary>
+    /// <summary>
+    /// What is called: the program where the build puts it, or the test assembly, which has a scripted experiment.
+    /// </summary>
     public string Program { get; init; } = Path.Combine(
-        SourceTree.Root, "src", "TwoLayerChainSim.Cli", "bin", SourceTree.Configuration, "net10.0", "twolayerchain.dll");
+        SourceTree.Root, "src", "TwoLayerChainSim.Cli", "bin", SourceTree.Configuration, "net10.0",
+        "twolayerchain.dll");
 
     /// <summary>Calls the program and waits for its end.</summary>
     public CliResult Run(params string[] arguments)

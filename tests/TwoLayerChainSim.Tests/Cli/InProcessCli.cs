@@ -4,8 +4,8 @@ using TwoLayerChainSim.Experiments;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>
-/// Calls the command line in this process, which is some hundred times faster than a child process, with the console caught.
-/// Tests that use it are in one collection, because there is one console.
+/// Calls the command line in this process, which is some hundred times faster than a child process, with the console
+/// caught. Tests that use it are in one collection, because there is one console.
 /// </summary>
 internal static class InProcessCli
 {
@@ -15,7 +15,8 @@ internal static class InProcessCli
     public static CliResult Run(params string[] arguments) => Run(new ScriptedProgram(), arguments);
 
     /// <summary>Calls it with the real experiments.</summary>
-    public static CliResult RunReal(params string[] arguments) => Run(new ExperimentRunner(TimeProvider.System), arguments);
+    public static CliResult RunReal(params string[] arguments) =>
+        Run(new ExperimentRunner(TimeProvider.System), arguments);
 
     private static CliResult Run(IExperimentRunner runner, string[] arguments)
     {

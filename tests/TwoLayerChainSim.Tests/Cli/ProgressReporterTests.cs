@@ -35,7 +35,8 @@ public class ProgressReporterTests
         Assert.DoesNotContain('\n', text.ToString());
         Assert.DoesNotContain('\u001b', text.ToString());
         Assert.Contains("\r0:01   0 % done, time left unknown: xxx", text.ToString(), StringComparison.Ordinal);
-        Assert.All(text.ToString().Split('\r', StringSplitOptions.RemoveEmptyEntries), line => Assert.Equal(79, line.Length));
+        Assert.All(
+            text.ToString().Split('\r', StringSplitOptions.RemoveEmptyEntries), line => Assert.Equal(79, line.Length));
         Assert.EndsWith("\r" + new string(' ', 79) + "\r", text.ToString(), StringComparison.Ordinal);
     }
 
@@ -51,7 +52,8 @@ public class ProgressReporterTests
         columns = 41;
         clock.Advance(TimeSpan.FromMilliseconds(200));
 
-        Assert.Equal([59, 40], text.ToString().Split('\r', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Length));
+        Assert.Equal(
+            [59, 40], text.ToString().Split('\r', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Length));
     }
 
     [Fact]

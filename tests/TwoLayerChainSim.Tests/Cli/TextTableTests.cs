@@ -16,10 +16,14 @@ public class TextTableTests
     [Fact]
     public void A_table_that_fits_is_shown_as_it_is()
     {
-        var table = new ResultTable("t", "Title", ["scheme", "delay_s"], [["a", 1.5], ["bb", 12.25], ["c", ResultCell.Missing]]);
+        var table = new ResultTable(
+            "t", "Title", ["scheme", "delay_s"], [["a", 1.5], ["bb", 12.25], ["c", ResultCell.Missing]]);
 
         Assert.Equal(
-            ["Title", " scheme   delay", "              s", "──────────────────", " a         1.50", " bb       12.25", " c"],
+            [
+                "Title", " scheme   delay", "              s", "──────────────────", " a         1.50",
+                " bb       12.25", " c",
+            ],
             TextTable.ToLines(table, 80));
     }
 
@@ -34,11 +38,13 @@ public class TextTableTests
         Assert.All(lines, line => Assert.InRange(line.Length, 0, width));
         var blocks = lines.Count(line => line.StartsWith(" episode ", StringComparison.Ordinal));
         Assert.True(blocks > 1);
-        Assert.Equal(3 * blocks, lines.Count(line => line.TrimStart() is ['1' or '2' or '3', ' ', ..] && line.Contains('.')));
+        Assert.Equal(
+            3 * blocks, lines.Count(line => line.TrimStart() is ['1' or '2' or '3', ' ', ..] && line.Contains('.')));
         var text = string.Join('\n', lines);
         Assert.All(
             Enumerable.Range(1, 12),
-            column => Assert.Contains(Delay(1, column).ToString("F3", CultureInfo.InvariantCulture), text, StringComparison.Ordinal));
+            column => Assert.Contains(
+                Delay(1, column).ToString("F3", CultureInfo.InvariantCulture), text, StringComparison.Ordinal));
     }
 
     [Fact]

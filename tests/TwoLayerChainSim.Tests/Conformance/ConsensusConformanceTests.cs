@@ -10,6 +10,7 @@ namespace TwoLayerChainSim.Tests.Conformance;
 /// <summary>
 /// The properties that every protocol of the catalogue must have, checked by an observer on many random runs.
 /// </summary>
+[Trait("Category", "Slow")]
 public class ConsensusConformanceTests
 {
     public static TheoryData<string> Protocols() =>

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// allowed; nothing is written.
 /// </summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class BadInputTests(TinyStudy study)
 {
     [Theory]

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <c>collect</c> takes the settings from the parts, whatever has become of the scenario or the defaults.
 /// </summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class CollectTests(TinyStudy study)
 {
     private const string Scenario = """

@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Results with files of images are the same wherever these lie, and replay with these files only.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class DataReplayTests(TinyStudy study)
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// The shipped scenario with faults in phases: it runs, its phases show, and its configuration replays.
 /// </summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class FaultsExampleTests(TinyStudy study)
 {
     private static readonly string Example = Path.Combine(SourceTree.Root, "topologies", "faults-example.yaml");

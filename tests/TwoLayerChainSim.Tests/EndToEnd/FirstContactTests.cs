@@ -6,6 +6,7 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The first minutes with the program, as child processes.</summary>
+[Trait("Category", "EndToEnd")]
 public sealed class FirstContactTests : IDisposable
 {
     private readonly CliRunner _cli = new();

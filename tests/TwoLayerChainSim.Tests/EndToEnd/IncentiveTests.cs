@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Incentives from the command line to the folder.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class IncentiveTests(TinyStudy study)
 {
     private static readonly string[] Both =

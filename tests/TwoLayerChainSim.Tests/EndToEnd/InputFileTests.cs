@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Results know the content of the files that their runs read, and not where these lay.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public sealed class InputFileTests : IDisposable
 {
     private const string Yaml = """

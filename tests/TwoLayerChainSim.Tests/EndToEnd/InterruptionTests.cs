@@ -5,6 +5,7 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Ctrl-C and SIGTERM in the middle of a comparison keep what is finished.</summary>
+[Trait("Category", "EndToEnd")]
 public sealed class InterruptionTests : IDisposable
 {
     /// <summary>A batch system kills 30 s after SIGTERM; the program must have ended by itself before.</summary>
@@ -17,7 +18,8 @@ public sealed class InterruptionTests : IDisposable
     [InlineData("TERM", 143)]
     public void A_signal_keeps_the_finished_runs_in_a_whole_folder(string signal, int exitCode)
     {
-        _cli.Write("long.yaml", TinyStudy.Yaml.Replace("replications: 2\n", "replications: 900\n", StringComparison.Ordinal));
+        _cli.Write(
+            "long.yaml", TinyStudy.Yaml.Replace("replications: 2\n", "replications: 900\n", StringComparison.Ordinal));
         using var process = _cli.Start("compare", "long.yaml", "--output", "results", "--progress", "off");
         var before = WaitForRuns(process, 3);
 
@@ -34,12 +36,14 @@ public sealed class InterruptionTests : IDisposable
         Assert.EndsWith($"\n{folder}\n", result.Error, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(folder));
         var manifest = ResultFolderCheck.Manifest(folder);
-        var (planned, used) = (manifest.GetProperty("plannedRuns").GetInt32(), manifest.GetProperty("usedRuns").GetInt32());
+        var (planned, used) =
+            (manifest.GetProperty("plannedRuns").GetInt32(), manifest.GetProperty("usedRuns").GetInt32());
         Assert.Equal("interrupted", manifest.GetProperty("status").GetString());
         Assert.Equal((4 * 900) + (5 * 2 * 900) + (3 * 2 * 900), planned);
         Assert.InRange(used, before, planned - 1);
         Assert.Equal(planned, used + manifest.GetProperty("censoredRuns").GetArrayLength());
-        var completed = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).Where(row => row["metric"] == "completed").ToList();
+        var completed = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv"))
+            .Where(row => row["metric"] == "completed").ToList();
         Assert.Equal((planned, used), (completed.Count, completed.Count(row => row["value"] == "1")));
     }
 
@@ -60,7 +64,8 @@ public sealed class InterruptionTests : IDisposable
             Thread.Sleep(20);
         }
 
-        throw new InvalidOperationException($"the program ended before {least} runs: {process.StandardError.ReadToEnd()}");
+        throw new InvalidOperationException(
+            $"the program ended before {least} runs: {process.StandardError.ReadToEnd()}");
     }
 
     private static void Send(string signal, Process process)

@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Names that are allowed give files that others can read.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class NameTests(TinyStudy study)
 {
     /// <summary>

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// A GraphML file as backbone: what it says in place of keys, which nodes it gives, and what is wrong with it.
 /// </summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class NetworkFileTests(TinyStudy study)
 {
     private static readonly string Traps = $"backbone.file={SensitivityContexts.GraphMl("traps.graphml")}";

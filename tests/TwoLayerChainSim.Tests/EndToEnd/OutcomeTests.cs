@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Unusual ends of runs that were allowed to start.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class OutcomeTests(TinyStudy study)
 {
     [Fact]
@@ -107,7 +108,7 @@ public class OutcomeTests(TinyStudy study)
         var shares = new SharesOfWork();
 
         await new ExperimentRunner(TimeProvider.System).RunAsync(
-            Experiment.OfScheme(scenario!), new() { Location = new() { Output = study.NewFolder() } }, shares,
+            Experiment.CreateSingleScheme(scenario!), new() { Location = new() { Output = study.NewFolder() } }, shares,
             CancellationToken.None);
 
         Assert.Equal(1, shares.Most, 1e-9);
@@ -167,7 +168,8 @@ public class OutcomeTests(TinyStudy study)
             result.Error);
         Assert.DoesNotContain("   at ", result.Error, StringComparison.Ordinal);
         Assert.Matches(
-            @"<main>\n<section><h2>Warnings</h2>.*\n<li[^>]*>Vanilla \(ideal\): \d of 6 runs failed; tiny, [^\n]*seed 1: \S",
+            @"<main>\n<section><h2>Warnings</h2>.*\n"
+                + @"<li[^>]*>Vanilla \(ideal\): \d of 6 runs failed; tiny, [^\n]*seed 1: \S",
             File.ReadAllText(Path.Combine(folder, "report.html")));
         Assert.Contains("Delay by number of devices", result.Out, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(folder));

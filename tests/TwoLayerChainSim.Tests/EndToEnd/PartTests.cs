@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>A study on several machines gives the bytes of one.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class PartTests(TinyStudy study)
 {
     private static readonly string[] Small = ["--set", "learning.mode=timing-only", "--progress", "off"];
@@ -46,8 +47,9 @@ public class PartTests(TinyStudy study)
     [InlineData(7)]
     public void Every_run_is_in_exactly_one_part_and_parts_are_balanced(int count)
     {
-        var runs = Study.OfScheme(Model.Schemes.SchemeRuns.Scenario("replications=21")).Runs();
-        var parts = Enumerable.Range(1, count).Select(number => new StudyPart(number, count).Of(runs)).ToArray();
+        var runs = Study.FromScenario(Model.Schemes.SchemeRuns.Scenario("replications=21")).PlanRuns();
+        var parts =
+            Enumerable.Range(1, count).Select(number => new StudyPart(number, count).SelectRuns(runs)).ToArray();
 
         Assert.Equal(
             runs.Select(run => run.Key.RunId).Order(),

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command plan from the command line to the folder.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class PlanTests(TinyStudy study)
 {
     private static readonly string Shards = Path.Combine(SourceTree.Root, "topologies", "plan-shards.yaml");

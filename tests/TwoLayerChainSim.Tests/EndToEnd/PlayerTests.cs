@@ -12,6 +12,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The episode that plays, on its own page and in the report.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class PlayerTests(TinyStudy study)
 {
     [Theory]
@@ -20,7 +21,8 @@ public class PlayerTests(TinyStudy study)
     {
         var recording = Record("x", 100_000, $"scheme={scheme}");
 
-        Assert.DoesNotContain(recording.World.Simulator.Causes!.MeanSeconds.Keys, cause => CauseKind.Of(cause) is null);
+        Assert.DoesNotContain(
+            recording.World.Simulator.Causes!.MeanSeconds.Keys, cause => CauseKind.Find(cause) is null);
         Assert.Contains(recording.Events, one => one.Activity == Activity.Uplink);
         Assert.All(recording.Events, one => Assert.True(one.Activity switch
         {

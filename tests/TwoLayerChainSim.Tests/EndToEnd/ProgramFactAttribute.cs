@@ -21,7 +21,8 @@ internal sealed class ProgramFactAttribute : FactAttribute
     {
         try
         {
-            var start = new ProcessStartInfo(program, trial) { RedirectStandardOutput = true, RedirectStandardError = true };
+            var start =
+                new ProcessStartInfo(program, trial) { RedirectStandardOutput = true, RedirectStandardError = true };
             using var process = Process.Start(start)!;
             process.StandardOutput.ReadToEnd();
             process.WaitForExit();

@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>No file fills the memory: every reader has a limit and says it.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class ReaderLimitTests
 {
     private const string Endless = "/dev/zero";
@@ -40,6 +41,7 @@ public class ReaderLimitTests
             file.SetLength((1L << 30) + 1);
         }
 
-        Assert.Contains("at most 1073741824", Assert.Throws<IOException>(() => store.Read(path)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "at most 1073741824", Assert.Throws<IOException>(() => store.Read(path)).Message, StringComparison.Ordinal);
     }
 }

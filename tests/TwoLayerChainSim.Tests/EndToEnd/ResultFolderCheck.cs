@@ -16,22 +16,29 @@ internal static class ResultFolderCheck
 
     /// <summary>The files of a figure; a machine without fonts draws no PNG.</summary>
     public static IEnumerable<string> FilesOf(string figure) =>
-        (SKFontManager.Default.FontFamilies.Any() ? (string[])[".csv", ".png", ".svg", ".tex"] : [".csv", ".svg", ".tex"])
+        (SKFontManager.Default.FontFamilies.Any()
+            ? (string[])[".csv", ".png", ".svg", ".tex"]
+            : [".csv", ".svg", ".tex"])
             .Select(ending => figure + ending);
 
     /// <summary>Each file but timing.json with its bytes as hexadecimal hash.</summary>
     public static SortedDictionary<string, string> Hashes(string folder) => new(
-        Files(folder).Where(file => file != "timing.json").ToDictionary(file => file, file => Hash(Path.Combine(folder, file))),
+        Files(folder).Where(file => file != "timing.json")
+            .ToDictionary(file => file, file => Hash(Path.Combine(folder, file))),
         StringComparer.Ordinal);
 
     /// <summary>Everything that is wrong.</summary>
-    public static IReadOnlyList<string> Problems(string folder) => [.. ManifestProblems(folder), .. TableProblems(folder)];
+    public static IReadOnlyList<string> Problems(string folder) =>
+        [.. ManifestProblems(folder), .. TableProblems(folder)];
 
     /// <summary>The rows of a table as cells by column.</summary>
     public static IReadOnlyList<Dictionary<string, string>> Rows(string file)
     {
         var lines = File.ReadAllText(file).TrimEnd('\n').Split('\n').Select(line => line.Split(',')).ToList();
-        return [.. lines.Skip(1).Select(cells => lines[0].Zip(cells).ToDictionary(cell => cell.First, cell => cell.Second))];
+        return
+        [
+            .. lines.Skip(1).Select(cells => lines[0].Zip(cells).ToDictionary(cell => cell.First, cell => cell.Second)),
+        ];
     }
 
     /// <summary>The manifest.</summary>
@@ -41,7 +48,8 @@ internal static class ResultFolderCheck
     {
         var listed = Manifest(folder).GetProperty("files").EnumerateArray()
             .ToDictionary(file => file.GetProperty("path").GetString()!);
-        var expected = Files(folder).Where(file => !Unlisted.Contains(file) && !file.EndsWith(".png", StringComparison.Ordinal));
+        var expected =
+            Files(folder).Where(file => !Unlisted.Contains(file) && !file.EndsWith(".png", StringComparison.Ordinal));
         foreach (var file in expected.Where(file => !listed.ContainsKey(file)))
         {
             yield return $"{file} is not in the manifest";
@@ -64,7 +72,8 @@ internal static class ResultFolderCheck
 
     private static IEnumerable<string> TableProblems(string folder)
     {
-        var described = Json(Path.Combine(folder, "datapackage.json")).GetProperty("resources").EnumerateArray().ToList();
+        var described =
+            Json(Path.Combine(folder, "datapackage.json")).GetProperty("resources").EnumerateArray().ToList();
         var tables = Files(folder).Where(file => file.EndsWith(".csv", StringComparison.Ordinal));
         return tables.Except(described.Select(table => table.GetProperty("path").GetString()!))
             .Select(file => $"{file} is not described")
@@ -83,9 +92,11 @@ internal static class ResultFolderCheck
 
         var schema = description.GetProperty("schema");
         var columns = schema.GetProperty("fields").EnumerateArray()
-            .Select(field => (Name: field.GetProperty("name").GetString()!, Type: field.GetProperty("type").GetString()!)).ToList();
+            .Select(field =>
+                (Name: field.GetProperty("name").GetString()!, Type: field.GetProperty("type").GetString()!)).ToList();
         var lines = text.TrimEnd('\n').Split('\n').Select(line => line.Split(',')).ToList();
-        if (!lines[0].SequenceEqual(columns.Select(column => column.Name)) || lines.Any(line => line.Length != columns.Count))
+        if (!lines[0].SequenceEqual(columns.Select(column => column.Name))
+            || lines.Any(line => line.Length != columns.Count))
         {
             yield return $"{file} has other columns than its description";
             yield break;
@@ -100,7 +111,8 @@ internal static class ResultFolderCheck
         }
 
         var key = schema.GetProperty("primaryKey").EnumerateArray().Select(name => name.GetString()).ToHashSet();
-        var keys = lines.Skip(1).Select(cells => string.Join(',', cells.Where((_, i) => key.Contains(columns[i].Name)))).ToList();
+        var keys = lines.Skip(1).Select(cells => string.Join(',', cells.Where((_, i) => key.Contains(columns[i].Name))))
+            .ToList();
         if (keys.Distinct().Count() != keys.Count)
         {
             yield return $"{file} has a primary key twice";
@@ -110,7 +122,8 @@ internal static class ResultFolderCheck
     private static bool IsOf(string type, string cell) => cell.Length == 0 || type switch
     {
         "integer" => long.TryParse(cell, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _),
-        "number" => double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value),
+        "number" => double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+            && double.IsFinite(value),
         _ => !cell.Contains('"', StringComparison.Ordinal),
     };
 

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>What a comparison leaves, judged from the files alone.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class ResultFolderContentTests(TinyStudy study)
 {
     [Fact]
@@ -49,14 +50,16 @@ public class ResultFolderContentTests(TinyStudy study)
     [Fact]
     public void Every_planned_run_is_in_the_tables()
     {
-        var runs = ResultFolderCheck.Rows(Path.Combine(study.Baseline, "metrics.csv")).Where(row => row["metric"] == "completed").ToList();
+        var runs = ResultFolderCheck.Rows(Path.Combine(study.Baseline, "metrics.csv"))
+            .Where(row => row["metric"] == "completed").ToList();
 
-        // 4 schemes and 2 replications for accuracy, 5 schemes, 2 sizes and 2 replications for delay, 3 schemes with and without
-        // malfunctions and 2 replications for their cost.
+        // 4 schemes and 2 replications for accuracy, 5 schemes, 2 sizes and 2 replications for delay, 3 schemes with
+        // and without malfunctions and 2 replications for their cost.
         Assert.Equal(8 + 20 + 12, runs.Count);
         Assert.All(runs, run => Assert.Equal("1", run["value"]));
         var manifest = ResultFolderCheck.Manifest(study.Baseline);
-        Assert.Equal((40, 40), (manifest.GetProperty("plannedRuns").GetInt32(), manifest.GetProperty("usedRuns").GetInt32()));
+        Assert.Equal(
+            (40, 40), (manifest.GetProperty("plannedRuns").GetInt32(), manifest.GetProperty("usedRuns").GetInt32()));
     }
 
     [Fact]
@@ -64,7 +67,8 @@ public class ResultFolderContentTests(TinyStudy study)
     {
         var rows = ResultFolderCheck.Rows(Path.Combine(study.Baseline, "metrics.csv"));
         var setUps = rows.Where(row => row["metric"] == "setup_delay").ToList();
-        var runs = rows.Where(row => row["metric"] == "completed" && row["scheme"] is "two-layer" or "two-layer-capped" or "flchain");
+        var runs = rows.Where(
+            row => row["metric"] == "completed" && row["scheme"] is "two-layer" or "two-layer-capped" or "flchain");
 
         Assert.Equal(runs.Select(row => row["scheme"]), setUps.Select(row => row["scheme"]));
         Assert.All(setUps, row => Assert.Equal("", row["episode"]));
@@ -82,7 +86,8 @@ public class ResultFolderContentTests(TinyStudy study)
     [Fact]
     public void The_points_that_compare_prints_are_those_of_the_summary()
     {
-        string[] compare = ["compare", study.Scenario, "--set", "attacks.malicious-fraction=0.5", "--progress", "off", "--force"];
+        string[] compare =
+            ["compare", study.Scenario, "--set", "attacks.malicious-fraction=0.5", "--progress", "off", "--force"];
         var output = study.PathOf("printed");
 
         var csv = InProcessCli.RunReal([.. compare, "--output", output, "--format", "csv"]).Out;
@@ -90,7 +95,8 @@ public class ResultFolderContentTests(TinyStudy study)
 
         var means = ResultFolderCheck.Rows(Path.Combine(output, "summary.csv"))
             .Where(row => row["metric"] is "accuracy" or "delay")
-            .Select(row => $"{row["scheme"]},{row["network.devices-per-mec"]}{row["episode"]},{row["metric"]},{row["mean"]}")
+            .Select(row =>
+                $"{row["scheme"]},{row["network.devices-per-mec"]}{row["episode"]},{row["metric"]},{row["mean"]}")
             .ToHashSet();
         var lines = csv.TrimEnd('\n').Split('\n').Skip(1).Select(line => line.Split(',')).ToList();
         Assert.Equal((4 * 2) + (5 * 2), lines.Count);
@@ -124,11 +130,16 @@ public class ResultFolderContentTests(TinyStudy study)
         Assert.NotEmpty(SummaryDifferences(metrics, Path.Combine(copy, "summary.csv")));
     }
 
-    /// <summary>Recomputes mean, deviation and interval in the plainest way; two replications, so t has one degree of freedom.</summary>
+    /// <summary>
+    /// Recomputes mean, deviation and interval in the plainest way; two replications, so t has one degree of freedom.
+    /// </summary>
     private static List<string> SummaryDifferences(string metrics, string summary)
     {
         string[] keys =
-            ["scheme", "study", "network.devices-per-mec", "attacks.malfunctioning-mec-nodes", "task", "metric", "unit", "episode"];
+            [
+                "scheme", "study", "network.devices-per-mec", "attacks.malfunctioning-mec-nodes", "task", "metric",
+                "unit", "episode",
+            ];
         var groups = ResultFolderCheck.Rows(metrics).ToLookup(row => string.Join(',', keys.Select(key => row[key])));
         var rows = ResultFolderCheck.Rows(summary);
         var student = Math.Tan(Math.PI * (0.975 - 0.5));
@@ -136,7 +147,8 @@ public class ResultFolderContentTests(TinyStudy study)
         foreach (var row in rows)
         {
             var key = string.Join(',', keys.Select(name => row[name]));
-            double[] values = [.. groups[key].Where(entry => entry["value"].Length > 0).Select(entry => Number(entry["value"]))];
+            double[] values =
+                [.. groups[key].Where(entry => entry["value"].Length > 0).Select(entry => Number(entry["value"]))];
             var mean = values.Average();
             var deviation = Math.Sqrt(values.Sum(value => (value - mean) * (value - mean)) / (values.Length - 1));
             var half = values.Length == 1 ? 0 : student * deviation / Math.Sqrt(values.Length);
@@ -144,16 +156,21 @@ public class ResultFolderContentTests(TinyStudy study)
                 || row["metric"].StartsWith("recall_", StringComparison.Ordinal);
             var (low, high) = (Math.Max(0, mean - half), isShare ? Math.Min(1, mean + half) : mean + half);
             (string Column, double Value)[] expected = row["metric"] == "time_to_accuracy" && row["mean"].Length == 0
-                ? [("planned", values.Length)] // runs that do not get there have no time, so there is a median, but no mean
+                // runs that do not get there have no time, so there is a median, but no mean
+                ? [("planned", values.Length)]
                 : row["metric"] == "completed" || values.Length == 1
                 ? [("n", values.Length), ("mean", mean)]
                 : [("n", values.Length), ("mean", mean), ("sd", deviation), ("ci95_low", low), ("ci95_high", high)];
             differences.AddRange(expected
-                .Where(number => !(Math.Abs(Number(row[number.Column]) - number.Value) <= 1e-12 * Math.Max(1, Math.Abs(mean) + half)))
+                .Where(number =>
+                    !(Math.Abs(Number(row[number.Column]) - number.Value) <= 1e-12 * Math.Max(
+                        1, Math.Abs(mean) + half)))
                 .Select(number => $"{key}: {number.Column} is {row[number.Column]} instead of {number.Value:R}"));
         }
 
-        return groups.Count == rows.Count ? differences : [.. differences, $"{groups.Count} groups and {rows.Count} rows"];
+        return groups.Count == rows.Count
+            ? differences
+            : [.. differences, $"{groups.Count} groups and {rows.Count} rows"];
     }
 
     private static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);

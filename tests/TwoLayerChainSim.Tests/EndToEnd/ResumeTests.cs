@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// Tests that <c>--resume</c> continues a killed process and gives the bytes of an undisturbed run. They kill real
 /// processes; <see cref="Experiments.Measurements.CrashSafetyTests"/> covers failures at each single disk step.
 /// </summary>
+[Trait("Category", "EndToEnd")]
 public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClassFixture<ResumeTests.UndisturbedRun>
 {
     private const int Runs = 25;

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// Each row says what it belongs to, also among the rows of other experiments, and what was asked for was run.
 /// </summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class SelfExplainingTablesTests(TinyStudy study)
 {
     [Fact]

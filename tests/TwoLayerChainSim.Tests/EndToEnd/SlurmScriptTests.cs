@@ -4,6 +4,7 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>deploy/slurm/study.sh with a stand-in for srun; try.sh beside it uses a real Slurm.</summary>
+[Trait("Category", "EndToEnd")]
 public sealed class SlurmScriptTests
 {
     [Theory]

@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command stress from the command line to the folder.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class StressTests(TinyStudy study)
 {
     private static readonly string Gmuc = Path.Combine(SourceTree.Root, "topologies", "stress-gmuc.yaml");
@@ -22,7 +23,8 @@ public class StressTests(TinyStudy study)
 
         Assert.Equal(0, result.ExitCode);
         Assert.Matches(
-            @"A shard of 4 fails with probability 0\.\d{3} \(95 % CI .*, closed form 0\.333\) at b = 3 of 10 MEC nodes that stay\s+"
+            @"A shard of 4 fails with probability 0\.\d{3} \(95 % CI .*, closed form 0\.333\) "
+                + @"at b = 3 of 10 MEC nodes that stay\s+"
                 + @"silent .*although the\s+GMUC tolerates 3: it failed in none of 10 trials\.",
             result.Out.ReplaceLineEndings(" "));
         Assert.Empty(ResultFolderCheck.Problems(folder));

@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command sweep from the command line to the folder.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class SweepTests(TinyStudy study)
 {
     private const string Sound = "attacks.malfunctioning-mec-nodes=0";
@@ -59,7 +60,8 @@ public class SweepTests(TinyStudy study)
     {
         var (result, folder) = Sweep(
             "--set",
-            "sweep.axes=['attacks.label-attack+attacks.update-attack=flip+none,none+noise','aggregation.rule=fedavg,median']",
+            "sweep.axes=['attacks.label-attack+attacks.update-attack=flip+none,none+noise',"
+                + "'aggregation.rule=fedavg,median']",
             "--set", "sweep.metrics=[accuracy]", "--set", "scheme=flchain");
 
         Assert.True(result.ExitCode == 0, result.Error);

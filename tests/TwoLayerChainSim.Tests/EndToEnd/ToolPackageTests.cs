@@ -6,6 +6,7 @@ using YamlDotNet.Serialization;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The program as people install it, and the version by which they cite it.</summary>
+[Trait("Category", "EndToEnd")]
 public sealed class ToolPackageTests : IDisposable
 {
     /// <summary>
@@ -30,8 +31,8 @@ public sealed class ToolPackageTests : IDisposable
             "dotnet", "tool", "install", "TwoLayerChainSim.Tool", "--tool-path", "tool", "--configfile",
             "nuget.config"));
 
-        // None for a single kind of machine.
-        Assert.InRange(Assert.Single(new DirectoryInfo(packages).EnumerateFiles()).Length, 1, 5_000_000);
+        // One portable package. Native libraries would make it ten times larger.
+        Assert.InRange(Assert.Single(new DirectoryInfo(packages).EnumerateFiles()).Length, 1, 8_000_000);
         var list = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "list");
         Works(list);
         Assert.Contains("two-layer", list.Out, StringComparison.Ordinal);

@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Named variants as users meet them.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class VariantTests(TinyStudy study)
 {
     private const string Slow = "Slow, 50 % <b> & more";

@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <summary>
 /// Results do not depend on the vector instructions of the machine: the runtime is told to do without some.
 /// </summary>
+[Trait("Category", "EndToEnd")]
 public sealed class VectorInstructionTests : IDisposable
 {
     private static readonly string[] Run =

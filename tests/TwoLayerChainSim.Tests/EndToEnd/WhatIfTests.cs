@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>A comparison says what its ranking depends on.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class WhatIfTests(TinyStudy study)
 {
     [Fact]
@@ -37,11 +38,11 @@ public class WhatIfTests(TinyStudy study)
     {
         var scenario = ScenarioReader.ReadText(
             "compare: {edge: metro-5g, stated-delays: true, delay-devices: [2]}", "a.yaml").Scenario!;
-        var runs = Comparison.Runs(scenario);
-        var again = Comparison.Runs(ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!);
+        var runs = Comparison.PlanRuns(scenario);
+        var again = Comparison.PlanRuns(ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!);
 
         Assert.All(runs, run => Assert.Equal(
-            run.Key.ValueOf("delays") == "stated" ? (0.2, "separate") : (0.00079, "block"),
+            run.Key.GetSweptValue("delays") == "stated" ? (0.2, "separate") : (0.00079, "block"),
             (Math.Round(run.Scenario["backbone.delay-mean"].Value.Number, 9),
                 run.Scenario["flchain.transfer"].Value.Text)));
         Assert.Equal(runs.Select(run => run.Scenario.ConfigHash), again.Select(run => run.Scenario.ConfigHash));

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The reason of a delay, asked for and in every comparison.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class WhyTests(TinyStudy study)
 {
     [Fact]

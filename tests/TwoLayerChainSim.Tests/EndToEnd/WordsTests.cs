@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>What the program's help, its list and the README promise works.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class WordsTests(TinyStudy study)
 {
     private const string Project = "src/TwoLayerChainSim.Cli";

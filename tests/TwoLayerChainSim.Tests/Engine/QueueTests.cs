@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.Engine;
 /// Goal: the engine's queues agree with queueing theory. Method: independent replications, mean time in the system
 /// against the Erlang C closed form, tolerance from the confidence interval of the replications.
 /// </summary>
+[Trait("Category", "Slow")]
 public class QueueTests
 {
     [Theory]

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.Papers;
 /// <summary>
 /// Checks that no verdict is hard-coded: inputs for which the formulas give another answer change the verdict.
 /// </summary>
+[Trait("Category", "Slow")]
 public class ClaimCanaryTests
 {
     private static readonly ReproductionSettings Few = new() { Replications = 10 };

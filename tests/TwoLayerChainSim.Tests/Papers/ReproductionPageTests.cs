@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.Papers;
 /// Checks that docs/reproduce.md matches the program; UPDATE_GOLDEN=1 rewrites it. Slow figures are skipped here: the
 /// command <c>reproduce --all</c> writes them and reports changed verdicts.
 /// </summary>
+[Trait("Category", "Slow")]
 public class ReproductionPageTests
 {
     private static readonly string Page = Path.Combine(SourceTree.Root, ReproductionPage.FileName);

@@ -5,6 +5,7 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Papers;
 
 /// <summary>Points of the reproduced figures against independently computed values.</summary>
+[Trait("Category", "Slow")]
 public class ReproductionReferenceTests
 {
     private const double Relative = 1e-9;

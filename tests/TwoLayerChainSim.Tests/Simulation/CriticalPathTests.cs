@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.Simulation;
 /// What is said about causes must be true: a critical path sums to the delay, recording it changes nothing, and what is
 /// slower on it makes the episode longer by exactly that.
 /// </summary>
+[Trait("Category", "Slow")]
 public class CriticalPathTests
 {
     private const double Slower = 1e-6;
@@ -39,7 +40,7 @@ public class CriticalPathTests
                 var expected = resource.Sum() * Slower;
                 if (Math.Abs(grown - expected) > rounding + (0.02 * expected))
                 {
-                    wrong.Add($"replication {replication}: {new CauseNames(first.World).Of(resource.Key)}, "
+                    wrong.Add($"replication {replication}: {new CauseNames(first.World).Describe(resource.Key)}, "
                         + $"{resource.Sum():0.000000} s: expected {expected * 1e9:0} ns, got {grown * 1e9:0} ns");
                 }
             }

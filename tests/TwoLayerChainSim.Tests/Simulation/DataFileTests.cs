@@ -11,6 +11,7 @@ namespace TwoLayerChainSim.Tests.Simulation;
 /// <summary>
 /// Runs learn from the files that a scenario names: the keys learning.data and learning.data-directory.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class DataFileTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("images").FullName;

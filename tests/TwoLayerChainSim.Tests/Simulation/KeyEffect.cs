@@ -67,7 +67,7 @@ internal static class KeyEffect
         if (context.Scheme == KeyContext.Plan)
         {
             return string.Join(
-                '\n', Comparison.Runs(SchemeRuns.Scenario(context.Settings)).Select(run => run.ToString()));
+                '\n', Comparison.PlanRuns(SchemeRuns.Scenario(context.Settings)).Select(run => run.ToString()));
         }
 
         if (context.Scheme == KeyContext.Stress)
@@ -89,7 +89,7 @@ internal static class KeyEffect
             var scheme = context.Scheme == KeyContext.SchemeOfScenario
                 ? SchemeRuns.Scenario(context.Settings)["scheme"].Value.Text
                 : context.Scheme;
-            var rows = Measurement.Of(SchemeRuns.Run(scheme, context.Settings).Reports);
+            var rows = Measurement.Collect(SchemeRuns.Run(scheme, context.Settings).Reports);
             return string.Join('\n', rows.Select(row => string.Create(
                 CultureInfo.InvariantCulture, $"{row.Task} {row.Episode} {row.Metric.Name} {row.Value:R}")));
         }
@@ -108,9 +108,9 @@ internal static class KeyEffect
                 [$"{Scaled(value, 1.3)} {key.Dimension!.SiUnit}", $"{Scaled(value, 0.7)} {key.Dimension.SiUnit}"],
             KeyKind.TextList when key.Path == "devices.cpu-shares" => ["[0.5 GHz=1, 2 GHz=3]"],
             KeyKind.Number => [Scaled(value, 1.3), Scaled(value, 0.7)],
-            KeyKind.Whole => [NumberText.Shortest(value.Number + 1), NumberText.Shortest(value.Number - 1)],
+            KeyKind.Whole => [NumberText.FormatShortest(value.Number + 1), NumberText.FormatShortest(value.Number - 1)],
             KeyKind.WholeOrWord =>
-                value.Text == key.Unset ? ["2", "1"] : [NumberText.Shortest(value.Number + 1), key.Unset],
+                value.Text == key.Unset ? ["2", "1"] : [NumberText.FormatShortest(value.Number + 1), key.Unset],
             KeyKind.Boolean => [value.Number == 0 ? "true" : "false"],
             KeyKind.Choice => key.Choices.Select(choice => choice.Name).Where(name => name != value.Text),
             KeyKind.ChoiceList => [$"[{value.Items[0]}]"],
@@ -129,6 +129,6 @@ internal static class KeyEffect
     private static string Scaled(ScenarioValue value, double factor)
     {
         Assert.True(value.Number != 0, "a share of 0 is 0; the context must set another value");
-        return NumberText.Shortest(value.Number * factor);
+        return NumberText.FormatShortest(value.Number * factor);
     }
 }

@@ -79,7 +79,7 @@ public class MovementRelationTests
     {
         double? Share(string speed) =>
             SchemeRuns.Run("two-layer", [.. Fast, $"movement.speed={speed}"]).Reports.Average(
-                report => Measurement.Of([report]).Single(row => row.Metric.Name == "d2d_share").Value);
+                report => Measurement.Collect([report]).Single(row => row.Metric.Name == "d2d_share").Value);
         Assert.True(Share("0.01 m/s") > 2 * Share("40 m/s"));
     }
 

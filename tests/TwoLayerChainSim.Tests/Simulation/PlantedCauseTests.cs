@@ -46,7 +46,8 @@ public class PlantedCauseTests
             if (first.Resource != planted)
             {
                 wrong.Add(
-                    $"{replication}: {explanation.Names.Of(planted)} cost {lost}, but {first.Time} less {first.If}");
+                    $"{replication}: {explanation.Names.Describe(planted)} cost {lost}, but {first.Time} less "
+                        + $"{first.Condition}");
             }
         }
 

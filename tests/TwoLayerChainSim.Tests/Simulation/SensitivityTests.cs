@@ -4,6 +4,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Every key of a scenario changes a number: no knob is disconnected.</summary>
+[Trait("Category", "Slow")]
 public class SensitivityTests
 {
     /// <summary>Keys that change no number, and why.</summary>
@@ -60,9 +61,9 @@ public class SensitivityTests
             others.Any(value => KeyEffect.Numbers(context, path, value) != before),
             $"{path} changes nothing in {context}: {string.Join(", ", others)}; {SensitivityContexts.Advice}");
         Assert.True(
-            ScenarioKeys.Of(path).When.HoldsIn(context.Read().Scenario!),
+            ScenarioKeys.Get(path).When.HoldsIn(context.Read().Scenario!),
             $"{path} acts in {context}, though its setting says that it does not: When = "
-                + $"\"{ScenarioKeys.Of(path).When.Text}\"");
+                + $"\"{ScenarioKeys.Get(path).When.Text}\"");
     }
 
     public static TheoryData<string> ConditionalKeys =>
@@ -72,7 +73,7 @@ public class SensitivityTests
     [MemberData(nameof(ConditionalKeys))]
     public void A_key_changes_nothing_where_its_condition_does_not_hold(string path)
     {
-        var (context, clause) = (SensitivityContexts.Of(path), ScenarioKeys.Of(path).When.Clauses[0]);
+        var (context, clause) = (SensitivityContexts.Of(path), ScenarioKeys.Get(path).When.Clauses[0]);
         var elsewhere = context.With([.. clause.Terms.Select(term => SensitivityContexts.With(term, holds: false))]);
         if (elsewhere.Read().Scenario is not { } scenario)
         {

@@ -14,7 +14,7 @@ internal static class ResultReader
     public static Manifest Open(string folder, IResultStore store)
     {
         var path = Path.Combine(folder, Manifest.FileName);
-        if (store.KindOf(path) != EntryKind.File)
+        if (store.GetKind(path) != EntryKind.File)
         {
             throw new ResultFolderException(
                 $"{folder} has no {Manifest.FileName}: the run was not finished", isBadInput: true);
@@ -40,11 +40,11 @@ internal static class ResultReader
     private static string? Problem(string folder, WrittenFile file, IResultStore store)
     {
         var path = Path.Combine([folder, .. file.Path.Split('/')]);
-        if (store.KindOf(path) != EntryKind.File)
+        if (store.GetKind(path) != EntryKind.File)
         {
             return $"{file.Path} is missing";
         }
 
-        return FileHash.Of(store.Read(path)) == file.Sha256 ? null : $"{file.Path} was changed";
+        return FileHash.Compute(store.Read(path)) == file.Sha256 ? null : $"{file.Path} was changed";
     }
 }

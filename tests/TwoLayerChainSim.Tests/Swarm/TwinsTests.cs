@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.Swarm;
 /// The Twins schedules: their number matches Burnside's lemma, a sample passes on every protocol, and they find a
 /// planted bug.
 /// </summary>
+[Trait("Category", "Slow")]
 public class TwinsTests
 {
     private const int SampleEvery = 500;

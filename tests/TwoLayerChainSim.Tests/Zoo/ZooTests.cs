@@ -11,6 +11,7 @@ namespace TwoLayerChainSim.Tests.Zoo;
 /// Mutation tests of the checkers: every planted bug is found by the expected checker, in runs that pass without the
 /// bug. Golden/zoo.md lists the bugs and their checkers; UPDATE_GOLDEN=1 regenerates it.
 /// </summary>
+[Trait("Category", "Slow")]
 public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 {
     private static readonly IReadOnlyList<PlantedBug> InProtocols =

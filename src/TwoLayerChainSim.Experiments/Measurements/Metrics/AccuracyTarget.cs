@@ -17,7 +17,7 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
     /// Creates the metrics of a target. From the second target on, their names end with its position.
     /// </summary>
     /// <param name="position">The position in <c>compare.target-accuracy</c>, from 1.</param>
-    public static AccuracyTarget At(int position)
+    public static AccuracyTarget Create(int position)
     {
         var suffix = position == 1 ? string.Empty : string.Create(CultureInfo.InvariantCulture, $"_{position}");
         var value = new Metric($"accuracy_target{suffix}", "1", "The accuracy that a run should reach.")
@@ -37,7 +37,7 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
     }
 
     /// <summary>Returns the target that a metric name belongs to; null for any other metric.</summary>
-    public static AccuracyTarget? Of(string metric)
+    public static AccuracyTarget? FindByMetric(string metric)
     {
         var match = MetricName().Match(metric);
         if (!match.Success)
@@ -46,7 +46,7 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
         }
 
         var position = match.Groups["position"];
-        return At(position.Success ? int.Parse(position.Value, CultureInfo.InvariantCulture) : 1);
+        return Create(position.Success ? int.Parse(position.Value, CultureInfo.InvariantCulture) : 1);
     }
 
     /// <summary>All three metrics.</summary>
@@ -57,7 +57,7 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
         IEnumerable<EpisodeReport> reports, ImmutableArray<double> accuracies) =>
             from task in reports.Where(report => report.Accuracy is not null).GroupBy(report => report.Task)
             from target in accuracies.Index()
-            from number in At(target.Index + 1).Measure([.. task.OrderBy(report => report.Episode)], target.Item)
+            from number in Create(target.Index + 1).Measure([.. task.OrderBy(report => report.Episode)], target.Item)
             select number with { Task = task.Key.ToString(CultureInfo.InvariantCulture) };
 
     private IEnumerable<Measurement> Measure(EpisodeReport[] episodes, double accuracy)
@@ -80,10 +80,10 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
 
 /// <summary>The times, in seconds, at which the runs of a scheme reach a target accuracy.</summary>
 /// <param name="Reached">The times of the runs that reach it, in ascending order.</param>
-/// <param name="Lengths">The total durations of the runs that never reach it.</param>
-internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArray<double> Lengths)
+/// <param name="CensoredDurations">The total durations of the runs that never reach it.</param>
+internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArray<double> CensoredDurations)
 {
-    public int Runs => Reached.Length + Lengths.Length;
+    public int Runs => Reached.Length + CensoredDurations.Length;
 
     /// <summary>
     /// The median time, with unsuccessful runs counted as the longest; null if the median falls on such a run.
@@ -100,13 +100,13 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
 
     /// <summary>Collects the times of some runs of one task.</summary>
     /// <param name="rows">Rows of the metrics of a target.</param>
-    public static TargetTimes Of(AccuracyTarget target, IEnumerable<MetricRow> rows)
+    public static TargetTimes FromRows(AccuracyTarget target, IEnumerable<MetricRow> rows)
     {
         var timesByCensored = rows.GroupBy(row => row.Run).ToLookup(
             run => run.Any(row => row.Measurement.Metric == target.Censored && row.Measurement.Value == 1),
             run => run.FirstOrDefault(row => row.Measurement.Metric == target.Time)?.Measurement.Value);
         return new TargetTimes(
             Reached: [.. timesByCensored[false].OfType<double>().Order()],
-            Lengths: [.. timesByCensored[true].OfType<double>()]);
+            CensoredDurations: [.. timesByCensored[true].OfType<double>()]);
     }
 }

@@ -11,10 +11,10 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
     /// <summary>
     /// Returns the measurements of a run: the values of each episode, then the means over the episodes.
     /// </summary>
-    public static IEnumerable<Measurement> Of(IReadOnlyList<EpisodeReport> reports)
+    public static IEnumerable<Measurement> Collect(IReadOnlyList<EpisodeReport> reports)
     {
         var perEpisode = reports
-            .SelectMany(report => OfTask(MetricCatalog.OfEpisodes, report)
+            .SelectMany(report => CollectForTask(MetricCatalog.EpisodeMetrics, report)
                 .Select(number => number with { Episode = report.Episode }))
             .ToArray();
         var means =
@@ -26,12 +26,14 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
     }
 
     /// <summary>Returns the measurements of an episode report, labelled with its task.</summary>
-    public static IEnumerable<Measurement> OfTask(IEnumerable<Metric<EpisodeReport>> metrics, EpisodeReport report) =>
-        Of(metrics, report).Select(number => number with { Task = report.Task.ToString(CultureInfo.InvariantCulture) });
+    public static IEnumerable<Measurement> CollectForTask(
+        IEnumerable<Metric<EpisodeReport>> metrics, EpisodeReport report) =>
+            Collect(metrics, report)
+                .Select(number => number with { Task = report.Task.ToString(CultureInfo.InvariantCulture) });
 
     /// <summary>Reads metrics from a report. NaN and infinite values become null.</summary>
     /// <param name="metrics">The metrics to read. A metric that the report does not have is left out.</param>
-    public static IEnumerable<Measurement> Of<TReport>(IEnumerable<Metric<TReport>> metrics, TReport report) =>
+    public static IEnumerable<Measurement> Collect<TReport>(IEnumerable<Metric<TReport>> metrics, TReport report) =>
         from metric in metrics
         let value = metric.Of(report)
         where value is not null

@@ -14,32 +14,34 @@ internal static class MetricCatalog
     static MetricCatalog()
     {
         var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>();
-        OfEpisodes =
+        EpisodeMetrics =
         [
             .. Metrics.Shown.Concat(Metrics.ShownOfIncentives).Concat(Metrics.Others)
                 .Concat(schemeMetrics.SelectMany(own => own.Shown.Concat(own.Others)))
                 .Concat(OwnEntries.After<Metric<EpisodeReport>>())
                 .Distinct(),
         ];
-        ByName = OfRuns.Concat(TrialMetrics.All).Append(Metrics.Completed).ToFrozenDictionary(metric => metric.Name);
+        ByName =
+            RunMetrics.Concat(TrialMetrics.All).Append(Metrics.Completed).ToFrozenDictionary(metric => metric.Name);
     }
 
     /// <summary>The metrics that are measured in each episode.</summary>
-    public static ImmutableArray<Metric<EpisodeReport>> OfEpisodes { get; }
+    public static ImmutableArray<Metric<EpisodeReport>> EpisodeMetrics { get; }
 
     /// <summary>
     /// The metrics of scheme runs: per episode, of the set-up phase, and of MEC nodes that tasks share.
     /// </summary>
-    public static IEnumerable<Metric> OfRuns => OfEpisodes.Concat<Metric>(Metrics.SetUp).Concat(LoadMetrics.All);
+    public static IEnumerable<Metric> RunMetrics =>
+        EpisodeMetrics.Concat<Metric>(Metrics.SetUp).Concat(LoadMetrics.All);
 
     /// <summary>Returns the current name of a metric that may have been renamed.</summary>
-    public static string NameOf(string name) => RenamedWords.NameOf(name, ByName.ContainsKey);
+    public static string GetCurrentName(string name) => RenamedWords.GetCurrentName(name, ByName.ContainsKey);
 
     /// <summary>Returns the metric with this current or former name.</summary>
     /// <exception cref="FormatException">There is no such metric.</exception>
     public static Metric Find(string name) =>
-        ByName.GetValueOrDefault(NameOf(name))
-        ?? AccuracyTarget.Of(name)?.Metrics.First(metric => metric.Name == name)
+        ByName.GetValueOrDefault(GetCurrentName(name))
+        ?? AccuracyTarget.FindByMetric(name)?.Metrics.First(metric => metric.Name == name)
         ?? LoadMetrics.DelayNamed(name)
         ?? throw new FormatException($"there is no metric '{name}'");
 }

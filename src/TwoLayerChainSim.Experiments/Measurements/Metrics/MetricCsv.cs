@@ -11,7 +11,7 @@ internal static class MetricCsv
     [
         RunColumns.RunId<MetricRow>(row => row.Run),
         new("scenario", "string", "name of the scenario", row => row.Run.Scenario),
-        .. RunColumns.Point<MetricRow>(sweptKeys, row => row.Run.Scheme, (row, key) => row.Run.ValueOf(key)),
+        .. RunColumns.Point<MetricRow>(sweptKeys, row => row.Run.Scheme, (row, key) => row.Run.GetSweptValue(key)),
         RunColumns.Task<MetricRow>(row => row.Measurement.Task),
         RunColumns.Replication<MetricRow>(row => row.Run),
         new("seed", "integer", "seed of the experiment", row => row.Run.Seed.ToString(CultureInfo.InvariantCulture)),
@@ -87,7 +87,7 @@ internal static class MetricCsv
             replication: int.Parse(cells[afterSwept + 1], CultureInfo.InvariantCulture),
             seed: ulong.Parse(cells[afterSwept + 2], CultureInfo.InvariantCulture))
         {
-            Configuration = RunKey.ConfigurationOf(cells[0]),
+            Configuration = RunKey.GetConfiguration(cells[0]),
         };
         return run.RunId == cells[0]
             ? run

@@ -40,30 +40,30 @@ internal sealed class MetricTable
             Require.That(unknown.Key is null, $"swept key {unknown.Key} of run {run.Key.RunId} is not a column");
         }
 
-        Array.Sort(runs, (a, b) => RowOrder.OfRuns(a.Key, b.Key, SweptKeys));
+        Array.Sort(runs, (a, b) => RowOrder.CompareRuns(a.Key, b.Key, SweptKeys));
         Rows = [.. runs.SelectMany(SortRows)];
     }
 
     public IReadOnlyList<string> SweptKeys { get; }
 
     /// <summary>
-    /// The rows, sorted by <see cref="RowOrder.OfRuns"/>, then <see cref="RowOrder.OfMeasurements"/>.
+    /// The rows, sorted by <see cref="RowOrder.CompareRuns"/>, then <see cref="RowOrder.CompareMeasurements"/>.
     /// </summary>
     public IReadOnlyList<MetricRow> Rows { get; }
 
     /// <summary>Returns the rows of one metric, in table order.</summary>
-    public IEnumerable<MetricRow> Of(Metric metric) =>
+    public IEnumerable<MetricRow> GetRows(Metric metric) =>
         (_byMetric ??= Rows.ToLookup(row => row.Measurement.Metric.Name))[metric.Name];
 
     private static MetricRow[] SortRows(IGrouping<RunKey, MetricRow> run)
     {
         MetricRow[] sorted = [.. run];
-        Array.Sort(sorted, (a, b) => RowOrder.OfMeasurements(a.Measurement, b.Measurement));
+        Array.Sort(sorted, (a, b) => RowOrder.CompareMeasurements(a.Measurement, b.Measurement));
         for (var i = 1; i < sorted.Length; i++)
         {
             var (metric, _, episode, _) = sorted[i].Measurement;
             Require.That(
-                RowOrder.OfMeasurements(sorted[i - 1].Measurement, sorted[i].Measurement) < 0,
+                RowOrder.CompareMeasurements(sorted[i - 1].Measurement, sorted[i].Measurement) < 0,
                 $"{metric.Name} of {run.Key.Scheme}, replication {run.Key.Replication}, episode {episode} was "
                     + $"measured twice");
         }
@@ -78,12 +78,12 @@ internal sealed class MetricTable
 internal static class RowOrder
 {
     /// <summary>Compares runs by scheme, swept values in column order, replication and seed.</summary>
-    public static int OfRuns(RunKey a, RunKey b, IReadOnlyList<string> sweptKeys)
+    public static int CompareRuns(RunKey a, RunKey b, IReadOnlyList<string> sweptKeys)
     {
         var order = string.CompareOrdinal(a.Scheme, b.Scheme);
         for (var i = 0; order == 0 && i < sweptKeys.Count; i++)
         {
-            order = OfTexts(a.ValueOf(sweptKeys[i]), b.ValueOf(sweptKeys[i]));
+            order = CompareTexts(a.GetSweptValue(sweptKeys[i]), b.GetSweptValue(sweptKeys[i]));
         }
 
         order = order != 0 ? order : a.Replication.CompareTo(b.Replication);
@@ -91,9 +91,9 @@ internal static class RowOrder
     }
 
     /// <summary>Compares the measurements of a run by task, episode (whole-run values first) and metric.</summary>
-    public static int OfMeasurements(Measurement a, Measurement b)
+    public static int CompareMeasurements(Measurement a, Measurement b)
     {
-        var order = OfTexts(a.Task, b.Task);
+        var order = CompareTexts(a.Task, b.Task);
         order = order != 0 ? order : Nullable.Compare(a.Episode, b.Episode);
         return order != 0 ? order : string.CompareOrdinal(a.Metric.Name, b.Metric.Name);
     }
@@ -101,7 +101,7 @@ internal static class RowOrder
     /// <summary>
     /// Compares cells: empty ones first, then numbers by value, then names. Ties are broken ordinally.
     /// </summary>
-    public static int OfTexts(string a, string b)
+    public static int CompareTexts(string a, string b)
     {
         if (a == b)
         {

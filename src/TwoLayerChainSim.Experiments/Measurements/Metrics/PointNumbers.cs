@@ -34,7 +34,7 @@ internal sealed class PointNumbers(RunKey first)
             _run = row.Run;
         }
 
-        if (row.Measurement.Episode is null && AccuracyTarget.Of(row.Measurement.Metric.Name) is not null)
+        if (row.Measurement.Episode is null && AccuracyTarget.FindByMetric(row.Measurement.Metric.Name) is not null)
         {
             _targets.Add(row);
         }
@@ -65,13 +65,16 @@ internal sealed class PointNumbers(RunKey first)
                 values.Count <= planned,
                 $"{metric.Name} of {first.Scheme} {string.Join(", ", first.Swept)} has {values.Count} values of "
                     + $"{planned} planned runs");
-            var estimate = metric == Metrics.Completed ? EstimateShare(values) : Estimate.OfMean(values).CutTo(metric);
+            var estimate =
+                metric == Metrics.Completed ? EstimateShare(values) : Estimate.OfMean(values).ClipToRange(metric);
             var row = new SummaryRow(first.Scheme, first.Swept, task, metric, episode, estimate, planned)
             {
                 Median = values.Count == 0 ? null : new TargetTimes([.. values.Order()], []).Median,
             };
-            yield return episode is null && AccuracyTarget.Of(metric.Name) is { } target && metric == target.Time
-                ? SummariseTimes(row, TargetTimes.Of(target, _targets.Where(other => other.Measurement.Task == task)))
+            yield return episode is null && AccuracyTarget.FindByMetric(metric.Name) is { } target
+                && metric == target.Time
+                ? SummariseTimes(
+                    row, TargetTimes.FromRows(target, _targets.Where(other => other.Measurement.Task == task)))
                 : row;
         }
     }
@@ -102,7 +105,7 @@ internal sealed class PointNumbers(RunKey first)
                 var (labels, _) = _runs[run];
                 var repeatsPrevious = run > 0 && labels == _runs[run - 1].Labels && at[run] == at[run - 1];
                 if (at[run] < labels.Count && !repeatsPrevious
-                    && (next is null || RowOrder.OfMeasurements(labels[at[run]], next.Value) < 0))
+                    && (next is null || RowOrder.CompareMeasurements(labels[at[run]], next.Value) < 0))
                 {
                     next = labels[at[run]];
                 }
@@ -153,7 +156,7 @@ internal sealed class PointNumbers(RunKey first)
     /// <summary>Estimates the share of completed runs, with a Clopper-Pearson interval.</summary>
     private static Estimate EstimateShare(List<double> completed)
     {
-        var share = Proportion.Of(completed.Count(value => value == 1), completed.Count);
+        var share = Proportion.Compute(completed.Count(value => value == 1), completed.Count);
         return Estimate.OfMean(completed) with { Low = share.Low, High = share.High };
     }
 }

@@ -10,11 +10,11 @@ internal readonly record struct SweptValue(string Key, string Value)
     public override string ToString() => $"{Key} = {Value}";
 
     /// <summary>Returns a swept value with a renamed key or choice replaced by its current name.</summary>
-    public static SweptValue ByNewNames(SweptValue old)
+    public static SweptValue WithCurrentNames(SweptValue old)
     {
-        var key = ScenarioKeys.NameOf(old.Key);
+        var key = ScenarioKeys.GetCurrentName(old.Key);
         var isUnknownKey = key == old.Key && !ScenarioKeys.IsKey(key);
-        return isUnknownKey ? old : new SweptValue(key, ScenarioKeys.WordOf(key, old.Value));
+        return isUnknownKey ? old : new SweptValue(key, ScenarioKeys.GetCurrentValue(key, old.Value));
     }
 }
 
@@ -87,14 +87,14 @@ internal sealed record RunKey
     public ulong Seed { get; }
 
     /// <summary>Returns the key of another replication of this run.</summary>
-    public RunKey At(int replication) =>
+    public RunKey WithReplication(int replication) =>
         new(Scenario, Scheme, Swept, replication, Seed) { Configuration = Configuration };
 
     /// <summary>Returns the value of a swept key, or an empty text if this run does not sweep it.</summary>
-    public string ValueOf(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
+    public string GetSweptValue(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
 
     /// <summary>Returns the configuration prefix of a run id; empty if there is none.</summary>
-    public static string ConfigurationOf(string runId) => runId[..Math.Max(0, runId.Length - DigitsOfRun)];
+    public static string GetConfiguration(string runId) => runId[..Math.Max(0, runId.Length - DigitsOfRun)];
 
     /// <summary>Compares the run ids, which cover all members.</summary>
     public bool Equals(RunKey? other) => other is not null && RunId == other.RunId;

@@ -21,7 +21,7 @@ internal sealed record SummaryRow(
     public double? Median { get; init; }
 
     /// <summary>Returns the value of a swept key, or an empty text if this row does not sweep it.</summary>
-    public string ValueOf(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
+    public string GetSweptValue(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
 }
 
 /// <summary>
@@ -30,10 +30,10 @@ internal sealed record SummaryRow(
 internal static class Summary
 {
     /// <summary>Returns one row per (scheme, swept values, task, metric, episode), in table order.</summary>
-    public static IReadOnlyList<SummaryRow> Of(MetricTable table) => [.. Of(table.Rows)];
+    public static IReadOnlyList<SummaryRow> Compute(MetricTable table) => [.. Compute(table.Rows)];
 
     /// <summary>Summarises rows that come in table order, with only one point in memory at a time.</summary>
-    public static IEnumerable<SummaryRow> Of(IEnumerable<MetricRow> rows)
+    public static IEnumerable<SummaryRow> Compute(IEnumerable<MetricRow> rows)
     {
         (RunKey Run, PointNumbers Numbers)? point = null;
         foreach (var row in rows)
@@ -66,7 +66,7 @@ internal static class SummaryCsv
 {
     public static IReadOnlyList<Column<SummaryRow>> Columns(IReadOnlyList<string> sweptKeys) =>
     [
-        .. RunColumns.Point<SummaryRow>(sweptKeys, row => row.Scheme, (row, key) => row.ValueOf(key)),
+        .. RunColumns.Point<SummaryRow>(sweptKeys, row => row.Scheme, (row, key) => row.GetSweptValue(key)),
         RunColumns.Task<SummaryRow>(row => row.Task),
         .. RunColumns.Metric<SummaryRow>(row => row.Metric),
         RunColumns.Episode<SummaryRow>(row => row.Episode),

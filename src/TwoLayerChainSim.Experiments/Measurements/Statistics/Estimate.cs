@@ -69,7 +69,7 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
     /// <summary>
     /// Clips the interval to the metric's range: a share is at most 1, and only money and payoffs can be negative.
     /// </summary>
-    internal Estimate CutTo(Metric metric)
+    internal Estimate ClipToRange(Metric metric)
     {
         var canBeNegative = metric.Unit == "token" || metric.Name.StartsWith("payoff", StringComparison.Ordinal);
         return this with

@@ -22,7 +22,7 @@ internal readonly record struct PairedComparison(Estimate Difference, int Unpair
     /// The number of simultaneous comparisons, at least 1. The Bonferroni correction makes all their intervals hold
     /// together with 95 % confidence. A difference is significant if its interval excludes 0.
     /// </param>
-    public static PairedComparison Of<TKey>(
+    public static PairedComparison Compute<TKey>(
         IReadOnlyDictionary<TKey, double> first, IReadOnlyDictionary<TKey, double> second, int comparisons = 1)
         where TKey : IComparable<TKey>
     {

@@ -12,7 +12,7 @@ internal readonly record struct Proportion(int Successes, int Trials, double Low
     /// Computes the interval from quantiles of the beta distribution. Its coverage is at least <paramref name="level"/>
     /// for every true share.
     /// </summary>
-    public static Proportion Of(int successes, int trials, double level = Estimate.Level)
+    public static Proportion Compute(int successes, int trials, double level = Estimate.Level)
     {
         Require.That(
             trials >= 1 && successes >= 0 && successes <= trials, $"{successes} of {trials} is not a proportion");

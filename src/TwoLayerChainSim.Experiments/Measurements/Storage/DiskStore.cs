@@ -12,10 +12,10 @@ internal sealed class DiskStore : IResultStore
     /// </summary>
     private const long SizeLimit = 1L << 30;
 
-    public EntryKind KindOf(string path) =>
+    public EntryKind GetKind(string path) =>
         Directory.Exists(path) ? EntryKind.Folder : File.Exists(path) ? EntryKind.File : EntryKind.None;
 
-    public IReadOnlyList<string> Entries(string folder) =>
+    public IReadOnlyList<string> ListEntries(string folder) =>
         [
             .. Directory.EnumerateFileSystemEntries(folder).Select(path => Path.GetFileName(path))
                 .Order(StringComparer.Ordinal),

@@ -16,13 +16,13 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     public IReadOnlyList<KeptRun> Kept => _kept();
 
     /// <summary>Reads a folder; returns null if it has neither a readable journal nor a readable manifest.</summary>
-    public static EarlierRun? In(string folder, IResultStore store)
+    public static EarlierRun? Read(string folder, IResultStore store)
     {
         var journal = Path.Combine(folder, ReplicationJournal.FileName);
-        if (store.KindOf(journal) == EntryKind.File)
+        if (store.GetKind(journal) == EntryKind.File)
         {
             using var file = store.Open(journal);
-            return ReplicationJournal.HeadOf(file) is { } head
+            return ReplicationJournal.ReadHead(file) is { } head
                 ? new(head.Basis, null, head.Build) { _kept = () => ReadKeptRuns(journal, store) }
                 : null;
         }
@@ -44,7 +44,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         }
 
         byte[]? Content(string name) =>
-            Path.Combine(folder, name) is var path && store.KindOf(path) == EntryKind.File ? store.Read(path) : null;
+            Path.Combine(folder, name) is var path && store.GetKind(path) == EntryKind.File ? store.Read(path) : null;
     }
 
     private static List<KeptRun> ReadKeptRuns(string journal, IResultStore store)
@@ -52,7 +52,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         using var file = store.Open(journal);
         return
         [
-            .. ReplicationJournal.RunsOf(file)
+            .. ReplicationJournal.ReadRuns(file)
                 .Select(run => run with { Result = OnDisk(run.Result, run.Start, run.Length) }),
         ];
 
@@ -60,7 +60,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
         {
             using var again = store.Open(journal);
-            return ReplicationJournal.MeasurementsAt(again, start, length);
+            return ReplicationJournal.ReadMeasurements(again, start, length);
         });
     }
 
@@ -75,7 +75,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
             (ResultFolder.ConfigName, ResolvedScenario.FirstLine),
             (ReplicationJournal.FileName, "{\"Scenario\":\""),
         ];
-        return marks.Any(mark => Path.Combine(folder, mark.File) is var path && store.KindOf(path) == EntryKind.File
+        return marks.Any(mark => Path.Combine(folder, mark.File) is var path && store.GetKind(path) == EntryKind.File
             && ReadPrefix(store, path).AsSpan().IndexOf(Encoding.UTF8.GetBytes(mark.Mark)) >= 0);
     }
 
@@ -101,9 +101,9 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         throw new ResultFolderException(
             Build is null
                 ? $"{errorPrefix}: its runs are of a version that did not record its commit, this is "
-                    + $"{build.Beside(build)}, and {objection()}"
-                : $"{errorPrefix}: its runs are of another build ({Build.Beside(build)}), and this is "
-                    + $"{build.Beside(Build)}, "
+                    + $"{build.DescribeAgainst(build)}, and {objection()}"
+                : $"{errorPrefix}: its runs are of another build ({Build.DescribeAgainst(build)}), and this is "
+                    + $"{build.DescribeAgainst(Build)}, "
                     + "whose numbers may differ",
             isBadInput: true);
     }

@@ -74,7 +74,7 @@ internal sealed record ToolBuild(string Commit, string Model)
     /// Describes this build briefly. Adds the model hash if the commit does not distinguish it from
     /// <paramref name="other"/>.
     /// </summary>
-    public string Beside(ToolBuild other)
+    public string DescribeAgainst(ToolBuild other)
     {
         var commit = Commit.Length == 0 ? "no commit" : $"commit {Commit[..Math.Min(ShownDigits, Commit.Length)]}";
         return Commit == other.Commit || Commit.Length == 0 ? $"{commit}, model {Model[..ShownDigits]}" : commit;

@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal static class FileHash
 {
     /// <summary>Returns the SHA-256 as 64 lower-case hexadecimal digits.</summary>
-    public static string Of(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
+    public static string Compute(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
     /// <summary>Returns the SHA-256 of a stream as 64 lower-case hexadecimal digits.</summary>
-    public static string Of(Stream file) => Convert.ToHexStringLower(SHA256.HashData(file));
+    public static string Compute(Stream file) => Convert.ToHexStringLower(SHA256.HashData(file));
 }

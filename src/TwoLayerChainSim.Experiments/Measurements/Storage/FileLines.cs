@@ -9,7 +9,7 @@ internal static class FileLines
     /// Yields the offset and bytes of each line, without its line feed. An unterminated last line is skipped.
     /// </summary>
     /// <remarks>The bytes are valid only until the next line is requested.</remarks>
-    public static IEnumerable<(long Start, ReadOnlyMemory<byte> Line)> Of(Stream file)
+    public static IEnumerable<(long Start, ReadOnlyMemory<byte> Line)> Read(Stream file)
     {
         var buffer = new byte[InitialBufferBytes];
         long bufferOffset = 0; // The file offset of the buffer's first byte.

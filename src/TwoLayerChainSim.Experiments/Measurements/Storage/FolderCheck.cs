@@ -10,10 +10,10 @@ internal static class FolderCheck
     /// <summary>Returns one line for each changed input file and each missing or changed result file.</summary>
     /// <param name="files">The number of result files that were compared.</param>
     /// <exception cref="ResultFolderException">There is no finished result in the folder.</exception>
-    public static IReadOnlyList<string> Problems(string folder, out int files)
+    public static IReadOnlyList<string> FindProblems(string folder, out int files)
     {
         var store = new DiskStore();
-        if (EarlierRun.In(folder, store) is not { Finished: { } manifest })
+        if (EarlierRun.Read(folder, store) is not { Finished: { } manifest })
         {
             throw new ResultFolderException(
                 $"{folder} has no finished results with a {Manifest.FileName}", isBadInput: true);
@@ -27,7 +27,7 @@ internal static class FolderCheck
         foreach (var file in manifest.Files)
         {
             var path = Path.Combine(folder, file.Path);
-            if (store.KindOf(path) != EntryKind.File)
+            if (store.GetKind(path) != EntryKind.File)
             {
                 problems.Add($"{file.Path} is missing");
             }
@@ -55,6 +55,6 @@ internal static class FolderCheck
     private static string HashFile(string path, DiskStore store)
     {
         using var file = store.Open(path);
-        return FileHash.Of(file);
+        return FileHash.Compute(file);
     }
 }

@@ -28,7 +28,7 @@ internal static class FolderClaim
         {
             var named = location.Output ?? location.DefaultFolder(plan.Scenario, plan.ConfigSha256, started, attempt);
             var path = WrapDiskErrors(named, () => Path.TrimEndingDirectorySeparator(Path.GetFullPath(named)));
-            if (location.Output is not null || store.KindOf(path) == EntryKind.None)
+            if (location.Output is not null || store.GetKind(path) == EntryKind.None)
             {
                 return path;
             }
@@ -44,7 +44,7 @@ internal static class FolderClaim
     public static IDisposable Claim(string path, ResultLocation location, IResultStore store) =>
         WrapDiskErrors(path, () =>
         {
-            var kind = store.KindOf(path);
+            var kind = store.GetKind(path);
             if (kind == EntryKind.File)
             {
                 throw new ResultFolderException($"the output folder {path} is a file", isBadInput: true);
@@ -78,7 +78,7 @@ internal static class FolderClaim
         });
 
     /// <summary>Returns whether an exception comes from the disk, its permissions or an invalid path.</summary>
-    public static bool IsOfTheDisk(Exception e) =>
+    public static bool IsDiskError(Exception e) =>
         e is IOException or UnauthorizedAccessException or System.Security.SecurityException
             or ArgumentException or NotSupportedException;
 
@@ -89,7 +89,7 @@ internal static class FolderClaim
             return;
         }
 
-        if (EarlierRun.In(path, store) is not { } earlier)
+        if (EarlierRun.Read(path, store) is not { } earlier)
         {
             var contents = EarlierRun.IsOfAnEarlierVersion(path, store)
                 ? "a run that an earlier version began and that cannot be continued; --force moves the folder aside"
@@ -110,7 +110,7 @@ internal static class FolderClaim
     /// </summary>
     private static void RequireMovable(string path, IResultStore store)
     {
-        if (EarlierRun.In(path, store) is null && !EarlierRun.IsOfAnEarlierVersion(path, store))
+        if (EarlierRun.Read(path, store) is null && !EarlierRun.IsOfAnEarlierVersion(path, store))
         {
             throw new ResultFolderException(
                 $"the output folder {path} holds unrelated files, and --force moves only results; choose another",
@@ -140,7 +140,7 @@ internal static class FolderClaim
     }
 
     private static bool IsFree(string path, IResultStore store) =>
-        store.Entries(path).All(name => name is ResultFolder.LockName or TemporaryJournal);
+        store.ListEntries(path).All(name => name is ResultFolder.LockName or TemporaryJournal);
 
     private static IDisposable TakeLock(string path, IResultStore store)
     {
@@ -148,7 +148,7 @@ internal static class FolderClaim
         {
             return store.Lock(Path.Combine(path, ResultFolder.LockName));
         }
-        catch (IOException e) when (store.KindOf(Path.Combine(path, ResultFolder.LockName)) == EntryKind.File)
+        catch (IOException e) when (store.GetKind(Path.Combine(path, ResultFolder.LockName)) == EntryKind.File)
         {
             throw new ResultFolderException($"another run is writing to {path}", isBadInput: true, e);
         }
@@ -157,7 +157,7 @@ internal static class FolderClaim
     private static string FindBackupPath(string path, IResultStore store)
     {
         var number = 1;
-        while (store.KindOf($"{path}.bak-{number}") != EntryKind.None)
+        while (store.GetKind($"{path}.bak-{number}") != EntryKind.None)
         {
             number++;
             Require.That(number < MaxAttempts, $"{path} was moved aside {number} times");
@@ -172,7 +172,7 @@ internal static class FolderClaim
         {
             return step();
         }
-        catch (Exception e) when (IsOfTheDisk(e))
+        catch (Exception e) when (IsDiskError(e))
         {
             throw new ResultFolderException(
                 $"cannot use the output folder {path}: {e.Message.TrimEnd('.')}", isBadInput: false, e);

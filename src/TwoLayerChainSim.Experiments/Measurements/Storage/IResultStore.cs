@@ -15,10 +15,10 @@ internal enum EntryKind
 /// </remarks>
 internal interface IResultStore
 {
-    EntryKind KindOf(string path);
+    EntryKind GetKind(string path);
 
     /// <summary>Returns the names of the files and folders in a folder, in ordinal order.</summary>
-    IReadOnlyList<string> Entries(string folder);
+    IReadOnlyList<string> ListEntries(string folder);
 
     /// <summary>Reads the whole content of a small file.</summary>
     byte[] Read(string path);

@@ -7,7 +7,7 @@ internal static class LedgerCsv
     public static TableDescription WriteTo(ResultFolder folder, IEnumerable<LedgerRow> ledgers)
     {
         var sweptKeys = folder.Plan.SweptKeys;
-        var runOrder = Comparer<RunKey>.Create((a, b) => RowOrder.OfRuns(a, b, sweptKeys));
+        var runOrder = Comparer<RunKey>.Create((a, b) => RowOrder.CompareRuns(a, b, sweptKeys));
         var rows = ledgers.OrderBy(row => row.Run, runOrder).ThenBy(row => row.Verdict.Chain, StringComparer.Ordinal);
         return TableDescription.Write(
             folder, "verdicts.csv", "how each ledger of each run ended", ListColumns(sweptKeys), rows, "run_id",
@@ -17,7 +17,7 @@ internal static class LedgerCsv
     private static Column<LedgerRow>[] ListColumns(IReadOnlyList<string> sweptKeys) =>
     [
         RunColumns.RunId<LedgerRow>(row => row.Run),
-        .. RunColumns.Point<LedgerRow>(sweptKeys, row => row.Run.Scheme, (row, key) => row.Run.ValueOf(key)),
+        .. RunColumns.Point<LedgerRow>(sweptKeys, row => row.Run.Scheme, (row, key) => row.Run.GetSweptValue(key)),
         RunColumns.Replication<LedgerRow>(row => row.Run),
         new("ledger", "string", "name of the ledger", row => row.Verdict.Chain),
         new("verdict", "string", "safe-and-live, no-progress or diverged",

@@ -49,7 +49,7 @@ internal sealed record Manifest
     public required IReadOnlyList<WrittenFile> Files { get; init; }
 
     /// <summary>Creates the manifest of a folder whose other files are all written.</summary>
-    public static Manifest Of(
+    public static Manifest Create(
         ResultPlan plan, IReadOnlyList<ReplicationResult> results, ExperimentFacts facts,
         IReadOnlyList<WrittenFile> files)
     {

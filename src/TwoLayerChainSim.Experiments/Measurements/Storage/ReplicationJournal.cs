@@ -24,10 +24,10 @@ internal static class ReplicationJournal
     public const string FileName = "journal.ndjson";
 
     /// <summary>Encodes the first line, including its line feed.</summary>
-    public static byte[] Head(string basis, ToolBuild? build) => Encode(new JournalHead(basis, build));
+    public static byte[] EncodeHead(string basis, ToolBuild? build) => Encode(new JournalHead(basis, build));
 
     /// <summary>Encodes the line of one run, including its line feed.</summary>
-    public static byte[] Line(ReplicationResult result)
+    public static byte[] EncodeLine(ReplicationResult result)
     {
         var run = result.Run;
         return Encode(new JournalLine(
@@ -40,13 +40,13 @@ internal static class ReplicationJournal
     }
 
     /// <summary>Reads the first line; returns null if it is missing or invalid.</summary>
-    public static JournalHead? HeadOf(Stream journal) =>
-        FileLines.Of(journal).Take(1).Select(first => TryDecode<JournalHead>(first.Line.Span)).FirstOrDefault();
+    public static JournalHead? ReadHead(Stream journal) =>
+        FileLines.Read(journal).Take(1).Select(first => TryDecode<JournalHead>(first.Line.Span)).FirstOrDefault();
 
     /// <summary>Reads the runs lazily, up to the first invalid line.</summary>
-    public static IEnumerable<KeptRun> RunsOf(Stream journal)
+    public static IEnumerable<KeptRun> ReadRuns(Stream journal)
     {
-        foreach (var (start, line) in FileLines.Of(journal).Skip(1))
+        foreach (var (start, line) in FileLines.Read(journal).Skip(1))
         {
             // A full disk or a power loss truncated the file here. Any later runs are repeated.
             if (TryDecode<JournalLine>(line.Span) is not { } run)
@@ -84,7 +84,7 @@ internal static class ReplicationJournal
     }
 
     /// <summary>Reads the measurements of the run whose line is at the given position.</summary>
-    public static IReadOnlyList<Measurement> MeasurementsAt(Stream journal, long start, int length)
+    public static IReadOnlyList<Measurement> ReadMeasurements(Stream journal, long start, int length)
     {
         var line = new byte[length];
         journal.Position = start;
@@ -114,9 +114,10 @@ internal static class ReplicationJournal
 
     private static ReplicationResult ToResult(JournalLine line)
     {
-        SweptValue[] swept = [.. line.Swept.Select(SweptValue.ByNewNames)];
+        SweptValue[] swept = [.. line.Swept.Select(SweptValue.WithCurrentNames)];
         var run =
-            new RunKey(line.Scenario, ScenarioKeys.WordOf("scheme", line.Scheme), swept, line.Replication, line.Seed)
+            new RunKey(
+                line.Scenario, ScenarioKeys.GetCurrentValue("scheme", line.Scheme), swept, line.Replication, line.Seed)
             {
                 Configuration = line.Configuration,
             };

@@ -69,11 +69,11 @@ internal sealed record ReplicationResult
     }
 
     /// <summary>Returns true if an exception ends only its own run, and false if it must end the whole study.</summary>
-    public static bool IsOfTheRun(Exception exception) =>
+    public static bool EndsOnlyItsRun(Exception exception) =>
         exception is not (OperationCanceledException or ResultFolderException or OutOfMemoryException);
 
     /// <summary>Returns this result with a run id that begins with another configuration hash.</summary>
-    public ReplicationResult In(string configuration) =>
+    public ReplicationResult WithConfiguration(string configuration) =>
         Run.Configuration == configuration ? this : this with { Run = Run with { Configuration = configuration } };
 
     /// <summary>Returns a copy that keeps only <see cref="LastMeasurements"/> in memory.</summary>

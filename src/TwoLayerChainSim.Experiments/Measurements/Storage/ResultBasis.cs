@@ -68,7 +68,7 @@ internal static class ResultBasis
 
     /// <summary>Returns the value with which a version without this key ran.</summary>
     private static string GetFormerValue(string key) =>
-        ScenarioKeys.IsKey(key) && ScenarioKeys.Of(key).Before is { } before ? before : GetDefault(key);
+        ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Before is { } before ? before : GetDefault(key);
 
     private static string GetDefault(string key) =>
         ScenarioKeys.IsKey(key) ? ResolvedScenario.Default[key].Value.Yaml : Absent;
@@ -82,7 +82,7 @@ internal static class ResultBasis
 
         // The first release stored the whole path of a file; later ones store its name.
         var earlierPath = earlierValue.Trim('"');
-        return ScenarioKeys.IsKey(key) && ScenarioKeys.Of(key).Kind == KeyKind.File
+        return ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Kind == KeyKind.File
             && Path.IsPathRooted(earlierPath) && Path.GetFileName(earlierPath) == Path.GetFileName(value.Trim('"'));
     }
 
@@ -107,8 +107,8 @@ internal static class ResultBasis
             else if (line.Split(": ", 2) is [{ Length: > 0 } name, var value])
             {
                 var isInSection = name[0] == ' ';
-                var key = ScenarioKeys.NameOf(isInSection ? $"{section}.{name.Trim()}" : name);
-                entries[key] = key == SweptKeysKey ? RenameKeys(value) : ScenarioKeys.WordOf(key, value);
+                var key = ScenarioKeys.GetCurrentName(isInSection ? $"{section}.{name.Trim()}" : name);
+                entries[key] = key == SweptKeysKey ? RenameKeys(value) : ScenarioKeys.GetCurrentValue(key, value);
             }
         }
 
@@ -116,5 +116,5 @@ internal static class ResultBasis
     }
 
     private static string RenameKeys(string list) =>
-        $"[{string.Join(", ", list.Trim('[', ']').Split(", ").Select(ScenarioKeys.NameOf))}]";
+        $"[{string.Join(", ", list.Trim('[', ']').Split(", ").Select(ScenarioKeys.GetCurrentName))}]";
 }

@@ -51,7 +51,7 @@ internal sealed class ResultFolder : IDisposable
     /// <summary>
     /// Maximum number of measurements in memory, by default about 40 MB. Those of later runs are read from the journal.
     /// </summary>
-    public int MostNumbersInMemory { get; set; } = 1_000_000;
+    public int MaximumMeasurementsInMemory { get; set; } = 1_000_000;
 
     /// <summary>The manifest if an earlier command finished the folder; otherwise null.</summary>
     public Manifest? Finished { get; private set; }
@@ -98,7 +98,7 @@ internal sealed class ResultFolder : IDisposable
     {
         // Validate the rows now, so that an invalid one does not fail the study after its last run.
         _ = new MetricTable(Plan.SweptKeys, result.Rows());
-        var line = ReplicationJournal.Line(result);
+        var line = ReplicationJournal.EncodeLine(result);
         lock (_gate)
         {
             Require.That(
@@ -107,7 +107,7 @@ internal sealed class ResultFolder : IDisposable
             Require.That(before is null, $"run {result.Run.RunId} was appended twice");
             AppendToJournal(line);
             _numbersInMemory += result.Measurements.Count;
-            _results[result.Run] = _numbersInMemory <= MostNumbersInMemory
+            _results[result.Run] = _numbersInMemory <= MaximumMeasurementsInMemory
                 ? result
                 : OnDisk(result, _journalLength, line.Length - 1);
             _journalLength += line.Length;
@@ -123,7 +123,7 @@ internal sealed class ResultFolder : IDisposable
         {
             ReplicationResult[] results =
                 [.. _results.Select(run => run.Value ?? ReplicationResult.Censored(run.Key, "it was not finished"))];
-            Array.Sort(results, (a, b) => RowOrder.OfRuns(a.Run, b.Run, Plan.SweptKeys));
+            Array.Sort(results, (a, b) => RowOrder.CompareRuns(a.Run, b.Run, Plan.SweptKeys));
             return results;
         }
     }
@@ -155,7 +155,7 @@ internal sealed class ResultFolder : IDisposable
     public WrittenFile Write(string name, byte[] content, int? rows = null)
     {
         WriteWhole(GetFullPath(name), content);
-        return AddToManifest(new(name, content.Length, FileHash.Of(content), rows));
+        return AddToManifest(new(name, content.Length, FileHash.Compute(content), rows));
     }
 
     /// <summary>Streams a table to a file and returns its entry in the manifest.</summary>
@@ -193,12 +193,13 @@ internal sealed class ResultFolder : IDisposable
         if (facts.IsInterrupted)
         {
             AddToManifest(
-                new(ReplicationJournal.FileName, _journalLength, Read(ReplicationJournal.FileName, FileHash.Of), null));
+                new(ReplicationJournal.FileName, _journalLength, Read(ReplicationJournal.FileName, FileHash.Compute),
+                    null));
         }
 
         var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow() };
         Write(RunTiming.FileName, ResultJson.Write(timing));
-        var manifest = Manifest.Of(Plan, Results(), facts, [.. _files.Values]);
+        var manifest = Manifest.Create(Plan, Results(), facts, [.. _files.Values]);
         WriteWhole(GetFullPath(Manifest.FileName), Encoding.UTF8.GetBytes(ResultJson.Write(manifest)));
         if (!facts.IsInterrupted)
         {
@@ -224,12 +225,12 @@ internal sealed class ResultFolder : IDisposable
     }
 
     private ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
-        Read(ReplicationJournal.FileName, journal => ReplicationJournal.MeasurementsAt(journal, start, length)));
+        Read(ReplicationJournal.FileName, journal => ReplicationJournal.ReadMeasurements(journal, start, length)));
 
     /// <summary>Starts the journal, with the finished runs of an earlier command if the folder has any.</summary>
     private void Begin(Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
-        var earlier = EarlierRun.In(Path, _store);
+        var earlier = EarlierRun.Read(Path, _store);
         earlier?.RequireSame(Plan.Basis, $"--resume cannot continue {Path}");
         if (earlier?.Finished is not null && (Plan.IsOpen || Plan.Runs.Count > 0))
         {
@@ -239,7 +240,10 @@ internal sealed class ResultFolder : IDisposable
 
         // An earlier version may have had fewer keys, and so another hash of the same configuration.
         KeptRun[] kept =
-            [.. (earlier?.Kept ?? []).Select(run => run with { Result = run.Result.In(Plan.Configuration) })];
+            [
+                .. (earlier?.Kept ?? []).Select(
+                    run => run with { Result = run.Result.WithConfiguration(Plan.Configuration) }),
+            ];
         var build = ToolVersion.Build;
         if (earlier is not null && kept.Length > 0)
         {
@@ -274,7 +278,7 @@ internal sealed class ResultFolder : IDisposable
         var copied = new List<KeptRun>();
         (_journalLength, _) = WriteWhole(path, journal =>
         {
-            journal.Write(ReplicationJournal.Head(Plan.Basis, build));
+            journal.Write(ReplicationJournal.EncodeHead(Plan.Basis, build));
             copied.AddRange(ReplicationJournal.Copy(kept, path, _store, journal));
         });
         foreach (var run in copied)
@@ -316,7 +320,7 @@ internal sealed class ResultFolder : IDisposable
     private (long Length, string Sha256) WriteWhole(string path, Action<Stream> write)
     {
         (long, string) written = default;
-        Attempt("write", path, () => written = StoreStream.WriteWhole(_store, path, write));
+        Attempt("write", path, () => written = StoreStream.WriteAtomically(_store, path, write));
         return written;
     }
 
@@ -326,7 +330,7 @@ internal sealed class ResultFolder : IDisposable
         {
             step();
         }
-        catch (Exception e) when (FolderClaim.IsOfTheDisk(e))
+        catch (Exception e) when (FolderClaim.IsDiskError(e))
         {
             throw new ResultFolderException(
                 $"cannot {verb} {path}: {e.Message.TrimEnd('.')}; "

@@ -35,7 +35,7 @@ internal sealed record ResultPlan
 
     public string ConfigYaml { get; init; }
 
-    public string ConfigSha256 => FileHash.Of(Encoding.UTF8.GetBytes(ConfigYaml));
+    public string ConfigSha256 => FileHash.Compute(Encoding.UTF8.GetBytes(ConfigYaml));
 
     public IReadOnlyList<string> SweptKeys { get; }
 

@@ -47,7 +47,7 @@ internal sealed class StoreStream(IResultStore store, string path) : Stream
     }
 
     /// <summary>Writes a file atomically: it writes a temporary file, flushes it to the disk and renames it.</summary>
-    public static (long Length, string Sha256) WriteWhole(IResultStore store, string path, Action<Stream> write)
+    public static (long Length, string Sha256) WriteAtomically(IResultStore store, string path, Action<Stream> write)
     {
         var temporary = path + ResultFolder.TemporaryEnding;
         store.CreateFolder(Path.GetDirectoryName(path)!);

@@ -135,7 +135,7 @@ internal sealed class CalibrationAnswer(
             one => (Use: DescribeUse(one), X: first.InOwnUnit(one.Row.Value), Y: first.InOwnUnit(one.Simulated)))
             .OrderBy(point => point.X).ToArray();
         var equal = points.Select(point => (point.X, point.X)).Prepend((0, 0)).Distinct();
-        var figure = CurveChart.Of(
+        var figure = CurveChart.Create(
             index == 0 ? "calibration" : $"calibration-{index + 1}", "Simulated against measured",
             "One point per measurement. On the dashed line, simulation and measurement agree.",
             new("measured", "Measured", first.Unit.Symbol) { Lowest = 0 },

@@ -14,12 +14,12 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge)
     /// <summary>
     /// Draws the figures. A figure that fails is recorded in <paramref name="optional"/> and omitted.
     /// </summary>
-    public Drawn Draw(IReadOnlyList<SummaryRow> summary, Salvage optional)
+    public Drawn Draw(IReadOnlyList<SummaryRow> summary, OptionalSections optional)
     {
-        var pareto = optional.Make("the comparison of incentives", () => ParetoFigures.From(summary, _legend), []);
-        var curves = optional.Make("the curves of the schemes", () => DrawCurves(summary), []);
-        var stages = optional.Make<Figure[]>(
-            "the stages of the delay", () => [.. StageFigures.Beside([.. curves.Where(IsDelayFigure)], summary)], []);
+        var pareto = optional.TryBuild("the comparison of incentives", () => ParetoFigures.From(summary, _legend), []);
+        var curves = optional.TryBuild("the curves of the schemes", () => DrawCurves(summary), []);
+        var stages = optional.TryBuild<Figure[]>(
+            "the stages of the delay", () => [.. StageFigures.Build([.. curves.Where(IsDelayFigure)], summary)], []);
         return new Drawn(curves, stages, pareto);
     }
 
@@ -33,15 +33,15 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge)
 
     /// <summary>Draws the figures of episode delay against devices per MEC node.</summary>
     public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) =>
-        [.. ComparisonFigures.Delay(summary, edge).Select(_legend.Apply)];
+        [.. ComparisonFigures.BuildDelays(summary, edge).Select(_legend.Apply)];
 
     /// <summary>Draws accuracy and delay; nothing for incentives, which would need too many curves.</summary>
     private IReadOnlyList<Figure> DrawCurves(IReadOnlyList<SummaryRow> summary)
     {
-        var hasIncentives = summary.Any(row => row.ValueOf(ParetoFigures.Incentive).Length > 0);
+        var hasIncentives = summary.Any(row => row.GetSweptValue(ParetoFigures.Incentive).Length > 0);
         return hasIncentives
             ? []
-            : [.. ComparisonFigures.Accuracy(summary).Select(_legend.Apply), .. DrawDelays(summary)];
+            : [.. ComparisonFigures.BuildAccuracy(summary).Select(_legend.Apply), .. DrawDelays(summary)];
     }
 
     /// <summary>Tells a delay figure, whose x axis is a swept key, from an accuracy figure over episodes.</summary>

@@ -22,32 +22,33 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
     /// <param name="allRuns">The rows of all runs, what-if runs included.</param>
     public ReportContent Build(MetricTable allRuns, IReadOnlyList<SummaryRow> summary)
     {
-        var mainRows = allRuns.Rows.Where(row => IsMain(row.Run.ValueOf(Study.PurposeColumn)));
+        var mainRows = allRuns.Rows.Where(row => IsMain(row.Run.GetSweptValue(Study.PurposeColumn)));
         var table = settings.WhatIf.IsEmpty ? allRuns : new MetricTable(allRuns.SweptKeys, mainRows);
-        summary = [.. summary.Where(row => IsMain(row.ValueOf(Study.PurposeColumn)))];
-        var optional = new Salvage();
+        summary = [.. summary.Where(row => IsMain(row.GetSweptValue(Study.PurposeColumn)))];
+        var optional = new OptionalSections();
 
         var charts = _charts.Draw(summary, optional);
         var curves = charts.Curves;
         var pareto = charts.Pareto;
 
         // Write the answer.
-        var headline = optional.Make("the ranking of the schemes", () => Headline.Of(table, curves), []);
-        var pairs = optional.Make(
-            "the comparison of the schemes in pairs", () => ReportAnswer.Of(table, curves, _legend), []);
+        var headline = optional.TryBuild("the ranking of the schemes", () => Headline.Rank(table, curves), []);
+        var pairs = optional.TryBuild(
+            "the comparison of the schemes in pairs", () => ReportAnswer.Describe(table, curves, _legend), []);
         var incentives =
-            optional.Make("the answer about incentives", () => ParetoAnswer.Of(table, pareto, _legend), []);
-        var scores = optional.Make(
-            "the time to an accuracy", () => curves.Count == 0 ? [] : SchemeScores.Of(table, _legend), []);
-        var whatIf = optional.Make(
+            optional.TryBuild("the answer about incentives", () => ParetoAnswer.Describe(table, pareto, _legend), []);
+        var scores = optional.TryBuild(
+            "the time to an accuracy", () => curves.Count == 0 ? [] : SchemeScores.Compute(table, _legend), []);
+        var whatIf = optional.TryBuild(
             "what the ranking depends on",
-            () => new WhatIfAnswer(allRuns, settings.WhatIf, _legend).Of(curves),
+            () => new WhatIfAnswer(allRuns, settings.WhatIf, _legend).BuildContent(curves),
             ReportContent.Empty);
-        var cost = optional.Make("the cost of malfunctions", () => MalfunctionCost.Of(table, _legend), string.Empty);
+        var cost =
+            optional.TryBuild("the cost of malfunctions", () => MalfunctionCost.Describe(table, _legend), string.Empty);
         StudyFinding[] ranking =
         [
             .. StudyFinding.From("ranking", Importance.Verdict, headline.Count > 0 ? headline : pairs),
-            .. StudyFinding.From("time-to-accuracy", Importance.Detail, SchemeScores.Sentences(scores)),
+            .. StudyFinding.From("time-to-accuracy", Importance.Detail, SchemeScores.Describe(scores)),
         ];
         if (curves is [{ Curves.Count: 1 }])
         {
@@ -56,7 +57,7 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
             ranking = [new StudyFinding("result", Importance.Verdict, paragraph)];
         }
 
-        var scoreTables = SchemeScores.Tables(scores);
+        var scoreTables = SchemeScores.BuildTables(scores);
         return new ReportContent(
             _charts.Arrange(charts, SchemeScores.Figures(scores, _legend)),
             [.. ranking, .. whatIf.Findings, .. StudyFinding.From("incentives", Importance.Verdict, incentives)])
@@ -73,5 +74,6 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
     public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) => _charts.DrawDelays(summary);
 
     /// <summary>Returns false for the purpose of a what-if run.</summary>
-    private static bool IsMain(string purpose) => !purpose.StartsWith(Comparison.If, StringComparison.Ordinal);
+    private static bool IsMain(string purpose) =>
+        !purpose.StartsWith(Comparison.WhatIfPrefix, StringComparison.Ordinal);
 }

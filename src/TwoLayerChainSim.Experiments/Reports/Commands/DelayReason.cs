@@ -18,7 +18,7 @@ internal static class DelayReason
             .MaxBy(kind => SumSeconds(slowPath, kind.Key) - SumSeconds(fastPath, kind.Key))!
             .ToArray();
         var cause = steps[0].Cause;
-        var name = CauseKind.Of(cause)?.Noun ?? $"steps such as '{slow.Names.Of(cause)}'";
+        var name = CauseKind.Find(cause)?.Noun ?? $"steps such as '{slow.Names.Describe(cause)}'";
         var stepTime = new SimDuration(steps.Sum(step => step.Time.Nanoseconds));
         var total = slow.Episode.Delay.Total;
         var reason = $"{name} ({Format(stepTime)} of a {Format(total)} median episode)";
@@ -26,7 +26,7 @@ internal static class DelayReason
         // A saving on another resource would help the faster scheme too. A saving without a resource removes a fault.
         var remedy = slow.Savings.FirstOrDefault(
             saving => saving.Resource.What is null || saving.Resource.What == cause.Resource.What);
-        return remedy is { Time: var saved, If: var condition } && saved > SimDuration.Zero
+        return remedy is { Time: var saved, Condition: var condition } && saved > SimDuration.Zero
             ? $"{reason}. {char.ToUpperInvariant(condition[0])}{condition[1..]}, it would take {Format(total - saved)}"
             : reason;
     }

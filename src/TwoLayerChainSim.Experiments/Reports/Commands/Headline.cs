@@ -17,7 +17,7 @@ internal static class Headline
     /// test pairs replications and uses simultaneous confidence intervals.
     /// </remarks>
     /// <param name="figures">Figures that are one of several panels, such as one per task, are skipped.</param>
-    public static IReadOnlyList<string> Of(MetricTable table, IReadOnlyList<Figure> figures) =>
+    public static IReadOnlyList<string> Rank(MetricTable table, IReadOnlyList<Figure> figures) =>
     [
         .. from figure in figures
            where figure.Words is not null && figure.IsAlone(figures)
@@ -75,7 +75,7 @@ internal static class Headline
 
             var oneValues = SchemeComparisons.Values(table, figure.Rows, at, one.Scheme);
             var otherValues = SchemeComparisons.Values(table, figure.Rows, at, other.Scheme);
-            var difference = PairedComparison.Of(oneValues, otherValues, curves.Count - 1).Difference;
+            var difference = PairedComparison.Compute(oneValues, otherValues, curves.Count - 1).Difference;
             return difference is { Low: > 0 } or { High: < 0 };
         }
     }

@@ -70,13 +70,13 @@ internal sealed class MapReport
     private Figure Figure => new()
     {
         Id = $"map-{_goal.Metric.Name}",
-        Title = $"Which {Leaf(_study.Between.Key)} {_goal.Best}, by {_x.Name} and {_y.Name}",
+        Title = $"Which {GetShortName(_study.Between.Key)} {_goal.Best}, by {_x.Name} and {_y.Name}",
         Description = "Colour and marker show the winner of each cell, the number its mean lead over the runner-up. "
             + "Cells without a clear winner stay blank.",
         WidthMillimetres = Figure.TwoColumns,
         Form = FigureForm.Winners,
-        X = new(_study.X.Key, _study.X.Key, UnitOf(_study.X.Key)) { Names = _x.Places },
-        CurveAxis = new(_study.Y.Key, _study.Y.Key, UnitOf(_study.Y.Key)) { Names = _y.Places },
+        X = new(_study.X.Key, _study.X.Key, GetUnit(_study.X.Key)) { Names = _x.Places },
+        CurveAxis = new(_study.Y.Key, _study.Y.Key, GetUnit(_study.Y.Key)) { Names = _y.Places },
         Y = new("lead", $"{Title(_goal.Metric)}: lead over the next best", _goal.Metric.Unit),
         Curves =
         [
@@ -89,21 +89,21 @@ internal sealed class MapReport
         ],
     };
 
-    private MapAxis CreateAxis(string key) => new(Leaf(key), [.. ListPlaces(key)]);
+    private MapAxis CreateAxis(string key) => new(GetShortName(key), [.. ListPlaces(key)]);
 
     private IEnumerable<string> ListPlaces(string key) => _study.Runs.Select(run => GetPlace(run.Key, key)).Distinct();
 
     /// <summary>
     /// Returns a run's value on an axis, rounded to hide conversion noise such as 0.020000000000000004.
     /// </summary>
-    private static string GetPlace(RunKey run, string key) => CsvNumbers.TryParse(ValueOf(run, key)) is { } number
+    private static string GetPlace(RunKey run, string key) => CsvNumbers.TryParse(GetValue(run, key)) is { } number
         ? number.ToString("G12", CultureInfo.InvariantCulture)
-        : ValueOf(run, key);
+        : GetValue(run, key);
 
     private PlotStyle GetStyle(string rival) => _study.Between.Key == Scheme
         ? new Legend(_study.Between.Variants).Style(rival)
         : CurveChart.Curve(
-            CsvNumbers.TryParse(rival) is null ? rival : Named(_study.Between.Key, rival),
+            CsvNumbers.TryParse(rival) is null ? rival : DescribeValue(_study.Between.Key, rival),
             Array.IndexOf(_rivals, rival) % SchemeStyle.Colors.Count, CurveLine.Solid,
             Array.Empty<(double, double)>()).Style;
 
@@ -125,7 +125,10 @@ internal sealed class MapReport
         // The winner is chosen after the runs, so the intervals are simultaneous over all pairs in all cells.
         var comparisons = CellCount * _rivals.Length * (_rivals.Length - 1) / 2;
         PairedComparison[] leads =
-            [.. ordered.Skip(1).Select(other => PairedComparison.Of(other.Losses, ordered[0].Losses, comparisons))];
+            [
+                .. ordered.Skip(1)
+                    .Select(other => PairedComparison.Compute(other.Losses, ordered[0].Losses, comparisons)),
+            ];
         return Array.TrueForAll(leads, lead => lead is { Unpaired: 0, Difference.Low: > 0 })
             ? new Victory(cell, Best: ordered[0], Next: ordered[1], leads[0].Difference)
             : null;
@@ -133,7 +136,7 @@ internal sealed class MapReport
 
     /// <summary>Returns the goal metric of each replication, negated if necessary so that less is better.</summary>
     private Dictionary<int, double> GetLosses(IEnumerable<IGrouping<RunKey, MetricRow>> runs) => runs
-        .Select(run => (run.Key.Replication, Value: ValueOf(run, _goal.Metric))).Where(run => run.Value is not null)
+        .Select(run => (run.Key.Replication, Value: GetValue(run, _goal.Metric))).Where(run => run.Value is not null)
         .ToDictionary(run => run.Replication, run => _goal.IsMoreBetter ? -run.Value!.Value : run.Value!.Value);
 
     /// <summary>Describes where one rival wins, by how much and why.</summary>
@@ -145,14 +148,14 @@ internal sealed class MapReport
         var maximum = EstimateText.Significant(leads.Max(), 2);
         var range = minimum == maximum ? minimum : $"{minimum} to {maximum}";
         var region =
-            Region.Of([.. won.Select(victory => victory.Cell)], WithUnit(_x, _study.X), WithUnit(_y, _study.Y));
+            Region.Describe([.. won.Select(victory => victory.Cell)], WithUnit(_x, _study.X), WithUnit(_y, _study.Y));
         return $"{GetStyle(won[0].Best.Name).Label} {_goal.Best} {region}, by {range}{unit}{DescribeReason(won)}.";
 
         static MapAxis WithUnit(MapAxis axis, Axis source)
         {
-            var unit = UnitOf(source.Key);
+            var unit = GetUnit(source.Key);
             var places = axis.Places.Select(
-                place => CsvNumbers.TryParse(place) is { } value ? Quantity(value, unit) : place);
+                place => CsvNumbers.TryParse(place) is { } value ? FormatQuantity(value, unit) : place);
             return axis with { Places = [.. places] };
         }
     }
@@ -166,7 +169,7 @@ internal sealed class MapReport
         }
 
         var next = won.GroupBy(victory => victory.Next.Name).MaxBy(behind => behind.Count())!.ToArray();
-        var (stage, seconds) = MetricCatalog.OfEpisodes.Where(metric => metric.Stage.Length > 0)
+        var (stage, seconds) = MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)
             .Select(metric => (
                 metric.Stage, Seconds: next.Average(victory => victory.Next.Mean(metric) - victory.Best.Mean(metric))))
             .MaxBy(stage => stage.Seconds);
@@ -179,7 +182,7 @@ internal sealed class MapReport
     private sealed record Rival(
         string Name, IGrouping<RunKey, MetricRow>[] Runs, IReadOnlyDictionary<int, double> Losses)
     {
-        public double Mean(Metric metric) => Runs.Average(run => ValueOf(run, metric)) ?? 0;
+        public double Mean(Metric metric) => Runs.Average(run => GetValue(run, metric)) ?? 0;
     }
 
     /// <summary>A cell with its winner, the runner-up and the winner's lead.</summary>

@@ -11,16 +11,19 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class ParetoAnswer
 {
     /// <summary>Lists each figure's Pareto front, and the effect of each incentive relative to the first one.</summary>
-    public static IReadOnlyList<string> Of(MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
-        [
-            .. figures.SelectMany(
-                figure => DescribeChanges(table, figure, legend ?? Legend.OfSchemes).Prepend(DescribeFront(figure))),
-        ];
+    public static IReadOnlyList<string> Describe(
+        MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
+            [
+                .. figures.SelectMany(
+                    figure =>
+                        DescribeChanges(table, figure, legend ?? Legend.OfSchemes).Prepend(DescribeFront(figure))),
+            ];
 
     private static string DescribeFront(Figure figure)
     {
-        var quantities = string.Join(", ", figure.Drawn().Select(quantity => figure.Quantities[quantity].Column));
-        var front = figure.Curves.Where(point => figure.IsNotDominated(point, figure.Drawn()))
+        var quantities =
+            string.Join(", ", figure.GetObjectives().Select(quantity => figure.Quantities[quantity].Column));
+        var front = figure.Curves.Where(point => figure.IsNotDominated(point, figure.GetObjectives()))
             .Select(point => point.Style.Label);
         return $"Not dominated in {quantities} together, by the means: {string.Join("; ", front)}.";
     }
@@ -33,13 +36,14 @@ internal static class ParetoAnswer
             foreach (var other in scheme.Skip(1))
             {
                 var changes =
-                    from quantity in figure.Drawn()
+                    from quantity in figure.GetObjectives()
                     let axis = figure.Quantities[quantity]
-                    let comparison = PairedComparison.Of(GetValues(table, other, axis), GetValues(table, first, axis))
+                    let comparison =
+                        PairedComparison.Compute(GetValues(table, other, axis), GetValues(table, first, axis))
                     let unit = axis.Unit == "1" ? "" : $" {axis.Unit}"
-                    select $"{axis.Column} {EstimateText.OfDifference(comparison.Difference)}{unit}";
-                var against = first.Incentive == "none" ? "no incentive" : SchemeStyle.Of(first.Incentive).Label;
-                yield return $"{SchemeStyle.Of(other.Incentive).Label} against {against} in "
+                    select $"{axis.Column} {EstimateText.FormatDifference(comparison.Difference)}{unit}";
+                var against = first.Incentive == "none" ? "no incentive" : SchemeStyle.Get(first.Incentive).Label;
+                yield return $"{SchemeStyle.Get(other.Incentive).Label} against {against} in "
                     + $"{legend.Label(scheme.Key)}: "
                     + $"{string.Join(", ", changes)}.";
             }
@@ -51,7 +55,7 @@ internal static class ParetoAnswer
         MetricTable table, Curve point, FigureAxis axis) =>
             table.Rows
                 .Where(row =>
-                    row.Run.Scheme == point.Scheme && row.Run.ValueOf(ParetoFigures.Incentive) == point.Incentive)
+                    row.Run.Scheme == point.Scheme && row.Run.GetSweptValue(ParetoFigures.Incentive) == point.Incentive)
                 .Where(row => row.Measurement.Metric.Name == axis.Column && row.Measurement.Value is not null)
                 .GroupBy(row => (row.Run.Seed, row.Run.Replication))
                 .ToDictionary(

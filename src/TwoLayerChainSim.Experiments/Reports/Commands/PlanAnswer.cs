@@ -93,7 +93,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
                 [.. state.Candidates.TakeWhile(one => one != _answer).Where(one => one.Verdict == PlanVerdict.Refused)];
             var closest = refused.Contains(state.Varied)
                 ? state.Varied
-                : refused.MaxBy(one => one.Trial!.Bets.Min(bet => bet.Mean / bet.Least));
+                : refused.MaxBy(one => one.Trial!.Bets.Min(bet => bet.Mean / bet.RequiredMean));
             var next = _answer is not null ? refused.LastOrDefault() : closest;
             if (next is null)
             {
@@ -151,20 +151,21 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
     /// <summary>Builds the figures, findings, tables and map.</summary>
     /// <param name="table">The metrics of all runs, including those of the sensitivity analysis.</param>
-    public ReportContent In(MetricTable table)
+    public ReportContent BuildContent(MetricTable table)
     {
-        var pieces = new Salvage();
+        var pieces = new OptionalSections();
         var asked = new MetricTable(
             [.. table.SweptKeys.Where(key => key != PlanVariation.Column)],
-            table.Rows.Where(row => row.Run.ValueOf(PlanVariation.Column).Length == 0));
+            table.Rows.Where(row => row.Run.GetSweptValue(PlanVariation.Column).Length == 0));
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
         return new(
-            pieces.Make("the figures", () => PlanFigures.Of(asked, study.Axes, study.Targets, state.Candidates), []),
+            pieces.TryBuild(
+                "the figures", () => PlanFigures.Build(asked, study.Axes, study.Targets, state.Candidates), []),
             Findings)
         {
             Tables = Tables.All,
-            Map = pieces.Make(
-                "the map", () => WorldMap.Of(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!), null),
+            Map = pieces.TryBuild(
+                "the map", () => WorldMap.Create(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!), null),
             LeftOut = pieces.LeftOut,
         };
     }
@@ -241,7 +242,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             return $"Open: {Names(one)} {reason}.";
         }
 
-        var (bet, target) = trial.Bets.Zip(study.Targets).MinBy(pair => pair.First.Mean / pair.First.Least);
+        var (bet, target) = trial.Bets.Zip(study.Targets).MinBy(pair => pair.First.Mean / pair.First.RequiredMean);
         var more = trial.RunsToGo(isHopeful: false);
         var advice = double.IsFinite(more)
             ? Invariant($"about {Math.Max(2, more):N0} more runs would settle it (plan.runs)")

@@ -106,7 +106,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     }
 
     private static (double Low, double High)? Interval(PlanTarget target, PlanCandidate one) =>
-        one.Samples.Count == 0 ? null : Bet.Interval([.. one.Samples.Select(target.Score)]);
+        one.Samples.Count == 0 ? null : SequentialMeanTest.Interval([.. one.Samples.Select(target.Score)]);
 
     private static string ColumnName(PlanTarget target) => target.Name.Replace(' ', '_').Replace('.', '_');
 

@@ -18,7 +18,7 @@ internal sealed record SchemeScore(
     /// <summary>The median time to the target in seconds, or "&gt; longest run" if most runs never reach it.</summary>
     public string Time => Times.Median is { } median
         ? EstimateText.Significant(median, 3)
-        : $"> {EstimateText.Significant(Times.Lengths.Max(), 3)}";
+        : $"> {EstimateText.Significant(Times.CensoredDurations.Max(), 3)}";
 
     /// <summary>The number of runs that reach the target, such as "3 of 5".</summary>
     public string Reached => string.Create(CultureInfo.InvariantCulture, $"{Times.Reached.Length} of {Times.Runs}");
@@ -32,28 +32,28 @@ internal static class SchemeScores
     /// <summary>
     /// Computes the scores, ordered by panel, target and time to the target; empty if nothing trains.
     /// </summary>
-    public static ImmutableArray<SchemeScore> Of(MetricTable table, Legend legend)
+    public static ImmutableArray<SchemeScore> Compute(MetricTable table, Legend legend)
     {
-        var accuracies = GroupBySeries(table.Of(Metrics.Accuracy));
-        var delays = GroupBySeries(table.Of(Metrics.Delay).Where(row => row.Measurement.Episode is not null));
+        var accuracies = GroupBySeries(table.GetRows(Metrics.Accuracy));
+        var delays = GroupBySeries(table.GetRows(Metrics.Delay).Where(row => row.Measurement.Episode is not null));
         var scores = new List<SchemeScore>();
 
         // A scenario may set several target accuracies, numbered from 1.
         for (var targetNumber =
-            1; AccuracyTarget.At(targetNumber) is var target && table.Of(target.Time).Any(); targetNumber++)
+            1; AccuracyTarget.Create(targetNumber) is var target && table.GetRows(target.Time).Any(); targetNumber++)
         {
             scores.AddRange(
-                from series in GroupBySeries(target.Metrics.SelectMany(table.Of))
+                from series in GroupBySeries(target.Metrics.SelectMany(table.GetRows))
                 let last = accuracies[series.Key].Max(row => row.Measurement.Episode)
                 select new SchemeScore(
                     series.Key.Scheme,
                     series.Key.Panel,
                     Estimate.OfMean(
                         [.. GetValues(accuracies[series.Key].Where(row => row.Measurement.Episode == last))])
-                        .CutTo(Metrics.Accuracy),
+                        .ClipToRange(Metrics.Accuracy),
                     new TargetTimes([.. GetValues(delays[series.Key]).Order()], []).Median,
                     GetValues(series.Where(row => row.Measurement.Metric == target.Value)).First(),
-                    TargetTimes.Of(target, series))
+                    TargetTimes.FromRows(target, series))
                 {
                     Label = legend.Label(series.Key.Scheme),
                 });
@@ -68,7 +68,7 @@ internal static class SchemeScores
     }
 
     /// <summary>Builds tables with one row per scheme and target.</summary>
-    public static OutcomeTables Tables(ImmutableArray<SchemeScore> scores)
+    public static OutcomeTables BuildTables(ImmutableArray<SchemeScore> scores)
     {
         const string Name = "scores", Title = "Final accuracy, median episode, and median time to the target accuracy";
         if (scores.IsEmpty)
@@ -101,7 +101,7 @@ internal static class SchemeScores
         [
             new("Scheme", score => score.Label),
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
-            new("Accuracy", score => EstimateText.InTable(score.Accuracy)),
+            new("Accuracy", score => EstimateText.FormatForTable(score.Accuracy)),
             new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, 3) : null),
             new("Target", score => score.Target),
             new("Time (s)", score => score.Time),
@@ -120,7 +120,7 @@ internal static class SchemeScores
             string[] schemes =
                 [.. scores.Where(score => score.Panel == panel.Key).Select(score => score.Scheme).Distinct()
                     .OrderBy(legend.Rank)];
-            var rows = new FigureRows(AccuracyTarget.At(1).Time, null, panel.Key);
+            var rows = new FigureRows(AccuracyTarget.Create(1).Time, null, panel.Key);
             yield return CurveChart.WithBars(new Figure
             {
                 Id = rows.FileName("time-to-accuracy", panels.Length),
@@ -133,7 +133,7 @@ internal static class SchemeScores
                         + "runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
                 X = new FigureAxis("scheme", "Scheme", "1") { Names = [.. schemes.Select(legend.Label)] },
-                Y = FigureAxis.Of(AccuracyTarget.At(1).Time, "Time to the accuracy"),
+                Y = FigureAxis.Of(AccuracyTarget.Create(1).Time, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
                 Curves =
                 [
@@ -150,7 +150,7 @@ internal static class SchemeScores
     }
 
     /// <summary>Describes the times to the first target in one text; nothing if there are several panels.</summary>
-    public static IEnumerable<string> Sentences(ImmutableArray<SchemeScore> scores)
+    public static IEnumerable<string> Describe(ImmutableArray<SchemeScore> scores)
     {
         if (scores.IsEmpty || scores.Select(score => score.Panel).Distinct().Count() > 1)
         {
@@ -178,11 +178,11 @@ internal static class SchemeScores
     private static Estimate GetMedianAndRange(TargetTimes times) => new(
         times.Runs, times.Median, null,
         times.Runs > 1 ? times.Reached[0] : null,
-        times.Runs > 1 ? times.Reached.Concat(times.Lengths).Max() : null);
+        times.Runs > 1 ? times.Reached.Concat(times.CensoredDurations).Max() : null);
 
     private static ILookup<(string Scheme, string Panel), MetricRow> GroupBySeries(IEnumerable<MetricRow> rows) =>
         rows.ToLookup(
-            row => (row.Run.Scheme, FigureRows.PanelOf(null, row.Run.Swept, row.Measurement.Task)));
+            row => (row.Run.Scheme, FigureRows.GetPanel(null, row.Run.Swept, row.Measurement.Task)));
 
     private static IEnumerable<double> GetValues(IEnumerable<MetricRow> rows) =>
         rows.Select(row => row.Measurement.Value).OfType<double>();

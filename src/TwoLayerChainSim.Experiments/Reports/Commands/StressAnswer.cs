@@ -10,13 +10,13 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class StressAnswer
 {
     /// <summary>Describes how often a shard fails at the largest tolerated b, and the accuracy under attack.</summary>
-    public static IReadOnlyList<string> Of(StressResults results) =>
+    public static IReadOnlyList<string> Describe(StressResults results) =>
         [.. DescribeFailures(results), .. DescribeAccuracy(results)];
 
     private static IEnumerable<string> DescribeFailures(StressResults results)
     {
         foreach (var misbehaviour in results.Failures.Where(point => point.Size is not null)
-            .GroupBy(point => point.Misbehaviour).OrderBy(points => StressFigures.RankOf(points.Key)))
+            .GroupBy(point => point.Misbehaviour).OrderBy(points => StressFigures.GetRank(points.Key)))
         {
             var whole = misbehaviour.Where(point => point.Committee == "gmuc").ToArray();
             var gmucAtLimit = whole.Where(point => point.ByzantineMecNodes <= point.Tolerated)
@@ -30,7 +30,7 @@ internal static class StressAnswer
 
             yield return $"A shard of {shard.Size} fails with probability {FormatProbability(shard)} "
                 + $"at b = {shard.ByzantineMecNodes} of {gmucAtLimit.Size} MEC nodes "
-                + $"that {StressFigures.Words(misbehaviour.Key)}{ListFailureKinds(shard)}, "
+                + $"that {StressFigures.GetVerbPhrase(misbehaviour.Key)}{ListFailureKinds(shard)}, "
                 + $"{DescribeGmuc(gmucAtLimit)}.";
         }
     }
@@ -61,18 +61,18 @@ internal static class StressAnswer
 
     private static IEnumerable<string> DescribeAccuracy(StressResults results)
     {
-        foreach (var figure in StressFigures.AccuracyCurves(results))
+        foreach (var figure in StressFigures.BuildAccuracyCurves(results))
         {
             foreach (var x in figure.Positions.Where(x => x == 0 || x == figure.Positions[^1]))
             {
                 var values = figure.Curves.Where(curve => curve.At(x) is not null)
-                    .Select(curve => $"{curve.Style.Label} {EstimateText.Of(curve.At(x)!.Value.Estimate)}");
+                    .Select(curve => $"{curve.Style.Label} {EstimateText.Format(curve.At(x)!.Value.Estimate)}");
                 yield return FormattableString.Invariant(
                     $"{figure.Y.Title} with {x} % malicious devices: {string.Join(", ", values)}.");
             }
         }
 
-        foreach (var figure in StressFigures.AimedCurves(results))
+        foreach (var figure in StressFigures.BuildTargetedCurves(results))
         {
             var curves = figure.Curves.Select(curve => $"{curve.Style.Label} "
                 + string.Join(
@@ -80,7 +80,7 @@ internal static class StressAnswer
             yield return $"{figure.Title}, by their number: {string.Join("; ", curves)}.";
         }
 
-        foreach (var map in StressFigures.AccuracyMap(results))
+        foreach (var map in StressFigures.BuildAccuracyMap(results))
         {
             var cells = map.Curves.SelectMany(row => row.Points, (row, cell) => (cell.X, row.Place, cell.Y)).ToArray();
             var best = cells.MaxBy(cell => cell.Y);

@@ -9,10 +9,10 @@ internal static class StressReport
     /// <summary>Builds the figures and the answer from the rows of summary.csv.</summary>
     public static ReportContent Build(IReadOnlyList<SummaryRow> summary, Legend legend)
     {
-        var optional = new Salvage();
+        var optional = new OptionalSections();
         var results = StressResults.From(summary) with { Legend = legend };
-        var figures = optional.Make("the figures", () => StressFigures.From(results), []);
-        var answer = optional.Make("the answer in words", () => StressAnswer.Of(results), []);
+        var figures = optional.TryBuild("the figures", () => StressFigures.From(results), []);
+        var answer = optional.TryBuild("the answer in words", () => StressAnswer.Describe(results), []);
         return new ReportContent(figures, [.. StudyFinding.From("stress", Importance.Verdict, answer)])
         {
             LeftOut = optional.LeftOut,

@@ -13,15 +13,15 @@ internal sealed class SweepReport(
     MetricTable table, IReadOnlyList<string> axes, IEnumerable<RunKey> planned, Legend? names = null)
 {
     private readonly Legend _legend = names ?? Legend.OfSchemes;
-    private readonly string[] _places = [.. planned.Select(run => ValueOf(run, axes[0])).Distinct()];
-    private readonly string[] _points = [.. planned.Select(run => PointOf(run, axes)).Distinct()];
+    private readonly string[] _places = [.. planned.Select(run => GetValue(run, axes[0])).Distinct()];
+    private readonly string[] _points = [.. planned.Select(run => GetPoint(run, axes)).Distinct()];
 
     /// <summary>True if the first axis is numeric. Otherwise its values are drawn at x = 1, 2 and so on.</summary>
     private bool HasNumbers => Array.TrueForAll(_places, place => CsvNumbers.TryParse(place) is not null);
 
     /// <summary>Builds the figures, and findings on the change between the ends of the first axis.</summary>
     /// <param name="metrics">The metrics to show. Those without a measurement are skipped.</param>
-    public ReportContent Of(IEnumerable<Metric> metrics)
+    public ReportContent Build(IEnumerable<Metric> metrics)
     {
         var measured = metrics.Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
             .Where(one => one.Curves.Length > 0);
@@ -39,18 +39,19 @@ internal sealed class SweepReport(
 
     /// <summary>True if the first two axes are both categorical, so that shares are drawn as heat maps.</summary>
     private bool HasCategoricalAxes => !HasNumbers && axes.Count > 1
-        && table.Rows.Any(row => CsvNumbers.TryParse(ValueOf(row.Run, axes[1])) is null);
+        && table.Rows.Any(row => CsvNumbers.TryParse(GetValue(row.Run, axes[1])) is null);
 
     /// <summary>Draws a heat map over the first two axes for each combination of the remaining axes.</summary>
     private IEnumerable<Figure> DrawHeatMaps(Metric metric, SweptRun[][] curves) => curves
-        .GroupBy(runs => string.Join(", ", axes.Skip(2).Select(axis => Named(axis, ValueOf(runs[0].Key, axis)))))
+        .GroupBy(
+            runs => string.Join(", ", axes.Skip(2).Select(axis => DescribeValue(axis, GetValue(runs[0].Key, axis)))))
         .Select(map => DrawHeatMap(metric, map.Key, [.. map.Reverse()]));
 
     /// <param name="otherValues">The values of the third and further axes; empty if there are none.</param>
     /// <param name="rows">The runs of each row, from the bottom up.</param>
     private Figure DrawHeatMap(Metric metric, string otherValues, SweptRun[][] rows)
     {
-        string[] rowNames = [.. rows.Select(runs => ValueOf(runs[0].Key, axes[1]))];
+        string[] rowNames = [.. rows.Select(runs => GetValue(runs[0].Key, axes[1]))];
         var curves = rows.Select((runs, i) =>
         {
             var row = DrawCurve(metric, runs, i);
@@ -62,22 +63,22 @@ internal sealed class SweepReport(
         return DrawFigure(metric, [.. curves]) with
         {
             Id = string.Join('-', [metric.Name.Replace('_', '-'), "map", .. idParts]),
-            Title = $"{Title(metric)} by {Leaf(axes[0])} and {Leaf(axes[1])}{suffix}",
+            Title = $"{Title(metric)} by {GetShortName(axes[0])} and {GetShortName(axes[1])}{suffix}",
             Description =
                 $"{Title(metric)} at the end of a run, mean over replications{suffix}. Darker means higher.",
             Form = FigureForm.Cells,
             X = new FigureAxis(axes[0], axes[0], "1") { Names = [.. _places] },
             Y = FigureAxis.Of(metric, Title(metric)),
-            CurveAxis = new FigureAxis(axes[1], Leaf(axes[1]), "1") { Names = [.. rowNames] },
+            CurveAxis = new FigureAxis(axes[1], GetShortName(axes[1]), "1") { Names = [.. rowNames] },
         };
     }
 
     /// <summary>Groups the runs into curves, one for each combination of values on the other axes.</summary>
     private SweptRun[][] GroupIntoCurves(Metric metric) =>
     [
-        .. table.Rows.GroupBy(row => row.Run).OrderBy(run => Array.IndexOf(_points, PointOf(run.Key, axes)))
-            .Select(run => new SweptRun(run.Key, GetX(run.Key), ValueOf(run, metric)))
-            .GroupBy(run => PointOf(run.Key, axes.Skip(1)))
+        .. table.Rows.GroupBy(row => row.Run).OrderBy(run => Array.IndexOf(_points, GetPoint(run.Key, axes)))
+            .Select(run => new SweptRun(run.Key, GetX(run.Key), GetValue(run, metric)))
+            .GroupBy(run => GetPoint(run.Key, axes.Skip(1)))
             .Select(curve => curve.ToArray())
             .Where(curve => curve.Any(run => run.Value is not null)),
     ];
@@ -85,14 +86,14 @@ internal sealed class SweepReport(
     private Figure DrawFigure(Metric metric, Curve[] curves)
     {
         var points = curves.SelectMany(curve => curve.Points).ToArray();
-        var figure = CurveChart.Of(
-            $"{metric.Name.Replace('_', '-')}-by-{Leaf(axes[0])}",
+        var figure = CurveChart.Create(
+            $"{metric.Name.Replace('_', '-')}-by-{GetShortName(axes[0])}",
             $"{Title(metric)} by {axes[0]}",
             $"{Title(metric)} of a run over {axes[0]}, a curve for each value of the other axes. Bands and "
                 + $"whiskers are 95 % "
                 + "confidence intervals of the mean over replications.",
             new FigureAxis(
-                axes[0], axes[0], UnitOf(axes[0]), HasNumbers && Ticks.AreWide(points.Select(point => point.X)))
+                axes[0], axes[0], GetUnit(axes[0]), HasNumbers && Ticks.AreWide(points.Select(point => point.X)))
             {
                 Names = HasNumbers ? [] : [.. _places.Select(GetPlaceName)],
             },
@@ -111,7 +112,7 @@ internal sealed class SweepReport(
     {
         // Five colours combine with three line styles.
         const int colors = 5;
-        var values = axes.Skip(1).Select(axis => (Axis: axis, Value: ValueOf(runs[0].Key, axis))).ToArray();
+        var values = axes.Skip(1).Select(axis => (Axis: axis, Value: GetValue(runs[0].Key, axis))).ToArray();
         var line = (CurveLine)(index / colors % 3);
         var curve = CurveChart.Curve(DescribeCurve(runs), index % colors, line, Array.Empty<(double, double)>());
         return curve with
@@ -127,7 +128,8 @@ internal sealed class SweepReport(
                    let known = point.OfType<double>().ToArray()
                    where known.Length > 0
                    orderby point.Key
-                   select new CurvePoint(point.Key, Estimate.OfMean(known).CutTo(metric), point.Count() - known.Length),
+                   select new CurvePoint(
+                       point.Key, Estimate.OfMean(known).ClipToRange(metric), point.Count() - known.Length),
             ],
         };
     }
@@ -140,7 +142,7 @@ internal sealed class SweepReport(
     {
         var first = runs.Min(run => run.X);
         var last = runs.Max(run => run.X);
-        var difference = PairedComparison.Of(GetValues(last), GetValues(first), comparisons).Difference;
+        var difference = PairedComparison.Compute(GetValues(last), GetValues(first), comparisons).Difference;
         if (first == last || difference.Mean is null)
         {
             return null;
@@ -148,33 +150,35 @@ internal sealed class SweepReport(
 
         var subject =
             axes is [Scheme] ? Title(metric) : $"With {DescribeCurve(runs)}, {Title(metric).ToLowerInvariant()}";
-        var axisName = axes[0] == Scheme ? "" : $"{Leaf(axes[0])} ";
-        return $"{subject} {EstimateText.OfChange(difference, metric.Unit)} "
-            + $"from {axisName}{FormatPlace(first)} to {FormatPlace(last)}{EstimateText.IntervalOfChange(difference)}.";
+        var axisName = axes[0] == Scheme ? "" : $"{GetShortName(axes[0])} ";
+        return $"{subject} {EstimateText.FormatChange(difference, metric.Unit)} "
+            + $"from {axisName}{FormatPlace(first)} to "
+            + $"{FormatPlace(last)}{EstimateText.FormatChangeInterval(difference)}.";
 
         Dictionary<int, double> GetValues(double x) => runs.Where(run => run.X == x && run.Value is not null)
             .ToDictionary(run => run.Key.Replication, run => run.Value!.Value);
     }
 
     private string FormatPlace(double x) =>
-        HasNumbers ? Quantity(x, UnitOf(axes[0])) : GetPlaceName(_places[(int)x - 1]);
+        HasNumbers ? FormatQuantity(x, GetUnit(axes[0])) : GetPlaceName(_places[(int)x - 1]);
 
     /// <summary>Returns a curve's label: its values on the other axes, or else its scheme.</summary>
     private string DescribeCurve(SweptRun[] runs)
     {
         if (axes.Count > 1)
         {
-            return string.Join(", ", axes.Skip(1).Select(axis => Named(axis, ValueOf(runs[0].Key, axis), _legend)));
+            return string.Join(
+                ", ", axes.Skip(1).Select(axis => DescribeValue(axis, GetValue(runs[0].Key, axis), _legend)));
         }
 
-        return axes[0] == Scheme ? "every scheme" : Named(Scheme, runs[0].Key.Scheme);
+        return axes[0] == Scheme ? "every scheme" : DescribeValue(Scheme, runs[0].Key.Scheme);
     }
 
     private string GetPlaceName(string place) => axes[0] == Scheme ? _legend.Label(place) : place;
 
     private double GetX(RunKey run) => HasNumbers
-        ? CsvNumbers.TryParse(ValueOf(run, axes[0]))!.Value
-        : Array.IndexOf(_places, ValueOf(run, axes[0])) + 1;
+        ? CsvNumbers.TryParse(GetValue(run, axes[0]))!.Value
+        : Array.IndexOf(_places, GetValue(run, axes[0])) + 1;
 
     /// <summary>
     /// A run with its position on the first axis and its value, which is null if it was not measured.

@@ -16,7 +16,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
 {
     /// <summary>Builds the findings and tables; both are empty if no what-if ran.</summary>
     /// <param name="figures">The comparison's figures. Their last points give the baseline ranking.</param>
-    public ReportContent Of(IReadOnlyList<Figure> figures)
+    public ReportContent BuildContent(IReadOnlyList<Figure> figures)
     {
         WhatIfResult[] trials = [.. changes.Select(Evaluate).Where(trial => trial.Ranked.Length > 1)];
         var delays = DescribeDelays([.. trials.Where(trial => trial.Metric == Metrics.Delay)], figures);
@@ -24,7 +24,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             .Select(trial => $"Accuracy with {trial.Name}: {Values(trial.Ranked, "")}.");
         return new([], [.. delays, .. StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies)])
         {
-            Tables = new OutcomeTables([], []).And(BuildCsvTable(trials), BuildDisplayTable(trials)),
+            Tables = new OutcomeTables([], []).Append(BuildCsvTable(trials), BuildDisplayTable(trials)),
         };
     }
 
@@ -76,7 +76,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     /// Returns whether the first rival wins every replication and its paired 95 % interval excludes a tie.
     /// </summary>
     private static bool IsClear(Rival[] ranked) => CountWins(ranked) == ranked[0].Values.Count
-        && PairedComparison.Of(ranked[1].Values, ranked[0].Values).Difference is { Count: > 1, Low: null or > 0 };
+        && PairedComparison.Compute(ranked[1].Values, ranked[0].Values).Difference is { Count: > 1, Low: null or > 0 };
 
     private Rival[] Ranked(Figure figure, IEnumerable<string> ids) =>
     [
@@ -86,11 +86,12 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
 
     private WhatIfResult Evaluate(Variant change)
     {
-        var rows = table.Rows.Where(row => row.Run.ValueOf(Study.PurposeColumn) == Comparison.If + change.Id).ToArray();
-        var metric = Swept.ValueOf(rows, Metrics.Accuracy) is null ? Metrics.Delay : Metrics.Accuracy;
+        var rows = table.Rows.Where(
+            row => row.Run.GetSweptValue(Study.PurposeColumn) == Comparison.WhatIfPrefix + change.Id).ToArray();
+        var metric = Swept.GetValue(rows, Metrics.Accuracy) is null ? Metrics.Delay : Metrics.Accuracy;
         var rivals =
             from run in rows.GroupBy(row => row.Run)
-            let value = Swept.ValueOf(run, metric)
+            let value = Swept.GetValue(run, metric)
             where value is not null
             group ((run.Key.Seed, run.Key.Replication), value!.Value) by run.Key.Scheme into scheme
             select new Rival(scheme.Key, scheme.ToDictionary());
@@ -118,7 +119,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         from trial in trials
         from rival in trial.Ranked
         select (trial.Name, rival.Id, trial.Metric, Estimate: Estimate.OfMean([.. rival.Values.Values])
-            .CutTo(trial.Metric))) with
+            .ClipToRange(trial.Metric))) with
     {
         KeyColumns = 2,
     };

@@ -13,10 +13,10 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string setting = "")
 {
     /// <summary>The maximum number of events per episode when the player has a page of its own.</summary>
-    public const int MostEvents = 200_000;
+    public const int MaximumEvents = 200_000;
 
     /// <summary>The maximum number of devices per episode when the player has a page of its own.</summary>
-    public const int MostDevices = 10_000;
+    public const int MaximumDevices = 10_000;
 
     /// <summary>
     /// The number of ticks in an episode. The data give times as whole ticks since the episode's start.
@@ -30,7 +30,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     public static Markup Script { get; } = new($"//<![CDATA[\n{ReadScript()}//]]>");
 
     /// <summary>Returns the number of devices in all tasks of a scenario.</summary>
-    public static long DevicesOf(ResolvedScenario scenario) =>
+    public static long CountDevices(ResolvedScenario scenario) =>
         (long)scenario.Settings.World.Tasks * scenario.Settings.World.CellsPerTask
             * scenario.Settings.World.DevicesPerMec;
 
@@ -108,7 +108,8 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
         foreach (var segment in recording.Path?.Segments ?? [])
         {
             end += segment.Time;
-            yield return new JsonArray(ToTick(recording, end), ExplanationText.Deed(segment, recording.Names));
+            yield return new JsonArray(
+                ToTick(recording, end), ExplanationText.DescribeSegment(segment, recording.Names));
         }
     }
 

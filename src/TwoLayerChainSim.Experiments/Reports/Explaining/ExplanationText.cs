@@ -20,7 +20,7 @@ internal static class ExplanationText
     /// <summary>
     /// Returns the lines for the critical path, then for the savings. The margin of a line holds its time.
     /// </summary>
-    public static IEnumerable<(string Margin, string Words)> Lines(Explanation explanation)
+    public static IEnumerable<(string Margin, string Words)> CreateLines(Explanation explanation)
     {
         var (scheme, episode, path, savings, _) = explanation;
         var total = episode.Delay.Total.TotalSeconds;
@@ -41,35 +41,35 @@ internal static class ExplanationText
         {
             var seconds = Math.Abs(saving.Time.TotalSeconds);
             var direction = saving.Time > SimDuration.Zero ? "less" : "more";
-            yield return (FormattableString.Invariant($"{seconds,9:0.000} s {direction} "), saving.If);
+            yield return (FormattableString.Invariant($"{seconds,9:0.000} s {direction} "), saving.Condition);
         }
     }
 
     /// <summary>Returns the table of all segments of the critical path, and the table of all savings.</summary>
-    public static ImmutableArray<ResultTable> Tables(Explanation explanation) =>
+    public static ImmutableArray<ResultTable> CreateTables(Explanation explanation) =>
     [
-        Paths([explanation]),
+        CreatePathTable([explanation]),
         ResultTable.Of<Saving>(
             "savings",
             "Differences of two runs",
-            [new("condition", saving => saving.If), new("saved_s", saving => saving.Time.TotalSeconds)],
+            [new("condition", saving => saving.Condition), new("saved_s", saving => saving.Time.TotalSeconds)],
             explanation.Savings),
     ];
 
     /// <summary>
     /// Returns a table of the segments of all paths. It has the column "scheme" only if there are several paths.
     /// </summary>
-    public static ResultTable Paths(IReadOnlyList<Explanation> explanations)
+    public static ResultTable CreatePathTable(IReadOnlyList<Explanation> explanations)
     {
         Column<(CauseNames Names, string Scheme, PathSegment Segment)>[] columns =
         [
             new("scheme", row => row.Scheme),
-            new("what", row => row.Names.Of(row.Segment.Cause)),
+            new("what", row => row.Names.Describe(row.Segment.Cause)),
             new("time_s", row => row.Segment.Time.TotalSeconds),
             new("times", row => row.Segment.Times),
             new("due_to_others_s", row => row.Segment.Shared.TotalSeconds),
-            new("remark", row => row.Segment.Note.What is null ? null : row.Names.Of(row.Segment.Note)),
-            new("next", row => row.Segment.Next is { } next ? row.Names.Of(next.Cause) : null),
+            new("remark", row => row.Segment.Note.What is null ? null : row.Names.Describe(row.Segment.Note)),
+            new("next", row => row.Segment.Next is { } next ? row.Names.Describe(next.Cause) : null),
             new("slack_s", row => row.Segment.Next?.Earlier.TotalSeconds),
         ];
         var rows =
@@ -80,24 +80,24 @@ internal static class ExplanationText
     }
 
     /// <summary>Describes a segment by its cause, its number of repetitions and its note.</summary>
-    public static string Deed(PathSegment segment, CauseNames names)
+    public static string DescribeSegment(PathSegment segment, CauseNames names)
     {
         var times = segment.Times > 1 ? FormattableString.Invariant($" ({segment.Times} times)") : "";
         if (segment.Note.What is not { } note)
         {
-            return names.Of(segment.Cause) + times;
+            return names.Describe(segment.Cause) + times;
         }
 
         // The note of a repeated segment describes the last repetition, unless it gives the reason for all of them.
         var isReason = note.StartsWith("because", StringComparison.Ordinal);
         var prefix = segment.Times > 1 && !isReason ? "ending with " : "";
-        return $"{names.Of(segment.Cause)}{times}, {prefix}{names.Of(segment.Note)}";
+        return $"{names.Describe(segment.Cause)}{times}, {prefix}{names.Describe(segment.Note)}";
     }
 
     /// <summary>Describes a segment, including the time lost to radio contention and the runner-up.</summary>
     private static string DescribeInFull(PathSegment segment, CauseNames names)
     {
-        var text = Deed(segment, names);
+        var text = DescribeSegment(segment, names);
         var contentionSeconds = segment.Shared.TotalSeconds;
         if (contentionSeconds >= ResolutionSeconds)
         {
@@ -109,7 +109,7 @@ internal static class ExplanationText
             var slack = runnerUp.Earlier.TotalSeconds < ResolutionSeconds / 2
                 ? "at the same time"
                 : FormattableString.Invariant($"{runnerUp.Earlier.TotalSeconds:0.000} s earlier");
-            text += $"; runner-up: {names.Of(runnerUp.Cause)}, {slack}";
+            text += $"; runner-up: {names.Describe(runnerUp.Cause)}, {slack}";
         }
 
         return text;
@@ -166,7 +166,7 @@ internal static class ExplanationText
             .GroupBy(segment => segment.Cause, segment => segment.Time.TotalSeconds)
             .MaxBy(durations => durations.Sum())!;
         return longest.Count() > 1 && 2 * longest.Sum() > segments.Sum(segment => segment.Time.TotalSeconds)
-            ? $", mostly: {names.Of(longest.Key)}"
+            ? $", mostly: {names.Describe(longest.Key)}"
             : "";
     }
 }

@@ -30,22 +30,23 @@ internal static class Publication
         RunMeans? means = null,
         IReadOnlyList<StudyFinding>? warnings = null)
     {
-        var optional = new Salvage();
+        var optional = new OptionalSections();
         var reasons = Task.Run(
-            () => optional.Make("why the slowest scheme is slow", () => FindReasons(folder, findReasons), []));
+            () => optional.TryBuild("why the slowest scheme is slow", () => FindReasons(folder, findReasons), []));
         var tables = WriteTables(folder, facts, means);
 
         // The content comes from the written files, so a reader can recompute it from them.
         var metrics = folder.Read("metrics.csv", MetricCsv.ReadLast);
-        var summary = folder.Read("summary.csv", text => SummaryCsv.ReadForReport(text, ReportLimitations.OfCounts));
-        var content = optional.Make(
+        var summary =
+            folder.Read("summary.csv", text => SummaryCsv.ReadForReport(text, ReportLimitations.NotableSampleSizes));
+        var content = optional.TryBuild(
             "the figures and the answer", () => buildContent(metrics, summary), ReportContent.Empty);
         tables.AddRange(content.Tables.Exact.Select(table => table.WriteTo(folder, $"{table.Name}.csv")));
 
         var figures = new List<Figure>();
         foreach (var figure in content.Figures)
         {
-            if (optional.Make($"the figure {figure.Id}", () => figure.WriteTo(folder), null) is { } figureTable)
+            if (optional.TryBuild($"the figure {figure.Id}", () => figure.WriteTo(folder), null) is { } figureTable)
             {
                 figures.Add(figure);
                 tables.Add(figureTable);
@@ -76,7 +77,7 @@ internal static class Publication
         }
 
         var metrics = folder.LastRows();
-        return [.. findReasons(metrics, Summary.Of(metrics))];
+        return [.. findReasons(metrics, Summary.Compute(metrics))];
     }
 
     /// <summary>Writes report.html, or a text-only version of it if its drawings or tables fail.</summary>
@@ -88,8 +89,8 @@ internal static class Publication
         IReadOnlyList<SummaryRow> summary,
         ReportContent content)
     {
-        var optional = new Salvage();
-        var page = optional.Make(
+        var optional = new OptionalSections();
+        var page = optional.TryBuild(
             "drawings and tables in report.html",
             () => ReportPage.Write(folder.Plan, facts, metrics, summary, content),
             null);
@@ -123,7 +124,7 @@ internal static class Publication
                 "summary.csv",
                 "mean and interval over the replications",
                 SummaryCsv.Columns(sweptKeys),
-                Summary.Of(writtenRows),
+                Summary.Compute(writtenRows),
                 ["scheme", .. sweptKeys, "task", "metric", "episode"]);
             return rowCount;
         });

@@ -10,12 +10,13 @@ internal static class ReportAnswer
     /// Describes each figure: the values at the end of its x axis, and how the first scheme compares there. If the x
     /// axis is a swept key, it adds the values at the start and the growth factor.
     /// </summary>
-    public static IReadOnlyList<string> Of(MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
-        [.. figures.SelectMany(figure => DescribeFigure(table, figure, legend ?? Legend.OfSchemes)
-            .Select(sentence => PanelOf(figure, figures) + sentence))];
+    public static IReadOnlyList<string> Describe(
+        MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
+            [.. figures.SelectMany(figure => DescribeFigure(table, figure, legend ?? Legend.OfSchemes)
+                .Select(sentence => GetPanelPrefix(figure, figures) + sentence))];
 
     /// <summary>Returns a prefix such as <c>Task 1: </c> if each task has its own figure; otherwise "".</summary>
-    public static string PanelOf(Figure figure, IReadOnlyList<Figure> figures)
+    public static string GetPanelPrefix(Figure figure, IReadOnlyList<Figure> figures)
     {
         var panel = figure.Rows!.Panel;
         var needsPrefix = panel.Length > 0 && !figure.IsAlone(figures);
@@ -39,7 +40,7 @@ internal static class ReportAnswer
             yield return $"Growth factor between the two: {ListGrowthFactors(figure, first, last)}.";
         }
 
-        var comparisons = SchemeComparisons.Of(table, figure.Rows, last, legend);
+        var comparisons = SchemeComparisons.Compare(table, figure.Rows, last, legend);
         foreach (var (scheme, other, comparison) in comparisons)
         {
             var difference = comparison.Difference;
@@ -52,18 +53,18 @@ internal static class ReportAnswer
             };
             var unpaired = comparison.Unpaired > 0 ? $", without a partner {comparison.Unpaired}" : string.Empty;
             yield return $"{legend.Label(scheme)} {relation} {legend.Label(other)} {DescribePosition(figure, last)}: "
-                + $"difference {EstimateText.OfDifference(difference, comparisons.Count)}, "
+                + $"difference {EstimateText.FormatDifference(difference, comparisons.Count)}, "
                 + $"{difference.Count} pairs of replications{unpaired}.";
         }
     }
 
     /// <summary>Returns a phrase for a position on the x axis, such as "after episode 20".</summary>
     private static string DescribePosition(Figure figure, double x) =>
-        string.Format(CultureInfo.InvariantCulture, figure.Words!.At, FigureText.OfTick(x));
+        string.Format(CultureInfo.InvariantCulture, figure.Words!.At, FigureText.FormatTick(x));
 
     private static string ListValues(Figure figure, double x) => string.Join(", ", figure.Curves
         .Where(curve => curve.At(x) is not null)
-        .Select(curve => $"{curve.Style.Label} {EstimateText.Of(curve.At(x)!.Value.Estimate)}"));
+        .Select(curve => $"{curve.Style.Label} {EstimateText.Format(curve.At(x)!.Value.Estimate)}"));
 
     private static string ListGrowthFactors(Figure figure, double first, double last) => string.Join(", ",
         from curve in figure.Curves
@@ -78,24 +79,25 @@ internal static class SchemeComparisons
     /// <summary>Compares the first scheme in legend order with each other scheme.</summary>
     /// <param name="rows">The selection of rows that a figure draws.</param>
     /// <param name="x">A position on the figure's x axis.</param>
-    public static IReadOnlyList<(string First, string Other, PairedComparison Comparison)> Of(
+    public static IReadOnlyList<(string First, string Other, PairedComparison Comparison)> Compare(
         MetricTable table, FigureRows rows, double x, Legend? legend = null)
     {
-        var schemes = table.Of(rows.Metric).Where(row => rows.IsAt(x, row)).Select(row => row.Run.Scheme).Distinct()
-            .OrderBy((legend ?? Legend.OfSchemes).Rank).ThenBy(scheme => scheme, StringComparer.Ordinal).ToArray();
+        var schemes =
+            table.GetRows(rows.Metric).Where(row => rows.IsAt(x, row)).Select(row => row.Run.Scheme).Distinct()
+                .OrderBy((legend ?? Legend.OfSchemes).Rank).ThenBy(scheme => scheme, StringComparer.Ordinal).ToArray();
         var comparisonCount = schemes.Length - 1;
         return
         [
             .. from other in schemes.Skip(1)
                let firstValues = Values(table, rows, x, schemes[0])
                let otherValues = Values(table, rows, x, other)
-               select (schemes[0], other, PairedComparison.Of(firstValues, otherValues, comparisonCount)),
+               select (schemes[0], other, PairedComparison.Compute(firstValues, otherValues, comparisonCount)),
         ];
     }
 
     /// <summary>Returns a scheme's value at one x position in each replication.</summary>
     public static Dictionary<(ulong Seed, int Replication), double> Values(
         MetricTable table, FigureRows rows, double x, string scheme) =>
-            table.Of(rows.Metric).Where(row => row.Run.Scheme == scheme && rows.IsAt(x, row))
+            table.GetRows(rows.Metric).Where(row => row.Run.Scheme == scheme && rows.IsAt(x, row))
                 .ToDictionary(row => (row.Run.Seed, row.Run.Replication), row => row.Measurement.Value!.Value);
 }

@@ -40,7 +40,7 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     [
         .. StudyFinding.From("setup", Importance.Setup, facts.Setting),
         .. Remarks,
-        .. StudyFinding.From("glossary", Importance.Detail, Glossary.Of(Answer)),
+        .. StudyFinding.From("glossary", Importance.Detail, Glossary.Define(Answer)),
     ];
 
     /// <summary>Returns a copy that also has the table of the compared variants' names.</summary>

@@ -13,12 +13,12 @@ internal static class ReportLimitations
     private const int FewReplications = 30;
 
     /// <summary>Predicates for the sample sizes that need a note: a single replication, and a few.</summary>
-    public static ImmutableArray<Func<int, bool>> OfCounts { get; } = [IsSingle, IsFew];
+    public static ImmutableArray<Func<int, bool>> NotableSampleSizes { get; } = [IsSingle, IsFew];
 
     /// <summary>
     /// Returns a caveat if only some of the compared schemes validate updates with clean reference data.
     /// </summary>
-    public static IEnumerable<string> OfChecks(IEnumerable<PlannedRun> runs)
+    public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs)
     {
         var checksByUseOfSamples = runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)
             .Select(settings => (Scheme: SchemeCatalog.Find(settings.Scheme), Settings: settings))
@@ -27,7 +27,7 @@ internal static class ReportLimitations
             .Distinct()
             .ToLookup(
                 used => QualityOptions.HasSamples(used.Check),
-                used => $"{SchemeStyle.Of(used.Name).Label} (check: {KeyChoice.Word(used.Check.ToString())})");
+                used => $"{SchemeStyle.Get(used.Name).Label} (check: {KeyChoice.Word(used.Check.ToString())})");
         if (checksByUseOfSamples.Count < 2)
         {
             return [];
@@ -43,7 +43,7 @@ internal static class ReportLimitations
     }
 
     /// <summary>Returns notes about small samples and missing values in the rows of summary.csv.</summary>
-    public static IEnumerable<string> Of(IReadOnlyList<SummaryRow> summary)
+    public static IEnumerable<string> List(IReadOnlyList<SummaryRow> summary)
     {
         int[] counts = [.. summary.Where(row => row.Metric != Metrics.Completed).Select(row => row.Estimate.Count)];
         if (counts.Any(IsSingle))

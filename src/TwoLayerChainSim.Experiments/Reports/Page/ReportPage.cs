@@ -77,7 +77,7 @@ internal static class ReportPage
         AddConfiguration(html, plan, facts, table);
         AddList(
             html, "Limitations",
-            [.. content.LeftOut, .. facts.Notes, .. facts.Limitations, .. ReportLimitations.Of(summary)]);
+            [.. content.LeftOut, .. facts.Notes, .. facts.Limitations, .. ReportLimitations.List(summary)]);
         return html.Add($"</main>").Add($"<script>{ReportScript.Text}</script>").Add($"</body>").Add($"</html>")
             .ToString();
     }
@@ -89,7 +89,7 @@ internal static class ReportPage
 
     private static void AddHeader(Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table)
     {
-        double?[] completed = [.. table.Of(Metrics.Completed).Select(row => row.Measurement.Value)];
+        double?[] completed = [.. table.GetRows(Metrics.Completed).Select(row => row.Measurement.Value)];
         var state = facts.IsInterrupted ? "Interrupted: " : string.Empty;
         var share = completed.Length > 1 && completed.Sum() == completed.Length ? "All" : $"{completed.Sum()} of";
         html.Add($"<header><h1>{facts.Title}</h1>");

@@ -39,7 +39,7 @@ internal static class ReportTables
 
     private static ResultTable BuildFigureTable(Figure figure) => figure.Form switch
     {
-        FigureForm.Winners => FigureTable.OfWinners(figure),
+        FigureForm.Winners => FigureTable.BuildWinnerTable(figure),
         FigureForm.Cells => CurveTable.Build(
             figure,
             $"{figure.Y.TitleWithUnit}: {figure.CurveAxis!.TitleWithUnit} against {figure.X.TitleWithUnit}",
@@ -97,7 +97,7 @@ internal static class ReportTables
                 .Select(value => $"{value.Key} = {value.Value}").Append(row.Task).Where(part => part.Length > 0))),
             new("Metric", row => row.Metric.Name),
             new("Unit", row => row.Metric.Unit),
-            new("Mean ± half width", row => EstimateText.InTable(row.Estimate)),
+            new("Mean ± half width", row => EstimateText.FormatForTable(row.Estimate)),
             new("Median", row => FormatOptional(row.Median, digits: 4)),
             new("sd", row => FormatOptional(row.Estimate.StandardDeviation, digits: 2)),
             new("n", row => row.Estimate.Count),

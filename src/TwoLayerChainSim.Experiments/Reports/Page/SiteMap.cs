@@ -105,7 +105,7 @@ internal sealed class SiteMap : IReportMap
             canvas.Line(Place(from).X, Place(from).Y, Place(to).X, Place(to).Y, color);
 
         canvas.Begin(width, top + Height + Margin);
-        canvas.Part("links");
+        canvas.BeginGroup("links");
         foreach (var link in nodes.IsEmpty ? [] : graph.Links)
         {
             if ((nodes[link.From], nodes[link.To]) is ({ } from, { } to))
@@ -114,7 +114,7 @@ internal sealed class SiteMap : IReportMap
             }
         }
 
-        canvas.Part("sites");
+        canvas.BeginGroup("sites");
         foreach (var site in _sites.OrderBy(site => site.IsDown))
         {
             foreach (var host in site.Hosts.Where(host => host != CellularNetwork.Nowhere).Distinct())
@@ -125,7 +125,7 @@ internal sealed class SiteMap : IReportMap
             DrawSite(canvas, site, Place(site.Cell.BaseStation));
         }
 
-        canvas.Part(string.Empty);
+        canvas.BeginGroup(string.Empty);
         DrawLegend(canvas, scale);
         return canvas.ToString();
     }
@@ -154,7 +154,7 @@ internal sealed class SiteMap : IReportMap
             canvas.Circle(at.X, at.Y, Margin / 2, SchemeStyle.Black, fill: null);
         }
 
-        canvas.Note(at.X, at.Y, $"site {site.Cell.Id} at {node.Label ?? node.Name}, shard {site.Shard}"
+        canvas.AddTooltip(at.X, at.Y, $"site {site.Cell.Id} at {node.Label ?? node.Name}, shard {site.Shard}"
             + (site.IsDown ? $"; down: {site.TakenOver} devices taken over, {site.CutOff} cut off" : ""));
     }
 

@@ -64,7 +64,7 @@ internal sealed class WorldMap : IReportMap
     /// Returns the map of a scenario; null if it would be unreadable. Worlds with outages or real sites get a
     /// <see cref="SiteMap"/>.
     /// </summary>
-    public static IReportMap? Of(ResolvedScenario scenario)
+    public static IReportMap? Create(ResolvedScenario scenario)
     {
         var options = scenario.Settings.World;
         var isLarge = options.Tasks * options.CellsPerTask * options.DevicesPerMec > MaxElements;
@@ -108,7 +108,7 @@ internal sealed class WorldMap : IReportMap
         (double X, double Y) Place(Position at) =>
             (Margin + ((at.XMetres - _corner.XMetres) * _scale), top + ((_corner.YMetres - at.YMetres) * _scale));
 
-        canvas.Part("device-to-device links");
+        canvas.BeginGroup("device-to-device links");
         foreach (var (one, other) in _links)
         {
             var (from, to) =
@@ -116,24 +116,24 @@ internal sealed class WorldMap : IReportMap
             canvas.Line(from.X, from.Y, to.X, to.Y, SchemeStyle.Grid);
         }
 
-        canvas.Part("cells");
+        canvas.BeginGroup("cells");
         foreach (var cell in _world.Topology.Cells)
         {
             DrawCell(canvas, cell, Place(cell.BaseStation));
         }
 
-        canvas.Part("devices");
+        canvas.BeginGroup("devices");
         foreach (var device in _world.Topology.Devices)
         {
             var (x, y) = Place(device.Position);
             var metres = device.Position.DistanceMetres(_world.Topology.Cells[device.Cell].BaseStation);
             var suffix = _world.IsMalicious[device.Id] ? ", malicious" : "";
             canvas.Marker(x, y, GetStyle(device));
-            canvas.Note(x, y, FormattableString.Invariant(
+            canvas.AddTooltip(x, y, FormattableString.Invariant(
                 $"device {device.Id}, {metres:0} m from its base station{suffix}"));
         }
 
-        canvas.Part(string.Empty);
+        canvas.BeginGroup(string.Empty);
         DrawLegend(canvas);
         return canvas.ToString();
     }
@@ -152,7 +152,8 @@ internal sealed class WorldMap : IReportMap
     {
         canvas.Circle(at.X, at.Y, _world.Options.Placement.CellRadiusMetres * _scale, GetColor(cell.Id), fill: null);
         canvas.Marker(at.X, at.Y, CreateStyle(SchemeStyle.Black, Marker.Square));
-        canvas.Note(at.X, at.Y, $"MEC node {cell.Id}, {(HasSharedNodes ? "tasks" : "shard")} {FormatTasks(cell.Id)}");
+        canvas.AddTooltip(
+            at.X, at.Y, $"MEC node {cell.Id}, {(HasSharedNodes ? "tasks" : "shard")} {FormatTasks(cell.Id)}");
         canvas.CentredText(at.X, at.Y - FigureText.Size, $"{cell.Id}", TextAnchor.Middle);
     }
 

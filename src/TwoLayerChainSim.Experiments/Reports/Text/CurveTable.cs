@@ -33,7 +33,7 @@ internal static class CurveTable
             return Missing;
         }
 
-        return EstimateText.InTable(point.Estimate) + (point.Censored > 0 ? "†" : string.Empty);
+        return EstimateText.FormatForTable(point.Estimate) + (point.Censored > 0 ? "†" : string.Empty);
     }
 
     /// <summary>Returns the number of replications of a curve, or their range if its points differ.</summary>

@@ -11,7 +11,7 @@ internal static class EstimateText
     /// <summary>
     /// Formats an estimate as <c>0.925 ± 0.004</c>, as a mean with asymmetric bounds, or as one run's value.
     /// </summary>
-    public static string Of(Estimate estimate)
+    public static string Format(Estimate estimate)
     {
         if (estimate.Mean is not { } mean)
         {
@@ -42,12 +42,12 @@ internal static class EstimateText
     }
 
     /// <summary>Formats an estimate for a table, which has its own column for the number of replications.</summary>
-    public static string InTable(Estimate estimate) =>
-        estimate is { Mean: { } mean, HalfWidth: null } ? Significant(mean, 4) : Of(estimate);
+    public static string FormatForTable(Estimate estimate) =>
+        estimate is { Mean: { } mean, HalfWidth: null } ? Significant(mean, 4) : Format(estimate);
 
     /// <summary>Formats a paired difference, such as <c>+0.12 (95 % CI +0.10 to +0.14)</c>.</summary>
     /// <param name="comparisons">The number of comparisons over which the interval is simultaneous.</param>
-    public static string OfDifference(Estimate difference, int comparisons = 1)
+    public static string FormatDifference(Estimate difference, int comparisons = 1)
     {
         if (difference is not { Mean: { } mean, Low: { } low, High: { } high })
         {
@@ -64,7 +64,7 @@ internal static class EstimateText
 
     /// <summary>Formats a difference as a verb phrase, such as <c>falls by 0.70 s</c>.</summary>
     /// <param name="unit">The unit; <c>1</c> for a dimensionless number.</param>
-    public static string OfChange(Estimate difference, string unit)
+    public static string FormatChange(Estimate difference, string unit)
     {
         if (difference is { Low: <= 0, High: >= 0 } or { Mean: 0 })
         {
@@ -76,8 +76,8 @@ internal static class EstimateText
         return $"{direction} by {Significant(Math.Abs(difference.Mean!.Value), 2)}{suffix}";
     }
 
-    /// <summary>Formats the interval that goes with <see cref="OfChange"/>, in brackets.</summary>
-    public static string IntervalOfChange(Estimate difference) => difference switch
+    /// <summary>Formats the interval that goes with <see cref="FormatChange"/>, in brackets.</summary>
+    public static string FormatChangeInterval(Estimate difference) => difference switch
     {
         { Low: { } low, High: { } high and < 0 } => $" (95 % CI {Significant(-high, 2)} to {Significant(-low, 2)})",
         { Low: { } low, High: { } high } => $" (95 % CI {Significant(low, 2)} to {Significant(high, 2)})",

@@ -18,7 +18,7 @@ internal static class Glossary
     ];
 
     /// <summary>Returns one line that defines the abbreviations in the sentences; empty if they have none.</summary>
-    public static string Of(IEnumerable<string> sentences)
+    public static string Define(IEnumerable<string> sentences)
     {
         var text = string.Join(' ', sentences);
         var used = Words.Where(word => Regex.IsMatch(text, $@"\b{word.Short}\b"))

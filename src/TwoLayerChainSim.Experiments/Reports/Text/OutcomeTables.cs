@@ -12,7 +12,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     /// <summary>
     /// Returns the values of figures: one exact table of all curve points, and one digest per figure.
     /// </summary>
-    public static OutcomeTables Of(IReadOnlyList<Figure> figures)
+    public static OutcomeTables FromFigures(IReadOnlyList<Figure> figures)
     {
         // Heat maps, winner maps and panels have their own columns.
         var others = figures.Where(figure => figure.Form > FigureForm.Bars).ToArray();
@@ -26,12 +26,12 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         new([.. figureTables.Exact, .. Exact], [.. Digest, .. figureTables.Digest]);
 
     /// <summary>Returns a copy with one more table in each version. An empty table is skipped.</summary>
-    public OutcomeTables And(ResultTable exact, ResultTable digest) =>
+    public OutcomeTables Append(ResultTable exact, ResultTable digest) =>
         new(exact.Rows.IsEmpty ? Exact : [.. Exact, exact], digest.Rows.IsEmpty ? Digest : [.. Digest, digest]);
 
     /// <summary>Builds tables with one row per episode. The digest has a task column only for several tasks.</summary>
     /// <param name="hasIncentive">Whether to add the metrics of an incentive mechanism.</param>
-    public static OutcomeTables OfEpisodes(string schemeName, RunMeans means, bool hasIncentive)
+    public static OutcomeTables BuildEpisodeTables(string schemeName, RunMeans means, bool hasIncentive)
     {
         ImmutableArray<Metric<EpisodeReport>> metrics =
             hasIncentive ? [.. Metrics.Shown, .. Metrics.ShownOfIncentives] : Metrics.Shown;
@@ -46,11 +46,11 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         }
 
         var schemeTable = BuildEpisodeTable(scheme.Name, own.Title, means, own.Shown, hasTasks);
-        return tables.And(schemeTable, schemeTable);
+        return tables.Append(schemeTable, schemeTable);
     }
 
     /// <summary>Builds a table with the mean of each metric over all runs. Unmeasured metrics get no row.</summary>
-    public static ResultTable OfRuns(
+    public static ResultTable BuildRunTable(
         string id, string title, IEnumerable<Metric> metrics, RunMeans means) => ResultTable.Of(
         id,
         title,
@@ -61,7 +61,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             new("meaning", row => row.Metric.Meaning),
         ],
         from metric in metrics
-        let mean = means.OfAll(metric)
+        let mean = means.GetOverallMean(metric)
         where mean is not null
         select (Metric: metric, Mean: mean));
 
@@ -70,8 +70,8 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     /// </summary>
     public static ResultTable WithBottleneck(ResultTable load, RunMeans means)
     {
-        var busiest = Enum.GetValues<StationKind>().MaxBy(kind => means.OfAll(LoadMetrics.Busy[(int)kind]));
-        return OfRuns(
+        var busiest = Enum.GetValues<StationKind>().MaxBy(kind => means.GetOverallMean(LoadMetrics.Busy[(int)kind]));
+        return BuildRunTable(
             load.Name, $"{load.Title}. Bottleneck: {busiest.ToString().ToLowerInvariant()}",
             LoadMetrics.All.Where(metric => metric.Name != "binding_station"), means);
     }
@@ -100,14 +100,14 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     private static ResultTable BuildDigest(Figure figure) => figure.Form switch
     {
         FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
-        FigureForm.Winners => FigureTable.OfWinners(figure),
+        FigureForm.Winners => FigureTable.BuildWinnerTable(figure),
         FigureForm.Cells => ResultTable.Of(
             figure.Id,
             $"{figure.Title}: {figure.Y.TitleWithUnit}",
             [
                 new(figure.CurveAxis!.TitleWithUnit, row => figure.CurveAxis.Cell(row.Place)),
                 .. figure.Positions.Select(x => new Column<Curve>(
-                    figure.X.Names.IsEmpty ? $"{figure.X.Title} {FigureText.OfTick(x)}" : figure.X.TextOf(x),
+                    figure.X.Names.IsEmpty ? $"{figure.X.Title} {FigureText.FormatTick(x)}" : figure.X.TextOf(x),
                     row => row.At(x)?.Estimate.Mean)),
             ],
             figure.Curves),
@@ -117,7 +117,8 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             [
                 new(figure.X.TitleWithUnit, figure.X.Cell),
                 .. figure.Curves.Select(curve => new Column<double>(
-                    curve.Style.Label, x => curve.At(x) is { } point ? EstimateText.InTable(point.Estimate) : "")),
+                    curve.Style.Label,
+                    x => curve.At(x) is { } point ? EstimateText.FormatForTable(point.Estimate) : "")),
             ],
             figure.PositionsOfTable),
     };
@@ -131,7 +132,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             new("episode", row => row.Episode),
             .. metrics.Select(metric => new Column<(string Task, int Episode)>(
                 metric.Unit == "1" ? metric.Name : $"{metric.Name}_{metric.Unit}",
-                row => means.Of(row.Task, row.Episode, metric))),
+                row => means.GetMean(row.Task, row.Episode, metric))),
         ];
         var remark = means.Finished > 1
             ? FormattableString.Invariant($", means of {means.Finished} replications")

@@ -16,7 +16,7 @@ internal static class Region
     /// Adjacent rows or columns with the same cells are merged. If too many ranges remain, the cells are only counted.
     /// </remarks>
     /// <param name="cells">The column and row of each cell; at least one.</param>
-    public static string Of(IReadOnlyCollection<(int Column, int Row)> cells, MapAxis x, MapAxis y)
+    public static string Describe(IReadOnlyCollection<(int Column, int Row)> cells, MapAxis x, MapAxis y)
     {
         var byRow = DescribeBlocks([.. cells.Select(cell => (cell.Row, cell.Column))], y, x);
         var byColumn = DescribeBlocks(cells, x, y);

@@ -48,13 +48,13 @@ internal sealed class RunMeans(IEnumerable<Metric> metrics)
     /// <summary>
     /// Returns the mean of a metric in one episode (null for the whole run); null if no run measured it.
     /// </summary>
-    public double? Of(string task, int? episode, Metric metric) =>
+    public double? GetMean(string task, int? episode, Metric metric) =>
         _sums.TryGetValue((task, episode, metric.Name), out var numbers) ? numbers.Sum / numbers.Count : null;
 
     /// <summary>
     /// Returns the mean of all measurements of a metric, over episodes and tasks; null if there are none.
     /// </summary>
-    public double? OfAll(Metric metric)
+    public double? GetOverallMean(Metric metric)
     {
         var numbers = _sums.Where(sum => sum.Key.Metric == metric.Name).Select(sum => sum.Value).ToArray();
         return numbers.Length == 0 ? null : numbers.Sum(sum => sum.Sum) / numbers.Sum(sum => sum.Count);

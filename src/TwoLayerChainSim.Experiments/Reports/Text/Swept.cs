@@ -14,33 +14,33 @@ internal static class Swept
     /// <summary>
     /// Returns a run's value on an axis. Values of several keys are joined by "+", without any "none".
     /// </summary>
-    public static string ValueOf(RunKey run, string axis)
+    public static string GetValue(RunKey run, string axis)
     {
-        string[] values = [.. axis.Split('+').Select(key => key == Scheme ? run.Scheme : run.ValueOf(key))];
+        string[] values = [.. axis.Split('+').Select(key => key == Scheme ? run.Scheme : run.GetSweptValue(key))];
         string[] active = values.Length == 1 ? values : [.. values.Where(value => value != "none")];
         return active.Length == 0 ? "none" : string.Join('+', active);
     }
 
     /// <summary>Returns a run's values on several axes, joined by commas.</summary>
-    public static string PointOf(RunKey run, IEnumerable<string> axes) =>
-        string.Join(", ", axes.Select(axis => ValueOf(run, axis)));
+    public static string GetPoint(RunKey run, IEnumerable<string> axes) =>
+        string.Join(", ", axes.Select(axis => GetValue(run, axis)));
 
     /// <summary>Returns a metric for the whole run, or else for its last episode, averaged over the tasks.</summary>
-    public static double? ValueOf(IEnumerable<MetricRow> run, Metric metric) => run
+    public static double? GetValue(IEnumerable<MetricRow> run, Metric metric) => run
         .Select(row => row.Measurement).Where(measurement => measurement.Metric == metric)
         .GroupBy(measurement => measurement.Task)
         .Average(task => task.MaxBy(measurement => measurement.Episode ?? int.MaxValue).Value);
 
     /// <summary>Returns the display text of an axis value, such as <c>shards 4</c> or a scheme's label.</summary>
-    public static string Named(string axis, string value, Legend? legend = null) =>
-        axis == Scheme ? (legend ?? Legend.OfSchemes).Label(value) : $"{Leaf(axis)} {value}";
+    public static string DescribeValue(string axis, string value, Legend? legend = null) =>
+        axis == Scheme ? (legend ?? Legend.OfSchemes).Label(value) : $"{GetShortName(axis)} {value}";
 
     /// <summary>Returns an axis name without section prefixes: <c>rate</c> for <c>backbone.rate</c>.</summary>
-    public static string Leaf(string axis) =>
+    public static string GetShortName(string axis) =>
         string.Join("-", axis.Split('+').Select(key => key[(key.LastIndexOf('.') + 1)..]));
 
     /// <summary>Returns the SI unit of an axis; <c>1</c> for dimensionless numbers and for words.</summary>
-    public static string UnitOf(string axis) =>
+    public static string GetUnit(string axis) =>
         ScenarioKeys.IndexOf(axis) is >= 0 and var index ? ScenarioKeys.All[index].Dimension?.SiUnit ?? "1" : "1";
 
     /// <summary>Returns a metric's name with a capital letter and spaces.</summary>
@@ -50,7 +50,7 @@ internal static class Swept
     /// <summary>
     /// Formats a value with its unit. Rates, frequencies and sizes get a prefix, as in <c>20 Mbit/s</c>.
     /// </summary>
-    public static string Quantity(double value, string unit)
+    public static string FormatQuantity(double value, string unit)
     {
         var thousands = unit is "bit/s" or "Hz" or "bit" && value >= 1 ? Math.Min(3, (int)Math.Log10(value) / 3) : 0;
         var number = (value / Math.Pow(1000, thousands)).ToString("G12", CultureInfo.InvariantCulture);

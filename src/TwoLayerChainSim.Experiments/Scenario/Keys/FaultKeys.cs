@@ -11,7 +11,7 @@ internal static class FaultKeys
     private static readonly ImmutableArray<string> WithoutDefault = ["kind", "on", "nodes"];
 
     public static ImmutableArray<Setting> Settings { get; } =
-        Setting.Of(new FaultSpec { Kind = CrashedReplica.Entry, Select = new() });
+        Setting.Discover(new FaultSpec { Kind = CrashedReplica.Entry, Select = new() });
 
     public static ImmutableArray<ScenarioKey> All { get; } =
     [

@@ -52,7 +52,7 @@ internal sealed class CrowdsensingRules(
     }
 
     private void WarnForCrowdsensing(string key, string problem) => Diagnostics.Add(
-        WarningOf(key, problem) with { Scheme = CrowdsensingFl.Entry.Name });
+        CreateWarning(key, problem) with { Scheme = CrowdsensingFl.Entry.Name });
 
     private void CheckSubmissionGame(DataSubmissionOptions datum)
     {

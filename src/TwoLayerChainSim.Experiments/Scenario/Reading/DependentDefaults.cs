@@ -34,7 +34,7 @@ internal sealed class DependentDefaults
         var learning = scenario.Settings.World.Learning;
         if (learning.Data == ImageOrigin.Generated && learning.Mode == LearningMode.Real
             && ScenarioWork.SamplesNeeded(scenario.Settings.World) is var needed
-            && needed <= ScenarioWork.MostGeneratedSamples)
+            && needed <= ScenarioWork.MaxGeneratedSamples)
         {
             Set("learning.train-samples", Math.Max(Number("learning.train-samples"), needed));
         }
@@ -53,7 +53,7 @@ internal sealed class DependentDefaults
     ];
 
     /// <summary>Returns the scenario with its conflicting defaults adjusted.</summary>
-    public static ResolvedScenario In(ResolvedScenario scenario)
+    public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
         var changed = new DependentDefaults(scenario)._changed;
         return changed.Count == 0 ? scenario : new ResolvedScenario([.. scenario.Values.Select(Adjust)]);
@@ -80,12 +80,12 @@ internal sealed class DependentDefaults
     private void FitDeviation(string section)
     {
         var (mean, deviation) = ($"{section}.delay-mean", $"{section}.delay-deviation");
-        if (Number(deviation) > ScenarioRules.LargestDeviation * Number(mean))
+        if (Number(deviation) > ScenarioRules.MaxDeviationRatio * Number(mean))
         {
             Set(deviation, Number(mean) / 2);
         }
 
-        if (Number(mean) > 0 && Number(deviation) > ScenarioRules.LargestDeviation * Number(mean))
+        if (Number(mean) > 0 && Number(deviation) > ScenarioRules.MaxDeviationRatio * Number(mean))
         {
             Set(mean, Number(deviation) * 2);
         }
@@ -124,7 +124,7 @@ internal sealed class DependentDefaults
 
     private static ScenarioValue CreateValue(ScenarioKey key, double number)
     {
-        var text = NumberText.Shortest(number);
+        var text = NumberText.FormatShortest(number);
         var yaml = key.Dimension is { } dimension ? $"{text} {dimension.SiUnit}" : text;
         return new ScenarioValue(yaml, text, number, Items: []);
     }

@@ -35,7 +35,7 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
         : Entry?.Targets[0] ?? FaultTarget.Validators;
 
     /// <summary>Returns the source location of a field, or of the item if the field is not written.</summary>
-    public ValueOrigin PlaceOf(string field) => Origins.GetValueOrDefault(field, Origin);
+    public ValueOrigin GetOrigin(string field) => Origins.GetValueOrDefault(field, Origin);
 
     /// <summary>
     /// The fields in the order of <see cref="FaultKeys.All"/>, as YAML that parses back to the same values.

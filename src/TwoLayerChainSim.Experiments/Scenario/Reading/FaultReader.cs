@@ -62,7 +62,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
     {
         if (RenamedWords.Find(name.Value, known => FaultKeys.Find(known) is not null) is { } renamed)
         {
-            diagnostics.Renamed(name.Origin, fields.Path, renamed);
+            diagnostics.WarnRenamed(name.Origin, fields.Path, renamed);
             name = name with { Value = renamed.Name };
         }
 
@@ -71,7 +71,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         {
             ReportError(
                 fields, name.Origin, fieldSuffix, "unknown key", null,
-                Suggestion.For(name.Value, FaultKeys.All.Select(known => known.Leaf)));
+                Suggestion.FindClosest(name.Value, FaultKeys.All.Select(known => known.Leaf)));
         }
         else if (fields.Origins.TryGetValue(field.Leaf, out var first))
         {
@@ -200,7 +200,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         if (fields.Values.TryGetValue("name", out var named) && !_names.TryAdd(named.Text, fields.Origin))
         {
             ReportError(
-                fields, fields.PlaceOf("name"), ".name",
+                fields, fields.GetOrigin("name"), ".name",
                 $"found '{named.Text}' (taken by the fault at {_names[named.Text]})",
                 "another name");
         }

@@ -31,7 +31,7 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
         if (select.Count > candidates)
         {
             Diagnostics.Error(
-                fault.PlaceOf("count"), $"{fault.Path}.count",
+                fault.GetOrigin("count"), $"{fault.Path}.count",
                 FormattableString.Invariant($"found {select.Count} of {candidates} {population}"),
                 FormattableString.Invariant($"a whole number from 0 to {candidates}"));
         }
@@ -39,7 +39,7 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
         foreach (var node in select.Nodes.Where(node => node >= candidates))
         {
             Diagnostics.Error(
-                fault.PlaceOf("nodes"), $"{fault.Path}.nodes",
+                fault.GetOrigin("nodes"), $"{fault.Path}.nodes",
                 FormattableString.Invariant($"found {node}, which does not exist"),
                 FormattableString.Invariant($"0 to {candidates - 1} ({population})"));
         }
@@ -54,7 +54,7 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
         var world = Settings.World;
         var devices = world.Tasks * world.CellsPerTask * world.DevicesPerMec;
         var largestCommittee = Math.Max(Math.Max(world.MecNodes, world.DevicesPerMec + 1), devices);
-        return Among(target) switch
+        return GetPopulation(target) switch
         {
             FaultTarget.MecNodes => (world.MecNodes, "MEC nodes"),
             FaultTarget.Devices => (devices, "devices"),
@@ -71,14 +71,14 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
             Warn(
                 $"{fault.Path}.from-episode", FormattableString.Invariant(
                     $"'{fault.Spec.Name}' begins after the last episode, {episodes}"),
-                fault.PlaceOf("from-episode"));
+                fault.GetOrigin("from-episode"));
         }
     }
 
     /// <summary>
     /// Returns the population that a fault target draws from, such as all devices for the malicious ones.
     /// </summary>
-    internal static FaultTarget Among(FaultTarget target) => target switch
+    internal static FaultTarget GetPopulation(FaultTarget target) => target switch
     {
         FaultTarget.MaliciousDevices => FaultTarget.Devices,
         FaultTarget.MalfunctioningMecNodes => FaultTarget.MecNodes,

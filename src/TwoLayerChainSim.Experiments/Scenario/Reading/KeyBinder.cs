@@ -15,7 +15,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// The maximum number of keys expected in a handwritten file. A file with more is taken to be a result's
     /// config.yaml, which lists every key.
     /// </summary>
-    public const int KeysOfPeople = 100;
+    public const int MaxHandwrittenKeys = 100;
 
     private readonly WrittenValue?[] _written = new WrittenValue?[table.Keys.Length];
 
@@ -85,7 +85,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             }
         }
 
-        if (seen.Count > KeysOfPeople)
+        if (seen.Count > MaxHandwrittenKeys)
         {
             TranslateOldValues();
         }
@@ -155,7 +155,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     {
         if (RenamedWords.Find(path, known => table.IndexOf(known) >= 0) is { } renamed)
         {
-            diagnostics.Renamed(key.Origin, path, renamed);
+            diagnostics.WarnRenamed(key.Origin, path, renamed);
             path = renamed.Name;
         }
 
@@ -189,6 +189,6 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     {
         var leaf = path[(path.LastIndexOf('.') + 1)..];
         return table.Keys.FirstOrDefault(key => key.Leaf == leaf)?.Path
-            ?? Suggestion.For(path, table.Keys.Select(key => key.Path).Concat(table.Sections));
+            ?? Suggestion.FindClosest(path, table.Keys.Select(key => key.Path).Concat(table.Sections));
     }
 }

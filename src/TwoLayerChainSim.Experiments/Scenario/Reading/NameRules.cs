@@ -31,7 +31,7 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
     /// </summary>
     private void WarnOfOldNames()
     {
-        if (Written("consensus.fidelity") != "auto")
+        if (GetYaml("consensus.fidelity") != "auto")
         {
             Warn("consensus.fidelity", "has no effect: every message is simulated");
         }
@@ -49,7 +49,7 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
             {
                 if (RenamedWords.Find(key, ScenarioKeys.IsKey) is { } renamed)
                 {
-                    Diagnostics.Renamed(Origin(holder), holder, renamed);
+                    Diagnostics.WarnRenamed(Origin(holder), holder, renamed);
                 }
             }
         }

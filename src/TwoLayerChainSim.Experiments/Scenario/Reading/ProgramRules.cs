@@ -27,7 +27,7 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
         }
 
         // In a result's config.yaml, the tool wrote every key.
-        var listsEveryKey = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.KeysOfPeople;
+        var listsEveryKey = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.MaxHandwrittenKeys;
         return
             from key in WithoutEffect
             let origin = scenario[key].Origin

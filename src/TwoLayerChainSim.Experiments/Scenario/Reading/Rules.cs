@@ -25,13 +25,13 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
         {
             // Point to the first key that the user wrote, because a default has no source location.
             var origin = keys.Where(IsWritten).Select(Origin).FirstOrDefault(ValueOrigin.Default);
-            diagnostics.Error(origin, key, $"found {Written(key)} ({problem})", allowed);
+            diagnostics.Error(origin, key, $"found {GetYaml(key)} ({problem})", allowed);
         }
     }
 
-    protected void Warn(string key, string problem) => diagnostics.Add(WarningOf(key, problem));
+    protected void Warn(string key, string problem) => diagnostics.Add(CreateWarning(key, problem));
 
-    protected ScenarioDiagnostic WarningOf(string key, string problem) =>
+    protected ScenarioDiagnostic CreateWarning(string key, string problem) =>
         new(Severity.Warning, Origin(key), key, problem);
 
     protected ValueOrigin Origin(string key) => scenario[key].Origin;
@@ -48,5 +48,5 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
     protected double Number(string key) => scenario[key].Value.Number;
 
     /// <summary>Returns the value of a key as YAML, for messages.</summary>
-    protected string Written(string key) => scenario[key].Value.Yaml;
+    protected string GetYaml(string key) => scenario[key].Value.Yaml;
 }

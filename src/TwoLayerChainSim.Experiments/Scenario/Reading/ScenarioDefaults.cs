@@ -36,21 +36,21 @@ internal sealed class ScenarioDefaults
     /// <summary>
     /// Returns the environment's value for a key; null if it has none, or if a written key disables it.
     /// </summary>
-    public EnvironmentValue? OfEnvironment(ScenarioKey key)
+    public EnvironmentValue? FindEnvironmentValue(ScenarioKey key)
     {
         var value = _isOfFirstRelease ? null : _environment.Find(key.Path);
         return value is not null && value.Unless.All(other => GetWrittenText(other) is null) ? value : null;
     }
 
     /// <summary>Returns the text of the value that an omitted key takes.</summary>
-    public string Of(ScenarioKey key)
+    public string GetText(ScenarioKey key)
     {
         if (key.Path == EnvironmentKey)
         {
             return _environment.Name;
         }
 
-        var replacement = _isOfFirstRelease ? key.Before : OfEnvironment(key)?.Value;
+        var replacement = _isOfFirstRelease ? key.Before : FindEnvironmentValue(key)?.Value;
         return replacement ?? key.Default;
     }
 

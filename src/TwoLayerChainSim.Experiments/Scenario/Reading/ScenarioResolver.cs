@@ -20,8 +20,8 @@ internal static class ScenarioResolver
     {
         var failed = new HashSet<string>();
         var defaults = new ScenarioDefaults(ScenarioKeys.Table, written);
-        var scenario = new ResolvedScenario(Values(ScenarioKeys.All, written, diagnostics, failed, defaults));
-        scenario = failed.Count == 0 ? DependentDefaults.In(scenario) : scenario;
+        var scenario = new ResolvedScenario(ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults));
+        scenario = failed.Count == 0 ? DependentDefaults.Apply(scenario) : scenario;
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();
         new ProgramRules(scenario, failed, diagnostics).Check();
@@ -35,7 +35,7 @@ internal static class ScenarioResolver
     /// <param name="written">The written value of each key; null for a key that is not set.</param>
     /// <param name="failed">The set to which the invalid keys are added.</param>
     /// <param name="defaults">The values of omitted keys; null for the keys' own defaults.</param>
-    public static ImmutableArray<ResolvedValue> Values(
+    public static ImmutableArray<ResolvedValue> ParseValues(
         ImmutableArray<ScenarioKey> keys, IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics,
         HashSet<string> failed,
         ScenarioDefaults? defaults = null)
@@ -50,10 +50,10 @@ internal static class ScenarioResolver
                 failed.Add(key.Path);
             }
 
-            value ??= ParseDefault(parser, key, defaults?.Of(key) ?? key.Default);
+            value ??= ParseDefault(parser, key, defaults?.GetText(key) ?? key.Default);
             values.Add(new ResolvedValue(key, value, given?.Origin ?? ValueOrigin.Default)
             {
-                Environment = given is null ? defaults?.OfEnvironment(key) : null,
+                Environment = given is null ? defaults?.FindEnvironmentValue(key) : null,
             });
 
             // Later keys need these two values in order to be parsed.

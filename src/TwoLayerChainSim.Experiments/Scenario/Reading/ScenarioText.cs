@@ -19,9 +19,10 @@ internal static class ScenarioText
     public static string? LoadOrShipped(string file, bool isGame, DiagnosticList diagnostics)
     {
         var localCopy = $"{file}.yaml";
-        if (ShippedScenario.For(file, isGame) is not { } shipped)
+        if (ShippedScenario.Find(file, isGame) is not { } shipped)
         {
-            return Load(file, diagnostics, File.Exists(localCopy) ? localCopy : ShippedScenario.Closest(file, isGame));
+            return Load(
+                file, diagnostics, File.Exists(localCopy) ? localCopy : ShippedScenario.FindClosestName(file, isGame));
         }
 
         // A changed local copy must not be silently replaced by the built-in scenario.

@@ -12,7 +12,7 @@ internal static class ScenarioWork
     private const int BytesPerValue = 4;
 
     /// <summary>The largest training set that is generated.</summary>
-    public const double MostGeneratedSamples = 1e6;
+    public const double MaxGeneratedSamples = 1e6;
 
     /// <summary>
     /// The models in memory per device: its update, the previous episode's update, and the one in training.

@@ -7,7 +7,7 @@ internal static class Suggestion
     /// Returns the closest of <paramref name="known"/>; null if more than about a third of the word differs.
     /// </summary>
     /// <param name="known">Words that exist, in order of preference.</param>
-    public static string? For(string word, IEnumerable<string> known)
+    public static string? FindClosest(string word, IEnumerable<string> known)
     {
         if (word.Length is 0 or > 100)
         {

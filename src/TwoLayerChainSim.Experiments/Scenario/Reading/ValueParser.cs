@@ -68,7 +68,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return Reject(key, node);
         }
 
-        if (NumberText.Objection(number) is { } reason)
+        if (NumberText.FindProblem(number) is { } reason)
         {
             return Reject(key, node, reason);
         }
@@ -76,14 +76,14 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         var unit = key.Dimension!.Units.FirstOrDefault(unit => unit.Symbol == symbol);
         if (unit is null)
         {
-            var meant = symbol.Length == 0 ? null : UnitHint.For(symbol, key.Dimension);
+            var meant = symbol.Length == 0 ? null : UnitHint.Suggest(symbol, key.Dimension);
             return Reject(
                 key, node, symbol.Length == 0 ? "the unit is missing" : $"unknown unit of {key.Dimension.Name}",
                 meant is null ? null : $"{number} {meant}");
         }
 
         // Convert from the text that config.yaml will contain, so that reading that file gives the same bits.
-        var written = NumberText.Shortest(double.Parse(number, CultureInfo.InvariantCulture) + 0.0);
+        var written = NumberText.FormatShortest(double.Parse(number, CultureInfo.InvariantCulture) + 0.0);
         var value = unit.ToSi(written, TimeUnitSeconds) + 0.0;
         if (value < ParseQuantityBound(key, key.Minimum) || value > ParseQuantityBound(key, key.Maximum))
         {
@@ -106,10 +106,11 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseNumber(ScenarioKey key, TextNode node, bool isWhole)
     {
-        if (NumberText.Objection(node.Value) is { } objection)
+        if (NumberText.FindProblem(node.Value) is { } objection)
         {
             return Reject(
-                key, node, objection, key.Kind == KeyKind.WholeOrWord ? Suggestion.For(node.Value, [key.Unset]) : null);
+                key, node, objection,
+                key.Kind == KeyKind.WholeOrWord ? Suggestion.FindClosest(node.Value, [key.Unset]) : null);
         }
 
         if (isWhole && !WholeNumber().IsMatch(node.Value))
@@ -120,7 +121,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         var value = double.Parse(node.Value, CultureInfo.InvariantCulture) + 0.0;
         return value < ParseNumberBound(key.Minimum) || value > ParseNumberBound(key.Maximum)
             ? Reject(key, node, "out of range")
-            : new ScenarioValue(NumberText.Shortest(value), NumberText.Shortest(value), value, Items: []);
+            : new ScenarioValue(NumberText.FormatShortest(value), NumberText.FormatShortest(value), value, Items: []);
     }
 
     private ScenarioValue? ParseBoolean(ScenarioKey key, TextNode node) => node.Value switch
@@ -146,10 +147,10 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         {
             return Reject(
                 key, node, key.Objection(node.Value),
-                Suggestion.For(node.Value, key.Choices.Select(choice => choice.Name)));
+                Suggestion.FindClosest(node.Value, key.Choices.Select(choice => choice.Name)));
         }
 
-        diagnostics.Renamed(node.Origin, key.Path, renamed);
+        diagnostics.WarnRenamed(node.Origin, key.Path, renamed);
         return CreateWord(renamed.Name);
     }
 
@@ -250,7 +251,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     {
         var name =
             folder is null || Path.IsPathRooted(node.Value) ? Path.GetFileName(path) : node.Value.Replace('\\', '/');
-        if (InputFiles.HashOf(name, RecordedFiles) is { } sha256)
+        if (InputFiles.FindHash(name, RecordedFiles) is { } sha256)
         {
             var found = InputFiles.Find(Path.GetDirectoryName(path)!, Path.GetFileName(path), sha256)
                 ?? InputFiles.Find(folder ?? ".", node.Value, sha256);

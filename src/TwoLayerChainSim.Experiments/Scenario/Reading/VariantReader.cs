@@ -50,7 +50,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
                 diagnostics.Error(
                     origin, "", $"found '{TextNode.Printable(text)}'",
                     $"\"NAME: key=value, key=value\", \"NAME:\" for no change, or a name from {Variant.Key}",
-                    Suggestion.For(text, own.Value.Variants.Select(variant => variant.Name)));
+                    Suggestion.FindClosest(text, own.Value.Variants.Select(variant => variant.Name)));
             }
         }
 
@@ -109,7 +109,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         }
         else if (parser.Parse(key with { Kind = KeyKind.Text }, name, null) is { } text)
         {
-            _variants.Add(new(Variant.IdOf(text.Text, _variants), text.Text, changes));
+            _variants.Add(new(Variant.CreateId(text.Text, _variants), text.Text, changes));
             _yaml.Add($"{text.Yaml}: {_variants[^1].Settings}");
         }
     }

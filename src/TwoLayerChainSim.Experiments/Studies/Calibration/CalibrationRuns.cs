@@ -71,7 +71,7 @@ internal sealed class CalibrationRuns(
     /// <summary>
     /// Returns the trial number of a set of constants. The first set, the scenario's own values, is trial 0.
     /// </summary>
-    public int TrialOf(ImmutableArray<FitConstant> constants)
+    public int GetTrialNumber(ImmutableArray<FitConstant> constants)
     {
         var name = string.Join(
             ',', constants.Where(one => one.Value != scenario[one.Key.Path].Value.Number).Select(one => one.Phrase));
@@ -97,8 +97,8 @@ internal sealed class CalibrationRuns(
                 var read = scenario.With([.. row.Keys, .. constants.Select(constant => constant.Override)]);
                 var line = file.Rows.First(first => first.Setup == row.Setup).Line;
                 SweptValue[] swept =
-                    [new SweptValue(Columns[0], $"{TrialOf(constants)}"), new SweptValue(Columns[1], $"{line}")];
-                return Study.OfScheme(read.Scenario ?? throw new InputException(read.Diagnostics)).Runs()
+                    [new SweptValue(Columns[0], $"{GetTrialNumber(constants)}"), new SweptValue(Columns[1], $"{line}")];
+                return Study.FromScenario(read.Scenario ?? throw new InputException(read.Diagnostics)).PlanRuns()
                     .Select(run => run with
                     {
                         Key = new RunKey(scenario.Name, run.Key.Scheme, swept, run.Key.Replication, run.Key.Seed)
@@ -111,7 +111,7 @@ internal sealed class CalibrationRuns(
     private IReadOnlyList<DataSource> Execute(
         PlannedRun[] runs, Func<RunKey, bool> isDone, Action<ReplicationResult> keep)
     {
-        var (data, factories) = Preparation.Of(scenario, runs, settings.Calendar, programs);
+        var (data, factories) = Preparation.Create(scenario, runs, settings.Calendar, programs);
         new RunBatch(factories, runs, progress).Execute(isDone, keep, settings.Threads, cancellation);
         cancellation.ThrowIfCancellationRequested();
         return data;

@@ -105,7 +105,8 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
             var next = constants;
             foreach (var ((index, _), count) in free.Zip(steps))
             {
-                next = next.SetItem(index, next[index].At(next[index].Value + (count * Math.Abs(next[index].Step))));
+                next = next.SetItem(
+                    index, next[index].WithValue(next[index].Value + (count * Math.Abs(next[index].Step))));
             }
 
             if (ComputeErrors(next).L2Norm() < now.L2Norm())
@@ -123,7 +124,7 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     private Vector<double> ComputeEffect(ImmutableArray<FitConstant> constants, int index)
     {
         var constant = constants[index];
-        var moved = constant.At(constant.Value + constant.Step);
+        var moved = constant.WithValue(constant.Value + constant.Step);
         var change =
             (ComputeErrors(constants.SetItem(index, moved)) - ComputeErrors(constants))
                 * (constant.Step / (moved.Value - constant.Value));

@@ -24,9 +24,10 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
             return $"It takes at least {MinRows} rows to tell a wrong model from scatter.";
         }
 
-        var trends = Keys.Where(key => ScenarioKeys.Of(key).Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole)
-            .Select(key => (Key: key, Rank: CorrelateWithErrors(key)))
-            .Where(trend => Math.Abs(trend.Rank) >= MinRankCorrelation).ToArray();
+        var trends =
+            Keys.Where(key => ScenarioKeys.Get(key).Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole)
+                .Select(key => (Key: key, Rank: CorrelateWithErrors(key)))
+                .Where(trend => Math.Abs(trend.Rank) >= MinRankCorrelation).ToArray();
         string[] patterns =
         [
             .. DescribeCommonSign(),

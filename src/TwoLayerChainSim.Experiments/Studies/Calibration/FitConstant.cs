@@ -30,8 +30,8 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     }
 
     /// <summary>The value in scenario syntax, with its unit.</summary>
-    public string Text => IsTime && Value < 1 ? $"{NumberText.Shortest(Round(Value * 1e3, 12))} ms"
-        : $"{NumberText.Shortest(Round(Value, 12))} {Key.Dimension?.SiUnit}".TrimEnd();
+    public string Text => IsTime && Value < 1 ? $"{NumberText.FormatShortest(Round(Value * 1e3, 12))} ms"
+        : $"{NumberText.FormatShortest(Round(Value, 12))} {Key.Dimension?.SiUnit}".TrimEnd();
 
     /// <summary>The value and its key, worded for a sentence.</summary>
     public string Phrase => Array.Find(Usual, usual => usual.Key == Key.Path).Words is { } words
@@ -49,7 +49,7 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
         ResolvedScenario scenario, MeasuredFile file, IReadOnlyList<string> named)
     {
         var keys = named.Count > 0
-            ? named.Select(ScenarioKeys.NameOf).Distinct()
+            ? named.Select(ScenarioKeys.GetCurrentName).Distinct()
             : Usual.Select(usual => usual.Key).Except(file.Keys);
         return [.. keys.Select(key => Create(scenario, file, key))];
     }
@@ -57,7 +57,7 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     /// <summary>
     /// Returns a copy with another value, rounded to three significant digits and clamped to the range.
     /// </summary>
-    public FitConstant At(double value) =>
+    public FitConstant WithValue(double value) =>
         this with
         {
             Value =
@@ -73,7 +73,7 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
             new([new ScenarioDiagnostic(Severity.Error, new("--fit"), path, problem, Suggestion: suggestion)]);
         if (!ScenarioKeys.IsKey(path))
         {
-            throw Error("unknown key", Suggestion.For(path, ScenarioKeys.All.Select(known => known.Path)));
+            throw Error("unknown key", Suggestion.FindClosest(path, ScenarioKeys.All.Select(known => known.Path)));
         }
 
         var (key, value, _) = scenario[path];

@@ -47,7 +47,7 @@ internal sealed class MeasuredFile
             throw Error(1, "", "found no header; start the file with metric,value,unit");
         }
 
-        _columns = [.. lines[header].Cells.Select(name => ScenarioKeys.NameOf(name.ToLowerInvariant()))];
+        _columns = [.. lines[header].Cells.Select(name => ScenarioKeys.GetCurrentName(name.ToLowerInvariant()))];
         CheckColumns(lines[header].Number);
         var body = lines[(header + 1)..];
         if (body.Count is 0 or > MaxRows)
@@ -123,10 +123,10 @@ internal sealed class MeasuredFile
             {
                 throw Error(
                     line, name, "unknown column", "metric, value, unit, fit, note and scenario keys",
-                    Suggestion.For(name, OwnColumns.Concat(ScenarioKeys.All.Select(key => key.Path))));
+                    Suggestion.FindClosest(name, OwnColumns.Concat(ScenarioKeys.All.Select(key => key.Path))));
             }
 
-            if (ScenarioKeys.IsKey(name) && ScenarioKeys.Of(name).Kind == KeyKind.Command)
+            if (ScenarioKeys.IsKey(name) && ScenarioKeys.Get(name).Kind == KeyKind.Command)
             {
                 throw Error(line, name, "measurements cannot name a program; set it in the scenario");
             }
@@ -171,7 +171,7 @@ internal sealed class MeasuredFile
             _ => throw Error(line, "fit", $"found '{Cell("fit")}'", "yes, no or an empty cell"),
         };
         return new MeasuredRow(
-            line, metric, unit.ToSi(NumberText.Shortest(value), 0), unit, isFitted,
+            line, metric, unit.ToSi(NumberText.FormatShortest(value), 0), unit, isFitted,
             [
                 .. Keys.Where(key => Cell(key).Length > 0)
                     .Select(key => new ScenarioOverride(key, Cell(key), $"{Path}:{line}")),
@@ -185,7 +185,7 @@ internal sealed class MeasuredFile
             return [new Unit("1"), new Unit("%", -2)];
         }
 
-        return Dimension.OfQuantity($"1 {metric.Unit}") is { } dimension && dimension.SiUnit == metric.Unit
+        return Dimension.FindByQuantity($"1 {metric.Unit}") is { } dimension && dimension.SiUnit == metric.Unit
             ? dimension.Units
             : [new Unit(metric.Unit)];
     }
@@ -199,7 +199,7 @@ internal sealed class MeasuredFile
         {
             throw Error(
                 line, "metric", $"found '{name}'", "a metric of metrics.csv, such as delay or client_wait",
-                Suggestion.For(name, MetricCatalog.OfRuns.Select(metric => metric.Name)));
+                Suggestion.FindClosest(name, MetricCatalog.RunMetrics.Select(metric => metric.Name)));
         }
     }
 }

@@ -24,7 +24,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
             Source = list.Length == 0 ? $"{origin}" : $"{origin}: {list}",
         };
         var keyCount = axis.Keys.Length;
-        if (axis.Values.FirstOrDefault(value => axis.Parts(value).Length != keyCount) is { } invalid)
+        if (axis.Values.FirstOrDefault(value => axis.SplitValue(value).Length != keyCount) is { } invalid)
         {
             throw CreateError(invalid, $"{keyCount} values joined by +, one for each of {axis.Key}");
         }
@@ -43,7 +43,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         return this with
         {
             Key = string.Join('+', keys),
-            Values = [.. Values.Select(value => string.Join('+', Parts(value).Zip(keys, RenameChoice)))],
+            Values = [.. Values.Select(value => string.Join('+', SplitValue(value).Zip(keys, RenameChoice)))],
             Remarks = [.. remarks.Sorted()],
         };
 
@@ -60,7 +60,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
                 return word;
             }
 
-            remarks.Renamed(origin, key, renamed);
+            remarks.WarnRenamed(origin, key, renamed);
             return renamed.Name;
         }
     }
@@ -77,7 +77,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
 
     /// <summary>Parses the scenario's axes for the command <c>sweep</c>.</summary>
     /// <exception cref="InputException">An axis is invalid.</exception>
-    public static ImmutableArray<Axis> OfSweep(ResolvedScenario scenario) =>
+    public static ImmutableArray<Axis> FromSweep(ResolvedScenario scenario) =>
         [
             .. scenario.Settings.Sweep.Axes.Select(
                 axis => Parse(axis, scenario["sweep.axes"].Origin, "sweep.axes").RequireVariable()),
@@ -87,7 +87,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     public ImmutableArray<string> Keys => [.. Key.Split('+')];
 
     /// <summary>Splits a value into one part per key.</summary>
-    internal string[] Parts(string value) => Keys.Length == 1 ? [value] : value.Split('+');
+    internal string[] SplitValue(string value) => Keys.Length == 1 ? [value] : value.Split('+');
 
     /// <summary>Matches a comma outside square brackets.</summary>
     [GeneratedRegex(@",\s*(?![^\[]*\])")]
@@ -100,7 +100,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     public Axis? Column { get; init; }
 
     /// <summary>Creates an axis whose values are the items of the scenario key <paramref name="list"/>.</summary>
-    internal static Axis Of(string key, ResolvedScenario scenario, string list) =>
+    internal static Axis FromList(string key, ResolvedScenario scenario, string list) =>
         new(key, scenario[list].Value.Items) { Source = $"{scenario[list].Origin}: {list}" };
 
     /// <summary>
@@ -109,7 +109,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     public ImmutableArray<Variant> Variants { get; private init; } = [];
 
     /// <summary>Creates an axis of the scenario's variants; null if it has none.</summary>
-    public static Axis? OfVariants(ResolvedScenario scenario) =>
+    public static Axis? FromVariants(ResolvedScenario scenario) =>
         scenario.Settings.Compare.Variants is { IsEmpty: false } variants
             ? new("scheme", [.. variants.Select(variant => variant.Id)])
             {
@@ -121,11 +121,11 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// <summary>
     /// Creates the axis of compared designs: the scenario's variants, or else the schemes in a list key.
     /// </summary>
-    public static Axis OfCurves(ResolvedScenario scenario, string list) =>
-        OfVariants(scenario) ?? Of("scheme", scenario, list);
+    public static Axis FromDesigns(ResolvedScenario scenario, string list) =>
+        FromVariants(scenario) ?? FromList("scheme", scenario, list);
 
     /// <summary>Returns the variant with the given id; null for an ordinary value.</summary>
-    public Variant? VariantOf(string value) => Variants.FirstOrDefault(variant => variant.Id == value);
+    public Variant? FindVariant(string value) => Variants.FirstOrDefault(variant => variant.Id == value);
 
     /// <summary>Returns a copy restricted to the given values.</summary>
     public Axis Only(IEnumerable<string> values) => this with { Values = [.. values] };

@@ -19,7 +19,7 @@ internal static class Comparison
     public const string MalfunctioningNodes = "attacks.malfunctioning-mec-nodes";
 
     /// <summary>The prefix of the purpose of a what-if study, followed by the what-if's id.</summary>
-    public const string If = "if-";
+    public const string WhatIfPrefix = "if-";
 
     private const string EnvironmentKey = "environment";
     private const string PaperEnvironment = "feng2022";
@@ -28,24 +28,24 @@ internal static class Comparison
     private const int WhatIfReplications = 3;
 
     /// <summary>Plans all runs. With several incentives, it plans only their comparison.</summary>
-    public static IReadOnlyList<PlannedRun> Runs(ResolvedScenario scenario)
+    public static IReadOnlyList<PlannedRun> PlanRuns(ResolvedScenario scenario)
     {
         var compare = scenario.Settings.Compare;
-        var schemes = Axis.OfCurves(scenario, "compare.accuracy-schemes");
+        var schemes = Axis.FromDesigns(scenario, "compare.accuracy-schemes");
         if (compare.Incentives.Length > 1)
         {
-            var incentives = Axis.Of("incentive", scenario, "compare.incentives");
-            return new Study(ApplyDefence(scenario), [schemes, incentives], scenario.Settings.Replications).Runs();
+            var incentives = Axis.FromList("incentive", scenario, "compare.incentives");
+            return new Study(ApplyDefence(scenario), [schemes, incentives], scenario.Settings.Replications).PlanRuns();
         }
 
-        var edge = AtEdge(scenario);
+        var edge = MoveToEdge(scenario);
         var defended = ApplyDefence(edge);
         ImmutableArray<PlannedRun> delays = compare is { HasEdge: true, StatedDelays: true }
             ? [.. PlanDelayPanel(ApplyPaperConditions(scenario), "stated"), .. PlanDelayPanel(defended, "all")]
-            : Delay(defended).Runs();
+            : Delay(defended).PlanRuns();
         return
         [
-            .. scenario.Trains ? Accuracy(defended, schemes).Runs() : [],
+            .. scenario.Trains ? Accuracy(defended, schemes).PlanRuns() : [],
             .. delays,
             .. scenario.Trains ? PlanMalfunctionCost(defended, schemes) : [],
             .. compare.WhatIf.SelectMany(change => PlanWhatIf(edge, change)),
@@ -56,7 +56,7 @@ internal static class Comparison
     /// Moves a scenario from the paper's environment to that of <c>compare.edge</c>. A scenario with an incentive is
     /// not moved, because its deadlines are absolute times.
     /// </summary>
-    public static ResolvedScenario AtEdge(ResolvedScenario scenario) =>
+    public static ResolvedScenario MoveToEdge(ResolvedScenario scenario) =>
         scenario.Settings is { Compare.HasEdge: true, Incentive: "none" }
             && scenario[EnvironmentKey].Value.Text == PaperEnvironment
             ? scenario.Changed(new ScenarioOverride(EnvironmentKey, scenario.Settings.Compare.Edge, "compare.edge"))
@@ -84,8 +84,8 @@ internal static class Comparison
         return new Study(
             WithoutTraining(scenario, [new(MalfunctioningNodes, "0"), .. network]),
             [
-                Axis.OfCurves(scenario, "compare.delay-schemes"),
-                Axis.Of("network.devices-per-mec", scenario, "compare.delay-devices"),
+                Axis.FromDesigns(scenario, "compare.delay-schemes"),
+                Axis.FromList("network.devices-per-mec", scenario, "compare.delay-devices"),
                 .. compare.StatedDelays ? [new Axis("delays", ["stated", "all"])] : ReadOnlySpan<Axis>.Empty,
             ],
             compare.DelayReplications)
@@ -99,7 +99,7 @@ internal static class Comparison
     {
         // A variant that sets the number of malfunctions itself cannot have it varied.
         var affected =
-            SelectAttacked(scenario, schemes).Where(id => schemes.VariantOf(id)?.Sets(MalfunctioningNodes) != true);
+            SelectAttacked(scenario, schemes).Where(id => schemes.FindVariant(id)?.Sets(MalfunctioningNodes) != true);
         schemes = schemes.Only(affected);
         if (scenario.Settings.World.Attacks.MalfunctioningMecNodes == 0)
         {
@@ -109,21 +109,21 @@ internal static class Comparison
         var malfunctions = new Axis(MalfunctioningNodes, ["0", scenario[MalfunctioningNodes].Value.Yaml]);
         var replications = scenario.Settings.Compare.DelayReplications;
         return new Study(WithoutTraining(scenario), [schemes, malfunctions], replications) { Purpose = Malfunctions }
-            .Runs();
+            .PlanRuns();
     }
 
     /// <summary>Returns the compared designs except the ideal reference, which ignores attacks.</summary>
     private static IEnumerable<string> SelectAttacked(ResolvedScenario scenario, Axis schemes) =>
         schemes.Values.Where(id =>
-            !SchemeCatalog.Find(schemes.VariantOf(id) is { } variant
-                ? scenario.As(variant).Settings.Scheme
+            !SchemeCatalog.Find(schemes.FindVariant(id) is { } variant
+                ? scenario.WithVariant(variant).Settings.Scheme
                 : id).IgnoresAttacks);
 
     /// <summary>Plans the delay study for one value of the setting <c>delays</c>, which is its last axis.</summary>
     private static ImmutableArray<PlannedRun> PlanDelayPanel(ResolvedScenario scenario, string delays)
     {
         var both = Delay(scenario);
-        return (both with { Axes = [.. both.Axes[..^1], both.Axes[^1].Only([delays])] }).Runs();
+        return (both with { Axes = [.. both.Axes[..^1], both.Axes[^1].Only([delays])] }).PlanRuns();
     }
 
     /// <summary>
@@ -141,11 +141,12 @@ internal static class Comparison
     /// </summary>
     private static ImmutableArray<PlannedRun> PlanWhatIf(ResolvedScenario scenario, Variant change)
     {
-        var trains = change.Sets("learning.mode") && scenario.As(change).Trains;
-        var study = trains ? Accuracy(scenario, Axis.OfCurves(scenario, "compare.accuracy-schemes")) : Delay(scenario);
+        var trains = change.Sets("learning.mode") && scenario.WithVariant(change).Trains;
+        var study =
+            trains ? Accuracy(scenario, Axis.FromDesigns(scenario, "compare.accuracy-schemes")) : Delay(scenario);
         var lastValues =
             study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source));
-        var changed = ApplyDefence(study.Base.Changed(lastValues).As(change));
+        var changed = ApplyDefence(study.Base.Changed(lastValues).WithVariant(change));
         var rivals = study.Axes[0].Only(SelectAttacked(scenario, study.Axes[0]));
         if (rivals.Values.Length < 2 || (trains && !scenario.Trains))
         {
@@ -155,7 +156,7 @@ internal static class Comparison
         var replications = change.Sets("replications")
             ? changed.Settings.Replications
             : Math.Min(WhatIfReplications, study.Replications);
-        return new Study(changed, [rivals], replications) { Purpose = If + change.Id }.Runs();
+        return new Study(changed, [rivals], replications) { Purpose = WhatIfPrefix + change.Id }.PlanRuns();
     }
 
     /// <summary>

@@ -12,7 +12,7 @@ internal sealed class MapStudy
     {
         X = ParseAxis("map.x");
         Y = ParseAxis("map.y");
-        Between = Axis.OfVariants(scenario) ?? ParseAxis("map.between");
+        Between = Axis.FromVariants(scenario) ?? ParseAxis("map.between");
         if (Between.Values.Length < 2)
         {
             throw new InputException($"{Between.Source}: found one value; allowed: two or more that compete");
@@ -22,7 +22,7 @@ internal sealed class MapStudy
         var common = scenario.Settings.Map.By == MapGoal.Accuracy
             ? scenario
             : scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario!;
-        Runs = new Study(common, [X, Y, Between], scenario.Settings.Replications).Runs();
+        Runs = new Study(common, [X, Y, Between], scenario.Settings.Replications).PlanRuns();
 
         Axis ParseAxis(string key)
         {

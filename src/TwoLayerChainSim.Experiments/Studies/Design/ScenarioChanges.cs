@@ -13,7 +13,7 @@ internal static class ScenarioChanges
             RequireValid(scenario.With(changes));
 
     /// <summary>Returns the scenario with the settings of a variant applied.</summary>
-    public static ResolvedScenario As(this ResolvedScenario scenario, Variant variant) =>
+    public static ResolvedScenario WithVariant(this ResolvedScenario scenario, Variant variant) =>
         RequireValid(scenario.WithChanges(variant.Changes, []));
 
     private static ResolvedScenario RequireValid(ScenarioReadResult read) =>

@@ -26,7 +26,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
 
     private readonly StressSettings _stress = scenario.Settings.Stress;
 
-    private readonly Axis _schemes = Axis.OfCurves(scenario, "stress.schemes");
+    private readonly Axis _schemes = Axis.FromDesigns(scenario, "stress.schemes");
 
     /// <summary>The requested numbers of Byzantine MEC nodes that do not exceed the network size.</summary>
     private readonly int[] _byzantine =
@@ -53,8 +53,8 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     }
 
     private ImmutableArray<PlannedRun> PlanTrials(string committee, params ImmutableArray<Axis> axes) =>
-        new Study(scenario, axes, Replications: 1) { Trials = point => TrialPoint.Of(committee, point.Settings) }
-            .Runs();
+        new Study(scenario, axes, Replications: 1) { Trials = point => TrialPoint.Create(committee, point.Settings) }
+            .PlanRuns();
 
     /// <summary>
     /// Plans the first scheme with every number of malfunctioning MEC nodes, and the others with the scenario's number.
@@ -75,12 +75,12 @@ internal sealed class StressPlan(ResolvedScenario scenario)
                 _schemes.Only(schemes),
                 new("attacks.malfunctioning-mec-nodes", nodes) { Column = new(ByzantineMecNodes, nodes) },
                 new("attacks.malicious-fraction",
-                    [.. _stress.MaliciousDevices.Select(share => NumberText.Shortest(share / 100.0))])
+                    [.. _stress.MaliciousDevices.Select(share => NumberText.FormatShortest(share / 100.0))])
                 {
                     Column = new(MaliciousDevices, [.. _stress.MaliciousDevices.Select(Format)]),
                 },
             ],
-            _stress.Replications).Runs();
+            _stress.Replications).PlanRuns();
     }
 
     /// <summary>Plans training of the first scheme for each misbehaviour, targeted group and number of nodes.</summary>
@@ -100,7 +100,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
                     Column = new(Taken, [.. _stress.Taken.Select(Format)]),
                 },
             ],
-            _stress.Replications).Runs()
+            _stress.Replications).PlanRuns()
         select run;
 
     /// <summary>
@@ -120,7 +120,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
         var nodes = malfunctions ? taken : world.Attacks.MalfunctioningMecNodes;
         var share = isMalicious ? Math.Min(1, (double)taken / world.DevicesPerMec) : world.Attacks.MaliciousFraction;
         return $"[{{kind: {kind}, on: {FaultKeys.Word(target)}, "
-            + $"{extent}}}]+{Format(nodes)}+{NumberText.Shortest(share)}";
+            + $"{extent}}}]+{Format(nodes)}+{NumberText.FormatShortest(share)}";
     }
 
     /// <summary>Formats each item as a one-element YAML list, because the swept keys take lists.</summary>

@@ -17,7 +17,8 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     public bool Trains => Trials is null && Scenario.Trains;
 
     /// <summary>Whether the run belongs to a what-if, which repeats a comparison with one assumption changed.</summary>
-    public bool IsWhatIf => Key.ValueOf(Study.PurposeColumn).StartsWith(Comparison.If, StringComparison.Ordinal);
+    public bool IsWhatIf =>
+        Key.GetSweptValue(Study.PurposeColumn).StartsWith(Comparison.WhatIfPrefix, StringComparison.Ordinal);
 }
 
 /// <summary>A full factorial experiment: a scenario run at every combination (point) of its axes' values.</summary>
@@ -41,11 +42,11 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     internal Func<ResolvedScenario, TrialPoint>? Trials { get; init; }
 
     /// <summary>Creates a study of the scenario's own scheme, without axes.</summary>
-    internal static Study OfScheme(ResolvedScenario scenario) => new(scenario, [], scenario.Settings.Replications);
+    internal static Study FromScenario(ResolvedScenario scenario) => new(scenario, [], scenario.Settings.Replications);
 
     /// <summary>Plans every run. The first axis changes slowest.</summary>
     /// <exception cref="InputException">A point is not a valid scenario, or is listed twice.</exception>
-    internal ImmutableArray<PlannedRun> Runs()
+    internal ImmutableArray<PlannedRun> PlanRuns()
     {
         // A place identifies a point: it holds the index of a value on each axis.
         IEnumerable<ImmutableArray<int>> places = [[]];
@@ -76,7 +77,7 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     }
 
     private Variant? FindVariant(ImmutableArray<int> place) =>
-        Axes.Select((axis, i) => axis.VariantOf(axis.Values[place[i]])).OfType<Variant>().FirstOrDefault();
+        Axes.Select((axis, i) => axis.FindVariant(axis.Values[place[i]])).OfType<Variant>().FirstOrDefault();
 
     /// <summary>
     /// Applies a point's variant and axis values to the base scenario. They must not set the same key.
@@ -86,7 +87,7 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
         var values = new List<ScenarioOverride>();
         foreach (var (axis, index) in Axes.Zip(place).Where(pair => pair.First.Variants.IsEmpty))
         {
-            var parts = axis.Parts(axis.Values[index]);
+            var parts = axis.SplitValue(axis.Values[index]);
             values.AddRange(axis.Keys.Zip(parts, (key, value) => new ScenarioOverride(key, value, axis.Source)));
         }
 
@@ -107,7 +108,7 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     {
         var swept = GetSweptValues(point, place);
         var trials = Trials?.Invoke(point);
-        var size = trials is null ? WorkEstimate.Of(point) : WorkEstimate.OfTrials(point, trials);
+        var size = trials is null ? WorkEstimate.EstimateRun(point) : WorkEstimate.EstimateTrials(point, trials);
         var scheme = trials?.Committee ?? FindVariant(place)?.Id ?? point.Settings.Scheme;
         return Enumerable.Range(0, Replications)
             .Select(replication => new RunKey(Base.Name, scheme, swept, replication, Base.Seed))
@@ -141,14 +142,15 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     /// </summary>
     private static string FormatCell(ResolvedValue value)
     {
-        var text = value.Key.Kind == KeyKind.Quantity ? NumberText.Shortest(value.Value.Number) : value.Value.Yaml;
+        var text =
+            value.Key.Kind == KeyKind.Quantity ? NumberText.FormatShortest(value.Value.Number) : value.Value.Yaml;
         if (NameRule.IsValue(text))
         {
             return text;
         }
 
         var words = NonAlphanumeric().Replace(text, "-").Trim('-');
-        return words.Length > 0 ? words[..Math.Min(words.Length, NameRule.MostCharacters)] : "none";
+        return words.Length > 0 ? words[..Math.Min(words.Length, NameRule.MaxLength)] : "none";
     }
 
     [GeneratedRegex("[^A-Za-z0-9]+")]

@@ -15,7 +15,7 @@ internal sealed record TrialPoint(
     string Committee, MisbehaviourEntry Misbehaviour, int ByzantineMecNodes, int MaliciousDevices, int Trials)
 {
     /// <summary>Creates the point from the first item of each list in the scenario's <c>stress</c> section.</summary>
-    public static TrialPoint Of(string committee, ScenarioSettings settings)
+    public static TrialPoint Create(string committee, ScenarioSettings settings)
     {
         var stress = settings.Stress;
         var world = settings.World;
@@ -48,7 +48,7 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
     private readonly bool _hasLocalCommittees = ConsensusCatalog.Find(schemes.LocalConsensus).Committee is not null;
 
     /// <summary>Runs all trials of a point and counts their outcomes.</summary>
-    public TrialReport Try(TrialPoint point, Action trialDone, CancellationToken cancellation)
+    public TrialReport Run(TrialPoint point, Action trialDone, CancellationToken cancellation)
     {
         var trials = new CommitteeTrials(options, schemes, point.Misbehaviour);
         var outcomeCounts = new int[Enum.GetValues<TrialEnd>().Length];
@@ -60,7 +60,7 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
         }
 
         var size = point.Committee == TrialCommittees.Gmuc ? options.MecNodes : options.ShardSize;
-        var (voters, harmful) = LeastHarmful(schemes.Gmuc.Consensus, size, point.Misbehaviour);
+        var (voters, harmful) = CountMinimumHarmful(schemes.Gmuc.Consensus, size, point.Misbehaviour);
 
         // The closed form applies to a single committee only.
         var isSingleCommittee = point.Committee != TrialCommittees.Episode;
@@ -85,7 +85,8 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
     /// With v voters and a quorum of Q, v - Q + 1 Byzantine voters can block every quorum. Two quorums overlap in at
     /// least 2Q - v voters, so that many equivocating voters can cause conflicting decisions.
     /// </remarks>
-    internal static (int Voters, int Harmful) LeastHarmful(string protocol, int members, MisbehaviourEntry misbehaviour)
+    internal static (int Voters, int Harmful) CountMinimumHarmful(
+        string protocol, int members, MisbehaviourEntry misbehaviour)
     {
         var committee = ConsensusCatalog.FindCommittee(protocol);
         var voters = committee.Voters(members);

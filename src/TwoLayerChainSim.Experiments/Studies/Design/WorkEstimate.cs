@@ -26,7 +26,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     public double Seconds => SharingSeconds + (Events / EventsPerSecond) + (TrainedSamples / SamplesPerSecond);
 
     /// <summary>Estimates one run of the scenario's scheme.</summary>
-    public static WorkEstimate Of(ResolvedScenario scenario)
+    public static WorkEstimate EstimateRun(ResolvedScenario scenario)
     {
         var plan = new EpisodePlan(
             scenario.Settings.World,
@@ -51,7 +51,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     }
 
     /// <summary>Estimates all consensus trials of a point.</summary>
-    public static WorkEstimate OfTrials(ResolvedScenario scenario, TrialPoint point)
+    public static WorkEstimate EstimateTrials(ResolvedScenario scenario, TrialPoint point)
     {
         var world = scenario.Settings.World;
         var schemes = scenario.Settings.Schemes.TwoLayer;

@@ -12,7 +12,7 @@ internal sealed record TraceSpan(string Words, string Kind, string Resource, Sim
 internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IReadOnlyCollection<string> wanted)
 {
     /// <summary>The maximum number of spans. Trace viewers cannot open more.</summary>
-    public const int MostSpans = 300_000;
+    public const int MaxSpans = 300_000;
 
     private readonly List<TraceSpan> _spans = [];
     private readonly Dictionary<CausalStep, int> _spanIndexes = [];
@@ -34,13 +34,13 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
             return;
         }
 
-        var words = names.Of(cause);
+        var words = names.Describe(cause);
         if (wanted.Count > 0 && !wanted.Any(word => MentionsNode(words, word)))
         {
             return;
         }
 
-        if (_spans.Count == MostSpans)
+        if (_spans.Count == MaxSpans)
         {
             LeftOut++;
             return;
@@ -50,8 +50,8 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
         var kind = new Cause(cause.Resource.What);
         _spans.Add(new TraceSpan(
             words,
-            Kind: names.Of(kind),
-            Resource: names.Of(cause.Resource),
+            Kind: names.Describe(kind),
+            Resource: names.Describe(cause.Resource),
             begin,
             End: step.At,
             Follows: FindPredecessor(step.Before)));

@@ -64,13 +64,13 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
     /// <summary>
     /// Returns the first family that matches a cause; null for an unknown cause, such as one of a user's scheme.
     /// </summary>
-    public static CauseKind? Of(Cause cause) =>
+    public static CauseKind? Find(Cause cause) =>
         Array.Find(
             All, kind => kind.Phrases.Any(phrase => cause.What?.Contains(phrase, StringComparison.Ordinal) == true));
 
     /// <summary>
     /// Returns the name for all resources of a kind, which completes "with instant"; null for an unknown kind.
     /// </summary>
-    public static string? PluralOf(Cause resource) =>
+    public static string? FindPlural(Cause resource) =>
         Array.Find(Resources, known => resource.What!.StartsWith(known.Start, StringComparison.Ordinal)).Plural;
 }

@@ -16,7 +16,7 @@ internal sealed partial class CauseNames(SimulatedWorld world)
         world.Topology.Cells.ToLookup(cell => cell.BackboneNode, cell => cell.Id);
 
     /// <summary>Describes a cause. A cause without node numbers stands for all causes of its kind.</summary>
-    public string Of(Cause cause)
+    public string Describe(Cause cause)
     {
         if (cause.What is null)
         {
@@ -46,21 +46,21 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     /// <summary>
     /// Describes the what-if change that tests a suspected bottleneck, such as "with instant relaying".
     /// </summary>
-    public string Condition(Suspect suspect)
+    public string DescribeChange(Suspect suspect)
     {
         if (!suspect.IsKind)
         {
-            return $"with {Of(suspect.Resource)} at median speed";
+            return $"with {Describe(suspect.Resource)} at median speed";
         }
 
-        return CauseKind.PluralOf(suspect.Resource) is { } plural
+        return CauseKind.FindPlural(suspect.Resource) is { } plural
             ? $"with instant {plural}"
-            : $"if {Of(suspect.Resource)} took no time";
+            : $"if {Describe(suspect.Resource)} took no time";
     }
 
     /// <summary>Returns, for each placeholder of a template, a function that maps a cause to a ledger node.</summary>
     /// <returns>Functions that give a negative number for nodes not on the map: routers, clients and miners.</returns>
-    public ImmutableArray<Func<Cause, int>> NodesIn(string words) =>
+    public ImmutableArray<Func<Cause, int>> CreateNodeLocators(string words) =>
         [.. Placeholder().Matches(words).Select(CreateLocator)];
 
     private Func<Cause, int> CreateLocator(Match place)

@@ -11,10 +11,10 @@ internal sealed record Explanation(
     string Scheme, EpisodeReport Episode, CriticalPath? Path, ImmutableArray<Saving> Savings, CauseNames Names);
 
 /// <summary>The difference that one change makes to an episode, found by running it again.</summary>
-/// <param name="If">The description of the change, e.g. <c>if no MEC node malfunctioned</c>.</param>
+/// <param name="Condition">The description of the change, e.g. <c>if no MEC node malfunctioned</c>.</param>
 /// <param name="Time">The time saved; negative if the episode becomes longer.</param>
 /// <param name="Resource">The resource whose speed changed; the default value if a fault was removed instead.</param>
-internal sealed record Saving(string If, SimDuration Time, Cause Resource);
+internal sealed record Saving(string Condition, SimDuration Time, Cause Resource);
 
 /// <summary>The analysis of why an episode of one replication took as long as it did.</summary>
 /// <remarks>
@@ -30,11 +30,11 @@ internal sealed class Explainer(
     /// Creates the explainer of a scenario's first replication, after the checks that precede any study.
     /// </summary>
     /// <exception cref="InputException">A run is too large or cannot be built from the scenario.</exception>
-    public static Explainer Of(ResolvedScenario scenario)
+    public static Explainer Create(ResolvedScenario scenario)
     {
         using var programs = new LearningPrograms(CancellationToken.None);
         scenario = programs.Introduce(scenario);
-        Preparation.Of(scenario, Study.OfScheme(scenario).Runs());
+        Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns());
         return new Explainer(scenario, replication: 0);
     }
 
@@ -49,14 +49,14 @@ internal sealed class Explainer(
         var (explained, path, first) = FindLongestEpisode(number, task, cancellation);
         var names = new CauseNames(first.World);
         var start = explained.EndedAt - explained.Delay.Total;
-        var suspects = path is null ? [] : Suspects.Of(path, first.World.Simulator.Causes!.MeanSeconds);
+        var suspects = path is null ? [] : Suspects.Find(path, first.World.Simulator.Causes!.MeanSeconds);
 
         // List the what-if runs: faster resources, then removed faults.
         var whatIfs = new List<WhatIf>();
         foreach (var suspect in suspects.Where(suspect => suspect.IsKind || !areKindsEnough))
         {
             var change = new ResourceChange(suspect.Resource, suspect.Factor, start);
-            whatIfs.Add(new WhatIf(names.Condition(suspect), suspect.Resource, change, ChangeWorld: null));
+            whatIfs.Add(new WhatIf(names.DescribeChange(suspect), suspect.Resource, change, ChangeWorld: null));
         }
 
         foreach (var (condition, changeWorld) in ListFaultRemovals(explained.Episode))
@@ -80,7 +80,7 @@ internal sealed class Explainer(
     /// <summary>
     /// Returns the critical path of an episode; null if the chain of causes does not reach its start.
     /// </summary>
-    public CriticalPath? PathOf(int number, int task, CancellationToken cancellation) =>
+    public CriticalPath? FindCriticalPath(int number, int task, CancellationToken cancellation) =>
         FindLongestEpisode(number, task, cancellation).Path;
 
     /// <summary>

@@ -56,7 +56,8 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
 
         if (!_series.TryGetValue(cause.What!, out var series))
         {
-            series = new Series(CauseKind.Of(cause)?.Activity ?? Activity.Other, Names.NodesIn(cause.What!));
+            series =
+                new Series(CauseKind.Find(cause)?.Activity ?? Activity.Other, Names.CreateNodeLocators(cause.What!));
             _series[cause.What!] = series;
         }
 

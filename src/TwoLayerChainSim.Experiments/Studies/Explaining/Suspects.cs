@@ -33,7 +33,7 @@ internal static class Suspects
     /// Returns slow resources on and off the critical path, and the kinds that take most of the path.
     /// </summary>
     /// <param name="meanSeconds">The mean duration of each recorded cause.</param>
-    public static ImmutableArray<Suspect> Of(CriticalPath path, IReadOnlyDictionary<Cause, double> meanSeconds)
+    public static ImmutableArray<Suspect> Find(CriticalPath path, IReadOnlyDictionary<Cause, double> meanSeconds)
     {
         var medians =
             meanSeconds.GroupBy(mean => mean.Key.What, mean => mean.Value).ToDictionary(kind => kind.Key!, Median);

@@ -29,7 +29,7 @@ internal static class BackboneFile
 
     /// <summary>Returns a remark for each key that the loaded network overrides; none for a full mesh.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
-    public static IReadOnlyDictionary<string, string> Precedence(ResolvedScenario scenario)
+    public static IReadOnlyDictionary<string, string> DescribeOverriddenKeys(ResolvedScenario scenario)
     {
         var hasPlaces = scenario.Settings.World.Backbone.HasPlaces;
         var delays = $"not used: {(hasPlaces ? "backbone.round-trips" : "backbone.file")} gives the delays";

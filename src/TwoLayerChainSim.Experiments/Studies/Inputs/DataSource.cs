@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed record DataSource(string Name, DigitData Images)
 {
     /// <summary>Returns the settings that, with the seed, determine the images. Equal tuples mean equal data.</summary>
-    internal static (DigitData?, ImageOrigin, string?, string, int, int) IdentityOf(ResolvedScenario scenario)
+    internal static (DigitData?, ImageOrigin, string?, string, int, int) GetIdentity(ResolvedScenario scenario)
     {
         var learning = scenario.Settings.World.Learning;
         return (

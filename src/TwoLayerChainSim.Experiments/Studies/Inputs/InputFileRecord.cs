@@ -22,7 +22,7 @@ internal static class InputFileRecord
             .Select(setting => (Name: setting.Value.FileName, Path: setting.Value.Text))
             .Where(file => file.Name.Length > 0)
             .Distinct()
-            .Select(file => InputFiles.Item(file.Name, file.Path));
+            .Select(file => InputFiles.CreateItem(file.Name, file.Path));
         var programItems = scenarios.Select(findProgramItem).OfType<string>();
         string[] items = [.. fileItems.Union(programItems).Order(StringComparer.Ordinal)];
         return items.Length == 0 ? scenario : scenario.With(CreateOverride(items)).Scenario!;

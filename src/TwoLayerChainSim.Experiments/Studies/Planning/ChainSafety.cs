@@ -17,7 +17,7 @@ internal sealed record ChainSafety(
 {
     /// <summary>Computes the fault tolerance of a scenario; null for a scheme in which MEC nodes do not vote.</summary>
     /// <param name="shared">The sizes of the chains that tasks share; empty if each task has its own chain.</param>
-    public static ChainSafety? Of(ResolvedScenario scenario, ImmutableArray<int> shared)
+    public static ChainSafety? Compute(ResolvedScenario scenario, ImmutableArray<int> shared)
     {
         var world = scenario.Settings.World;
         var entry = SchemeCatalog.Find(scenario.Settings.Scheme).Committees

@@ -107,7 +107,7 @@ internal static class OperatorQuestion
             $"A plan for {scenario.Settings.Plan.Devices:N0} devices on {scenario.Settings.World.MecNodes:N0} sites");
 
     /// <summary>Describes the assumptions of an expanded question in one sentence.</summary>
-    public static string Setup(ResolvedScenario scenario)
+    public static string DescribeSetup(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
         var devices = world.Tasks * world.CellsPerTask * world.DevicesPerMec;
@@ -123,7 +123,7 @@ internal static class OperatorQuestion
         [
             Invariant(
                 $"{devices:N0} devices on {world.MecNodes} sites in {tasks}"),
-            $"a model of {Size(ScenarioWork.Parameters(world.Learning))}",
+            $"a model of {FormatModelSize(ScenarioWork.Parameters(world.Learning))}",
             $"radio and phones of {Text("environment")}",
             links,
             $"{Text("gmuc.consensus")} among the sites",
@@ -137,7 +137,7 @@ internal static class OperatorQuestion
     }
 
     /// <summary>Formats the size of a model with this number of parameters in kB or MB.</summary>
-    public static string Size(double parameters)
+    public static string FormatModelSize(double parameters)
     {
         var kilobytes = parameters * ChainOptions.ModelBits(1) / 8e3;
         return kilobytes < 1000 ? Invariant($"{kilobytes:0.#} kB") : Invariant($"{kilobytes / 1000:0.##} MB");
@@ -171,7 +171,7 @@ internal static class OperatorQuestion
         var placed = RequireValid(scenario.With(Assume(scenario, NetworkAssumptions))).Scenario!;
         try
         {
-            BackboneFile.Precedence(placed);
+            BackboneFile.DescribeOverriddenKeys(placed);
             return placed;
         }
         catch (InputException)

@@ -97,7 +97,7 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
 
     /// <summary>Returns a copy that is marked as rejected, with the most fundamental reason that applies.</summary>
     /// <param name="missed">The reason of the most clearly missed target, used if no other reason applies.</param>
-    public PlanCandidate RefusedFor(string missed) =>
+    public PlanCandidate Reject(string missed) =>
         this with { Verdict = PlanVerdict.Refused, Reason = FindFundamentalReason() ?? missed };
 
     private string? FindFundamentalReason()

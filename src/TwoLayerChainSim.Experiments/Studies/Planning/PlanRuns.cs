@@ -45,7 +45,7 @@ internal sealed class PlanRuns(
         {
             return null;
         }
-        catch (Exception exception) when (ReplicationResult.IsOfTheRun(exception))
+        catch (Exception exception) when (ReplicationResult.EndsOnlyItsRun(exception))
         {
             return ReplicationResult.Failed(key, exception);
         }
@@ -57,7 +57,7 @@ internal sealed class PlanRuns(
     public bool HasFailed(int candidate) => _hasFailed[candidate];
 
     /// <summary>Enumerates a candidate's runs from a replication on, until one fails or the budget ends.</summary>
-    public IEnumerable<PlanSample> From(int candidate, int replication)
+    public IEnumerable<PlanSample> EnumerateFrom(int candidate, int replication)
     {
         while ((_used[candidate].GetValueOrDefault(replication) ?? Consume(candidate, replication)) is { } sample)
         {
@@ -73,7 +73,7 @@ internal sealed class PlanRuns(
             return null;
         }
 
-        var key = keys[candidate].At(replication);
+        var key = keys[candidate].WithReplication(replication);
         if ((folder.Find(key) ?? ExecuteAndStore(candidate, key)) is not { } run)
         {
             _budget.IsCancelled = true;
@@ -87,7 +87,7 @@ internal sealed class PlanRuns(
             return null;
         }
 
-        var sample = PlanSample.Of(run);
+        var sample = PlanSample.FromResult(run);
         _used[candidate][replication] = sample;
         return sample;
     }
@@ -99,7 +99,8 @@ internal sealed class PlanRuns(
     {
         if (!_computedAhead.ContainsKey(key))
         {
-            RunKey[] next = [.. Enumerable.Range(key.Replication, Math.Min(threads, _budget.Left)).Select(key.At)];
+            RunKey[] next =
+                [.. Enumerable.Range(key.Replication, Math.Min(threads, _budget.Left)).Select(key.WithReplication)];
             var results = ParallelLoop.Array(
                 next.Length, i => Attempt(next[i], () => make(candidate, next[i])), small: 1, threads);
             foreach (var made in results.OfType<ReplicationResult>())

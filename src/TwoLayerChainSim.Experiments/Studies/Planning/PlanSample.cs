@@ -34,11 +34,11 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     public ImmutableArray<(string Stage, double Seconds)> Stages { get; init; } = [];
 
     private static readonly ImmutableArray<Metric<EpisodeReport>> AllStages =
-        [.. MetricCatalog.OfEpisodes.Where(metric => metric.Stage.Length > 0)];
+        [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
 
     /// <summary>Executes a run and returns its run-level measurements, without rows for single episodes.</summary>
     /// <param name="asked">The delay quantiles that the targets need, in addition to the usual load metrics.</param>
-    public static ReplicationResult Make(
+    public static ReplicationResult Execute(
         RunKey key, SchemeRun run, ImmutableArray<Metric<LoadReport>> asked, CancellationToken cancellation)
     {
         var reports = new List<EpisodeReport>();
@@ -57,7 +57,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         IEnumerable<double> delays;
         if (run.Load is { } load)
         {
-            ofRun = [.. Measurement.Of(LoadMetrics.All.Union(asked), load)];
+            ofRun = [.. Measurement.Collect(LoadMetrics.All.Union(asked), load)];
             delays = load.Delays.Select(delay => delay.TotalSeconds);
         }
         else
@@ -80,7 +80,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     }
 
     /// <summary>Extracts the sample from the result of a finished run.</summary>
-    public static PlanSample Of(ReplicationResult run)
+    public static PlanSample FromResult(ReplicationResult run)
     {
         double ValueOf(Metric metric) =>
             run.Measurements.Where(number => number.Metric == metric).Select(number => number.Value).FirstOrDefault()

@@ -47,7 +47,8 @@ internal sealed class PlanSearch(
     {
         var guess = Guess();
         _trials = [.. Enumerable.Range(0, count).Select(k => new Trial(
-            [.. demands.Select(demand => new Bet(demand.Least, demand.Slack))], ComputeErrorShare(k, guess)))];
+            [.. demands.Select(demand => new SequentialMeanTest(demand.Least, demand.Slack))],
+            ComputeErrorShare(k, guess)))];
         // The candidate that is tested as a possible answer, and how far to jump if it is too close to call.
         var seek = Math.Min(guess, count - 1);
         var step = 1;

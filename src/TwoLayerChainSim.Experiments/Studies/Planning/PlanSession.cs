@@ -80,18 +80,18 @@ internal sealed class PlanSession
         {
             for (var k = 0; k < Math.Min(FirstLook, _tried.Length); k++)
             {
-                var key = _candidates[_tried[k]].Key.At(round);
+                var key = _candidates[_tried[k]].Key.WithReplication(round);
                 var factory = _study.Factories[_tried[k]];
                 var began = _clock.GetTimestamp();
                 var cpuBefore = Environment.CpuUsage.TotalTime;
-                if (PlanRuns.Attempt(key, () => _study.Make(factory, key, _cancellation))
+                if (PlanRuns.Attempt(key, () => _study.Execute(factory, key, _cancellation))
                     is { CensoredBecause: null } run)
                 {
                     // Other programs inflate the wall time, and the JIT compiler's threads inflate the processor time.
                     var wallSeconds = _clock.GetElapsedTime(began).TotalSeconds;
                     var cpuSeconds = (Environment.CpuUsage.TotalTime - cpuBefore).TotalSeconds;
                     _forecast.AddTime(k, Math.Min(wallSeconds, cpuSeconds));
-                    _forecast.Add(k, PlanSample.Of(run));
+                    _forecast.Add(k, PlanSample.FromResult(run));
                 }
             }
         }
@@ -140,7 +140,7 @@ internal sealed class PlanSession
             }
         }
 
-        IEnumerable<PlanSample> RunAndRecord(int k, int first) => runs.From(k, first).Select(run =>
+        IEnumerable<PlanSample> RunAndRecord(int k, int first) => runs.EnumerateFrom(k, first).Select(run =>
         {
             _forecast.Add(k, run);
             return ReportProgress(run);
@@ -181,15 +181,15 @@ internal sealed class PlanSession
 
     private IEnumerable<PlanSample> RunVariation(
         PlanCandidate candidate, PlanVariation variation, ResultFolder folder, int threads) =>
-        !_budget.IsCancelled && _study.Varied(candidate, variation) is var (first, factory)
-            ? new PlanRuns([first], (_, key) => _study.Make(factory, key, _cancellation), folder, threads, _budget)
-                .From(0, 0)
+        !_budget.IsCancelled && _study.PrepareVariation(candidate, variation) is var (first, factory)
+            ? new PlanRuns([first], (_, key) => _study.Execute(factory, key, _cancellation), folder, threads, _budget)
+                .EnumerateFrom(0, 0)
             : [];
 
     private ReplicationResult RunTimed(int k, RunKey key, int threads)
     {
         var start = _clock.GetTimestamp();
-        var result = _study.Make(_study.Factories[_tried[k]], key, _cancellation);
+        var result = _study.Execute(_study.Factories[_tried[k]], key, _cancellation);
         lock (_forecast)
         {
             _forecast.AddTime(k, _clock.GetElapsedTime(start).TotalSeconds / threads);
@@ -215,7 +215,7 @@ internal sealed class PlanSession
             candidates[place] = one switch
             {
                 _ when k == search.Best => one with { Verdict = PlanVerdict.Answer },
-                { Trial: { Meets: false } trial } => one.RefusedFor(_study.Targets[trial.Worst].Reason),
+                { Trial: { Meets: false } trial } => one.Reject(_study.Targets[trial.Worst].Reason),
                 _ => one with { Verdict = search.Best < k ? PlanVerdict.Dearer : PlanVerdict.Open },
             };
         }

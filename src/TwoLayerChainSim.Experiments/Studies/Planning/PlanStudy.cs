@@ -41,9 +41,9 @@ internal sealed class PlanStudy
         _settings = scenario.Settings.Plan;
         Axes = [.. _settings.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
         _prices = [.. _settings.Prices.Select(ParsePrice)];
-        var captures = _settings.Targets.Select(PlanTarget.Capture).OfType<double>().ToArray();
+        var captures = _settings.Targets.Select(PlanTarget.ParseCaptureLimit).OfType<double>().ToArray();
         _maxCapture = captures.Length > 0 ? captures.Min() : null;
-        Targets = [.. _settings.Targets.Where(text => PlanTarget.Capture(text) is null).Select(ParseTarget)];
+        Targets = [.. _settings.Targets.Where(text => PlanTarget.ParseCaptureLimit(text) is null).Select(ParseTarget)];
         if (Axes.IsEmpty || Targets.IsEmpty)
         {
             throw Axes.IsEmpty
@@ -59,11 +59,11 @@ internal sealed class PlanStudy
         // The sort is stable, so candidates with equal prices keep their order.
         Points =
         [
-            .. new Study(scenario, Axes, 1).Runs().OrderBy(ComputePrice)
+            .. new Study(scenario, Axes, 1).PlanRuns().OrderBy(ComputePrice)
                 .Select(run => run with { Key = run.Key with { Configuration = scenario.Configuration } }),
         ];
         Points = programs?.Introduce(Points) ?? Points;
-        _prepare = points => Preparation.Of(scenario, points, calendar, programs);
+        _prepare = points => Preparation.Create(scenario, points, calendar, programs);
         (Data, var factories) = _prepare(Points);
         Factories = [.. Points.Select(point => factories[point.Scenario])];
     }
@@ -104,7 +104,7 @@ internal sealed class PlanStudy
 
             if (OperatorQuestion.IsAsked(Scenario))
             {
-                yield return OperatorQuestion.Setup(Scenario);
+                yield return OperatorQuestion.DescribeSetup(Scenario);
             }
         }
     }
@@ -119,12 +119,12 @@ internal sealed class PlanStudy
         Points.First(point => point.Key == candidate.Key).Scenario;
 
     /// <summary>Executes one run.</summary>
-    public ReplicationResult Make(RunFactory factory, RunKey key, CancellationToken cancellation)
+    public ReplicationResult Execute(RunFactory factory, RunKey key, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
         try
         {
-            return PlanSample.Make(
+            return PlanSample.Execute(
                 key, factory.Create(key.Replication),
                 [.. Targets.Select(one => one.Shown).OfType<Metric<LoadReport>>()], cancellation);
         }
@@ -138,7 +138,7 @@ internal sealed class PlanStudy
     /// <summary>
     /// Prepares a changed candidate: its first run key and its run factory. Returns null if the change is invalid.
     /// </summary>
-    public (RunKey First, RunFactory Factory)? Varied(PlanCandidate candidate, PlanVariation variation)
+    public (RunKey First, RunFactory Factory)? PrepareVariation(PlanCandidate candidate, PlanVariation variation)
     {
         var original = candidate.Key;
         SweptValue[] swept = [.. original.Swept, new SweptValue(PlanVariation.Column, variation.Name)];
@@ -149,7 +149,7 @@ internal sealed class PlanStudy
         try
         {
             return ScenarioOf(candidate).With(variation.Changes).Scenario is { } changed
-                ? (key, _prepare([new PlannedRun(key, changed, WorkEstimate.Of(changed))]).Factories[changed])
+                ? (key, _prepare([new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed))]).Factories[changed])
                 : null;
         }
         catch (InputException)
@@ -168,10 +168,10 @@ internal sealed class PlanStudy
         var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
-            Safety = ChainSafety.Of(point.Scenario, []),
+            Safety = ChainSafety.Compute(point.Scenario, []),
             LimitSeconds = Targets.Min(target => target.LimitSeconds),
         };
-        if (Factories[k].Overload is { } overload)
+        if (Factories[k].OverloadReason is { } overload)
         {
             return candidate with { Verdict = PlanVerdict.LeftOut, Reason = overload };
         }
@@ -184,7 +184,7 @@ internal sealed class PlanStudy
         var bounds = shared.Bounds();
         var capacity = bounds.Sum(
             same => same.Chains * same.Bound.BlocksPerSecond * Math.Min(same.Bound.PartsPerBlock, tasks));
-        var safety = ChainSafety.Of(
+        var safety = ChainSafety.Compute(
             point.Scenario, [.. bounds.SelectMany(same => Enumerable.Repeat(same.Members, same.Chains))]);
         var isCaptureTooLikely =
             _maxCapture is { } allowed && !(shared.CaptureProbabilityOf(_settings.ByzantineMecNodes) <= allowed);
@@ -217,9 +217,9 @@ internal sealed class PlanStudy
     {
         string[] parts = [.. text.Split('=').Select(part => part.Trim())];
         return parts is [var written, var each]
-            && ScenarioKeys.NameOf(written) is var key && ScenarioKeys.IndexOf(key) is >= 0 and var index
+            && ScenarioKeys.GetCurrentName(written) is var key && ScenarioKeys.IndexOf(key) is >= 0 and var index
             && ScenarioKeys.All[index].Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole
-            && NumberText.Objection(each) is null && CsvNumbers.TryParse(each) is >= 0 and var price
+            && NumberText.FindProblem(each) is null && CsvNumbers.TryParse(each) is >= 0 and var price
                 ? (key, price)
                 : throw CreateError(
                     "plan.prices", $"found '{text}'",

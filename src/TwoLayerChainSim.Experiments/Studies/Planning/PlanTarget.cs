@@ -43,7 +43,7 @@ internal sealed partial record PlanTarget(
     public Demand Demand => new(Least, Math.Min(0.005, 0.1 * (1 - Least)));
 
     /// <summary>Parses <c>capture &lt;= p</c> and returns the probability p; null for any other text.</summary>
-    public static double? Capture(string text) =>
+    public static double? ParseCaptureLimit(string text) =>
         TargetPattern().Match(text) is { Success: true } match
         && (match.Groups["what"].Value, match.Groups["sign"].Value, match.Groups["unit"].Value) == ("capture", "<=", "")
             ? ParseNumber(match)

@@ -32,8 +32,8 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         double By(double factor) => areWorse ? factor : 1 / factor;
         ScenarioOverride Scaled(string key, double factor) =>
             new(key,
-                Invariant(
-                    $"{scenario[key].Value.Number * By(factor):0.#########} {ScenarioKeys.Of(key).Dimension!.SiUnit}"));
+                Invariant($"{scenario[key].Value.Number * By(factor):0.#########} ")
+                    + ScenarioKeys.Get(key).Dimension!.SiUnit);
         PlanVariation Of(string name, string what, string key, double factor, double unit, string symbol)
         {
             var now = scenario[key].Value.Number / unit;
@@ -47,7 +47,8 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
             var now = ScenarioWork.Parameters(world.Learning);
             yield return new(
                 "model-size",
-                $"a model of {OperatorQuestion.Size(now * By(4))} instead of {OperatorQuestion.Size(now)}",
+                $"a model of {OperatorQuestion.FormatModelSize(now * By(4))} instead of "
+                    + $"{OperatorQuestion.FormatModelSize(now)}",
                 new ScenarioOverride("learning.parameters", Invariant($"{Math.Ceiling(now * By(4))}")));
         }
 
@@ -65,6 +66,6 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         yield return new(
             "training", areWorse ? "10 times the training work" : "a tenth of the training work",
             new ScenarioOverride(
-                "devices.cycles-per-operation", NumberText.Shortest(world.Devices.CyclesPerOperation * By(10))));
+                "devices.cycles-per-operation", NumberText.FormatShortest(world.Devices.CyclesPerOperation * By(10))));
     }
 }

@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// </remarks>
 /// <param name="bets">One sequential test of the mean score for each target.</param>
 /// <param name="level">The maximum probability of a false verdict.</param>
-internal sealed class Trial(ImmutableArray<Bet> bets, double level)
+internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double level)
 {
-    public ImmutableArray<Bet> Bets => bets;
+    public ImmutableArray<SequentialMeanTest> Bets => bets;
 
     public int Runs => bets[0].Scores;
 
@@ -19,7 +19,7 @@ internal sealed class Trial(ImmutableArray<Bet> bets, double level)
     public bool HasFailed { get; set; }
 
     /// <summary>The index of the most clearly missed target.</summary>
-    public int Worst => Enumerable.Range(0, bets.Length).MaxBy(target => bets[target].Below);
+    public int Worst => Enumerable.Range(0, bets.Length).MaxBy(target => bets[target].MaxLowerWealth);
 
     /// <summary>Adds one run and updates the verdict. A verdict, once reached, is final.</summary>
     /// <param name="scores">The run's score for each target.</param>
@@ -38,11 +38,11 @@ internal sealed class Trial(ImmutableArray<Bet> bets, double level)
             return;
         }
 
-        if (mayPass && bets.All(bet => bet.Above >= 1 / level))
+        if (mayPass && bets.All(bet => bet.MaxUpperWealth >= 1 / level))
         {
             Meets = true;
         }
-        else if (bets.Any(bet => bet.Below >= bets.Length / level))
+        else if (bets.Any(bet => bet.MaxLowerWealth >= bets.Length / level))
         {
             // Any one target can reject the candidate, so the error probability is split between the targets.
             Meets = false;

@@ -100,7 +100,7 @@ internal sealed class LearningProgram(
             cancellation.ThrowIfCancellationRequested();
             if (_idle.Count > 0)
             {
-                var process = _idle.Find(candidate => candidate.Holds == model) ?? _idle[0];
+                var process = _idle.Find(candidate => candidate.HeldParameters == model) ?? _idle[0];
                 _idle.Remove(process);
                 return process;
             }
@@ -194,7 +194,7 @@ internal sealed class LearningProgram(
             var model = ProgramHello.Request(process, command).InitialModel;
             if (model.Length != _firstModel.Length)
             {
-                throw process.Failure(
+                throw process.CreateFailure(
                     ProgramHello.Activity,
                     $"its model has {_firstModel.Length} parameters with one seed and {model.Length} with another; "
                         + "fix its size");
@@ -219,7 +219,7 @@ internal sealed class LearningProgram(
         {
             if (_frozenChecksum is { } expected && ProgramHello.RequestFrozenChecksum(process) != expected)
             {
-                throw process.Failure(
+                throw process.CreateFailure(
                     ProgramHello.Activity,
                     "its frozen layers differ from process to process; import twolayerchain before you build net, "
                         + "so that their random weights are seeded");

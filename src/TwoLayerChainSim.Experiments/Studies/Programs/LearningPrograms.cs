@@ -70,7 +70,7 @@ internal sealed class LearningPrograms : IDisposable
             recorded = TargetedClasses.FitDefault(recorded, data.Train.ClassCount);
         }
 
-        return _introduced[scenario] = recorded.Knowing(facts);
+        return _introduced[scenario] = recorded.WithProgramFacts(facts);
     }
 
     /// <summary>Returns the runs with their programs introduced and their work estimated again.</summary>
@@ -185,7 +185,11 @@ internal sealed class LearningPrograms : IDisposable
         var scenario = Introduce(run.Scenario);
         return scenario == run.Scenario
             ? run
-            : run with { Scenario = scenario, Size = run.Trials is null ? WorkEstimate.Of(scenario) : run.Size };
+            : run with
+            {
+                Scenario = scenario,
+                Size = run.Trials is null ? WorkEstimate.EstimateRun(scenario) : run.Size,
+            };
     }
 
     private Entry GetOrStart(ResolvedScenario scenario)

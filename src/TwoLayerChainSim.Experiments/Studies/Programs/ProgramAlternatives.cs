@@ -19,7 +19,8 @@ internal static class ProgramAlternatives
     public static IEnumerable<ResolvedScenario> ListAxisValues(ResolvedScenario scenario, string key) =>
         from axis in ParseProgramAxes(scenario, key)
         from value in axis.Values
-        let changes = axis.Keys.Zip(axis.Parts(value), (name, part) => new ScenarioOverride(name, part, axis.Source))
+        let changes =
+            axis.Keys.Zip(axis.SplitValue(value), (name, part) => new ScenarioOverride(name, part, axis.Source))
         let changed = scenario.With(changes).Scenario
         where changed is not null
         select changed;

@@ -6,6 +6,6 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 internal sealed class ProgramException(string message) : Exception(message)
 {
     /// <summary>Returns the program failure that a simulation wrapped; any other exception is returned as is.</summary>
-    public static Exception Reason(Exception failure) =>
+    public static Exception Unwrap(Exception failure) =>
         failure is SimulationException { InnerException: ProgramException reason } ? reason : failure;
 }

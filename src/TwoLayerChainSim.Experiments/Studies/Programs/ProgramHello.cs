@@ -34,17 +34,18 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
     public static ProgramHello Request(ProgramProcess process, ProgramCommand command)
     {
-        process.Tell('H', Activity, ProgramRequests.Encode(Version));
-        var answer = process.Hear('H', Activity);
+        process.Send('H', Activity, ProgramRequests.Encode(Version));
+        var answer = process.ReceiveAnswer('H', Activity);
         int ReadInt(int offset) => BinaryPrimitives.ReadInt32LittleEndian(answer.AsSpan(offset));
         if (answer.Length < HeaderBytes)
         {
-            throw process.Failure(Activity, $"it answered {answer.Length} bytes");
+            throw process.CreateFailure(Activity, $"it answered {answer.Length} bytes");
         }
 
         if (ReadInt(0) != Version)
         {
-            throw process.Failure(Activity, $"it speaks version {ReadInt(0)} of the protocol, the simulator {Version}");
+            throw process.CreateFailure(
+                Activity, $"it speaks version {ReadInt(0)} of the protocol, the simulator {Version}");
         }
 
         var parameterCount = ReadInt(ParameterCountOffset);
@@ -53,14 +54,15 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount;
         if (parameterCount < 1 || trainCount < 0 || testCount < 0 || answer.Length != expectedBytes)
         {
-            throw process.Failure(Activity, $"it answered {answer.Length} bytes for {parameterCount} parameters");
+            throw process.CreateFailure(Activity, $"it answered {answer.Length} bytes for {parameterCount} parameters");
         }
 
         var model =
             MemoryMarshal.Cast<byte, float>(answer.AsSpan(HeaderBytes, parameterCount * sizeof(float))).ToArray();
         if (Array.FindIndex(model, value => !float.IsFinite(value)) is >= 0 and var index)
         {
-            throw process.Failure(Activity, $"parameter {index} of its model is {model[index]}; send only finite ones");
+            throw process.CreateFailure(
+                Activity, $"parameter {index} of its model is {model[index]}; send only finite ones");
         }
 
         var flags = ReadInt(FlagsOffset);
@@ -81,8 +83,8 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     public static uint RequestFrozenChecksum(ProgramProcess process)
     {
         var answer = new byte[sizeof(uint)];
-        process.Tell('F', Activity, []);
-        process.Hear('F', Activity, answer, vector: default);
+        process.Send('F', Activity, []);
+        process.ReceiveAnswer('F', Activity, answer, vector: default);
         return BinaryPrimitives.ReadUInt32LittleEndian(answer);
     }
 
@@ -91,7 +93,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         var testCount = labels.Length - trainCount;
         if (trainCount == 0 || testCount == 0)
         {
-            throw process.Failure(
+            throw process.CreateFailure(
                 Activity, $"it has {trainCount} training and {testCount} test samples; both need one at least");
         }
 

@@ -6,7 +6,9 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>One running process of a user's learning program, which answers requests over its standard streams.</summary>
+/// <summary>
+/// One running process of a user's learning program, which answers requests over its standard streams.
+/// </summary>
 /// <remarks>
 /// Requests and answers are frames: one byte for the kind, the body's length as an unsigned 32-bit number, and the
 /// body. All numbers are little-endian. One thread uses a process at a time, but any thread may call <see cref="End"/>.
@@ -68,8 +70,10 @@ internal sealed class ProgramProcess : IDisposable
     /// <summary>The data set that was last sent to the process; null if none was.</summary>
     public DigitData? Data { get; set; }
 
-    /// <summary>The parameter array that was last sent to the process, compared by reference; null if unknown.</summary>
-    public float[]? Holds { get; set; }
+    /// <summary>
+    /// The parameter array that was last sent to the process, compared by reference; null if unknown.
+    /// </summary>
+    public float[]? HeldParameters { get; set; }
 
     /// <summary>The number of the run for which the process aggregates; -1 for none.</summary>
     public long Run { get; set; } = -1;
@@ -81,7 +85,7 @@ internal sealed class ProgramProcess : IDisposable
     /// <param name="bytes">The start of the body.</param>
     /// <param name="vectors">The rest of the body.</param>
     /// <exception cref="ProgramException">The program exited or did not read the request in time.</exception>
-    public void Tell(
+    public void Send(
         char kind, string doing, ReadOnlySpan<byte> bytes, params ReadOnlySpan<ReadOnlyMemory<float>> vectors)
     {
         long length = bytes.Length;
@@ -112,7 +116,7 @@ internal sealed class ProgramProcess : IDisposable
         }
         catch (Exception exception) when (IsBrokenPipe(exception))
         {
-            throw Failure(doing, Exited);
+            throw CreateFailure(doing, Exited);
         }
         finally
         {
@@ -122,7 +126,7 @@ internal sealed class ProgramProcess : IDisposable
 
     /// <summary>Waits for an answer of any length and returns its body.</summary>
     /// <exception cref="ProgramException">The program exited, timed out or sent another kind of frame.</exception>
-    public byte[] Hear(char kind, string doing)
+    public byte[] ReceiveAnswer(char kind, string doing)
     {
         byte[] body = [];
         Receive(kind, doing, length =>
@@ -137,14 +141,15 @@ internal sealed class ProgramProcess : IDisposable
     /// <param name="bytes">Receives the start of the body.</param>
     /// <param name="vector">Receives the rest of the body.</param>
     /// <exception cref="ProgramException">The program exited, timed out or sent another kind or length.</exception>
-    public void Hear(char kind, string doing, byte[] bytes, Memory<float> vector)
+    public void ReceiveAnswer(char kind, string doing, byte[] bytes, Memory<float> vector)
     {
         var expected = bytes.Length + ((long)vector.Length * sizeof(float));
         Receive(kind, doing, length =>
         {
             if (length != expected)
             {
-                throw Failure(doing, $"it answered {length} bytes; {expected} are right for {vector.Length} parameters");
+                throw CreateFailure(
+                    doing, $"it answered {length} bytes; {expected} are right for {vector.Length} parameters");
             }
 
             _pipes.ReadExactly(bytes);
@@ -154,8 +159,10 @@ internal sealed class ProgramProcess : IDisposable
 
     /// <summary>Ends the program and returns an exception that describes a problem, with its last output.</summary>
     /// <param name="problem">A clause such as <c>it answered 3 bytes</c>.</param>
-    /// <exception cref="OperationCanceledException">The study was cancelled, so the program is not at fault.</exception>
-    public ProgramException Failure(string doing, string problem)
+    /// <exception cref="OperationCanceledException">
+    /// The study was cancelled, so the program is not at fault.
+    /// </exception>
+    public ProgramException CreateFailure(string doing, string problem)
     {
         _timeoutTimer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         if (problem == Exited && _family.Leader.WaitForExit(ExitTimeout))
@@ -249,7 +256,7 @@ internal sealed class ProgramProcess : IDisposable
             var length = BinaryPrimitives.ReadUInt32LittleEndian(header[1..]);
             if (header[0] != kind || length > Array.MaxLength)
             {
-                throw Failure(
+                throw CreateFailure(
                     doing,
                     $"its standard output, which belongs to the simulator, begins with '{ToPrintable(header)}'; "
                         + "import twolayerchain first, then what it prints goes to standard error");
@@ -259,7 +266,7 @@ internal sealed class ProgramProcess : IDisposable
         }
         catch (Exception exception) when (IsBrokenPipe(exception))
         {
-            throw Failure(doing, Exited);
+            throw CreateFailure(doing, Exited);
         }
         finally
         {

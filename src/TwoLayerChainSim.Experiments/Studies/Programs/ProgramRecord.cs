@@ -127,10 +127,10 @@ internal sealed class ProgramRecord(ResultLocation? location)
         try
         {
             return location is { Resume: true, Output: { } folder }
-                ? EarlierRun.In(folder, new DiskStore())?.Basis
+                ? EarlierRun.Read(folder, new DiskStore())?.Basis
                 : null;
         }
-        catch (Exception exception) when (FolderClaim.IsOfTheDisk(exception))
+        catch (Exception exception) when (FolderClaim.IsDiskError(exception))
         {
             // Opening the result folder reports the failure.
             return null;

@@ -34,7 +34,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     {
         var activity = $"start of episode {episode}";
         SendDataAndModel(process, model, activity);
-        process.Tell('E', activity, Encode(episode));
+        process.Send('E', activity, Encode(episode));
     }
 
     /// <summary>Trains a model and writes the change of its parameters to <c>task.Update</c>.</summary>
@@ -43,9 +43,9 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     {
         var activity = Describe(task);
         SendDataAndModel(process, start, activity);
-        process.Tell('T', activity, EncodeTraining(task, seed));
+        process.Send('T', activity, EncodeTraining(task, seed));
         var samplesUsed = new byte[sizeof(int)];
-        process.Hear('T', activity, samplesUsed, task.Update);
+        process.ReceiveAnswer('T', activity, samplesUsed, task.Update);
         return BinaryPrimitives.ReadInt32LittleEndian(samplesUsed);
     }
 
@@ -54,9 +54,9 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     public EvaluationResult Score(ProgramProcess process, float[] parameters, ReadOnlySpan<int> indices)
     {
         SendDataAndModel(process, parameters, Scoring);
-        process.Tell('S', Scoring, Encode([indices.Length, .. indices]));
+        process.Send('S', Scoring, Encode([indices.Length, .. indices]));
         var answer = new byte[2 * sizeof(double)];
-        process.Hear('S', Scoring, answer, vector: default);
+        process.ReceiveAnswer('S', Scoring, answer, vector: default);
         return new EvaluationResult(
             Accuracy: BinaryPrimitives.ReadDoubleLittleEndian(answer),
             MeanLoss: BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(sizeof(double))));
@@ -74,9 +74,9 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
         SendDataAndModel(process, model, activity);
         var senders = updates.SelectMany(update => new[] { update.Device, (int)update.Weight });
         var header = Encode([round.Run, round.Task, round.Episode, updates.Count, .. senders]);
-        process.Tell('A', activity, header, [.. updates.Select(update => update.Delta)]);
+        process.Send('A', activity, header, [.. updates.Select(update => update.Delta)]);
         var next = new float[facts.ParameterCount];
-        process.Hear('A', activity, [], next);
+        process.ReceiveAnswer('A', activity, [], next);
         return next;
     }
 
@@ -87,11 +87,11 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     {
         const string Activity = "measuring its operations";
         SendDataAndModel(process, start, Activity);
-        process.Tell('I', Activity, EncodeTraining(task, seed));
-        var answer = process.Hear('I', Activity);
+        process.Send('I', Activity, EncodeTraining(task, seed));
+        var answer = process.ReceiveAnswer('I', Activity);
         if (answer.Length < sizeof(double))
         {
-            throw process.Failure(Activity, $"it answered {answer.Length} bytes");
+            throw process.CreateFailure(Activity, $"it answered {answer.Length} bytes");
         }
 
         var text = Encoding.UTF8.GetString(answer.AsSpan(sizeof(double)));
@@ -113,14 +113,14 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
         {
             var (train, test) = data;
             var sizes = Encode(train.Count, test.Count, train.FeatureCount, train.ClassCount);
-            process.Tell('D', activity, [.. sizes, .. train.Pixels, .. train.Labels, .. test.Pixels, .. test.Labels]);
+            process.Send('D', activity, [.. sizes, .. train.Pixels, .. train.Labels, .. test.Pixels, .. test.Labels]);
             process.Data = data;
         }
 
-        if (process.Holds != parameters)
+        if (process.HeldParameters != parameters)
         {
-            process.Tell('M', activity, [], parameters);
-            process.Holds = parameters;
+            process.Send('M', activity, [], parameters);
+            process.HeldParameters = parameters;
         }
     }
 }

@@ -91,7 +91,7 @@ internal sealed class ProgramSelfCheck
 
         if (defect is not null)
         {
-            throw _process.Failure(Activity, defect);
+            throw _process.CreateFailure(Activity, defect);
         }
 
         if (trains)

@@ -69,7 +69,8 @@ internal sealed class ProgramSession(
                 _requests.Score(Process, parameters, indices: []) with { HasDiverged = HasDiverged(parameters) };
             if (result.Accuracy is < 0 or > 1)
             {
-                throw Process.Failure(ProgramRequests.Scoring, ProgramTrainer.DescribeInvalidAccuracy(result.Accuracy));
+                throw Process.CreateFailure(
+                    ProgramRequests.Scoring, ProgramTrainer.DescribeInvalidAccuracy(result.Accuracy));
             }
 
             return result is { HasDiverged: true, Accuracy: double.NaN }
@@ -119,7 +120,7 @@ internal sealed class ProgramSession(
         var samples = _requests.Train(Process, task, task.Stream.NextUInt64(), task.Start ?? globalModel);
         if (samples < 1)
         {
-            throw Process.Failure(ProgramRequests.Describe(task), $"it reports using {samples} samples");
+            throw Process.CreateFailure(ProgramRequests.Describe(task), $"it reports using {samples} samples");
         }
 
         RequireFinite(task.Update.Span, ProgramRequests.Describe(task));
@@ -131,7 +132,7 @@ internal sealed class ProgramSession(
     {
         if (!isUnderAttack && !TensorPrimitives.IsFiniteAll(answer))
         {
-            throw Process.Failure(activity, "its model is not finite; try a lower learning rate");
+            throw Process.CreateFailure(activity, "its model is not finite; try a lower learning rate");
         }
     }
 

@@ -69,7 +69,9 @@ internal sealed class ProgramTrainer(
         var isValid = TensorPrimitives.IsFiniteAll<float>(next)
             || HasDiverged(model.Parameters)
             || updates.Any(update => HasDiverged(update.Delta.Span));
-        return isValid ? next : throw process.Failure($"aggregation of episode {episode}", DescribeNonFinite(next));
+        return isValid
+            ? next
+            : throw process.CreateFailure($"aggregation of episode {episode}", DescribeNonFinite(next));
     }
 
     private static string DescribeNonFinite(float[] answer)
@@ -100,7 +102,7 @@ internal sealed class ProgramTrainer(
         var samples = _requests.Train(process, task, seed, start);
         if (samples < 1 || samples > task.Shard.Count)
         {
-            throw process.Failure(
+            throw process.CreateFailure(
                 ProgramRequests.Describe(task),
                 $"it reports using {samples} of {task.Shard.Count} samples; an integer that train returns is read as "
                     + "this number, so return nothing, or a loss as a float");
@@ -109,7 +111,7 @@ internal sealed class ProgramTrainer(
         var isValid = TensorPrimitives.IsFiniteAll<float>(task.Update.Span)
             || HasDiverged(start)
             || (isUnderAttack && IsFiniteFromInitialModel(process, task, seed));
-        return isValid ? samples : throw process.Failure(
+        return isValid ? samples : throw process.CreateFailure(
             ProgramRequests.Describe(task), $"{DescribeNonFinite(task.Update.ToArray())}; try a lower learning rate");
     }
 
@@ -144,7 +146,7 @@ internal sealed class ProgramTrainer(
 
         return hasDiverged
             ? ChanceLevel
-            : throw process.Failure(ProgramRequests.Scoring, DescribeInvalidAccuracy(result.Accuracy));
+            : throw process.CreateFailure(ProgramRequests.Scoring, DescribeInvalidAccuracy(result.Accuracy));
     }
 
     /// <summary>Returns whether an attack has driven a model or an update beyond any plausible size.</summary>

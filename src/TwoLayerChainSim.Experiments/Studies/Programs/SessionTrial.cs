@@ -15,8 +15,8 @@ internal static class SessionTrial
     /// <exception cref="ProgramException">The trial fails, or the answer is malformed.</exception>
     public static ProgramFacts Run(ProgramProcess process, ProgramFacts facts)
     {
-        process.Tell('Q', Activity, []);
-        var answer = process.Hear('Q', Activity);
+        process.Send('Q', Activity, []);
+        var answer = process.ReceiveAnswer('Q', Activity);
         try
         {
             using var json = JsonDocument.Parse(answer);
@@ -34,7 +34,7 @@ internal static class SessionTrial
         catch (Exception exception) when (
             exception is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
         {
-            throw process.Failure(Activity, $"its answer is not the expected JSON: {exception.Message}");
+            throw process.CreateFailure(Activity, $"its answer is not the expected JSON: {exception.Message}");
         }
     }
 

@@ -24,7 +24,7 @@ internal static class Overload
     /// Returns the reason for skipping a run, which states the capacity; null if there is no overload.
     /// </summary>
     /// <param name="run">A run that has not started.</param>
-    public static string? Of(SchemeRun run)
+    public static string? FindReason(SchemeRun run)
     {
         // A utilisation is the load divided by the capacity. Rounding removes floating-point error before the floor.
         double GetCapacity(double utilisation) =>
@@ -48,7 +48,7 @@ internal static class Overload
     /// <summary>
     /// Returns a warning if the load fills more than half of a link without overloading it; else null.
     /// </summary>
-    public static string? NearlyOf(SchemeRun run)
+    public static string? FindHeavyLoadWarning(SchemeRun run)
     {
         var (utilisation, link) = run.World.Backbone.BusiestWithLastingTraffic;
         var rate = run.World.Options.Transactions.Rate;
@@ -63,7 +63,7 @@ internal static class Overload
     public static bool IsReason(string reason) => reason.StartsWith(ReasonPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns one sentence per distinct overload, which lists the points that it affects.</summary>
-    public static IEnumerable<string> Findings(IEnumerable<ReplicationResult> results) =>
+    public static IEnumerable<string> Summarise(IEnumerable<ReplicationResult> results) =>
         from result in results
         where result.CensoredBecause is { } reason && IsReason(reason)
         group result.Run by result.CensoredBecause![ReasonPrefix.Length..] into runsWithReason
@@ -71,7 +71,7 @@ internal static class Overload
         select $"Overloaded and not run: {string.Join("; ", points)}. There {runsWithReason.Key}.";
 
     /// <summary>Creates the error for a study in which every point is overloaded.</summary>
-    public static InputException Refusal(ResolvedScenario point, string reason) => new(
+    public static InputException CreateError(ResolvedScenario point, string reason) => new(
     [
         new ScenarioDiagnostic(
             Severity.Error, point[Key].Origin, Key,

@@ -57,7 +57,7 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
 
         Directory.CreateDirectory(output);
         using var merged = new StoreStream(Store, Path.Combine(output, ReplicationJournal.FileName));
-        merged.Write(ReplicationJournal.Head(parts[0].Journal.Basis, parts[0].Journal.Build));
+        merged.Write(ReplicationJournal.EncodeHead(parts[0].Journal.Basis, parts[0].Journal.Build));
         foreach (var part in parts)
         {
             ReplicationJournal.Copy(
@@ -97,7 +97,7 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
             throw new InputException($"{file} lacks the command or the number of the part; copy the part again");
         }
 
-        var journal = EarlierRun.In(folder, Store) ?? throw new InputException($"{folder} has no runs");
+        var journal = EarlierRun.Read(folder, Store) ?? throw new InputException($"{folder} has no runs");
         return new PartFolder(folder, note, journal);
     }
 
@@ -121,8 +121,8 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
         }
 
         throw new InputException(
-            $"{Folder} was made by another build ({build.Beside(firstBuild)}) than {first.Folder} "
-            + $"({firstBuild.Beside(build)}), and their numbers may differ");
+            $"{Folder} was made by another build ({build.DescribeAgainst(firstBuild)}) than {first.Folder} "
+            + $"({firstBuild.DescribeAgainst(build)}), and their numbers may differ");
     }
 
     private static void RequireComplete(ImmutableArray<PartFolder> parts)

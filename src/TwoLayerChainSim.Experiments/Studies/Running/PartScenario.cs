@@ -63,13 +63,13 @@ internal static class PartScenario
             .Where(value => value.Key.Kind == KeyKind.Folder)
             .Select(value => new ScenarioOverride(value.Key.Path, value.Value.Text));
         return options.Concat(dataFolders).Where(IsUsableLocation)
-            .DistinctBy(option => ScenarioKeys.NameOf(option.Key));
+            .DistinctBy(option => ScenarioKeys.GetCurrentName(option.Key));
     }
 
     private static bool IsUsableLocation(ScenarioOverride option)
     {
-        var key = ScenarioKeys.NameOf(option.Key);
-        return ScenarioKeys.IsKey(key) && ScenarioKeys.Of(key).Kind switch
+        var key = ScenarioKeys.GetCurrentName(option.Key);
+        return ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Kind switch
         {
             KeyKind.File => File.Exists(option.Value),
             KeyKind.Folder => Directory.Exists(option.Value),

@@ -27,7 +27,7 @@ internal sealed record Preparation(
     /// <param name="calendar">The factory of each run's event calendar; null for the built-in calendar.</param>
     /// <param name="programs">The user's learning programs; null if no run will be executed.</param>
     /// <exception cref="InputException">A run is too large or cannot be built from the scenario.</exception>
-    public static Preparation Of(
+    public static Preparation Create(
         ResolvedScenario scenario,
         IReadOnlyList<PlannedRun> runs,
         Func<Engine.IEventCalendar>? calendar = null,
@@ -39,9 +39,9 @@ internal sealed record Preparation(
         var data = runs
             .Where(run => run.Trains && DataSource.IsKnown(run.Scenario))
             .Select(run => run.Scenario)
-            .DistinctBy(point => DataSource.IdentityOf(point))
+            .DistinctBy(point => DataSource.GetIdentity(point))
             .ToDictionary(
-                point => DataSource.IdentityOf(point),
+                point => DataSource.GetIdentity(point),
                 point => AttributeErrors(point, () => DataSource.Load(point), "learning.data-directory"));
 
         // Schemes in which every device trains can reuse each other's training results.
@@ -51,7 +51,7 @@ internal sealed record Preparation(
         var common = schemesThatTrainAll.Distinct().Count() > 1 ? new CommonTraining() : null;
 
         RunFactory CreateFactory(ResolvedScenario point) =>
-            new(point, data.GetValueOrDefault(DataSource.IdentityOf(point))?.Images, calendar, common, programs);
+            new(point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar, common, programs);
         var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(
             point => point, point => AttributeErrors(point, () => CreateFactory(point), "backbone.file"));
 
@@ -65,9 +65,9 @@ internal sealed record Preparation(
 
         if (schemeRuns.Length == runs.Count
             && schemeRuns is [{ Scenario: var firstPoint }, ..]
-            && schemeRuns.All(run => factories[run.Scenario].Overload is not null))
+            && schemeRuns.All(run => factories[run.Scenario].OverloadReason is not null))
         {
-            throw Overload.Refusal(firstPoint, factories[firstPoint].Overload!);
+            throw Overload.CreateError(firstPoint, factories[firstPoint].OverloadReason!);
         }
 
         return new Preparation([.. data.Values], factories);
@@ -80,12 +80,12 @@ internal sealed record Preparation(
     /// </remarks>
     private static void CheckPlacement(PlannedRun[] runs, Dictionary<ResolvedScenario, RunFactory> factories)
     {
-        foreach (var samePositions in runs.GroupBy(run => (run.Key.Replication, factories[run.Scenario].Sites)))
+        foreach (var samePositions in runs.GroupBy(run => (run.Key.Replication, factories[run.Scenario].PlacementKey)))
         {
             var largest = samePositions.MaxBy(run => run.Scenario.Settings.World.DevicesPerMec)!;
             bool Check()
             {
-                factories[largest.Scenario].CheckRoom(largest.Key.Replication);
+                factories[largest.Scenario].CheckPlacement(largest.Key.Replication);
                 return true;
             }
 
@@ -105,8 +105,8 @@ internal sealed record Preparation(
             () => factory.Create(replication: 0, change: change),
             "learning.samples-per-device",
             "learning.data-directory");
-        factory.Overload = Overload.Of(run);
-        factory.HeavyLoad = Overload.NearlyOf(run);
+        factory.OverloadReason = Overload.FindReason(run);
+        factory.HeavyLoadWarning = Overload.FindHeavyLoadWarning(run);
     }
 
     /// <summary>Runs a step, and converts an input error that names no scenario key into one that does.</summary>

@@ -46,7 +46,8 @@ internal sealed class RunBatch
     public static MetricTable Measure(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs, int threads)
     {
         var results = new ConcurrentBag<ReplicationResult>();
-        var batch = new RunBatch(Preparation.Of(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
+        var batch =
+            new RunBatch(Preparation.Create(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
         batch.Execute(isDone: _ => false, results.Add, threads, CancellationToken.None);
         if (results.FirstOrDefault(result => result.CensoredBecause is not null) is { } failed)
         {
@@ -91,7 +92,7 @@ internal sealed class RunBatch
 
     private void Execute(PlannedRun planned, Action<ReplicationResult> store, CancellationToken cancellation)
     {
-        if (planned.Trials is null && _factories[planned.Scenario].Overload is { } reason)
+        if (planned.Trials is null && _factories[planned.Scenario].OverloadReason is { } reason)
         {
             store(ReplicationResult.Censored(planned.Key, reason));
             return;
@@ -104,11 +105,11 @@ internal sealed class RunBatch
                 : RunScheme(planned, cancellation);
             store(result);
         }
-        catch (Exception exception) when (ReplicationResult.IsOfTheRun(exception))
+        catch (Exception exception) when (ReplicationResult.EndsOnlyItsRun(exception))
         {
             // Cancellation also ends the user's learning programs; the resulting error is not a failure of the run.
             cancellation.ThrowIfCancellationRequested();
-            store(ReplicationResult.Failed(planned.Key, ProgramException.Reason(exception)));
+            store(ReplicationResult.Failed(planned.Key, ProgramException.Unwrap(exception)));
         }
     }
 
@@ -136,8 +137,9 @@ internal sealed class RunBatch
             },
             _threadsPerRun);
         var targets = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
-        var load = run.Load is null ? [] : Measurement.Of(LoadMetrics.All, run.Load);
-        return ReplicationResult.Finished(planned.Key, [.. setUp, .. Measurement.Of(reports), .. targets, .. load]) with
+        var load = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
+        return ReplicationResult.Finished(
+            planned.Key, [.. setUp, .. Measurement.Collect(reports), .. targets, .. load]) with
         {
             Activity = RunActivity.Count(run),
             Ledgers = [.. verdicts],
@@ -168,7 +170,7 @@ internal sealed class RunBatch
         var run = _factories[planned.Scenario].CreateSetUp(planned.Key.Replication, topology);
         run.EpisodeCompleted += reports.Add;
         return run.Execute(cancellation).All(ledger => ledger.Problem is null)
-            ? reports.SelectMany(report => Measurement.OfTask(Metrics.SetUp, report))
+            ? reports.SelectMany(report => Measurement.CollectForTask(Metrics.SetUp, report))
             : [];
     }
 
@@ -216,8 +218,8 @@ internal sealed class RunBatch
     {
         var workPerTrial = planned.Work / point.Trials;
         var runner = _factories[planned.Scenario].CreateTrials();
-        var outcome = runner.Try(point, () => AddProgress(workPerTrial, planned), cancellation);
-        return ReplicationResult.Finished(planned.Key, [.. Measurement.Of(TrialMetrics.All, outcome)]);
+        var outcome = runner.Run(point, () => AddProgress(workPerTrial, planned), cancellation);
+        return ReplicationResult.Finished(planned.Key, [.. Measurement.Collect(TrialMetrics.All, outcome)]);
     }
 
     private void AddProgress(double work, PlannedRun planned)

@@ -42,9 +42,10 @@ internal sealed class RunFactory(
         {
             const string Key = Studies.Overload.Key;
             var warnings = TraceFile.Warnings(scenario, _world.Trace);
-            return HeavyLoad is null
+            return HeavyLoadWarning is null
                 ? warnings
-                : warnings.Append(new ScenarioDiagnostic(Severity.Warning, scenario[Key].Origin, Key, HeavyLoad));
+                : warnings.Append(
+                    new ScenarioDiagnostic(Severity.Warning, scenario[Key].Origin, Key, HeavyLoadWarning));
         }
     }
 
@@ -52,17 +53,17 @@ internal sealed class RunFactory(
     /// An equality key of the settings that determine device positions, apart from the number of devices and the
     /// replication.
     /// </summary>
-    internal object Sites => (_world.Placement, _world.Load, _world.MecNodes, _world.Shards, _world.ShardSize);
+    internal object PlacementKey => (_world.Placement, _world.Load, _world.MecNodes, _world.Shards, _world.ShardSize);
 
     /// <summary>The reason for skipping the runs as overloaded, or null. See <see cref="Studies.Overload"/>.</summary>
-    public string? Overload { get; set; }
+    public string? OverloadReason { get; set; }
 
     /// <summary>The warning that transactions leave little link capacity for blocks and votes, or null.</summary>
-    public string? HeavyLoad { get; set; }
+    public string? HeavyLoadWarning { get; set; }
 
     /// <summary>Checks that the devices of a replication can be placed in their cells.</summary>
     /// <exception cref="ArgumentException">The devices do not fit.</exception>
-    public void CheckRoom(int replication)
+    public void CheckPlacement(int replication)
     {
         var streams = new RandomStreams(scenario.Seed, replication);
         foreach (var (cell, tasks) in FederatedTask.TasksOfCells(_world).Index())

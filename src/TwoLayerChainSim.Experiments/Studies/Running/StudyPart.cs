@@ -49,7 +49,7 @@ public sealed record StudyPart(int Number, int Count)
     /// Runs are assigned longest first, each to the part with the least work so far, so that all parts take about the
     /// same time.
     /// </remarks>
-    internal ImmutableArray<PlannedRun> Of(IEnumerable<PlannedRun> runs)
+    internal ImmutableArray<PlannedRun> SelectRuns(IEnumerable<PlannedRun> runs)
     {
         var parts = new PriorityQueue<int, (double Work, int Number)>(
             Enumerable.Range(1, Count).Select(number => (number, (0.0, number))));

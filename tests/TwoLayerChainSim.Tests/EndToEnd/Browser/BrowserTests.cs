@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd.Browser;
 
 /// <summary>report.html and the episode player in headless Chromium, at the width of a phone.</summary>
 [Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
 public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Chromium>
 {
     private const string LongWord = "fedavg_cifar10_resnet18_dirichlet05_seed7_final";

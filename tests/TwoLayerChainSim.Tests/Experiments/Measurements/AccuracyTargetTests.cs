@@ -49,7 +49,7 @@ public class AccuracyTargetTests
     [Fact]
     public void A_summary_has_the_median_and_how_many_reach_the_target_but_no_mean()
     {
-        var target = AccuracyTarget.At(1);
+        var target = AccuracyTarget.Create(1);
         (double Time, double Censored)[] runs = [(4, 0), (2, 0), (9, 1)];
         var table = new MetricTable([], runs.SelectMany((run, i) =>
         {
@@ -61,7 +61,7 @@ public class AccuracyTargetTests
                 new(target.Censored, run.Censored),
             }.Select(number => new MetricRow(key, number));
         }));
-        var row = Summary.Of(table).Single(row => row.Metric == target.Time);
+        var row = Summary.Compute(table).Single(row => row.Metric == target.Time);
         Assert.Equal((2, 1, null, 4.0), (row.Estimate.Count, row.Censored, row.Estimate.Mean, row.Median));
     }
 }

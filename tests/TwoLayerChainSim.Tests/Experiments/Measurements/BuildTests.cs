@@ -5,6 +5,7 @@ using TwoLayerChainSim.Experiments.Reports;
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
 /// <summary>Tests that a table never mixes two models: a study that another build began is not resumed.</summary>
+[Trait("Category", "Slow")]
 public sealed class BuildTests : ResultScratch
 {
     private const string Commit = "63fe587aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa";
@@ -27,7 +28,7 @@ public sealed class BuildTests : ResultScratch
 
         Assert.True(refused.IsBadInput);
         Assert.Contains(named, refused.Message, StringComparison.Ordinal);
-        var own = ToolVersion.Build.Beside(new(commit ?? ToolVersion.Build.Commit, model));
+        var own = ToolVersion.Build.DescribeAgainst(new(commit ?? ToolVersion.Build.Commit, model));
         Assert.Contains("this is " + own, refused.Message, StringComparison.Ordinal);
         Assert.Contains("--force moves it aside", refused.Message, StringComparison.Ordinal);
         Publish(Exact(Output) with { Force = true });
@@ -68,7 +69,7 @@ public sealed class BuildTests : ResultScratch
         ];
         var page = File.ReadAllText(Path.Combine(Output, "report.html"));
         Assert.Equal(missing, content.LeftOut);
-        Assert.Empty(FolderCheck.Problems(Output, out _));
+        Assert.Empty(FolderCheck.FindProblems(Output, out _));
         Assert.All(missing, sentence => Assert.Contains(sentence, page, StringComparison.Ordinal));
     }
 
@@ -85,8 +86,8 @@ public sealed class BuildTests : ResultScratch
 
         var journal = Path.Combine(Output, ReplicationJournal.FileName);
         var lines = File.ReadAllText(journal).Split('\n', 2);
-        var head = change(ReplicationJournal.HeadOf(new MemoryStream(File.ReadAllBytes(journal)))!);
+        var head = change(ReplicationJournal.ReadHead(new MemoryStream(File.ReadAllBytes(journal)))!);
         File.WriteAllBytes(
-            journal, [.. ReplicationJournal.Head(head.Basis, head.Build), .. Encoding.UTF8.GetBytes(lines[1])]);
+            journal, [.. ReplicationJournal.EncodeHead(head.Basis, head.Build), .. Encoding.UTF8.GetBytes(lines[1])]);
     }
 }

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 /// journalled run readable.
 /// </summary>
 /// <remarks>Each test repeats <see cref="CrashSample"/> with a failure at step k, for every k.</remarks>
+[Trait("Category", "Slow")]
 public class CrashSafetyTests
 {
     private static readonly IReadOnlyDictionary<string, byte[]> Undisturbed = UndisturbedFiles(out StepsOfARun);
@@ -122,7 +123,8 @@ public class CrashSafetyTests
 
         var journal = ReadFiles(store)[ReplicationJournal.FileName];
         Assert.Equal(
-            CrashSample.Results[0].Run, Assert.Single(ReplicationJournal.RunsOf(new MemoryStream(journal))).Result.Run);
+            CrashSample.Results[0].Run,
+            Assert.Single(ReplicationJournal.ReadRuns(new MemoryStream(journal))).Result.Run);
     }
 
     /// <summary>Positive control: the checker must detect a file that is overwritten in place.</summary>
@@ -204,7 +206,7 @@ public class CrashSafetyTests
 
     private static HashSet<RunKey> ReadJournalledRuns(MemoryStore store) =>
         ReadFiles(store).TryGetValue(ReplicationJournal.FileName, out var journal)
-            ? [.. ReplicationJournal.RunsOf(new MemoryStream(journal)).Select(run => run.Result.Run)]
+            ? [.. ReplicationJournal.ReadRuns(new MemoryStream(journal)).Select(run => run.Result.Run)]
             : [];
 
     private static int FindFirstStep(ReplicationResult replication)
@@ -251,7 +253,7 @@ public class CrashSafetyTests
         }
 
         var found = files.TryGetValue(ReplicationJournal.FileName, out var journal)
-            ? ReplicationJournal.RunsOf(new MemoryStream(journal)).SelectMany(run => run.Result.Rows()).ToArray()
+            ? ReplicationJournal.ReadRuns(new MemoryStream(journal)).SelectMany(run => run.Result.Rows()).ToArray()
             : files.TryGetValue("metrics.csv", out var csv)
                 ? [.. MetricCsv.Read(new MemoryStream(csv)).Rows]
                 : [];

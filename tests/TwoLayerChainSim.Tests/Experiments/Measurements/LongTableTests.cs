@@ -14,7 +14,7 @@ public sealed class LongTableTests : ResultScratch
         Publish(Exact(inMemory));
         using (var folder = Create(Exact(onDisk)))
         {
-            folder.MostNumbersInMemory = 0;
+            folder.MaximumMeasurementsInMemory = 0;
             SampleExperiment.Results().ToList().ForEach(folder.Append);
             Publication.Write(folder, SampleExperiment.Facts, ComparisonReport.BuildPlain);
         }
@@ -29,7 +29,7 @@ public sealed class LongTableTests : ResultScratch
     public void Numbers_that_are_on_the_disk_are_not_in_memory()
     {
         using var folder = Create(Exact(Path.Combine(Scratch, "out")));
-        folder.MostNumbersInMemory = 0;
+        folder.MaximumMeasurementsInMemory = 0;
         var numbers = Append(folder);
 
         GC.Collect();
@@ -54,7 +54,7 @@ public sealed class LongTableTests : ResultScratch
                 ReplicationResult.Finished(run, [new(Metrics.Delay, point + replication)]).Rows()).Rows
             select (Row: row, Taken: ++taken);
 
-        var summary = Summary.Of(rows.Select(row => row.Row)).Take(2).ToArray();
+        var summary = Summary.Compute(rows.Select(row => row.Row)).Take(2).ToArray();
 
         Assert.Equal([Metrics.Completed, Metrics.Delay], summary.Select(row => row.Metric));
         Assert.Equal(1, summary[1].Estimate.Mean);
@@ -72,7 +72,7 @@ public sealed class LongTableTests : ResultScratch
             ReplicationResult.Censored(Key(4), "failed"),
         ];
 
-        var summary = Summary.Of(new MetricTable([], results.SelectMany(result => result.Rows())));
+        var summary = Summary.Compute(new MetricTable([], results.SelectMany(result => result.Rows())));
 
         Assert.Equal(
             [("completed", null, 5, 0.8), ("accuracy", 1, 1, 0.5), ("delay", 1, 4, 3), ("delay", 2, 1, 9)],
@@ -92,7 +92,7 @@ public sealed class LongTableTests : ResultScratch
         string[] lines = ["a", "", new('b', 1_000_000), "c"];
         var file = new MemoryStream(System.Text.Encoding.ASCII.GetBytes(string.Join('\n', lines) + "\ntorn"));
 
-        var read = FileLines.Of(file)
+        var read = FileLines.Read(file)
             .Select(line => (line.Start, Text: System.Text.Encoding.ASCII.GetString(line.Line.Span))).ToArray();
 
         Assert.Equal(lines, read.Select(line => line.Text));

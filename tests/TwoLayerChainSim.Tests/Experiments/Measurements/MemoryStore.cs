@@ -41,10 +41,10 @@ internal sealed class MemoryStore : IResultStore
     public IReadOnlyDictionary<string, byte[]> Files =>
         _files.ToDictionary(file => file.Key, file => file.Value.Content);
 
-    public EntryKind KindOf(string path) =>
+    public EntryKind GetKind(string path) =>
         _files.ContainsKey(path) ? EntryKind.File : _folders.Contains(path) ? EntryKind.Folder : EntryKind.None;
 
-    public IReadOnlyList<string> Entries(string folder) =>
+    public IReadOnlyList<string> ListEntries(string folder) =>
         [.. _files.Keys.Concat(_folders).Where(path => Path.GetDirectoryName(path) == folder)
             .Select(path => Path.GetFileName(path)).Order(StringComparer.Ordinal)];
 

@@ -8,7 +8,7 @@ public class PairedComparisonTests
     [Fact]
     public void The_difference_is_taken_replication_by_replication()
     {
-        var comparison = PairedComparison.Of(Values(3, 5, 9), Values(1, 2, 3));
+        var comparison = PairedComparison.Compute(Values(3, 5, 9), Values(1, 2, 3));
 
         Assert.Equal(Estimate.OfMean([2, 3, 6]), comparison.Difference);
         Assert.Equal(0, comparison.Unpaired);
@@ -17,7 +17,7 @@ public class PairedComparisonTests
     [Fact]
     public void A_replication_that_only_one_scheme_finished_is_left_out_and_counted()
     {
-        var comparison = PairedComparison.Of(Values(3, 5, 9), Values(1, 2));
+        var comparison = PairedComparison.Compute(Values(3, 5, 9), Values(1, 2));
 
         Assert.Equal(2, comparison.Difference.Count);
         Assert.Equal(1, comparison.Unpaired);
@@ -31,7 +31,7 @@ public class PairedComparisonTests
     {
         const double p = 1 - (0.05 / 8);
 
-        var comparison = PairedComparison.Of(Values(1, 2, 3), Values(0, 0, 0), comparisons: 4);
+        var comparison = PairedComparison.Compute(Values(1, 2, 3), Values(0, 0, 0), comparisons: 4);
 
         Assert.Equal(
             ((2 * p) - 1) / Math.Sqrt(2 * p * (1 - p)) / Math.Sqrt(3), comparison.Difference.HalfWidth!.Value, 1e-9);
@@ -40,7 +40,7 @@ public class PairedComparisonTests
     [Fact]
     public void One_pair_allows_no_interval()
     {
-        Assert.Null(PairedComparison.Of(Values(1), Values(2)).Difference.Low);
+        Assert.Null(PairedComparison.Compute(Values(1), Values(2)).Difference.Low);
     }
 
     /// <summary>Five equal signs occur by chance in 1 of 16 cases, six in 1 of 32.</summary>
@@ -55,7 +55,7 @@ public class PairedComparisonTests
     {
         var second = Enumerable.Range(0, pairs).Select(pair => 0.1 * pair).ToArray();
 
-        var difference = PairedComparison.Of(
+        var difference = PairedComparison.Compute(
             Values([.. second.Select(value => value - 0.002)]), Values(second), comparisons).Difference;
 
         Assert.Equal(hasInterval, difference.Low is not null);
@@ -69,7 +69,7 @@ public class PairedComparisonTests
         var stream = new RandomStreams(7, 0).Stream("common");
         var common = Enumerable.Range(0, 30).Select(_ => 10 * stream.NextNormal()).ToArray();
 
-        var paired = PairedComparison.Of(
+        var paired = PairedComparison.Compute(
             Values([.. common.Select(x => x + 1 + (0.1 * stream.NextNormal()))]), Values([.. common]));
 
         Assert.True(paired.Difference.HalfWidth < 0.1);

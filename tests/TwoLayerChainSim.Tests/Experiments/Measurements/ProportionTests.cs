@@ -13,8 +13,8 @@ public class ProportionTests
     [InlineData(1000)]
     public void No_success_gives_the_closed_upper_end(int trials)
     {
-        var none = Proportion.Of(0, trials);
-        var all = Proportion.Of(trials, trials);
+        var none = Proportion.Compute(0, trials);
+        var all = Proportion.Compute(trials, trials);
 
         var closed = 1 - Math.Pow(0.025, 1.0 / trials);
         Assert.Equal(0, none.Low);
@@ -32,7 +32,7 @@ public class ProportionTests
     [InlineData(50, 100)]
     public void Each_binomial_tail_has_half_of_the_risk(int successes, int trials)
     {
-        var proportion = Proportion.Of(successes, trials);
+        var proportion = Proportion.Compute(successes, trials);
 
         Assert.Equal(0.025, 1 - Binomial.CDF(proportion.Low, trials, successes - 1), 1e-8);
         Assert.Equal(0.025, Binomial.CDF(proportion.High, trials, successes), 1e-8);
@@ -45,7 +45,7 @@ public class ProportionTests
         const int trials = 40;
 
         var covered = Enumerable.Range(0, trials + 1)
-            .Select(successes => (successes, interval: Proportion.Of(successes, trials)))
+            .Select(successes => (successes, interval: Proportion.Compute(successes, trials)))
             .Where(x => x.interval.Low <= share && share <= x.interval.High)
             .Sum(x => Binomial.PMF(share, trials, x.successes));
 
@@ -55,6 +55,6 @@ public class ProportionTests
     [Fact]
     public void More_successes_than_trials_are_refused()
     {
-        Assert.Throws<InvariantException>(() => Proportion.Of(3, 2));
+        Assert.Throws<InvariantException>(() => Proportion.Compute(3, 2));
     }
 }

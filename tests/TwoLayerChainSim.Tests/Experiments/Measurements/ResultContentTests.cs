@@ -115,7 +115,7 @@ public sealed class ResultContentTests : ResultScratch
             var journal = File.ReadAllBytes(Path.Combine(Scratch, ReplicationJournal.FileName));
             Assert.Equal(
                 SampleExperiment.Results()[0].Rows(),
-                ReplicationJournal.RunsOf(new MemoryStream(journal)).SelectMany(run => run.Result.Rows()));
+                ReplicationJournal.ReadRuns(new MemoryStream(journal)).SelectMany(run => run.Result.Rows()));
             Publication.Write(folder, SampleExperiment.Facts, ComparisonReport.BuildPlain);
         }
 

@@ -18,7 +18,7 @@ public sealed class ResultFolderTests : ResultScratch
                 "config.yaml", "datapackage.json", "manifest.json", "metrics.csv", "summary.csv", "timing.json",
                 "verdicts.csv",
             ],
-            Disk.Entries(output).Where(name => File.Exists(Path.Combine(output, name)) && name != "report.html"));
+            Disk.ListEntries(output).Where(name => File.Exists(Path.Combine(output, name)) && name != "report.html"));
         Assert.Equal("complete", ResultReader.Open(output, Disk).Status);
     }
 
@@ -52,7 +52,7 @@ public sealed class ResultFolderTests : ResultScratch
 
         Assert.True(exception.IsBadInput);
         Assert.Contains(Scratch, exception.Message, StringComparison.Ordinal);
-        Assert.Equal([name], Disk.Entries(Scratch));
+        Assert.Equal([name], Disk.ListEntries(Scratch));
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class ResultFolderTests : ResultScratch
         Publish(Exact(output) with { Force = true });
         Publish(Exact(output) with { Force = true });
 
-        Assert.Equal(["out", "out.bak-1", "out.bak-2"], Disk.Entries(Scratch));
+        Assert.Equal(["out", "out.bak-1", "out.bak-2"], Disk.ListEntries(Scratch));
         Assert.Equal("precious", File.ReadAllText(Path.Combine(Scratch, "out.bak-1", "mine.txt")));
     }
 
@@ -105,7 +105,7 @@ public sealed class ResultFolderTests : ResultScratch
         }
 
         Publish(Exact(output) with { Force = true });
-        Assert.DoesNotContain(ResultFolder.LockName, Disk.Entries(output));
+        Assert.DoesNotContain(ResultFolder.LockName, Disk.ListEntries(output));
     }
 
     [Fact]
@@ -116,7 +116,7 @@ public sealed class ResultFolderTests : ResultScratch
 
         Publish(Exact(Scratch));
 
-        Assert.DoesNotContain(Disk.Entries(Scratch), name => name.EndsWith(".tmp", StringComparison.Ordinal));
+        Assert.DoesNotContain(Disk.ListEntries(Scratch), name => name.EndsWith(".tmp", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -127,6 +127,6 @@ public sealed class ResultFolderTests : ResultScratch
 
         Publish(Exact(output + Path.DirectorySeparatorChar) with { Force = true });
 
-        Assert.Equal(["out", "out.bak-1"], Disk.Entries(Scratch));
+        Assert.Equal(["out", "out.bak-1"], Disk.ListEntries(Scratch));
     }
 }

@@ -36,7 +36,8 @@ public class TableTests
         string[] values = ["name", "10", "9", "", "-1", "1E3", "1e-05"];
 
         Assert.Equal(
-            ["", "-1", "1e-05", "9", "10", "1E3", "name"], values.Order(Comparer<string>.Create(RowOrder.OfTexts)));
+            ["", "-1", "1e-05", "9", "10", "1E3", "name"],
+            values.Order(Comparer<string>.Create(RowOrder.CompareTexts)));
     }
 
     [Fact]
@@ -126,7 +127,7 @@ public class TableTests
     [Fact]
     public void Every_metric_has_a_name_a_unit_and_a_sentence_of_its_own()
     {
-        Metric[] metrics = [.. MetricCatalog.OfEpisodes, .. TrialMetrics.All, Metrics.Completed];
+        Metric[] metrics = [.. MetricCatalog.EpisodeMetrics, .. TrialMetrics.All, Metrics.Completed];
         Assert.All(metrics, metric =>
         {
             Assert.True(NameRule.IsName(metric.Name), metric.Name);
@@ -185,7 +186,7 @@ public class TableTests
         {
             var values = metrics
                 .Where(m => m.Run.Scheme == row.Scheme
-                    && m.Run.ValueOf(SampleExperiment.Key) == row.ValueOf(SampleExperiment.Key))
+                    && m.Run.GetSweptValue(SampleExperiment.Key) == row.GetSweptValue(SampleExperiment.Key))
                 .Where(m => (m.Measurement.Metric, m.Measurement.Episode) == (row.Metric, row.Episode))
                 .Select(m => m.Measurement.Value!.Value).ToArray();
             var deviation = Math.Sqrt(values.Sum(v => Math.Pow(v - values.Average(), 2)) / (values.Length - 1));
@@ -203,13 +204,13 @@ public class TableTests
         var table =
             Table(Finished(0, 1), Finished(1, 3), ReplicationResult.Censored(Run(2), "limit of events reached"));
 
-        var rows = Summary.Of(table);
+        var rows = Summary.Compute(table);
 
         Assert.All(rows, row => Assert.Equal(3, row.Planned));
         var loss = Assert.Single(rows, row => row.Metric == Metrics.Loss);
         Assert.Equal((2, 1, 2.0), (loss.Estimate.Count, loss.Censored, loss.Estimate.Mean));
         var completed = Assert.Single(rows, row => row.Metric == Metrics.Completed);
-        Assert.Equal(Proportion.Of(2, 3).Low, completed.Estimate.Low);
+        Assert.Equal(Proportion.Compute(2, 3).Low, completed.Estimate.Low);
     }
 
     [Fact]
@@ -247,7 +248,7 @@ public class TableTests
     private static string MetricsText(MetricTable table) => Text(MetricCsv.Columns(table.SweptKeys), table.Rows);
 
     private static string SummaryText(MetricTable table) =>
-        Text(SummaryCsv.Columns(table.SweptKeys), Summary.Of(table));
+        Text(SummaryCsv.Columns(table.SweptKeys), Summary.Compute(table));
 
     private static MemoryStream Utf8(string text) => new(Encoding.UTF8.GetBytes(text));
 

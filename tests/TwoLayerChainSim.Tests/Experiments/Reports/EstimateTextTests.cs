@@ -16,14 +16,14 @@ public class EstimateTextTests
     [InlineData(0, 0, "0 ± 0")]
     public void The_mean_has_as_many_decimals_as_its_uncertainty_allows(double mean, double half, string expected)
     {
-        Assert.Equal(expected, EstimateText.Of(new Estimate(5, mean, half, mean - half, mean + half)));
+        Assert.Equal(expected, EstimateText.Format(new Estimate(5, mean, half, mean - half, mean + half)));
     }
 
     [Fact]
     public void A_mean_without_interval_says_why()
     {
-        Assert.Equal("0.9248 (one run)", EstimateText.Of(new Estimate(1, 0.924831, null, null, null)));
-        Assert.Equal("no value", EstimateText.Of(default));
+        Assert.Equal("0.9248 (one run)", EstimateText.Format(new Estimate(1, 0.924831, null, null, null)));
+        Assert.Equal("no value", EstimateText.Format(default));
     }
 
     [Fact]
@@ -31,17 +31,20 @@ public class EstimateTextTests
     {
         var equal = new Estimate(2, 0.01, 2e-18, 0.01 - 2e-17, 0.01 + 2e-17);
 
-        Assert.Equal("+0.0100 (95 % CI +0.0100 to +0.0100)", EstimateText.OfDifference(equal));
-        Assert.Equal("0.01000 ± 0.00000", EstimateText.Of(equal));
+        Assert.Equal("+0.0100 (95 % CI +0.0100 to +0.0100)", EstimateText.FormatDifference(equal));
+        Assert.Equal("0.01000 ± 0.00000", EstimateText.Format(equal));
     }
 
     [Fact]
     public void A_difference_shows_its_sign_and_interval()
     {
-        Assert.Equal("+0.12 (95 % CI +0.08 to +0.16)", EstimateText.OfDifference(new Estimate(5, 0.12, 0.1, 0.08, 0.16)));
-        Assert.Equal("−0.12 (95 % CI −0.30 to +0.06)", EstimateText.OfDifference(new Estimate(5, -0.12, 0.1, -0.3, 0.06)));
-        Assert.Equal("+0.120 (one pair)", EstimateText.OfDifference(new Estimate(1, 0.12, null, null, null)));
-        Assert.Equal("−0.00200 (the same in each pair)", EstimateText.OfDifference(new Estimate(2, -0.002, 0, null, null)));
-        Assert.Equal("no pair", EstimateText.OfDifference(default));
+        Assert.Equal(
+            "+0.12 (95 % CI +0.08 to +0.16)", EstimateText.FormatDifference(new Estimate(5, 0.12, 0.1, 0.08, 0.16)));
+        Assert.Equal(
+            "−0.12 (95 % CI −0.30 to +0.06)", EstimateText.FormatDifference(new Estimate(5, -0.12, 0.1, -0.3, 0.06)));
+        Assert.Equal("+0.120 (one pair)", EstimateText.FormatDifference(new Estimate(1, 0.12, null, null, null)));
+        Assert.Equal(
+            "−0.00200 (the same in each pair)", EstimateText.FormatDifference(new Estimate(2, -0.002, 0, null, null)));
+        Assert.Equal("no pair", EstimateText.FormatDifference(default));
     }
 }

@@ -26,6 +26,7 @@ public class MalfunctionCostTests
                 new("s", scheme, swept, replication, 1),
                 new(Metrics.Delay, replication + own + (0.01 * nodes * (replication - 2)), Task: "0"));
 
-        Assert.Equal(sentence, MalfunctionCost.Of(new([Study.PurposeColumn, Comparison.MalfunctioningNodes], rows)));
+        Assert.Equal(
+            sentence, MalfunctionCost.Describe(new([Study.PurposeColumn, Comparison.MalfunctioningNodes], rows)));
     }
 }

@@ -20,9 +20,11 @@ public class MapReportTests
 
         Assert.Equal(
             [
-                "Two-layer is fastest where devices-per-mec is at most 3, by 0.39 to 1.4 s, because FLchain, the next best, "
+                "Two-layer is fastest where devices-per-mec is at most 3, by 0.39 to 1.4 s, because FLchain, the "
+                    + "next best, "
                     + "is 1.4 s slower in the stage Global chain.",
-                "FLchain is fastest where devices-per-mec is 4 and mec-nodes is 3, by 0.61 s, because Two-layer, the next best, "
+                "FLchain is fastest where devices-per-mec is 4 and mec-nodes is 3, by 0.61 s, because Two-layer, the "
+                    + "next best, "
                     + "is 1.6 s slower in the stage Local chains.",
                 "At 1 of 6 points no winner is certain (95 %, all points together); they are blank.",
             ],
@@ -38,15 +40,20 @@ public class MapReportTests
     {
         static double Value(RunKey run, int devices, int nodes) =>
             run.Scheme == "flchain" ? 0.8 : 0.7 + (0.001 * run.Replication);
-        Assert.StartsWith("FLchain is most accurate everywhere", Report("accuracy", Value).Answer[0], StringComparison.Ordinal);
-        Assert.StartsWith("Two-layer needs the least energy", Report("energy", Value).Answer[0], StringComparison.Ordinal);
+        Assert.StartsWith(
+            "FLchain is most accurate everywhere", Report("accuracy", Value).Answer[0], StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Two-layer needs the least energy", Report("energy", Value).Answer[0], StringComparison.Ordinal);
     }
 
-    /// <summary>A report of 12 replications whose numbers follow from a formula; two fifths are in a stage of its own.</summary>
+    /// <summary>
+    /// A report of 12 replications whose numbers follow from a formula; two fifths are in a stage of its own.
+    /// </summary>
     private static ReportContent Report(string goal, Func<RunKey, int, int, double> value)
     {
         var scenario = SchemeRuns.Scenario(
-            "map.x=network.devices-per-mec=2,3,4", "map.y=network.mec-nodes=3,4", "map.between=scheme=two-layer,flchain",
+            "map.x=network.devices-per-mec=2,3,4", "map.y=network.mec-nodes=3,4",
+            "map.between=scheme=two-layer,flchain",
             $"map.by={goal}", "replications=12");
         var study = new MapStudy(scenario);
         var rows =

@@ -20,6 +20,6 @@ public class RegionTests
             where rows[^(row + 1)][column] == '#'
             select (column, row);
 
-        Assert.Equal(expected, Region.Of([.. cells], new("x", ["1", "2", "3", "4"]), new("y", ["a", "b", "c"])));
+        Assert.Equal(expected, Region.Describe([.. cells], new("x", ["1", "2", "3", "4"]), new("y", ["a", "b", "c"])));
     }
 }

@@ -16,8 +16,9 @@ public class ReportLimitationsTests
     [InlineData(SchemeRuns.Training, "aggregation.check=reference")]
     [InlineData(SchemeRuns.Training, "two-layer.quality-check=cosine")]
     [InlineData("learning.mode=timing-only")]
-    public void Equal_checks_and_timing_only_runs_add_no_limitation(params string[] settings) => Assert.Empty(Of(settings));
+    public void Equal_checks_and_timing_only_runs_add_no_limitation(params string[] settings) =>
+        Assert.Empty(Of(settings));
 
     private static IEnumerable<string> Of(params string[] settings) =>
-        ReportLimitations.OfChecks(Comparison.Runs(SchemeRuns.Scenario(settings)));
+        ReportLimitations.DescribeUnequalChecks(Comparison.PlanRuns(SchemeRuns.Scenario(settings)));
 }

@@ -20,10 +20,12 @@ public class ReportPageTests
     {
         var page = Parse(Page(SampleExperiment.Facts));
 
-        var policy = page.Descendants("meta").Single(meta => (string?)meta.Attribute("http-equiv") == "Content-Security-Policy");
+        var policy =
+            page.Descendants("meta").Single(meta => (string?)meta.Attribute("http-equiv") == "Content-Security-Policy");
         var script = SHA256.HashData(Encoding.UTF8.GetBytes(page.Descendants("script").Single().Value));
         Assert.Equal(
-            $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src 'sha256-{Convert.ToBase64String(script)}'",
+            $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src "
+                + $"'sha256-{Convert.ToBase64String(script)}'",
             (string?)policy.Attribute("content"));
     }
 
@@ -50,7 +52,8 @@ public class ReportPageTests
         var page = Parse(Page(SampleExperiment.Facts));
 
         Assert.Equal(
-            ["Answer", "Figures", "Verdicts", "Tables", "Configuration", "Limitations"], page.Descendants("h2").Select(h => h.Value));
+            ["Answer", "Figures", "Verdicts", "Tables", "Configuration", "Limitations"],
+            page.Descendants("h2").Select(h => h.Value));
     }
 
     [Fact]
@@ -81,11 +84,14 @@ public class ReportPageTests
     {
         var page = Parse(Page(SampleExperiment.Facts));
 
-        var figure = ComparisonFigures.From(Summary.Of(SampleExperiment.Table))[0];
-        var links = page.Descendants("a").ToDictionary(a => (string)a.Attribute("download")!, a => Content((string)a.Attribute("href")!));
-        Assert.Equal(["fig5a.csv", "fig5a.svg", "fig5a.tex", "fig5b.csv", "fig5b.svg", "fig5b.tex"], links.Keys.Order());
+        var figure = ComparisonFigures.From(Summary.Compute(SampleExperiment.Table))[0];
+        var links = page.Descendants("a")
+            .ToDictionary(a => (string)a.Attribute("download")!, a => Content((string)a.Attribute("href")!));
         Assert.Equal(
-            (figure.ToSvg(), figure.ToTable().ToCsv(), figure.ToTex()), (links["fig5a.svg"], links["fig5a.csv"], links["fig5a.tex"]));
+            ["fig5a.csv", "fig5a.svg", "fig5a.tex", "fig5b.csv", "fig5b.svg", "fig5b.tex"], links.Keys.Order());
+        Assert.Equal(
+            (figure.ToSvg(), figure.ToTable().ToCsv(), figure.ToTex()),
+            (links["fig5a.svg"], links["fig5a.csv"], links["fig5a.tex"]));
     }
 
     [Fact]
@@ -102,9 +108,10 @@ public class ReportPageTests
     [Fact]
     public void The_answer_matches_the_golden_text()
     {
-        var content = ComparisonReport.BuildPlain(SampleExperiment.Table, Summary.Of(SampleExperiment.Table));
+        var content = ComparisonReport.BuildPlain(SampleExperiment.Table, Summary.Compute(SampleExperiment.Table));
 
-        GoldenFile.AssertEqual("report/answer.txt", string.Join('\n', [.. content.Answer, "", .. content.Details]) + "\n");
+        GoldenFile.AssertEqual(
+            "report/answer.txt", string.Join('\n', [.. content.Answer, "", .. content.Details]) + "\n");
     }
 
     [Fact]
@@ -128,7 +135,9 @@ public class ReportPageTests
 
         var page = Parse(Page(SampleExperiment.Facts with { IsInterrupted = true, Verdicts = [] }, table: table));
 
-        Assert.Contains("Interrupted: 0 of 24 planned runs completed", page.Descendants("header").Single().Value, StringComparison.Ordinal);
+        Assert.Contains(
+            "Interrupted: 0 of 24 planned runs completed", page.Descendants("header").Single().Value,
+            StringComparison.Ordinal);
         Assert.Contains("No claim was judged", page.Value, StringComparison.Ordinal);
         Assert.Equal(["Verdicts", "Configuration", "Limitations"], page.Descendants("h2").Select(h => h.Value));
     }
@@ -156,8 +165,9 @@ public class ReportPageTests
     private static string Page(ExperimentFacts facts, ResultPlan? plan = null, MetricTable? table = null)
     {
         table ??= SampleExperiment.Table;
-        var summary = Summary.Of(table);
-        return ReportPage.Write(plan ?? SampleExperiment.Plan, facts, table, summary, ComparisonReport.BuildPlain(table, summary));
+        var summary = Summary.Compute(table);
+        return ReportPage.Write(
+            plan ?? SampleExperiment.Plan, facts, table, summary, ComparisonReport.BuildPlain(table, summary));
     }
 
     /// <summary>The page is XML but for its first line, so tags that do not match are found.</summary>
@@ -177,5 +187,6 @@ public class ReportPageTests
     }
 
     private static string Content(string dataUrl) =>
-        Encoding.UTF8.GetString(Convert.FromBase64String(dataUrl[(dataUrl.IndexOf(',', StringComparison.Ordinal) + 1)..]));
+        Encoding.UTF8.GetString(
+            Convert.FromBase64String(dataUrl[(dataUrl.IndexOf(',', StringComparison.Ordinal) + 1)..]));
 }

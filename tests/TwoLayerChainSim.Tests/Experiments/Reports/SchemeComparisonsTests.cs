@@ -14,7 +14,7 @@ public class SchemeComparisonsTests
     [Fact]
     public void The_first_scheme_of_the_legend_is_compared_with_each_other_one()
     {
-        var comparison = Assert.Single(SchemeComparisons.Of(SampleExperiment.Table, DelayByDevices, 50));
+        var comparison = Assert.Single(SchemeComparisons.Compare(SampleExperiment.Table, DelayByDevices, 50));
 
         Assert.Equal(("two-layer", "flchain"), (comparison.First, comparison.Other));
         Assert.Equal(-2.5, comparison.Comparison.Difference.Mean!.Value, 1e-12);
@@ -25,16 +25,18 @@ public class SchemeComparisonsTests
     public void A_replication_that_one_scheme_did_not_finish_is_left_out_of_both()
     {
         var rows = SampleExperiment.Table.Rows.Where(row =>
-            row.Run.Scheme == "flchain" || row.Run.Replication != 1 || row.Run.ValueOf(SampleExperiment.Key) != "50");
+            row.Run.Scheme == "flchain" || row.Run.Replication != 1
+                || row.Run.GetSweptValue(SampleExperiment.Key) != "50");
 
-        var comparison = Assert.Single(SchemeComparisons.Of(new MetricTable([SampleExperiment.Key], rows), DelayByDevices, 50));
+        var comparison =
+            Assert.Single(SchemeComparisons.Compare(new MetricTable([SampleExperiment.Key], rows), DelayByDevices, 50));
 
         Assert.Equal((2, 1), (comparison.Comparison.Difference.Count, comparison.Comparison.Unpaired));
     }
 
     /// <summary>
-    /// Each interval alone would be without 0; that of the smallest difference is not when all three hold together. The finding
-    /// and the interval beside it must say the same.
+    /// Each interval alone would be without 0; that of the smallest difference is not when all three hold together. The
+    /// finding and the interval beside it must say the same.
     /// </summary>
     [Theory]
     [InlineData(0.10, "does not differ significantly from")]
@@ -52,7 +54,7 @@ public class SchemeComparisonsTests
         var table = new MetricTable([], rows.SelectMany(ofRun => ofRun));
         var alone = Estimate.OfMean([difference - 0.03, difference, difference + 0.03]);
 
-        var answers = ComparisonReport.BuildPlain(table, Summary.Of(table)).Details
+        var answers = ComparisonReport.BuildPlain(table, Summary.Compute(table)).Details
             .Where(answer => answer.Contains("difference", StringComparison.Ordinal)).ToArray();
 
         Assert.True(alone.Low > 0 || alone.High < 0);
@@ -62,13 +64,14 @@ public class SchemeComparisonsTests
             Assert.Contains(finding, answer, StringComparison.Ordinal);
             Assert.Contains(", simultaneous over 3 comparisons)", answer, StringComparison.Ordinal);
             var ends = Regex.Match(answer, "CI ([+−])[0-9.]+ to ([+−])");
-            Assert.Equal(finding.Contains("not", StringComparison.Ordinal), ends.Groups[1].Value != ends.Groups[2].Value);
+            Assert.Equal(
+                finding.Contains("not", StringComparison.Ordinal), ends.Groups[1].Value != ends.Groups[2].Value);
         });
     }
 
     [Fact]
     public void There_is_nothing_to_compare_where_nothing_was_measured()
     {
-        Assert.Empty(SchemeComparisons.Of(SampleExperiment.Table, DelayByDevices, 49));
+        Assert.Empty(SchemeComparisons.Compare(SampleExperiment.Table, DelayByDevices, 49));
     }
 }

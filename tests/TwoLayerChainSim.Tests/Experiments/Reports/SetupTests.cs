@@ -135,14 +135,15 @@ public class SetupTests
     private static ImmutableArray<ObservedPoint> Observe(string[] settings, ProgramFacts? program = null)
     {
         var scenario = SchemeRuns.Scenario([.. Attacked, .. settings]);
-        var runs = Study.OfScheme(scenario).Runs();
+        var runs = Study.FromScenario(scenario).PlanRuns();
         if (program is not null)
         {
-            runs = [.. runs.Select(run => run with { Scenario = run.Scenario.Knowing(program) })];
+            runs = [.. runs.Select(run => run with { Scenario = run.Scenario.WithProgramFacts(program) })];
         }
 
         var results = new ConcurrentBag<ReplicationResult>();
-        var batch = new RunBatch(Preparation.Of(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
+        var batch =
+            new RunBatch(Preparation.Create(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
         batch.Execute(_ => false, results.Add, threads: 1, CancellationToken.None);
         Assert.All(results, result => Assert.Null(result.CensoredBecause));
         return ObservedPoint.Collect(runs, results, Legend.OfSchemes);

@@ -22,7 +22,8 @@ public class WorldMapTests
 
         (int Cell, double X, double Y)[] devices =
         [
-            .. map.ToCsv().Split('\n').Where(line => line.StartsWith("device", StringComparison.Ordinal)).Select(line => line.Split(','))
+            .. map.ToCsv().Split('\n').Where(line => line.StartsWith("device", StringComparison.Ordinal))
+                .Select(line => line.Split(','))
                 .Select(cells => (int.Parse(cells[2]), double.Parse(cells[4]), double.Parse(cells[5]))),
         ];
         var near = devices.SelectMany((one, i) => devices[(i + 1)..].Where(other =>
@@ -39,7 +40,7 @@ public class WorldMapTests
     [Fact]
     public void A_world_with_too_many_devices_has_no_map() => Assert.Null(Map("network.devices-per-mec=400"));
 
-    private static IReportMap? Map(params string[] settings) => WorldMap.Of(SchemeRuns.Scenario(settings));
+    private static IReportMap? Map(params string[] settings) => WorldMap.Create(SchemeRuns.Scenario(settings));
 
     private static XElement Part(IReportMap map, string name) =>
         XElement.Parse(map.ToSvg()).Elements().Single(part => (string?)part.Attribute("data-curve") == name);

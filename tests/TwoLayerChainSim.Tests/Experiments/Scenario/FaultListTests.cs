@@ -130,9 +130,9 @@ public class FaultListTests
             $"network: {{mec-nodes: 4}}\nlearning: {{mode: timing-only}}\nfaults: [{fault}]", "study.yaml");
         Assert.NotNull(scenario);
         Assert.Contains(
-            diagnostics.Concat(FaultWarnings.Of(scenario, scenario.Settings.NamedSchemes)),
+            diagnostics.Concat(FaultWarnings.Collect(scenario, scenario.Settings.NamedSchemes)),
             item => item.Message.Contains(message, StringComparison.Ordinal));
-        Assert.Empty(FaultWarnings.Of(scenario, ["two-layer"]));
+        Assert.Empty(FaultWarnings.Collect(scenario, ["two-layer"]));
     }
 
     [Fact]
@@ -142,7 +142,7 @@ public class FaultListTests
             + "{kind: silent, on: malfunctioning-mec-nodes, count: 1}, {kind: silent, on: malicious-devices, count: 1}";
         var scenario =
             ScenarioReader.ReadText($"learning: {{mode: timing-only}}\nfaults: [{Faults}]", "study.yaml").Scenario!;
-        var warnings = FaultWarnings.Of(scenario, scenario.Settings.NamedSchemes)
+        var warnings = FaultWarnings.Collect(scenario, scenario.Settings.NamedSchemes)
             .Select(item => item.Message)
             .Where(message => message.Contains("has no effect on", StringComparison.Ordinal)).ToArray();
         Assert.Equal(
@@ -164,7 +164,7 @@ public class FaultListTests
         Assert.NotNull(scenario);
         Assert.Equal(
             warnings,
-            FaultWarnings.Of(scenario, ["two-layer"]).Count(
+            FaultWarnings.Collect(scenario, ["two-layer"]).Count(
                 item => item.Message.Contains("gmuc.consensus: raft tolerates only", StringComparison.Ordinal)));
     }
 
@@ -187,7 +187,7 @@ public class FaultListTests
                 new ScenarioOverride(key, "raft")).Scenario;
             Assert.NotNull(scenario);
             Assert.Single(
-                FaultWarnings.Of(scenario, SchemeCatalog.Entries.Select(entry => entry.Name)),
+                FaultWarnings.Collect(scenario, SchemeCatalog.Entries.Select(entry => entry.Name)),
                 item => item.Message.Contains($"{key}: raft tolerates only", StringComparison.Ordinal));
         }
     }
@@ -203,7 +203,7 @@ public class FaultListTests
         var scenario = Valid($"faults: [{{kind: crash, on: {target}, count: 1}}]");
         Assert.Equal(
             isUntouched,
-            FaultWarnings.Of(scenario, [scheme])
+            FaultWarnings.Collect(scenario, [scheme])
                 .Any(item => item.Message.Contains($"no effect on {scheme}", StringComparison.Ordinal)));
     }
 

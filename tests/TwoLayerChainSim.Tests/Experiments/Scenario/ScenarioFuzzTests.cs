@@ -7,6 +7,7 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
 /// <summary>Damaged scenario files end in a list of errors, never in an exception.</summary>
+[Trait("Category", "Slow")]
 public class ScenarioFuzzTests
 {
     private static readonly string[] Tokens =

@@ -5,6 +5,7 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
 /// <summary>Tests of the table of keys, the key reference and the shipped scenarios.</summary>
+[Trait("Category", "Slow")]
 public class ScenarioKeysTests
 {
     [Fact]

@@ -47,7 +47,7 @@ public class StoredConfigTests
     [InlineData(2, null)] // A user deleted the line, and wants the default.
     public void Only_a_key_that_came_after_the_stored_revision_gets_its_former_value(int revision, string? expected)
     {
-        var key = ScenarioKeys.Of("gmuc.window") with { SinceRevision = 2 };
+        var key = ScenarioKeys.Get("gmuc.window") with { SinceRevision = 2 };
         var binder = new KeyBinder(new KeyTable([key]), new DiagnosticList());
 
         binder.BindFormerValues(revision, "config.yaml");

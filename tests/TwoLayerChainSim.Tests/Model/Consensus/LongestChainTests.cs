@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.Consensus;
 /// Scaling hash rate and difficulty together cannot be tested, because the model has only their quotient: a miner's
 /// blocks per second.
 /// </remarks>
+[Trait("Category", "Slow")]
 public class LongestChainTests
 {
     public static TheoryData<int> StaleRows()

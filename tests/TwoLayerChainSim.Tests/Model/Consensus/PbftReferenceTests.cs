@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.Consensus;
 /// <summary>
 /// Latencies of PBFT against independently computed tables, with the statistical test <see cref="TwoStage"/>.
 /// </summary>
+[Trait("Category", "Slow")]
 public class PbftReferenceTests
 {
     private static readonly System.Text.Json.JsonElement Reference = ReferenceData.Load("s5_bft.json");

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.Model.Consensus;
 /// <summary>
 /// Latencies and message counts of the protocols other than PBFT against independently computed tables.
 /// </summary>
+[Trait("Category", "Slow")]
 public class ProtocolReferenceTests
 {
     private static readonly System.Text.Json.JsonElement Reference = ReferenceData.Load("s5_protocols.json");

@@ -6,6 +6,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Ledger;
 
+[Trait("Category", "Slow")]
 public class MerkleTreeTests
 {
     [Fact] // RFC 6962, section 2.1.

@@ -107,10 +107,10 @@ public class ChainCapacityTests
 
         AssertNear(idle, 0.2, Latency(1 - tolerance));
         Assert.True(Latency(1 + tolerance) > 1.5 * idle);
-        Assert.Null(Overload.Of(SchemeRuns.Create("two-layer", At(1 - tolerance))));
+        Assert.Null(Overload.FindReason(SchemeRuns.Create("two-layer", At(1 - tolerance))));
         Assert.Contains(
             Invariant($"checks at most {Math.Floor(1e6 * workers / microseconds):N0} transactions/s"),
-            Overload.Of(SchemeRuns.Create("two-layer", At(1 + tolerance))), StringComparison.Ordinal);
+            Overload.FindReason(SchemeRuns.Create("two-layer", At(1 + tolerance))), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -118,7 +118,7 @@ public class ChainCapacityTests
     [InlineData(10, "pair", "2,441,406")]
     public void Link_capacity_limits_the_transaction_rate(int members, string port, string most) => Assert.Contains(
         $"at most {most} transactions/s",
-        Overload.Of(SchemeRuns.Create(
+        Overload.FindReason(SchemeRuns.Create(
             "two-layer", $"network.mec-nodes={members}", $"backbone.port={port}", "transactions.rate=5000000")),
         StringComparison.Ordinal);
 

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 /// <summary>
 /// A committee without a fault never changes its view, however much work its size, blocks and links make.
 /// </summary>
+[Trait("Category", "Slow")]
 public class RequestTimerTests
 {
     /// <summary>More messages than this take too long for a test.</summary>

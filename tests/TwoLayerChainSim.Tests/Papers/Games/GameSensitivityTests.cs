@@ -133,7 +133,7 @@ public class GameSensitivityTests
         var missing =
             from game in GameCatalog.All
             from key in GameCatalog.GetKeys(game).Select(key => (key.Path, Key: key))
-                .Concat((game.NewClient() is { } client ? Setting.KeysOf(client) : [])
+                .Concat((game.NewClient() is { } client ? Setting.DiscoverKeys(client) : [])
                     .Select(key => (Path: $"clients.{key.Path}", Key: key)))
             from value in key.Key.Choices.Select(choice => choice.Name).Where(word => word != key.Key.Default)
                 .DefaultIfEmpty("")

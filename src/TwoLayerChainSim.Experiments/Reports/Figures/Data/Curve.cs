@@ -18,7 +18,7 @@ public readonly record struct CurvePoint(double X, Estimate Estimate, int Censor
 public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
 {
     /// <summary>The label, colour, dash pattern and marker. Default: the style of the scheme.</summary>
-    public PlotStyle Style { get; init; } = SchemeStyle.Of(Scheme);
+    public PlotStyle Style { get; init; } = SchemeStyle.Get(Scheme);
 
     /// <summary>The incentive under which the scheme ran; empty unless several incentives are compared.</summary>
     public string Incentive { get; init; } = string.Empty;
@@ -77,11 +77,11 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
         const double prefixFrom = 1e6;
         if (Cell(position).Text is not { } name)
         {
-            return FigureText.OfTick(position);
+            return FigureText.FormatTick(position);
         }
 
         return CsvNumbers.TryParse(name) is { } number and >= prefixFrom && Unit != "1"
-            ? Swept.Quantity(number, Unit)
+            ? Swept.FormatQuantity(number, Unit)
             : name;
     }
 }

@@ -26,7 +26,7 @@ internal static class CurveChart
 
     /// <summary>Creates a line chart two journal columns wide, which leaves room for the curve labels.</summary>
     /// <param name="curves">The curves, the most important first; those without a point are left out.</param>
-    public static Figure Of(
+    public static Figure Create(
         string id, string title, string description, FigureAxis x, FigureAxis y,
         params IEnumerable<Curve> curves) => new()
         {

@@ -104,7 +104,7 @@ public sealed record Figure
 
     /// <summary>The end of the x axis in words, such as <c>after episode 30</c>.</summary>
     internal string LastPlace =>
-        string.Format(CultureInfo.InvariantCulture, Words!.At, FigureText.OfTick(Positions[^1]));
+        string.Format(CultureInfo.InvariantCulture, Words!.At, FigureText.FormatTick(Positions[^1]));
 
     /// <summary>Width in points.</summary>
     internal double WidthPoints => PointsOf(WidthMillimetres);
@@ -143,7 +143,7 @@ public sealed record Figure
     public byte[]? ToPng() => PngCanvas.Paint(Draw);
 
     /// <summary>Returns the figure's points as a table.</summary>
-    public ResultTable ToTable() => FigureTable.Of(this);
+    public ResultTable ToTable() => FigureTable.Build(this);
 
     /// <summary>
     /// Returns LaTeX (pgfplots) source that draws the figure from the table of <see cref="ToTable"/>.

@@ -16,13 +16,13 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
 {
     /// <summary>Groups the rows of a metric into panels, in row order, with one curve per scheme.</summary>
     /// <param name="xKey">The swept key on the x axis; null for the episode.</param>
-    internal static IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> Panels(
+    internal static IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> GroupIntoPanels(
         IReadOnlyList<SummaryRow> summary, Metric metric, string? xKey)
     {
         var panels = summary
             .Where(row => row.Metric == metric && row.Estimate.Mean is not null)
             .Where(row => GetX(xKey, row.Swept, row.Episode) is not null)
-            .GroupBy(row => PanelOf(xKey, row.Swept, row.Task));
+            .GroupBy(row => GetPanel(xKey, row.Swept, row.Task));
         return [.. panels.Select(panel => (new FigureRows(metric, xKey, panel.Key), BuildCurves(panel, xKey)))];
     }
 
@@ -31,7 +31,7 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
     {
         var (metric, value, episode, task) = row.Measurement;
         return metric == Metric && value is not null && GetX(XKey, row.Run.Swept, episode) == x
-            && PanelOf(XKey, row.Run.Swept, task) == Panel;
+            && GetPanel(XKey, row.Run.Swept, task) == Panel;
     }
 
     /// <summary>Returns the file name of a figure, with the panel appended if there are several panels.</summary>
@@ -73,7 +73,7 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
     }
 
     /// <summary>Returns the panel of a row. The study column is ignored, because each figure shows one study.</summary>
-    internal static string PanelOf(string? xKey, IReadOnlyList<SweptValue> swept, string task)
+    internal static string GetPanel(string? xKey, IReadOnlyList<SweptValue> swept, string task)
     {
         var parts = swept.Where(value => value.Key != xKey && value.Key != Study.PurposeColumn)
             .Select(value => $"{value.Key} = {value.Value}");

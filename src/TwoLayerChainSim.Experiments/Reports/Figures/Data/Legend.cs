@@ -37,7 +37,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
         var index = IndexOf(id);
         if (index < 0)
         {
-            return SchemeStyle.Of(id);
+            return SchemeStyle.Get(id);
         }
 
         // There are five colours, dashes and markers. Each further five variants combine them differently.

@@ -37,7 +37,7 @@ internal static class SchemeStyle
         [PlotStyle.Blue, PlotStyle.Vermillion, PlotStyle.Green, PlotStyle.Purple, PlotStyle.Black];
 
     /// <summary>Returns the style of a scheme. An unknown name gets a style derived from a hash of the name.</summary>
-    public static PlotStyle Of(string scheme)
+    public static PlotStyle Get(string scheme)
     {
         var rank = Rank(scheme);
         if (rank < Known.Length)

@@ -74,7 +74,7 @@ internal sealed class CellFrame
     }
 
     /// <summary>Draws the row and column labels and the titles of both axes.</summary>
-    public void WriteNames(IFigureCanvas canvas)
+    public void DrawLabels(IFigureCanvas canvas)
     {
         const double size = FigureText.Size;
         for (var i = 0; i < _columns.Length; i++)

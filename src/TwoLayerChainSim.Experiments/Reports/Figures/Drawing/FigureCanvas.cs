@@ -38,10 +38,10 @@ internal interface IFigureCanvas
     /// <summary>
     /// Assigns the following elements to a curve, so that the report page can hide it. An empty name ends the group.
     /// </summary>
-    void Part(string curve);
+    void BeginGroup(string curve);
 
     /// <summary>Adds a tooltip at a position.</summary>
-    void Note(double x, double y, string text);
+    void AddTooltip(double x, double y, string text);
 
     /// <summary>Draws a line of text in the font size of <see cref="FigureText"/>; y is its baseline.</summary>
     void Text(

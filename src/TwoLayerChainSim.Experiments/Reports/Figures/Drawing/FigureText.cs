@@ -26,7 +26,7 @@ internal static class FigureText
     /// <summary>
     /// Formats a tick value: as a decimal for magnitudes in [0.001, 100 000), otherwise with a power of ten.
     /// </summary>
-    public static string OfTick(double value)
+    public static string FormatTick(double value)
     {
         var magnitude = Math.Abs(value);
         if (magnitude == 0 || magnitude is >= 0.001 and < 100_000)
@@ -38,7 +38,7 @@ internal static class FigureText
         var digits = Math.Abs(power).ToString(CultureInfo.InvariantCulture).Select(digit => Superscripts[digit - '0']);
         var exponent = (power < 0 ? "⁻" : string.Empty) + string.Concat(digits);
         var mantissa = Math.Round(value / Math.Pow(10, power), 6);
-        return mantissa == 1 ? $"10{exponent}" : $"{OfTick(mantissa)}·10{exponent}";
+        return mantissa == 1 ? $"10{exponent}" : $"{FormatTick(mantissa)}·10{exponent}";
     }
 
     /// <summary>Returns an upper estimate of the width of a text in common fonts, in points.</summary>

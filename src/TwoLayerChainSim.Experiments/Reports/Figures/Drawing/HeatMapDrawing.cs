@@ -22,7 +22,7 @@ internal static class HeatMapDrawing
     /// <summary>
     /// Returns the range of the colour scale: the range of the values, rounded outward to multiples of 0.1.
     /// </summary>
-    public static (double Low, double High) Scale(Figure figure)
+    public static (double Low, double High) GetColorRange(Figure figure)
     {
         double[] shares = [.. figure.Curves.SelectMany(row => row.Points).Select(cell => cell.Y)];
         var lowTenths = Math.Min(9, Math.Floor(shares.Min() * 10));
@@ -38,14 +38,14 @@ internal static class HeatMapDrawing
         var frame = new CellFrame(figure, columns, [.. rows.Select(row => row.Style.Label)], top: 2.2 * size);
         canvas.Begin(figure.WidthPoints, frame.Height);
         canvas.Text(frame.Middle, 1.3 * size, figure.Y.TitleWithUnit, TextAnchor.Middle);
-        var (low, high) = Scale(figure);
+        var (low, high) = GetColorRange(figure);
         for (var i = 0; i < columns.Length; i++)
         {
             for (var j = 0; j < rows.Count; j++)
             {
                 if (rows[j].At(columns[i]) is { Y: var value })
                 {
-                    var (shade, ink) = Colors((value - low) / (high - low));
+                    var (shade, ink) = GetCellColors((value - low) / (high - low));
                     frame.Fill(canvas, i, j, shade);
                     canvas.CentredText(
                         frame.X(i), frame.Y(j), value.ToString("0.00", CultureInfo.InvariantCulture), TextAnchor.Middle,
@@ -54,22 +54,22 @@ internal static class HeatMapDrawing
             }
         }
 
-        frame.WriteNames(canvas);
+        frame.DrawLabels(canvas);
     }
 
     /// <summary>Returns a cell's shade and a text colour with a contrast of at least 4.5:1 (WCAG 2.1).</summary>
     /// <param name="share">The position on the colour scale, in [0, 1].</param>
-    public static (string Shade, string Ink) Colors(double share)
+    public static (string Shade, string Ink) GetCellColors(double share)
     {
         var red = Interpolate(Lightest.Red, Darkest.Red, share);
         var green = Interpolate(Lightest.Green, Darkest.Green, share);
         var blue = Interpolate(Lightest.Blue, Darkest.Blue, share);
         var shade = string.Create(CultureInfo.InvariantCulture, $"#{red:X2}{green:X2}{blue:X2}");
-        return (shade, InkOn(shade));
+        return (shade, ChooseTextColor(shade));
     }
 
     /// <summary>Returns the text colour with the higher contrast on a background given as #RRGGBB.</summary>
-    public static string InkOn(string color)
+    public static string ChooseTextColor(string color)
     {
         // At this relative luminance (WCAG 2.1), black and white have the same contrast.
         const double equalContrast = 0.179;

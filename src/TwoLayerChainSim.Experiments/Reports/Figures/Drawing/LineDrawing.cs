@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal sealed class LineDrawing
 {
     /// <summary>The share of the distance between two x positions that the bars of one position fill.</summary>
-    public const double BarsOfAPosition = 0.8;
+    public const double BarGroupWidth = 0.8;
 
     /// <summary>The length of the leader line from the plot's right edge to a label's marker.</summary>
     private const double LeaderLength = 12;
@@ -40,8 +40,8 @@ internal sealed class LineDrawing
         var labelWidth = _curves.Max(curve => FigureText.Width(curve.Style.Label));
         var areLabelsBelow = labelWidth > MaximumLabelShare * width || (isNarrow && figure.Form == FigureForm.Bars);
         _frame = new PlotFrame(
-            (figure.X, FigureTicks.OfX(figure)),
-            (figure.Y, FigureTicks.OfY(figure)),
+            (figure.X, FigureTicks.ChooseX(figure)),
+            (figure.Y, FigureTicks.ChooseY(figure)),
             start: 0,
             right: width - (areLabelsBelow ? 2 : labelWidth + LeaderLength) - 6,
             bottom: height - PlotFrame.Below);
@@ -86,14 +86,14 @@ internal sealed class LineDrawing
     /// </summary>
     private void DrawBars(bool areStacked)
     {
-        var width = BarsOfAPosition / (areStacked ? 1 : _curves.Count);
+        var width = BarGroupWidth / (areStacked ? 1 : _curves.Count);
         var tops = new Dictionary<double, double>();
         for (var i = 0; i < _curves.Count; i++)
         {
             var style = _curves[i].Style;
             foreach (var point in _curves[i].Points)
             {
-                var start = point.X - (BarsOfAPosition / 2) + (areStacked ? 0 : i * width);
+                var start = point.X - (BarGroupWidth / 2) + (areStacked ? 0 : i * width);
                 var below = areStacked ? tops.GetValueOrDefault(point.X) : 0;
                 tops[point.X] = below + point.Y;
                 var foot = _frame.Y(below);
@@ -112,7 +112,7 @@ internal sealed class LineDrawing
                 {
                     _canvas.CentredText(
                         (left + right) / 2, (foot + end) / 2, style.Label, TextAnchor.Middle,
-                        style.IsOpen ? SchemeStyle.Black : HeatMapDrawing.InkOn(style.Color));
+                        style.IsOpen ? SchemeStyle.Black : HeatMapDrawing.ChooseTextColor(style.Color));
                 }
             }
 
@@ -133,7 +133,7 @@ internal sealed class LineDrawing
     /// <summary>Draws a confidence band for each sequence of adjacent points that have an interval.</summary>
     private void DrawBands(Curve curve)
     {
-        _canvas.Part(curve.Style.Label);
+        _canvas.BeginGroup(curve.Style.Label);
         var band = new List<CurvePoint>();
 
         // The appended point has no interval, so it closes the last band.
@@ -171,7 +171,7 @@ internal sealed class LineDrawing
 
     private void DrawCurve(Curve curve, int index)
     {
-        _canvas.Part(curve.Style.Label);
+        _canvas.BeginGroup(curve.Style.Label);
         var points = curve.Points.Select(point => (X: _frame.X(point.X), Y: _frame.Y(point.Y))).ToArray();
         if (curve.HasLine)
         {
@@ -188,9 +188,9 @@ internal sealed class LineDrawing
 
         foreach (var (point, place) in curve.Points.Zip(points))
         {
-            _canvas.Note(
+            _canvas.AddTooltip(
                 place.X, place.Y,
-                $"{curve.Style.Label}, {FigureText.OfTick(point.X)}: {EstimateText.Of(point.Estimate)}");
+                $"{curve.Style.Label}, {FigureText.FormatTick(point.X)}: {EstimateText.Format(point.Estimate)}");
         }
     }
 
@@ -203,7 +203,7 @@ internal sealed class LineDrawing
         foreach (var (i, curve) in curves.Index())
         {
             var style = curve.Style;
-            _canvas.Part(style.Label);
+            _canvas.BeginGroup(style.Label);
             if (_legendTop is { } legendTop)
             {
                 var y = legendTop + ((i + 0.5) * LabelHeight);

@@ -13,7 +13,7 @@ internal static class ParetoDrawing
 
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
-        var objectives = figure.Drawn();
+        var objectives = figure.GetObjectives();
         var xQuantity = objectives[0];
         var yQuantities = objectives[1..];
         var legend = LayOutLegend(figure);

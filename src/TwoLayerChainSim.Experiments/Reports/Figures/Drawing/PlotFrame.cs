@@ -23,7 +23,7 @@ internal sealed class PlotFrame
         _start = start;
         Right = right;
         Bottom = bottom;
-        var tickLabelWidth = y.Ticks.Major.Max(tick => FigureText.Width(FigureText.OfTick(tick)));
+        var tickLabelWidth = y.Ticks.Major.Max(tick => FigureText.Width(FigureText.FormatTick(tick)));
         Left = start + (1.75 * FigureText.Size) + 5 + tickLabelWidth;
     }
 
@@ -52,7 +52,7 @@ internal sealed class PlotFrame
         {
             canvas.Line(Left, Y(tick), Right, Y(tick), SchemeStyle.Grid);
             canvas.Line(Left - 3, Y(tick), Left, Y(tick), SchemeStyle.Black);
-            canvas.CentredText(Left - 5, Y(tick), FigureText.OfTick(tick), TextAnchor.End);
+            canvas.CentredText(Left - 5, Y(tick), FigureText.FormatTick(tick), TextAnchor.End);
         }
 
         foreach (var tick in _y.Ticks.Minor)

@@ -79,7 +79,7 @@ internal static class FigureTicks
     private const int IntervalsInTwoColumns = 10;
 
     /// <summary>Returns the ticks of the x axis. If all x values are integers, so are the ticks.</summary>
-    public static Ticks OfX(Figure figure)
+    public static Ticks ChooseX(Figure figure)
     {
         var positions = figure.Positions;
         Require.That(positions.Length > 0, $"figure {figure.Id} has no point");
@@ -102,7 +102,7 @@ internal static class FigureTicks
     /// <summary>
     /// Returns the ticks of the y axis, which covers the means, their intervals and the full height of bars.
     /// </summary>
-    public static Ticks OfY(Figure figure)
+    public static Ticks ChooseY(Figure figure)
     {
         var axis = figure.Y;
         var points = figure.Curves.SelectMany(curve => curve.Points).ToArray();

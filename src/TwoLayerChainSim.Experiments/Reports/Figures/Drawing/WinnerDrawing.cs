@@ -60,7 +60,7 @@ internal static class WinnerDrawing
         }
 
         frame.DrawOutline(canvas);
-        frame.WriteNames(canvas);
+        frame.DrawLabels(canvas);
     }
 
     /// <summary>Returns the opacity of a winner's tint, which falls evenly from the first winner to the last.</summary>

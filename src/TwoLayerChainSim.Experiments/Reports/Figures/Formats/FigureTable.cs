@@ -10,7 +10,7 @@ internal static class FigureTable
     private const string PositionColumn = "position";
 
     /// <summary>Builds the table: a row per cell of a map, per marker of a scatter plot, or else per x value.</summary>
-    public static ResultTable Of(Figure figure) => figure.Form switch
+    public static ResultTable Build(Figure figure) => figure.Form switch
     {
         FigureForm.Cells or FigureForm.Winners => BuildCellTable(figure, figure.CurveAxis!),
         FigureForm.Panels => BuildScatterTable(figure),
@@ -18,20 +18,21 @@ internal static class FigureTable
     };
 
     /// <summary>Returns the column name of a quantity, with its unit.</summary>
-    public static string ColumnOf(FigureAxis axis) =>
+    public static string GetColumnName(FigureAxis axis) =>
         ToColumnName(axis.Unit == "1" ? axis.Column : $"{axis.Column}_{axis.Unit}");
 
     /// <summary>
     /// Returns the column with the numeric x positions. Stacked bars are placed by row number instead.
     /// </summary>
-    public static string PositionOf(Figure figure) =>
-        figure.X.Names.IsEmpty || figure.Form == FigureForm.Stacks ? ColumnOf(figure.X) : PositionColumn;
+    public static string GetPositionColumn(Figure figure) =>
+        figure.X.Names.IsEmpty || figure.Form == FigureForm.Stacks ? GetColumnName(figure.X) : PositionColumn;
 
     /// <summary>Returns the column of a curve's means. The interval columns append a suffix to this name.</summary>
-    public static string Mean(Figure figure, Curve curve) => $"{ToColumnName(curve.Scheme)}_{ColumnOf(figure.Y)}";
+    public static string GetMeanColumn(Figure figure, Curve curve) =>
+        $"{ToColumnName(curve.Scheme)}_{GetColumnName(figure.Y)}";
 
     /// <summary>Builds a table for display with the winner and its lead in each cell, laid out like the map.</summary>
-    public static ResultTable OfWinners(Figure figure)
+    public static ResultTable BuildWinnerTable(Figure figure)
     {
         var vertical = figure.CurveAxis!;
         var quantity = $"{char.ToLowerInvariant(figure.Y.Title[0])}{figure.Y.TitleWithUnit[1..]}";
@@ -56,19 +57,19 @@ internal static class FigureTable
         List<Column<double>> columns =
         [
             axis.Names.IsEmpty
-                ? new Column<double>(ColumnOf(axis), "number", axis.TitleWithUnit, x => x)
-                : new Column<double>(ColumnOf(axis), "string", axis.Title, x => MakeSafeForLatex(axis.TextOf(x))),
+                ? new Column<double>(GetColumnName(axis), "number", axis.TitleWithUnit, x => x)
+                : new Column<double>(GetColumnName(axis), "string", axis.Title, x => MakeSafeForLatex(axis.TextOf(x))),
         ];
         foreach (var curve in figure.Curves)
         {
             columns.AddRange(EstimateColumns<double>(
-                name: Mean(figure, curve),
+                name: GetMeanColumn(figure, curve),
                 title: $"{figure.Y.TitleWithUnit}, {curve.Scheme}",
                 interval: "the 95 % confidence interval",
                 x => curve.At(x)?.Estimate ?? default));
         }
 
-        if (PositionOf(figure) == PositionColumn)
+        if (GetPositionColumn(figure) == PositionColumn)
         {
             columns.Add(new Column<double>(PositionColumn, "number", "place of the name on the axis", x => x));
         }
@@ -105,13 +106,14 @@ internal static class FigureTable
         figure.Id,
         figure.Title,
         [
-            new("point", "string", "scheme and incentive", ParetoFigures.NameOf),
+            new("point", "string", "scheme and incentive", ParetoFigures.GetName),
             new("scheme", "string", "scheme", point => point.Scheme),
             new("incentive", "string", "incentive; empty when only one is compared", point => point.Incentive),
             .. figure.Quantities.SelectMany((quantity, i) => EstimateColumns<Curve>(
-                ColumnOf(quantity), quantity.TitleWithUnit, "its 95 % interval", point => point.Points[i].Estimate)),
+                GetColumnName(quantity), quantity.TitleWithUnit, "its 95 % interval",
+                point => point.Points[i].Estimate)),
             new("not_dominated", "integer", "1 when no other point is as good in all that is drawn and better in one",
-                point => figure.IsNotDominated(point, figure.Drawn()) ? 1 : 0),
+                point => figure.IsNotDominated(point, figure.GetObjectives()) ? 1 : 0),
             new("n", "integer", "replications", point => point.Points.Min(value => value.Estimate.Count)),
         ],
         figure.Curves);

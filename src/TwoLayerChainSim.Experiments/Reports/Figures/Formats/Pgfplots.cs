@@ -12,12 +12,12 @@ internal static class Pgfplots
     /// <summary>
     /// Maximum number of plotted values; longer curves are thinned. TeX runs out of memory between 8 000 and 20 000.
     /// </summary>
-    public const int MostPoints = 2000;
+    public const int MaximumValues = 2000;
 
     /// <summary>
     /// The options that let pgfplots find the CSV file next to the source, wherever the including document is.
     /// </summary>
-    internal const string ReadsTable = "table/col sep=comma,table/search path={.,\\CurrentFilePath}";
+    internal const string TableOptions = "table/col sep=comma,table/search path={.,\\CurrentFilePath}";
 
     /// <summary>
     /// The distance by which tick labels may extend beyond the width given to pgfplots, in millimetres.
@@ -43,7 +43,7 @@ internal static class Pgfplots
         var columns = figure.Positions;
         var rows = figure.Curves.Select(row => row.Place).ToArray();
         var (width, height) = GetCellSize(figure, columns.Length);
-        var (low, high) = HeatMapDrawing.Scale(figure);
+        var (low, high) = HeatMapDrawing.GetColorRange(figure);
         string[] options =
         [
             .. GetGridOptions(figure, vertical, columns, rows),
@@ -99,7 +99,7 @@ internal static class Pgfplots
         [
             FormattableString.Invariant(
                 $"scale only axis,width={width * columns.Length:0.##}mm,height={height * rows.Length:0.##}mm"),
-            ReadsTable,
+            TableOptions,
             $"symbolic x coords={{{WritePositions(figure.X, columns)}}},xtick={{{WritePositions(figure.X, columns)}}}",
             $"symbolic y coords={{{WritePositions(vertical, rows)}}},ytick={{{WritePositions(vertical, rows)}}}",
             FormattableString.Invariant(
@@ -113,13 +113,13 @@ internal static class Pgfplots
     /// <summary>Writes scatter plots with error bars, side by side.</summary>
     private static string WritePanels(Figure figure)
     {
-        FigureAxis[] drawn = [.. figure.Drawn().Select(quantity => figure.Quantities[quantity])];
+        FigureAxis[] drawn = [.. figure.GetObjectives().Select(quantity => figure.Quantities[quantity])];
         var xAxis = drawn[0];
         var panels = drawn[1..];
         string[] options =
         [
             $"group style={{group size={panels.Length} by 1,horizontal sep=15mm}}",
-            $"width={(figure.WidthMillimetres / panels.Length) - Overhang}mm,height=60mm,{ReadsTable}",
+            $"width={(figure.WidthMillimetres / panels.Length) - Overhang}mm,height=60mm,{TableOptions}",
             "label style={font=\\small},tick label style={font=\\small,/pgf/number format/precision=4}",
             "error bars/x dir=both,error bars/x explicit",
             "error bars/y dir=both,error bars/y explicit,legend columns=3,legend cell align=left",
@@ -127,10 +127,10 @@ internal static class Pgfplots
             $"scatter/classes={{{string.Join(',', figure.Curves.Select(WriteScatterClass))}}}",
         ];
         var legend = string.Join(',', figure.Curves.Select(point => $"{{{Escape(point.Style.Label)}}}"));
-        var x = FigureTable.ColumnOf(xAxis);
+        var x = FigureTable.GetColumnName(xAxis);
         var plots = panels.Select((yAxis, i) =>
         {
-            var y = FigureTable.ColumnOf(yAxis);
+            var y = FigureTable.GetColumnName(yAxis);
             return $"\\nextgroupplot[{WriteAxisLabels(xAxis, yAxis)}]\n"
                 + "\\addplot[only marks,scatter,scatter src=explicit symbolic]"
                 + $" table[x={x},y={y},meta=point,{WriteErrorBars("x", x)},{WriteErrorBars("y", y)}]"
@@ -152,8 +152,8 @@ internal static class Pgfplots
     /// </summary>
     private static string WriteBand(Figure figure, Curve curve, int i)
     {
-        var x = FigureTable.PositionOf(figure);
-        var mean = FigureTable.Mean(figure, curve);
+        var x = FigureTable.GetPositionColumn(figure);
+        var mean = FigureTable.GetMeanColumn(figure, curve);
         string Edge(string end) =>
             $"\\addplot[name path={end}{i},draw=none,forget plot] "
                 + $"table[x={x},y={mean}_ci95_{end}]{{{figure.Id}.csv}};\n";
@@ -174,19 +174,20 @@ internal static class Pgfplots
             (_, _, HasLine: false) => "only marks,mark repeat=1," + WriteMark(style),
             _ => WriteMark(style),
         };
-        var x = figure.Form == FigureForm.Stacks ? "x expr=\\coordindex+1" : $"x={FigureTable.PositionOf(figure)}";
+        var x =
+            figure.Form == FigureForm.Stacks ? "x expr=\\coordindex+1" : $"x={FigureTable.GetPositionColumn(figure)}";
         if (figure.Form == FigureForm.Bars && curve.Points.All(point => point.Estimate.HalfWidth is not null))
         {
             look += ",error bars/.cd,y dir=both,y explicit,error bar style={black,solid,thin}";
 
             // The cells of a missing bar are empty; "+0" turns them into a number.
-            x += "," + WriteErrorBars("y", FigureTable.Mean(figure, curve))
+            x += "," + WriteErrorBars("y", FigureTable.GetMeanColumn(figure, curve))
                 .Replace("\\thisrow", "(\\thisrow", StringComparison.Ordinal)
                 .Replace("}", "}+0)", StringComparison.Ordinal);
         }
 
         return $"\\addplot[color={WriteColor(style.Color)},{WriteDash(style)}{look}]"
-            + $" table[{x},y={FigureTable.Mean(figure, curve)}]{{{figure.Id}.csv}};"
+            + $" table[{x},y={FigureTable.GetMeanColumn(figure, curve)}]{{{figure.Id}.csv}};"
             + $" \\addlegendentry{{{Escape(style.Label)}}}\n";
     }
 
@@ -194,11 +195,11 @@ internal static class Pgfplots
     private static List<string> GetAxisOptions(Figure figure)
     {
         // Size, range and labels.
-        var x = FigureTicks.OfX(figure);
-        var y = FigureTicks.OfY(figure);
+        var x = FigureTicks.ChooseX(figure);
+        var y = FigureTicks.ChooseY(figure);
         List<string> options =
         [
-            $"width={{{WriteWidth(figure, Overhang)}}}", "height=60mm", ReadsTable,
+            $"width={{{WriteWidth(figure, Overhang)}}}", "height=60mm", TableOptions,
             FormattableString.Invariant($"xmin={x.Low},xmax={x.High},ymin={y.Low},ymax={y.High}"),
             figure.X.IsLogarithmic ? "xmode=log" : $"xtick={{{WriteNumbers(x.Major)}}}",
         ];
@@ -231,7 +232,7 @@ internal static class Pgfplots
 
         // Thin long curves. A point has three values: the mean and both ends of its interval.
         var values = figure.Curves.Sum(curve => curve.Points.Count) * 3;
-        var step = (values + MostPoints - 1) / MostPoints;
+        var step = (values + MaximumValues - 1) / MaximumValues;
         if (step > 1)
         {
             options.AddRange([$"each nth point={step}", "filter discard warning=false"]);
@@ -262,7 +263,7 @@ internal static class Pgfplots
         var (form, barsPerPosition) =
             figure.Form == FigureForm.Stacks ? ("ybar stacked", 1) : ("ybar=0pt", figure.Curves.Count);
         return FormattableString.Invariant(
-            $"{form},bar width={Math.Round(LineDrawing.BarsOfAPosition / barsPerPosition, 4)},area legend");
+            $"{form},bar width={Math.Round(LineDrawing.BarGroupWidth / barsPerPosition, 4)},area legend");
     }
 
     private static string WriteAxisLabels(FigureAxis x, FigureAxis y) =>
@@ -275,7 +276,7 @@ internal static class Pgfplots
     /// <summary>Writes a scatter class, which maps a name in the table to a marker.</summary>
     private static string WriteScatterClass(Curve point)
     {
-        var name = ParetoFigures.NameOf(point);
+        var name = ParetoFigures.GetName(point);
         var style = point.Style;
         var color = WriteColor(style.Color);
         return $"{name}={{{WriteMark(style)},draw={color},fill={(style.IsOpen ? "white" : color)}}}";

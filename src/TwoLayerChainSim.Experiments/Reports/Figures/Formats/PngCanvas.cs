@@ -30,7 +30,7 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     /// <summary>
     /// Whether SkiaSharp's native library and a font are available. The .NET tool package omits the library.
     /// </summary>
-    public static bool Works => Paint(canvas =>
+    public static bool IsAvailable => Paint(canvas =>
     {
         canvas.Begin(1, 1);
         canvas.Text(0, 0, "0", TextAnchor.Start, "#000000", isVertical: false);
@@ -146,12 +146,12 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     }
 
     /// <summary>Does nothing: a PNG image has no groups.</summary>
-    public void Part(string curve)
+    public void BeginGroup(string curve)
     {
     }
 
     /// <summary>Does nothing: a PNG image has no tooltips.</summary>
-    public void Note(double x, double y, string text)
+    public void AddTooltip(double x, double y, string text)
     {
     }
 

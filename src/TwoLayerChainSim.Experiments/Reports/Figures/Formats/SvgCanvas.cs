@@ -51,14 +51,14 @@ internal sealed class SvgCanvas(string id, string title, string description, int
         Add("circle", null,
             ("cx", x), ("cy", y), ("r", radius), ("fill", fill ?? "none"), ("stroke", color), ("stroke-width", 1.0));
 
-    public void Part(string curve)
+    public void BeginGroup(string curve)
     {
         _group = curve.Length == 0 ? null : new XElement(Svg + "g", new XAttribute("data-curve", curve));
         _root.Add(_group);
     }
 
     /// <summary>Adds an invisible circle whose title a browser shows as a tooltip.</summary>
-    public void Note(double x, double y, string text) => (_group ?? _root).Add(new XElement(
+    public void AddTooltip(double x, double y, string text) => (_group ?? _root).Add(new XElement(
         Svg + "circle", CreateAttributes(("cx", x), ("cy", y), ("r", 5.0), ("opacity", 0.0)),
         new XElement(Svg + "title", text)));
 

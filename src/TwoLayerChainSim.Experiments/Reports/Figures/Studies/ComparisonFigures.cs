@@ -4,11 +4,11 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>A value of the setting <c>delays</c>, which selects the delays that count, and its wording.</summary>
-/// <param name="Word">The value of the setting.</param>
-/// <param name="Ending">The suffix of the figure's file name.</param>
+/// <param name="Value">The value of the setting.</param>
+/// <param name="IdSuffix">The suffix of the figure's file name.</param>
 /// <param name="Name">The phrase for titles and sentences.</param>
 /// <param name="Explanation">A sentence for the caption that says which delays count.</param>
-internal sealed record DelayReading(string Word, string Ending, string Name, string Explanation);
+internal sealed record DelayModel(string Value, string IdSuffix, string Name, string Explanation);
 
 /// <summary>The accuracy and delay figures of the command <c>compare</c> (Feng et al. 2022, Fig. 5a and 5b).</summary>
 /// <remarks>
@@ -20,7 +20,7 @@ internal static class ComparisonFigures
     public const string DevicesPerMec = "network.devices-per-mec";
 
     /// <summary>The delay models in the order of their figures.</summary>
-    public static ImmutableArray<DelayReading> DelayReadings { get; } =
+    public static ImmutableArray<DelayModel> DelayModels { get; } =
     [
         new("stated", "", "as Feng et al. count time",
             "Only what they state takes time: propagation, storing a block, and sending in a band without limit."),
@@ -29,11 +29,11 @@ internal static class ComparisonFigures
 
     /// <summary>Builds the accuracy and the delay figures.</summary>
     public static IReadOnlyList<Figure> From(IReadOnlyList<SummaryRow> summary) =>
-        [.. Accuracy(summary), .. Delay(summary)];
+        [.. BuildAccuracy(summary), .. BuildDelays(summary)];
 
     /// <summary>Builds the figures of accuracy by episode; none if no run trained a model.</summary>
-    public static IReadOnlyList<Figure> Accuracy(IReadOnlyList<SummaryRow> summary) => BuildPerPanel(
-        FigureRows.Panels(summary, Metrics.Accuracy, xKey: null),
+    public static IReadOnlyList<Figure> BuildAccuracy(IReadOnlyList<SummaryRow> summary) => BuildPerPanel(
+        FigureRows.GroupIntoPanels(summary, Metrics.Accuracy, xKey: null),
         id: "fig5a",
         title: "Accuracy by episode",
         description: "Share of the test set that the global model classifies correctly, against the episode, "
@@ -44,13 +44,13 @@ internal static class ComparisonFigures
 
     /// <summary>Builds the figures of episode delay by devices per MEC node; none if that key is not swept.</summary>
     /// <param name="edge">The measured environment that is compared with the paper's; null if there is none.</param>
-    public static IReadOnlyList<Figure> Delay(IReadOnlyList<SummaryRow> summary, string? edge = null)
+    public static IReadOnlyList<Figure> BuildDelays(IReadOnlyList<SummaryRow> summary, string? edge = null)
     {
-        var panels = FigureRows.Panels(summary, Metrics.Delay, DevicesPerMec);
+        var panels = FigureRows.GroupIntoPanels(summary, Metrics.Delay, DevicesPerMec);
         var figures = new List<Figure>();
-        foreach (var model in edge is null ? DelayReadings : NameByEnvironment(edge))
+        foreach (var model in edge is null ? DelayModels : NameByEnvironment(edge))
         {
-            var setting = $"delays = {model.Word}";
+            var setting = $"delays = {model.Value}";
             var matching = panels.Where(panel => panel.Rows.Panel.Contains(setting, StringComparison.Ordinal));
             figures.AddRange(BuildDelay([.. matching], model));
         }
@@ -59,26 +59,26 @@ internal static class ComparisonFigures
     }
 
     /// <summary>Returns the delay models, worded as the paper's conditions and a measured environment.</summary>
-    private static ImmutableArray<DelayReading> NameByEnvironment(string edge) =>
+    private static ImmutableArray<DelayModel> NameByEnvironment(string edge) =>
     [
-        DelayReadings[0] with
+        DelayModels[0] with
         {
             Name = "under the paper's conditions",
             Explanation = "Only the delays that Feng et al. state count, nobody attacks, "
                 + "and FLchain sends the decided model again.",
         },
-        DelayReadings[1] with { Name = $"in {edge}" },
+        DelayModels[1] with { Name = $"in {edge}" },
     ];
 
     /// <param name="model">The delay model of the panels; null if the setting <c>delays</c> is not swept.</param>
     private static IEnumerable<Figure> BuildDelay(
-        IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> panels, DelayReading? model)
+        IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> panels, DelayModel? model)
     {
         var position =
             model is null ? "with {0} devices per MEC node" : $"with {{0}} devices per MEC node {model.Name}";
         var figures = BuildPerPanel(
             panels,
-            id: $"fig5b{model?.Ending}",
+            id: $"fig5b{model?.IdSuffix}",
             title: model is null ? "Delay by number of devices" : $"Delay by number of devices, {model.Name}",
             description: "Simulated time of an episode against the number of devices per MEC node, one curve per "
                 + "scheme. Bands are 95 % confidence intervals of the mean over replications."

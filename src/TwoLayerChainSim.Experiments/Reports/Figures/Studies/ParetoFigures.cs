@@ -37,7 +37,7 @@ internal static class ParetoFigures
         var rows =
             summary.Where(row => row.Swept.All(value => value.Key is Incentive or Study.PurposeColumn)).ToArray();
         var hasPayments = rows.Any(row =>
-            row.Metric == Metrics.Payment && (row.ValueOf(Incentive).Length > 0 || row.Estimate.Mean > 0));
+            row.Metric == Metrics.Payment && (row.GetSweptValue(Incentive).Length > 0 || row.Estimate.Mean > 0));
         if (!hasPayments)
         {
             return [];
@@ -50,7 +50,7 @@ internal static class ParetoFigures
     /// <summary>
     /// Returns the indices of the objectives in <see cref="Figure.Quantities"/>; the first is the x axis.
     /// </summary>
-    internal static int[] Drawn(this Figure figure) =>
+    internal static int[] GetObjectives(this Figure figure) =>
         [
             .. Enumerable.Range(0, figure.Quantities.Length)
                 .Where(quantity => figure.Quantities[quantity].IsBetterMore is not null),
@@ -78,13 +78,13 @@ internal static class ParetoFigures
         SchemeCatalog.Entries.Any(entry => entry.Name == point.Scheme && entry.IgnoresAttacks);
 
     /// <summary>Returns the name of a point in tables.</summary>
-    internal static ResultCell NameOf(Curve point) =>
+    internal static ResultCell GetName(Curve point) =>
         point.Incentive.Length == 0 ? point.Scheme : $"{point.Scheme}-{point.Incentive}";
 
     /// <summary>Builds the figure of one task; null if fewer than two objectives were measured.</summary>
     private static Figure? Build(SummaryRow[] rows, int tasks, Legend legend)
     {
-        var designs = rows.GroupBy(row => (row.Scheme, Incentive: row.ValueOf(Incentive)))
+        var designs = rows.GroupBy(row => (row.Scheme, Incentive: row.GetSweptValue(Incentive)))
             .Where(design => FindEstimate(design, Metrics.Payment) is not null)
             .OrderBy(design => legend.Rank(design.Key.Scheme))
             .ThenBy(design => design.Key.Scheme, StringComparer.Ordinal)
@@ -150,7 +150,7 @@ internal static class ParetoFigures
             return schemeStyle;
         }
 
-        var incentiveStyle = SchemeStyle.Of(incentive);
+        var incentiveStyle = SchemeStyle.Get(incentive);
         return hasOneScheme ? incentiveStyle : schemeStyle with
         {
             Label = $"{schemeStyle.Label} / {incentiveStyle.Label}",

@@ -21,7 +21,7 @@ internal static class PlanFigures
     /// <param name="targets">
     /// The user's targets, whose metrics are drawn first. The 95th percentile of the delay is always drawn.
     /// </param>
-    public static ImmutableArray<Figure> Of(
+    public static ImmutableArray<Figure> Build(
         MetricTable table, ImmutableArray<Axis> axes, ImmutableArray<PlanTarget> targets,
         ImmutableArray<PlanCandidate> candidates)
     {
@@ -64,7 +64,7 @@ internal static class PlanFigures
         {
             var report =
                 new SweepReport(new MetricTable(table.SweptKeys, rows), keys, table.Rows.Select(row => row.Run));
-            return [.. report.Of(metrics).Figures.Select(Relabel)];
+            return [.. report.Build(metrics).Figures.Select(Relabel)];
         }
     }
 

@@ -16,11 +16,11 @@ internal static class StageFigures
     /// The stage metrics in the order of an episode. A stage's index determines its colour in every figure.
     /// </summary>
     private static readonly Metric<EpisodeReport>[] AllStages =
-        [.. MetricCatalog.OfEpisodes.Where(metric => metric.Stage.Length > 0)];
+        [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
 
     /// <summary>Builds a chart for the last x value of each delay figure, with one bar per scheme.</summary>
     /// <param name="delays">Figures of delay against a swept key.</param>
-    public static IEnumerable<Figure> Beside(IReadOnlyList<Figure> delays, IReadOnlyList<SummaryRow> summary) =>
+    public static IEnumerable<Figure> Build(IReadOnlyList<Figure> delays, IReadOnlyList<SummaryRow> summary) =>
         from delay in delays
         let x = delay.Positions[^1]
         let schemes = delay.Curves.Where(scheme => scheme.At(x) is { Y: > 0 }).ToArray()
@@ -46,7 +46,7 @@ internal static class StageFigures
         var stages = new List<Curve>();
         foreach (var (index, metric) in AllStages.Index())
         {
-            var durations = FigureRows.Panels(summary, metric, delay.XKey)
+            var durations = FigureRows.GroupIntoPanels(summary, metric, delay.XKey)
                 .Where(panel => panel.Rows == delay with { Metric = metric })
                 .SelectMany(panel => panel.Curves)
                 .ToDictionary(curve => curve.Scheme, curve => curve.At(x)?.Y ?? 0);

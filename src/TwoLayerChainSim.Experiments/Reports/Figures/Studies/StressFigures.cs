@@ -20,16 +20,17 @@ internal static class StressFigures
     /// <summary>Builds every figure for which there are results, the most important first.</summary>
     public static IReadOnlyList<Figure> From(StressResults results) =>
     [
-        .. BuildFailureCurves(results), .. AccuracyCurves(results), .. AimedCurves(results), .. AccuracyMap(results),
+        .. BuildFailureCurves(results), .. BuildAccuracyCurves(results), .. BuildTargetedCurves(results),
+        .. BuildAccuracyMap(results),
         .. BuildFailureMap(results),
     ];
 
     /// <summary>Returns the position of a misbehaviour in the catalogue.</summary>
-    internal static int RankOf(string misbehaviour) =>
+    internal static int GetRank(string misbehaviour) =>
         MisbehaviourCatalog.OfTrials.ToList().FindIndex(entry => entry.Verb == misbehaviour);
 
     /// <summary>Returns the verb phrase for a misbehaviour in titles, such as "stay silent".</summary>
-    internal static string Words(string misbehaviour) =>
+    internal static string GetVerbPhrase(string misbehaviour) =>
         misbehaviour == SilentReplica.Entry.Verb ? $"stay {misbehaviour}" : misbehaviour;
 
     /// <summary>Builds one figure per misbehaviour: failure probability by the number of Byzantine MEC nodes.</summary>
@@ -37,11 +38,11 @@ internal static class StressFigures
         from point in results.Failures
         where point.Size is not null
         group point by point.Misbehaviour into figure
-        orderby RankOf(figure.Key)
+        orderby GetRank(figure.Key)
         select new Figure
         {
             Id = $"failure-{figure.Key}",
-            Title = $"Failure of consensus when Byzantine MEC nodes {Words(figure.Key)}",
+            Title = $"Failure of consensus when Byzantine MEC nodes {GetVerbPhrase(figure.Key)}",
             Description =
                 "Share of simulated committees without progress, captured or diverged, against the Byzantine "
                     + "ones among all "
@@ -90,8 +91,8 @@ internal static class StressFigures
     /// Builds the figure of accuracy by malicious devices, at the number of malfunctioning MEC nodes with which the
     /// most schemes ran.
     /// </summary>
-    internal static IEnumerable<Figure> AccuracyCurves(StressResults results) => results.Accuracies
-        .GroupBy(row => StressResults.Whole(row, StressPlan.ByzantineMecNodes))
+    internal static IEnumerable<Figure> BuildAccuracyCurves(StressResults results) => results.Accuracies
+        .GroupBy(row => StressResults.ReadInteger(row, StressPlan.ByzantineMecNodes))
         .OrderByDescending(rows => rows.DistinctBy(row => row.Scheme).Count()).Take(1)
         .Select(rowsAtCount => new Figure
         {
@@ -117,12 +118,14 @@ internal static class StressFigures
     /// <summary>
     /// Builds one figure per misbehaviour for targeted attacks, with a curve per targeted group of nodes.
     /// </summary>
-    internal static IEnumerable<Figure> AimedCurves(StressResults results) => results.Aimed
-        .GroupBy(row => row.ValueOf(StressPlan.Misbehaviours)).OrderBy(rows => RankOf(rows.Key))
+    internal static IEnumerable<Figure> BuildTargetedCurves(StressResults results) => results.Aimed
+        .GroupBy(row => row.GetSweptValue(StressPlan.Misbehaviours)).OrderBy(rows => GetRank(rows.Key))
         .Select(figure => new Figure
         {
             Id = $"accuracy-{figure.Key}",
-            Title = $"Accuracy of {results.Legend.Label(figure.First().Scheme)} when chosen ones {Words(figure.Key)}",
+            Title =
+                $"Accuracy of {results.Legend.Label(figure.First().Scheme)} when chosen ones "
+                    + $"{GetVerbPhrase(figure.Key)}",
             Description =
                 "Share of the test set that the global model classifies correctly after the last episode, against "
                     + "the number of "
@@ -131,11 +134,14 @@ internal static class StressFigures
             Y = Accuracy,
             Curves =
             [
-                .. figure.GroupBy(row => row.ValueOf(StressPlan.Targets)).Select((curve, i) =>
+                .. figure.GroupBy(row => row.GetSweptValue(StressPlan.Targets)).Select((curve, i) =>
                     BuildCurve(curve.Key, curve, StressPlan.Taken) with
                     {
                         Style =
-                            SchemeStyle.Of(curve.Key) with { Color = SchemeStyle.Colors[i % SchemeStyle.Colors.Count] },
+                            SchemeStyle.Get(curve.Key) with
+                            {
+                                Color = SchemeStyle.Colors[i % SchemeStyle.Colors.Count],
+                            },
                     }),
             ],
         });
@@ -143,9 +149,9 @@ internal static class StressFigures
     /// <summary>
     /// Builds the accuracy heat map of the scheme that ran with several numbers of malfunctioning MEC nodes.
     /// </summary>
-    internal static IEnumerable<Figure> AccuracyMap(StressResults results) => results.Accuracies
+    internal static IEnumerable<Figure> BuildAccuracyMap(StressResults results) => results.Accuracies
         .GroupBy(row => row.Scheme)
-        .Where(rows => rows.DistinctBy(row => row.ValueOf(StressPlan.ByzantineMecNodes)).Count() > 1).Take(1)
+        .Where(rows => rows.DistinctBy(row => row.GetSweptValue(StressPlan.ByzantineMecNodes)).Count() > 1).Take(1)
         .Select(scheme => new Figure
         {
             Id = "map-accuracy",
@@ -160,7 +166,7 @@ internal static class StressFigures
             Y = Accuracy,
             Curves =
             [
-                .. scheme.GroupBy(row => StressResults.Whole(row, StressPlan.MaliciousDevices)!.Value)
+                .. scheme.GroupBy(row => StressResults.ReadInteger(row, StressPlan.MaliciousDevices)!.Value)
                     .OrderBy(row => row.Key)
                     .Select(
                         row => BuildCurve($"{row.Key}", row, StressPlan.ByzantineMecNodes) with { Place = row.Key }),
@@ -175,7 +181,7 @@ internal static class StressFigures
         select new Figure
         {
             Id = "map-failure",
-            Title = $"Failure of some committee of an episode when Byzantine validators {Words(figure.Key)}",
+            Title = $"Failure of some committee of an episode when Byzantine validators {GetVerbPhrase(figure.Key)}",
             Description =
                 "Share of simulated episodes in which the shard, drawn at random, or a local chain of one of its MEC "
                     + "nodes came "
@@ -201,7 +207,7 @@ internal static class StressFigures
     private static Curve BuildCurve(string name, IEnumerable<SummaryRow> rows, string x) => new(
         name,
         [
-            .. rows.Select(row => new CurvePoint(StressResults.Whole(row, x)!.Value, row.Estimate, row.Censored))
+            .. rows.Select(row => new CurvePoint(StressResults.ReadInteger(row, x)!.Value, row.Estimate, row.Censored))
                 .OrderBy(point => point.X),
         ]);
 }

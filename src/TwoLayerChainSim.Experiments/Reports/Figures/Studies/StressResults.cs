@@ -21,7 +21,7 @@ internal sealed record FailurePoint(string Committee, string Misbehaviour, int B
 
     private Estimate EstimateShare(int count)
     {
-        var interval = Proportion.Of(count, Trials);
+        var interval = Proportion.Compute(count, Trials);
         return new Estimate(Trials, (double)count / Trials, null, interval.Low, interval.High);
     }
 }
@@ -45,11 +45,11 @@ internal sealed record StressResults(
         // Group the rows by the point of the sweep.
         var points = summary.GroupBy(row => (
             row.Scheme,
-            Misbehaviour: row.ValueOf(StressPlan.Misbehaviours),
-            Target: row.ValueOf(StressPlan.Targets),
-            Taken: Whole(row, StressPlan.Taken),
-            Mec: Whole(row, StressPlan.ByzantineMecNodes),
-            Devices: Whole(row, StressPlan.MaliciousDevices))).ToArray();
+            Misbehaviour: row.GetSweptValue(StressPlan.Misbehaviours),
+            Target: row.GetSweptValue(StressPlan.Targets),
+            Taken: ReadInteger(row, StressPlan.Taken),
+            Mec: ReadInteger(row, StressPlan.ByzantineMecNodes),
+            Devices: ReadInteger(row, StressPlan.MaliciousDevices))).ToArray();
 
         // Points with a trial count are committee trials.
         var failures =
@@ -82,9 +82,9 @@ internal sealed record StressResults(
         static bool IsAccuracyOfFirstTask(SummaryRow row) =>
             row.Metric == Metrics.Accuracy && row.Task is "" or "0" && row.Estimate.Mean is not null;
 
-        static bool IsTargeted(SummaryRow row) => row.ValueOf(StressPlan.Taken).Length > 0;
+        static bool IsTargeted(SummaryRow row) => row.GetSweptValue(StressPlan.Taken).Length > 0;
     }
 
     /// <summary>Reads the integer value of a swept key; null if the row has none.</summary>
-    internal static int? Whole(SummaryRow row, string key) => CsvNumbers.ReadWhole(row.ValueOf(key));
+    internal static int? ReadInteger(SummaryRow row, string key) => CsvNumbers.ReadWhole(row.GetSweptValue(key));
 }

@@ -11,12 +11,12 @@ namespace TwoLayerChainSim.Tests.Experiments.Reports.Figures;
 /// <summary>Figures are made from summary.csv alone.</summary>
 public class FigureCatalogTests
 {
-    private static readonly IReadOnlyList<SummaryRow> Sample = Summary.Of(SampleExperiment.Table);
+    private static readonly IReadOnlyList<SummaryRow> Sample = Summary.Compute(SampleExperiment.Table);
 
     [Fact]
     public void Fig_5a_shows_the_accuracy_of_each_scheme_by_episode()
     {
-        var figure = Assert.Single(ComparisonFigures.Accuracy(Sample));
+        var figure = Assert.Single(ComparisonFigures.BuildAccuracy(Sample));
 
         Assert.Equal("fig5a", figure.Id);
         Assert.Equal(["two-layer", "flchain"], figure.Curves.Select(curve => curve.Scheme));
@@ -27,7 +27,7 @@ public class FigureCatalogTests
     [Fact]
     public void Fig_5b_shows_the_delay_of_each_scheme_by_devices()
     {
-        var figure = Assert.Single(ComparisonFigures.Delay(Sample));
+        var figure = Assert.Single(ComparisonFigures.BuildDelays(Sample));
 
         Assert.Equal("fig5b", figure.Id);
         Assert.Equal([2, 10, 50], figure.Curves[1].Points.Select(point => point.X));
@@ -41,7 +41,8 @@ public class FigureCatalogTests
     public void The_delay_axis_is_logarithmic_when_delays_span_more_than_a_decade(double largest, bool isLogarithmic)
     {
         var figure =
-            Assert.Single(ComparisonFigures.Delay([Row("two-layer", 1, ("", 2)), Row("flchain", largest, ("", 2))]));
+            Assert.Single(
+                ComparisonFigures.BuildDelays([Row("two-layer", 1, ("", 2)), Row("flchain", largest, ("", 2))]));
 
         Assert.Equal(isLogarithmic, figure.Y.IsLogarithmic);
     }
@@ -49,7 +50,7 @@ public class FigureCatalogTests
     [Fact]
     public void Each_point_of_another_swept_key_has_a_figure_of_its_own()
     {
-        var figures = ComparisonFigures.Delay(
+        var figures = ComparisonFigures.BuildDelays(
             [Row("two-layer", 1, ("3", 2)), Row("two-layer", 2, ("30", 2)), Row("flchain", 3, ("30", 2))]);
 
         Assert.Equal(["fig5b-network.mec-nodes-3", "fig5b-network.mec-nodes-30"], figures.Select(figure => figure.Id));
@@ -67,7 +68,7 @@ public class FigureCatalogTests
                     word => row with { Swept = [.. row.Swept, new("delays", word)], Task = "0" }),
             ];
 
-        var figures = ComparisonFigures.Delay(rows);
+        var figures = ComparisonFigures.BuildDelays(rows);
 
         Assert.Equal(["fig5b", "fig5b-edge"], figures.Select(figure => figure.Id));
         Assert.Equal("Delay by number of devices, with all delays", figures[1].Title);
@@ -83,7 +84,7 @@ public class FigureCatalogTests
     [Fact]
     public void The_wide_table_and_the_LaTeX_source_are_written_as_in_the_golden_file()
     {
-        var figure = Assert.Single(ComparisonFigures.Delay(
+        var figure = Assert.Single(ComparisonFigures.BuildDelays(
         [
             Row("two-layer", 1.5, ("", 2)), Row("two-layer", 2.5, ("", 10)), Row("flchain", 40, ("", 10)),
             Row("flchain", 50, ("", 50)),
@@ -121,11 +122,11 @@ public class FigureCatalogTests
                     scheme, [], "", Metrics.Accuracy, episode, new Estimate(5, 0.5, 0.1, 0.4, 0.6), 5))),
         ];
 
-        var tex = Assert.Single(ComparisonFigures.Accuracy(rows)).ToTex();
+        var tex = Assert.Single(ComparisonFigures.BuildAccuracy(rows)).ToTex();
 
         var match = Regex.Match(tex, "each nth point=([0-9]+)");
         Assert.Equal(every, match.Success ? int.Parse(match.Groups[1].Value) : 1);
-        Assert.True(2.0 * 3 * episodes / every <= Pgfplots.MostPoints);
+        Assert.True(2.0 * 3 * episodes / every <= Pgfplots.MaximumValues);
     }
 
     [Fact]

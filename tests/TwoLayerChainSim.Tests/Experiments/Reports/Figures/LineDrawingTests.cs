@@ -66,7 +66,7 @@ public class LineDrawingTests
 
         Assert.DoesNotContain(
             svg.Elements(), e => e.Name.LocalName == "path" && (string?)e.Attribute("fill") == "none");
-        Assert.Equal(0, FigureTicks.OfY(figure).Low);
+        Assert.Equal(0, FigureTicks.ChooseY(figure).Low);
         Assert.Equal(1 + 6 + 2, svg.Elements().Count(e => e.Name.LocalName == "path"));
         Assert.Equal(string.Empty, SvgRules.Violations(figure.ToSvg()));
         Assert.Contains("ybar", figure.ToTex(), StringComparison.Ordinal);
@@ -119,7 +119,7 @@ public class LineDrawingTests
             Curves = [new Curve("two-layer", [Point(1, 0.5, 3), Point(2, 0.6, 3)])],
         };
 
-        Assert.Equal((0, 1), (FigureTicks.OfY(figure).Low, FigureTicks.OfY(figure).High));
+        Assert.Equal((0, 1), (FigureTicks.ChooseY(figure).Low, FigureTicks.ChooseY(figure).High));
         Assert.Equal(string.Empty, SvgRules.Violations(figure.ToSvg()));
     }
 
@@ -132,7 +132,7 @@ public class LineDrawingTests
             Curves = [new Curve("two-layer", [Point(1, 1, 2), Point(2, 100, 5)])],
         };
 
-        Assert.Equal((0.1, 200), (FigureTicks.OfY(figure).Low, FigureTicks.OfY(figure).High));
+        Assert.Equal((0.1, 200), (FigureTicks.ChooseY(figure).Low, FigureTicks.ChooseY(figure).High));
         Assert.Equal(string.Empty, SvgRules.Violations(figure.ToSvg()));
     }
 
@@ -144,7 +144,7 @@ public class LineDrawingTests
                 "two-layer", "two-layer-capped", "flchain", "blockfl-pow", "blockfl-bft", "vanilla-ideal",
                 "vanilla-plain",
             ];
-        var styles = schemes.Select(SchemeStyle.Of).ToArray();
+        var styles = schemes.Select(SchemeStyle.Get).ToArray();
 
         Assert.Equal(schemes.Length, styles.Select(style => style.Dash).Distinct().Count());
         Assert.Equal(schemes.Length, styles.Select(style => (style.Marker, style.IsOpen)).Distinct().Count());
@@ -154,9 +154,9 @@ public class LineDrawingTests
     [Fact]
     public void A_scheme_without_a_fixed_style_gets_the_same_one_every_time()
     {
-        Assert.Equal(SchemeStyle.Of("my-scheme"), SchemeStyle.Of("my-scheme"));
-        Assert.Contains(SchemeStyle.Of("my-scheme").Color, SchemeStyle.Colors);
-        Assert.Equal("my-scheme", SchemeStyle.Of("my-scheme").Label);
+        Assert.Equal(SchemeStyle.Get("my-scheme"), SchemeStyle.Get("my-scheme"));
+        Assert.Contains(SchemeStyle.Get("my-scheme").Color, SchemeStyle.Colors);
+        Assert.Equal("my-scheme", SchemeStyle.Get("my-scheme").Label);
     }
 
     /// <summary>WCAG 2.1 asks 3:1 for graphics; in the dark the report swaps black for #E8E8E8 on #1b1b1f.</summary>

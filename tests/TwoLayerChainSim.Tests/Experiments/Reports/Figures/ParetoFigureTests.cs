@@ -26,11 +26,11 @@ public class ParetoFigureTests
         Assert.Equal(
             ["two-layer-none", "two-layer-stackelberg"],
             Sample.Curves.Where(point => Sample.IsNotDominated(point, All))
-                .Select(point => ParetoFigures.NameOf(point).Text));
+                .Select(point => ParetoFigures.GetName(point).Text));
         Assert.Equal(
             ["two-layer-stackelberg"],
             Sample.Curves.Where(point => Sample.IsNotDominated(point, [0, 1]))
-                .Select(point => ParetoFigures.NameOf(point).Text));
+                .Select(point => ParetoFigures.GetName(point).Text));
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public class ParetoFigureTests
         Assert.True(reads.Length >= 3 * 7, tex);
         Assert.All(reads, read => Assert.Contains(read, columns));
         Assert.Equal(3, Regex.Count(tex, @"\]\{pareto\.csv\}"));
-        Assert.Contains(Pgfplots.ReadsTable, tex, StringComparison.Ordinal);
+        Assert.Contains(Pgfplots.TableOptions, tex, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -150,7 +150,7 @@ public class ParetoFigureTests
                     + "(the same in each "
                     + "pair) token.",
             ],
-            ParetoAnswer.Of(table, ParetoFigures.From(Summary.Of(table))));
+            ParetoAnswer.Describe(table, ParetoFigures.From(Summary.Compute(table))));
     }
 
     private static SummaryRow[] Rows(

@@ -18,7 +18,7 @@ public class TicksTests
     {
         var ticks = Ticks.Linear(low, high, intervals: 5);
 
-        Assert.Equal(expected, string.Join(' ', ticks.Major.Select(FigureText.OfTick)));
+        Assert.Equal(expected, string.Join(' ', ticks.Major.Select(FigureText.FormatTick)));
     }
 
     [Theory]
@@ -28,11 +28,12 @@ public class TicksTests
     [InlineData(0.55, 120, "1 10 100")]
     [InlineData(0.00002, 3, "10⁻⁴ 0.001 0.01 0.1 1")]
     [InlineData(3e5, 4e5, "2·10⁵ 5·10⁵")]
-    public void A_logarithmic_axis_has_powers_of_ten_and_over_two_decades_their_parts(double low, double high, string expected)
+    public void A_logarithmic_axis_has_powers_of_ten_and_over_two_decades_their_parts(
+        double low, double high, string expected)
     {
         var ticks = Ticks.Logarithmic(low, high);
 
-        Assert.Equal(expected, string.Join(' ', ticks.Major.Select(FigureText.OfTick)));
+        Assert.Equal(expected, string.Join(' ', ticks.Major.Select(FigureText.FormatTick)));
     }
 
     [Fact]
@@ -47,7 +48,8 @@ public class TicksTests
             }
 
             var linear = Ticks.Linear(low, high, 5);
-            var positive = (Low: Math.Max(Math.Abs(low), 1e-6), High: Math.Max(Math.Abs(low), 1e-6) * (1 + Math.Abs(high)));
+            var positive =
+                (Low: Math.Max(Math.Abs(low), 1e-6), High: Math.Max(Math.Abs(low), 1e-6) * (1 + Math.Abs(high)));
             var log = Ticks.Logarithmic(positive.Low, positive.High);
             return IsIncreasing(linear.Major) && linear.Major.Count <= 8 && Encloses(linear, low, high)
                 && IsIncreasing(log.Major) && Encloses(log, positive.Low, positive.High);

@@ -11,34 +11,34 @@ public class BetTests
     [Fact]
     public void The_interval_matches_the_reference_values()
     {
-        Assert.Equal(0.95, Bet.Interval([.. Enumerable.Repeat(1.0, 85)]).Low, 0.001);
-        Assert.Equal(0.05, Bet.Interval([.. Enumerable.Repeat(0.0, 85)]).High, 0.001);
+        Assert.Equal(0.95, SequentialMeanTest.Interval([.. Enumerable.Repeat(1.0, 85)]).Low, 0.001);
+        Assert.Equal(0.05, SequentialMeanTest.Interval([.. Enumerable.Repeat(0.0, 85)]).High, 0.001);
     }
 
     [Fact]
     public void Both_wealths_match_the_reference_values()
     {
-        var bet = new Bet(0.95, 0);
+        var bet = new SequentialMeanTest(0.95, 0);
         (double Score, double Up)[] steps =
             [(1, 1.03506974712), (0.98, 1.05705946133), (0.9, 1.01941555746), (0.97, 1.03379064648), (1, 1.0703772585)];
         foreach (var (score, up) in steps)
         {
             bet.Add(score);
-            Assert.Equal(up, bet.Up, Rounding);
+            Assert.Equal(up, bet.UpperWealth, Rounding);
         }
 
-        Assert.Equal(0.223928314071, bet.Down, Rounding);
-        Assert.Equal(1.0703772585, bet.Above, Rounding);
-        Assert.Equal(1, bet.Below);
+        Assert.Equal(0.223928314071, bet.LowerWealth, Rounding);
+        Assert.Equal(1.0703772585, bet.MaxUpperWealth, Rounding);
+        Assert.Equal(1, bet.MaxLowerWealth);
 
-        var half = new Bet(0.5, 0);
+        var half = new SequentialMeanTest(0.5, 0);
         foreach (var score in (double[])[0.6, 0.45, 0.7])
         {
             half.Add(score);
         }
 
-        Assert.Equal(1.34031470141, half.Up, Rounding);
-        Assert.Equal(0.682497272126, half.Down, Rounding);
+        Assert.Equal(1.34031470141, half.UpperWealth, Rounding);
+        Assert.Equal(0.682497272126, half.LowerWealth, Rounding);
     }
 
     [Theory]
@@ -69,13 +69,13 @@ public class BetTests
         var wrong = Enumerable.Range(0, series).Count(number =>
         {
             var draws = new RandomStreams(1, number).Stream("scores");
-            var bet = new Bet(0.95, 0);
-            for (var i = 0; i < length && bet.Above < 1 / level; i++)
+            var bet = new SequentialMeanTest(0.95, 0);
+            for (var i = 0; i < length && bet.MaxUpperWealth < 1 / level; i++)
             {
                 bet.Add(draws.NextDouble() < 0.95 ? 1 : 0);
             }
 
-            return bet.Above >= 1 / level;
+            return bet.MaxUpperWealth >= 1 / level;
         });
 
         // Four standard errors above the promise; and nothing is given away.

@@ -45,7 +45,7 @@ public class PlanCandidateTests
             Samples = [new([9], 2, double.NaN) { Busy = [0, 0, 0, 0, busy], WaitSeconds = 2 }],
             Trial = trial,
         };
-        var refused = candidate.RefusedFor("too-slow");
+        var refused = candidate.Reject("too-slow");
         Assert.Equal(PlanVerdict.Refused, refused.Verdict);
         return refused;
     }

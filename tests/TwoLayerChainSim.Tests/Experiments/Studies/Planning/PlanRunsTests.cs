@@ -21,7 +21,7 @@ public class PlanRunsTests
         using var folder = Open();
         var runs = new PlanRuns(Candidates, Make, folder, threads: 3);
 
-        Assert.Equal([2, 3, 4, 5], runs.From(0, 2).Take(4).Select(run => run.Delays[0]));
+        Assert.Equal([2, 3, 4, 5], runs.EnumerateFrom(0, 2).Take(4).Select(run => run.Delays[0]));
         Assert.Equal(4, runs.Used(0).Count);
         Assert.Equal([2, 3, 4, 5], folder.Results().Select(run => run.Run.Replication));
     }
@@ -31,7 +31,7 @@ public class PlanRunsTests
     {
         using (var folder = Open())
         {
-            _ = new PlanRuns(Candidates, Make, folder, threads: 1).From(1, 0).Take(3).Count();
+            _ = new PlanRuns(Candidates, Make, folder, threads: 1).EnumerateFrom(1, 0).Take(3).Count();
         }
 
         var made = new List<int>();
@@ -45,7 +45,7 @@ public class PlanRunsTests
             },
             again, threads: 1);
 
-        Assert.Equal([0, 1, 2, 3], runs.From(1, 0).Take(4).Select(run => run.Delays[0]));
+        Assert.Equal([0, 1, 2, 3], runs.EnumerateFrom(1, 0).Take(4).Select(run => run.Delays[0]));
         Assert.Equal([3], made);
     }
 
@@ -60,9 +60,9 @@ public class PlanRunsTests
                 : Make(candidate, key),
             folder, threads: 2);
 
-        Assert.Equal(2, runs.From(0, 0).Take(20).Count());
-        Assert.Empty(runs.From(0, 20).Take(20));
-        Assert.Equal(20, runs.From(1, 0).Take(20).Count());
+        Assert.Equal(2, runs.EnumerateFrom(0, 0).Take(20).Count());
+        Assert.Empty(runs.EnumerateFrom(0, 20).Take(20));
+        Assert.Equal(20, runs.EnumerateFrom(1, 0).Take(20).Count());
         Assert.Equal(
             "plan, two-layer, gmuc.shards = 1, replication 2, seed 7: no room",
             Assert.Single(folder.Results(), run => run.CensoredBecause is not null).CensoredBecause);

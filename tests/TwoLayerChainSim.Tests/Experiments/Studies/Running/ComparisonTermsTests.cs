@@ -13,9 +13,10 @@ public class ComparisonTermsTests
     [InlineData("same", "cosine", QualityCheck.Reference, QualityCheck.Cosine)]
     [InlineData("own", "none", QualityCheck.Reference, QualityCheck.None)]
     [InlineData("none", "cosine", QualityCheck.None, QualityCheck.None)]
-    public void All_schemes_judge_updates_as_the_scenario_says(string defence, string check, QualityCheck twoLayer, QualityCheck others)
+    public void All_schemes_judge_updates_as_the_scenario_says(
+        string defence, string check, QualityCheck twoLayer, QualityCheck others)
     {
-        var runs = Comparison.Runs(SchemeRuns.Scenario(
+        var runs = Comparison.PlanRuns(SchemeRuns.Scenario(
             SchemeRuns.Training, $"compare.defence={defence}", $"aggregation.check={check}"));
         Assert.All(runs, run =>
         {
@@ -30,7 +31,8 @@ public class ComparisonTermsTests
     {
         string[] settings = [.. SchemeRuns.Constant, "episodes=1"];
         double Delay(string transfer) =>
-            SchemeRuns.Run("flchain", [.. settings, $"flchain.transfer={transfer}"]).First.Delay.GlobalChain.TotalSeconds;
+            SchemeRuns.Run(
+                "flchain", [.. settings, $"flchain.transfer={transfer}"]).First.Delay.GlobalChain.TotalSeconds;
 
         // A hop of 2 t, 1 t to store the model, and hardly any time to send it.
         Assert.Equal(0.3, Delay("separate") - Delay("block"), 1e-3);

@@ -33,7 +33,7 @@ public class WorkEstimateTests
         foreach (var size in Sizes)
         {
             string[] settings = [.. size.Split(", "), "episodes=5", "crowdsensing.sensing-cost=0", $"scheme={scheme}"];
-            var estimate = WorkEstimate.Of(SchemeRuns.Scenario(settings));
+            var estimate = WorkEstimate.EstimateRun(SchemeRuns.Scenario(settings));
 
             AssertClose(SchemeRuns.Run(scheme, settings).Run.World.Simulator.ExecutedEvents, estimate.Events, size);
             Assert.Equal((0, 0), (estimate.TrainedSamples, estimate.MemoryBytes));
@@ -44,7 +44,7 @@ public class WorkEstimateTests
     public void Trained_samples_are_estimated()
     {
         string[] settings = [SchemeRuns.Training, "learning.local-epochs=2", "learning.partition=quantity-skew"];
-        var estimate = WorkEstimate.Of(SchemeRuns.Scenario(settings));
+        var estimate = WorkEstimate.EstimateRun(SchemeRuns.Scenario(settings));
 
         var run = SchemeRuns.Run("two-layer", settings);
 
@@ -61,7 +61,7 @@ public class WorkEstimateTests
             SchemeRuns.Training, "learning.model=mlp", "learning.hidden-units=500", "network.devices-per-mec=20",
             "learning.samples-per-device=2", "learning.validation-samples=2",
         ];
-        var estimate = WorkEstimate.Of(SchemeRuns.Scenario([.. settings, "scheme=vanilla-plain"]));
+        var estimate = WorkEstimate.EstimateRun(SchemeRuns.Scenario([.. settings, "scheme=vanilla-plain"]));
         var before = GC.GetTotalMemory(forceFullCollection: true);
 
         var run = SchemeRuns.Create("vanilla-plain", settings);
@@ -75,8 +75,10 @@ public class WorkEstimateTests
     [Theory]
     [InlineData("run", "scheme: vanilla-ideal\nnetwork: { mec-nodes: 300 }", null)]
     [InlineData("run", "scheme: vanilla-ideal\nnetwork: { mec-nodes: 200, devices-per-mec: 500 }" + TimingOnly, null)]
-    [InlineData("run", "scheme: flchain\nnetwork: { mec-nodes: 1000, devices-per-mec: 1000, placement: uniform }" + TimingOnly, null)]
-    [InlineData("run", "scheme: two-layer-capped\nnetwork: {mec-nodes: 999, devices-per-mec: 999, placement: uniform}" + TimingOnly, null)]
+    [InlineData("run", "scheme: flchain\nnetwork: { mec-nodes: 1000, devices-per-mec: 1000, placement: uniform }"
+        + TimingOnly, null)]
+    [InlineData("run", "scheme: two-layer-capped\nnetwork: {mec-nodes: 999, devices-per-mec: 999, placement: uniform}"
+        + TimingOnly, null)]
     [InlineData("run", "network: { mec-nodes: 1000, devices-per-mec: 100 }" + TimingOnly, "events in one run")]
     [InlineData("run", "network: { mec-nodes: 300 }\nlearning: { model: mlp, hidden-units: 1000 }", "bytes of memory")]
     [InlineData("run", "compare: { delay-replications: 100000, delay-episodes: 10000 }", null)]
@@ -92,8 +94,8 @@ public class WorkEstimateTests
             new ScenarioOverride("learning.validation-samples", "1")).Scenario!;
         var runs = verb switch
         {
-            "run" => Study.OfScheme(scenario).Runs(),
-            "compare" => Comparison.Runs(scenario),
+            "run" => Study.FromScenario(scenario).PlanRuns(),
+            "compare" => Comparison.PlanRuns(scenario),
             _ => new StressPlan(scenario).Runs,
         };
 

@@ -11,13 +11,14 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Stress;
 
 /// <summary>
-/// Simulated committees with Byzantine members against the closed forms: a shard of 4 drawn from 10 MEC nodes stalls with at
-/// least 2 Byzantine members and is captured by 3; the GMUC of 10 stalls with 4.
+/// Simulated committees with Byzantine members against the closed forms: a shard of 4 drawn from 10 MEC nodes stalls
+/// with at least 2 Byzantine members and is captured by 3; the GMUC of 10 stalls with 4.
 /// </summary>
 public class CommitteeTrialsTests
 {
     private const int Nodes = 10;
-    private static readonly WorldOptions Ten = new() { MecNodes = Nodes, Gmuc = new() { ShardMecNodes = 4 }, DevicesPerMec = 5 };
+    private static readonly WorldOptions Ten =
+        new() { MecNodes = Nodes, Gmuc = new() { ShardMecNodes = 4 }, DevicesPerMec = 5 };
     private static readonly ImmutableArray<int> All = [.. Enumerable.Range(0, Nodes)];
 
     public static TheoryData<string> Verbs => [.. MisbehaviourCatalog.OfTrials.Select(entry => entry.Verb)];
@@ -35,7 +36,9 @@ public class CommitteeTrialsTests
         "6 of 10 collude", new HypergeometricLaw(Nodes, 6, 4).AtLeast(3), 400,
         trial => Shard(Collusion.Entry, 6, trial) == TrialEnd.Captured);
 
-    /// <summary>2 Byzantine members of 4 divide the 2 correct ones when one of them leads first: half of the cases.</summary>
+    /// <summary>
+    /// 2 Byzantine members of 4 divide the 2 correct ones when one of them leads first: half of the cases.
+    /// </summary>
     [Fact]
     public void A_random_shard_diverges_when_an_equivocating_leader_has_one_helper()
     {
@@ -71,7 +74,8 @@ public class CommitteeTrialsTests
 
     [Fact]
     public void A_shard_of_colluders_only_is_captured() => Assert.Equal(
-        TrialEnd.Captured, new CommitteeTrials(Ten, new(), Collusion.Entry).OfMecNodes(new(7, 0), [0, 3, 5, 9], _ => true));
+        TrialEnd.Captured,
+        new CommitteeTrials(Ten, new(), Collusion.Entry).OfMecNodes(new(7, 0), [0, 3, 5, 9], _ => true));
 
     [Theory]
     [InlineData(2, TrialEnd.Decided)]
@@ -82,7 +86,9 @@ public class CommitteeTrialsTests
         for (var trial = 0; trial < 20; trial++)
         {
             // Devices 10 to 14 are those of cell 2.
-            Assert.Equal(expected, trials.OfCell(new(7, trial), 2, _ => false, device => device >= 10 && device < 10 + byzantine));
+            Assert.Equal(
+                expected,
+                trials.OfCell(new(7, trial), 2, _ => false, device => device >= 10 && device < 10 + byzantine));
         }
     }
 
@@ -124,8 +130,8 @@ public class CommitteeTrialsTests
     [InlineData(10, 4, 4)]
     public void Least_number_of_harmful_members(int members, int silent, int equivocate) => Assert.Equal(
         (silent, equivocate),
-        (TrialRunner.LeastHarmful("pbft", members, SilentReplica.Entry).Harmful,
-            TrialRunner.LeastHarmful("pbft", members, EquivocatingReplica.Entry).Harmful));
+        (TrialRunner.CountMinimumHarmful("pbft", members, SilentReplica.Entry).Harmful,
+            TrialRunner.CountMinimumHarmful("pbft", members, EquivocatingReplica.Entry).Harmful));
 
     [Fact]
     public void Trials_follow_the_protocol_of_each_layer()
@@ -133,14 +139,16 @@ public class CommitteeTrialsTests
         foreach (var entry in ConsensusCatalog.Entries.Where(
             entry => entry.Committee is not null && entry.FaultModel == FaultModel.Byzantine))
         {
-            var trials = new CommitteeTrials(Ten, new() { Gmuc = new() { Consensus = entry.Name } }, SilentReplica.Entry);
-            var (_, harmful) = TrialRunner.LeastHarmful(entry.Name, 4, SilentReplica.Entry);
+            var trials =
+                new CommitteeTrials(Ten, new() { Gmuc = new() { Consensus = entry.Name } }, SilentReplica.Entry);
+            var (_, harmful) = TrialRunner.CountMinimumHarmful(entry.Name, 4, SilentReplica.Entry);
             Assert.Equal(TrialEnd.Decided, trials.OfMecNodes(new(7, 0), [0, 1, 2, 3], mec => mec < harmful - 1));
             Assert.Equal(TrialEnd.NoProgress, trials.OfMecNodes(new(7, 0), [0, 1, 2, 3], mec => mec < harmful));
         }
     }
 
-    private static MisbehaviourEntry Find(string verb) => MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == verb);
+    private static MisbehaviourEntry Find(string verb) =>
+        MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == verb);
 
     private static TrialEnd Shard(MisbehaviourEntry misbehaviour, int byzantine, int trial)
     {
@@ -153,6 +161,7 @@ public class CommitteeTrialsTests
     {
         var streams = new RandomStreams(2022, trial);
         var draw = new TrialDraw(Ten, streams);
-        return new CommitteeTrials(Ten, new(), misbehaviour).OfMecNodes(streams, All, mec => draw.IsByzantineMec(mec, byzantine));
+        return new CommitteeTrials(Ten, new(), misbehaviour)
+            .OfMecNodes(streams, All, mec => draw.IsByzantineMec(mec, byzantine));
     }
 }

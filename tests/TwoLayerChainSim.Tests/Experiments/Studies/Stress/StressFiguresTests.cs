@@ -14,7 +14,8 @@ public class StressFiguresTests
 {
     private static readonly StressResults Sample = StressResults.From(
     [
-        .. Trial("shard", "silent", 0, 0, 0), .. Trial("shard", "silent", 3, 31, 0.3333), .. Trial("shard", "silent", 4, 55, 0.5476),
+        .. Trial("shard", "silent", 0, 0, 0), .. Trial("shard", "silent", 3, 31, 0.3333),
+        .. Trial("shard", "silent", 4, 55, 0.5476),
         .. Trial("gmuc", "silent", 0, 0, 0), .. Trial("gmuc", "silent", 3, 0, 0), .. Trial("gmuc", "silent", 4, 100, 1),
         .. Episode(0, 0, 0), .. Episode(0, 40, 20), .. Episode(3, 0, 33), .. Episode(3, 40, 48),
         Accuracy("two-layer", 0, 0, 0.9), Accuracy("two-layer", 0, 40, 0.8), Accuracy("two-layer", 3, 0, 0.7),
@@ -30,9 +31,12 @@ public class StressFiguresTests
     public void A_failure_probability_has_its_exact_interval_and_the_closed_form_beside_it()
     {
         var figure = StressFigures.From(Sample)[0];
-        Assert.Equal(["shard", "shard-closed-form", "gmuc", "gmuc-closed-form"], figure.Curves.Select(curve => curve.Scheme));
-        var (point, exact) = (figure.Curves[0].Points[1], Proportion.Of(31, 100));
-        Assert.Equal((3.0, 0.31, exact.Low, exact.High), (point.X, point.Y, point.Estimate.Low!.Value, point.Estimate.High!.Value));
+        Assert.Equal(
+            ["shard", "shard-closed-form", "gmuc", "gmuc-closed-form"], figure.Curves.Select(curve => curve.Scheme));
+        var (point, exact) = (figure.Curves[0].Points[1], Proportion.Compute(31, 100));
+        Assert.Equal(
+            (3.0, 0.31, exact.Low, exact.High),
+            (point.X, point.Y, point.Estimate.Low!.Value, point.Estimate.High!.Value));
         Assert.Equal([0, 0.3333, 0.5476], figure.Curves[1].Points.Select(closed => closed.Y));
         Assert.All(figure.Curves[1].Points, closed => Assert.Null(closed.Estimate.Low));
     }
@@ -49,12 +53,15 @@ public class StressFiguresTests
     [Fact]
     public void The_answer_says_what_a_shard_risks_where_the_GMUC_holds()
     {
-        var answer = StressAnswer.Of(Sample);
+        var answer = StressAnswer.Describe(Sample);
         Assert.Equal(
-            "A shard of 4 fails with probability 0.310 (95 % CI 0.221 to 0.410, closed form 0.333) at b = 3 of 10 MEC nodes that stay "
+            "A shard of 4 fails with probability 0.310 (95 % CI 0.221 to 0.410, closed form 0.333) at b = 3 of 10 MEC "
+                + "nodes that stay "
                 + "silent (no progress 0.310), although the GMUC tolerates 3: it failed in none of 100 trials.",
             answer[0]);
-        Assert.Equal("Test accuracy (fraction) with 40 % malicious devices: Two-layer 0.80 ± 0.10, FLchain 0.60 ± 0.10.", answer[2]);
+        Assert.Equal(
+            "Test accuracy (fraction) with 40 % malicious devices: Two-layer 0.80 ± 0.10, FLchain 0.60 ± 0.10.",
+            answer[2]);
         Assert.EndsWith(": from 0.90 (0 %, 0 nodes) to 0.50 (40 %, 3 nodes).", answer[3], StringComparison.Ordinal);
     }
 
@@ -67,14 +74,16 @@ public class StressFiguresTests
             string.Concat(map.ToTable().ToCsv().Split('\n').Take(3).Select(line => line + "\n"))
                 .Replace("0.6,0.7999999999999999", "0.6,0.8", StringComparison.Ordinal));
         Assert.Contains(
-            "table[x=byzantine_mec_nodes,y=malicious_devices,meta=accuracy]{map-accuracy.csv}", map.ToTex(), StringComparison.Ordinal);
+            "table[x=byzantine_mec_nodes,y=malicious_devices,meta=accuracy]{map-accuracy.csv}", map.ToTex(),
+            StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_cell_that_was_not_reached_is_left_out()
     {
         var map = StressFigures.From(Sample)[2];
-        var interrupted = map with { Curves = [map.Curves[0] with { Points = [map.Curves[0].Points[0]] }, map.Curves[1]] };
+        var interrupted =
+            map with { Curves = [map.Curves[0] with { Points = [map.Curves[0].Points[0]] }, map.Curves[1]] };
         Assert.Equal(map.ToTable().Rows.Length - 1, interrupted.ToTable().Rows.Length);
         Assert.DoesNotContain(">0.70</text>", interrupted.ToSvg(), StringComparison.Ordinal);
     }
@@ -83,9 +92,9 @@ public class StressFiguresTests
     public void Shades_span_the_cells_of_a_map()
     {
         var map = StressFigures.From(Sample)[2];
-        Assert.Equal((0.5, 0.9), HeatMapDrawing.Scale(map));
-        Assert.Contains(HeatMapDrawing.Colors(0).Shade, map.ToSvg(), StringComparison.Ordinal);
-        Assert.Contains(HeatMapDrawing.Colors(1).Shade, map.ToSvg(), StringComparison.Ordinal);
+        Assert.Equal((0.5, 0.9), HeatMapDrawing.GetColorRange(map));
+        Assert.Contains(HeatMapDrawing.GetCellColors(0).Shade, map.ToSvg(), StringComparison.Ordinal);
+        Assert.Contains(HeatMapDrawing.GetCellColors(1).Shade, map.ToSvg(), StringComparison.Ordinal);
         Assert.Contains("point meta min=0.5,point meta max=0.9", map.ToTex(), StringComparison.Ordinal);
     }
 
@@ -96,7 +105,7 @@ public class StressFiguresTests
     public void Equal_cells_are_light_when_low_and_dark_when_high(double value, double low, double high)
     {
         var map = StressFigures.From(Sample)[2];
-        Assert.Equal((low, high), HeatMapDrawing.Scale(
+        Assert.Equal((low, high), HeatMapDrawing.GetColorRange(
             map with { Curves = [new("0", [new(0, new(1, value, null, null, null), 0)])] }));
     }
 
@@ -105,7 +114,8 @@ public class StressFiguresTests
     public void A_map_is_no_wider_in_LaTeX_than_its_column()
     {
         var tex = StressFigures.From(Sample)[2].ToTex();
-        var width = double.Parse(Regex.Match(tex, "scale only axis,width=([0-9.]+)mm").Groups[1].Value, CultureInfo.InvariantCulture);
+        var width = double.Parse(
+            Regex.Match(tex, "scale only axis,width=([0-9.]+)mm").Groups[1].Value, CultureInfo.InvariantCulture);
         Assert.InRange(width + 12.4, 80, Figure.OneColumn);
         Assert.DoesNotContain("colorbar", tex, StringComparison.Ordinal);
     }
@@ -113,18 +123,21 @@ public class StressFiguresTests
     [Fact]
     public void Every_cell_of_a_map_has_its_number() => Assert.All(
         ["0.90", "0.80", "0.70", "0.50"],
-        number => Assert.Contains($">{number}</text>", StressFigures.From(Sample)[2].ToSvg(), StringComparison.Ordinal));
+        number =>
+            Assert.Contains($">{number}</text>", StressFigures.From(Sample)[2].ToSvg(), StringComparison.Ordinal));
 
     [Fact]
     public void The_figures_keep_the_rules_of_all_figures_but_for_the_shades_of_maps() => Assert.All(
         StressFigures.From(Sample),
         figure => Assert.Equal(
-            figure.Form == FigureForm.Cells ? "a colour is not of the palette" : string.Empty, SvgRules.Violations(figure.ToSvg())));
+            figure.Form == FigureForm.Cells ? "a colour is not of the palette" : string.Empty,
+            SvgRules.Violations(figure.ToSvg())));
 
     [Fact]
     public void Shades_grow_darker_with_the_share_and_ink_can_be_read_on_each()
     {
-        var shades = Enumerable.Range(0, 101).Select(percent => HeatMapDrawing.Colors(percent / 100.0)).ToArray();
+        var shades =
+            Enumerable.Range(0, 101).Select(percent => HeatMapDrawing.GetCellColors(percent / 100.0)).ToArray();
         var luminances = shades.Select(shade => Luminance(shade.Shade)).ToArray();
         Assert.Equal(luminances.OrderDescending(), luminances);
         Assert.All(shades, shade => Assert.True(Contrast(shade.Shade, shade.Ink) >= 4.5, shade.ToString()));
@@ -140,7 +153,8 @@ public class StressFiguresTests
     {
         double Part(int start)
         {
-            var channel = int.Parse(color.AsSpan(start, 2), NumberStyles.HexNumber, CultureInfo.InvariantCulture) / 255.0;
+            var channel =
+                int.Parse(color.AsSpan(start, 2), NumberStyles.HexNumber, CultureInfo.InvariantCulture) / 255.0;
             return channel <= 0.04045 ? channel / 12.92 : Math.Pow((channel + 0.055) / 1.055, 2.4);
         }
 
@@ -152,7 +166,8 @@ public class StressFiguresTests
             committee, [new(StressPlan.Misbehaviours, word), new(StressPlan.ByzantineMecNodes, Text(byzantine))],
             [
                 .. Ends(stalled, captured), (TrialMetrics.ClosedForm, closedForm),
-                (TrialMetrics.Size, committee == "gmuc" ? 10 : 4), (TrialMetrics.Tolerated, committee == "gmuc" ? 3 : 1),
+                (TrialMetrics.Size, committee == "gmuc" ? 10 : 4),
+                (TrialMetrics.Tolerated, committee == "gmuc" ? 3 : 1),
             ]);
 
     private static IEnumerable<SummaryRow> Episode(int byzantine, int percent, int stalled) => Rows(
@@ -165,12 +180,14 @@ public class StressFiguresTests
 
     private static (Metric, double)[] Ends(int stalled, int captured) =>
     [
-        (TrialMetrics.Trials, 100), (TrialMetrics.NoProgress, stalled), (TrialMetrics.Captured, captured), (TrialMetrics.Diverged, 0),
+        (TrialMetrics.Trials, 100), (TrialMetrics.NoProgress, stalled), (TrialMetrics.Captured, captured),
+        (TrialMetrics.Diverged, 0),
     ];
 
-    private static IEnumerable<SummaryRow> Rows(string scheme, SweptValue[] swept, IEnumerable<(Metric Metric, double Value)> numbers) =>
-        numbers.Select(number => new SummaryRow(
-            scheme, swept, "", number.Metric, null, new(1, number.Value, null, null, null), 1));
+    private static IEnumerable<SummaryRow> Rows(
+        string scheme, SweptValue[] swept, IEnumerable<(Metric Metric, double Value)> numbers) =>
+            numbers.Select(number => new SummaryRow(
+                scheme, swept, "", number.Metric, null, new(1, number.Value, null, null, null), 1));
 
     private static SummaryRow Accuracy(string scheme, int byzantine, int percent, double mean) => new(
         scheme,

@@ -10,7 +10,8 @@ public class StressPlanTests
 {
     private static readonly string[] Small =
     [
-        "network.mec-nodes=4", "stress.byzantine-mec-nodes=[0, 2]", "stress.malicious-devices=[0, 50]", "stress.misbehaviours=[collude]",
+        "network.mec-nodes=4", "stress.byzantine-mec-nodes=[0, 2]", "stress.malicious-devices=[0, 50]",
+        "stress.misbehaviours=[collude]",
         "stress.schemes=[two-layer, flchain]", "stress.replications=2", "stress.trials=5",
     ];
 
@@ -19,7 +20,8 @@ public class StressPlanTests
     {
         var runs = new StressPlan(SchemeRuns.Scenario([.. Small, SchemeRuns.Training])).Runs;
 
-        // Shard and GMUC at 2 numbers of nodes; episodes at 2 x 2; two-layer at 2 x 2, FLchain at the usual number, 2 replications.
+        // Shard and GMUC at 2 numbers of nodes; episodes at 2 x 2; two-layer at 2 x 2, FLchain at the usual number, 2
+        // replications.
         Assert.Equal(4 + 4, runs.Count(run => run.Trials is not null));
         Assert.Equal((2 * 4) + (2 * 2), runs.Count(run => run.Trials is null));
         Assert.Equal(runs.Count, runs.Select(run => run.Key).Distinct().Count());
@@ -43,8 +45,11 @@ public class StressPlanTests
     [Fact]
     public void Training_runs_have_the_attacks_of_their_point()
     {
-        var run = new StressPlan(SchemeRuns.Scenario([.. Small, SchemeRuns.Training])).Runs.Last(run => run.Key.Scheme == "two-layer");
-        Assert.Equal(("2", "50"), (run.Key.ValueOf("stress.byzantine-mec-nodes"), run.Key.ValueOf("stress.malicious-devices")));
+        var run = new StressPlan(SchemeRuns.Scenario([.. Small, SchemeRuns.Training])).Runs
+            .Last(run => run.Key.Scheme == "two-layer");
+        Assert.Equal(
+            ("2", "50"),
+            (run.Key.GetSweptValue("stress.byzantine-mec-nodes"), run.Key.GetSweptValue("stress.malicious-devices")));
         Assert.Equal(2, run.Scenario.Settings.World.Attacks.MalfunctioningMecNodes);
         Assert.Equal(0.5, run.Scenario["attacks.malicious-fraction"].Value.Number);
     }
@@ -58,17 +63,22 @@ public class StressPlanTests
         // Tables have one order of columns, and a run is named by its values in this order.
         string[] columns = [.. all.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()];
         Assert.All(all, run => Assert.Equal(
-            columns.Where(column => run.Key.ValueOf(column).Length > 0), run.Key.Swept.Select(swept => swept.Key)));
-        var runs = all.Where(run => run.Key.ValueOf("stress.taken") == "2").ToArray();
+            columns.Where(column => run.Key.GetSweptValue(column).Length > 0),
+            run.Key.Swept.Select(swept => swept.Key)));
+        var runs = all.Where(run => run.Key.GetSweptValue("stress.taken") == "2").ToArray();
         Assert.Equal(3 * 2, runs.Length);
         Assert.Equal(
-            ["collude 2 of Leaders, 0, 0", "collude 100 % of MaliciousDevices, 0.5, 0", "collude 100 % of MalfunctioningMecNodes, 0, 2"],
+            [
+                "collude 2 of Leaders, 0, 0", "collude 100 % of MaliciousDevices, 0.5, 0",
+                "collude 100 % of MalfunctioningMecNodes, 0, 2",
+            ],
             runs.Where(run => run.Key.Replication == 0).Select(run =>
             {
-                var (fault, attacks) = (run.Scenario.Settings.Faults.Single().Spec, run.Scenario.Settings.World.Attacks);
+                var (fault, attacks) =
+                    (run.Scenario.Settings.Faults.Single().Spec, run.Scenario.Settings.World.Attacks);
                 var many = fault.Select.Count > 0 ? $"{fault.Select.Count}" : $"{100 * fault.Select.Fraction} %";
-                return FormattableString.Invariant(
-                    $"{fault.Kind} {many} of {fault.On}, {attacks.MaliciousFraction}, {attacks.MalfunctioningMecNodes}");
+                return FormattableString.Invariant($"{fault.Kind} {many} of {fault.On}, ")
+                    + FormattableString.Invariant($"{attacks.MaliciousFraction}, {attacks.MalfunctioningMecNodes}");
             }));
     }
 
@@ -89,6 +99,6 @@ public class StressPlanTests
         Assert.Equal(0, Failures(new() { LocalConsensus = "pow" }));
 
         int Failures(TwoLayerOptions schemes) =>
-            new TrialRunner(options, schemes, 1).Try(point, () => { }, CancellationToken.None).NoProgress;
+            new TrialRunner(options, schemes, 1).Run(point, () => { }, CancellationToken.None).NoProgress;
     }
 }

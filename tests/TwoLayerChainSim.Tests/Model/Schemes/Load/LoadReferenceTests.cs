@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 /// The schemes on shared MEC nodes against an independent simulation of the load model (load.json): the same stations,
 /// and a stand-in for what happens in the cells.
 /// </summary>
+[Trait("Category", "Slow")]
 public class LoadReferenceTests
 {
     /// <summary>The reference has five replications; that is the t quantile of their interval.</summary>

@@ -44,7 +44,7 @@ public class SiteLayoutTests
                 .. Towns, $"faults=[{{kind: mec-down, nodes: [{site}]}}]",
                 $"backbone.cells-at-sites={(areAtSites ? "true" : "false")}",
             ];
-        var map = WorldMap.Of(SchemeRuns.Scenario(settings))!;
+        var map = WorldMap.Create(SchemeRuns.Scenario(settings))!;
 
         Assert.All(
             SchemeRuns.Run("two-layer", settings).Reports, report => Assert.Equal(16 - cutOff, report.Counts.Selected));

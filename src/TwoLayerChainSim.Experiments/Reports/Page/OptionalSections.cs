@@ -1,0 +1,32 @@
+using System.Collections.Concurrent;
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>
+/// A builder of optional report sections. A section that fails is omitted and named, and the rest is kept.
+/// </summary>
+/// <remarks>Only a disk error or a lack of memory is rethrown. The class is thread-safe.</remarks>
+internal sealed class OptionalSections
+{
+    private readonly ConcurrentBag<string> _leftOut = [];
+
+    /// <summary>One sentence for each omitted section, with the cause.</summary>
+    public IReadOnlyList<string> LeftOut => [.. _leftOut.Order(StringComparer.Ordinal)];
+
+    /// <summary>Builds a section; returns <paramref name="fallback"/> if that fails.</summary>
+    /// <param name="description">The section's name in a sentence, such as <c>the map</c>.</param>
+    /// <param name="build">Builds the section eagerly. A lazy sequence would throw outside this method.</param>
+    public T TryBuild<T>(string description, Func<T> build, T fallback)
+    {
+        try
+        {
+            return build();
+        }
+        catch (Exception exception) when (ReplicationResult.EndsOnlyItsRun(exception))
+        {
+            _leftOut.Add($"Left out: {description} ({exception.Message.TrimEnd('.')}).");
+            return fallback;
+        }
+    }
+}

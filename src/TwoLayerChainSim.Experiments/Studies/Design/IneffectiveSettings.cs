@@ -1,0 +1,60 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>Warnings about settings that the user wrote but that affect none of a command's runs.</summary>
+internal static class IneffectiveSettings
+{
+    /// <summary>
+    /// Returns the scenario's diagnostics that concern these runs, and warnings for ineffective keys and faults.
+    /// </summary>
+    public static IReadOnlyList<ScenarioDiagnostic> FindWarnings(
+        ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
+    {
+        string[] schemes =
+            [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
+        ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
+        return
+        [
+            .. read.Diagnostics.Where(diagnostic => diagnostic.Scheme is null || schemes.Contains(diagnostic.Scheme)),
+            .. FaultWarnings.Collect(read.Scenario!, schemes),
+            .. WarnOfIneffectiveKeys(read.Scenario!, points),
+            .. points.SelectMany(ProgramRules.WarnOfIgnoredKeys).Except(read.Diagnostics),
+        ];
+    }
+
+    /// <summary>
+    /// Warns of each written key whose condition for taking effect (<c>When</c>) holds at no point of the study.
+    /// </summary>
+    private static IEnumerable<ScenarioDiagnostic> WarnOfIneffectiveKeys(
+        ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
+    {
+        // A scenario that sets more than half of all keys is a generated configuration from a result folder. It lists
+        // every key, so warnings would be noise.
+        if (scenario.Values.Count(IsWritten) > scenario.Values.Length / 2)
+        {
+            return [];
+        }
+
+        var conditionalValues = new Dictionary<string, ResolvedValue>();
+        var written = points.SelectMany(point => point.Values).Where(IsWritten);
+        foreach (var value in written.Where(value => value.Key.When.Text.Length > 0))
+        {
+            conditionalValues.TryAdd(value.Key.Path, value);
+        }
+
+        return
+        [
+            .. from value in conditionalValues.Values
+               where !points.Any(value.Key.When.HoldsIn)
+               let clauses = value.Key.When.Clauses
+               let missing = clauses.Where(clause => !points.Any(clause.HoldsIn)).DefaultIfEmpty(clauses[0])
+               select new ScenarioDiagnostic(
+                   Severity.Warning, value.Origin, value.Key.Path,
+                   $"has no effect here, only where {string.Join(" and ", missing)}"),
+        ];
+    }
+
+    private static bool IsWritten(ResolvedValue value) => value.Origin != ValueOrigin.Default;
+}

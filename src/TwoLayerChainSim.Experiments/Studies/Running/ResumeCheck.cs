@@ -1,0 +1,65 @@
+using System.Collections.Concurrent;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>
+/// The check before <c>--resume</c> continues a journal that does not name its build: a few of its runs are repeated
+/// and must give the same numbers.
+/// </summary>
+internal static class ResumeCheck
+{
+    private const int MaximumRepeatedRuns = 8;
+
+    /// <summary>Returns the reason against continuing, as a clause of a sentence; null if there is none.</summary>
+    /// <param name="kept">The runs in the journal.</param>
+    /// <param name="planned">All runs of the study.</param>
+    public static string? FindObjection(
+        IReadOnlyList<ReplicationResult> kept,
+        IReadOnlyList<PlannedRun> planned,
+        IReadOnlyDictionary<ResolvedScenario, RunFactory> factories,
+        int threads,
+        CancellationToken cancellation)
+    {
+        var finished = kept.Where(result => result.CensoredBecause is null).ToDictionary(result => result.Run);
+        var sample = ChooseSample(planned.Where(run => finished.ContainsKey(run.Key)));
+
+        var repeated = new ConcurrentBag<ReplicationResult>();
+        var batch = new RunBatch(factories, sample, new Progress<ExperimentProgress>());
+        batch.Execute(_ => false, repeated.Add, threads, cancellation);
+        cancellation.ThrowIfCancellationRequested();
+
+        var different = repeated.Count(result => !HasSameNumbers(finished[result.Run], result));
+        return different > 0 ? $"{different} of {repeated.Count} runs give different numbers when repeated" : null;
+    }
+
+    /// <summary>
+    /// Chooses at most one run per point of the study. Schemes take turns, each with its shortest run first.
+    /// </summary>
+    private static PlannedRun[] ChooseSample(IEnumerable<PlannedRun> runs)
+    {
+        var onePerPoint = runs.GroupBy(run => run.Scenario).Select(point => point.MinBy(run => run.Key.Replication)!);
+        var rankedWithinScheme = onePerPoint
+            .GroupBy(run => run.Key.Scheme)
+            .SelectMany(scheme => scheme.OrderBy(run => run.Work).Index());
+        return
+        [
+            .. rankedWithinScheme.OrderBy(ranked => ranked.Index).Take(MaximumRepeatedRuns)
+                .Select(ranked => ranked.Item),
+        ];
+    }
+
+    /// <summary>
+    /// Returns true if every kept number is repeated exactly. Later versions may measure more metrics.
+    /// </summary>
+    private static bool HasSameNumbers(ReplicationResult kept, ReplicationResult repeated)
+    {
+        var values = repeated.Measurements.ToDictionary(GetIdentity, measurement => measurement.Value);
+        return kept.Measurements.All(
+            measurement => values.TryGetValue(GetIdentity(measurement), out var value) && value == measurement.Value);
+
+        static (string Metric, string Task, int? Episode) GetIdentity(Measurement measurement) =>
+            (measurement.Metric.Name, measurement.Task, measurement.Episode);
+    }
+}

@@ -1,0 +1,162 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.EndToEnd;
+using TwoLayerChainSim.Tests.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Tests.Experiments.Studies.Calibration;
+
+/// <summary>The command calibrate on the measured etcd cluster, and on rows whose constants are known.</summary>
+[Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
+public class CalibrateTests : ResultScratch
+{
+    private const string Header = "metric,value,unit";
+
+    private string Output => Path.Combine(Scratch, "out");
+
+    [Fact]
+    public void The_documented_example_calibrates_and_detects_a_wrong_model()
+    {
+        var path = Path.Combine(SourceTree.Root, "docs", "calibrate.md");
+        var results = new List<CliResult>();
+        var page = Regex.Replace(File.ReadAllText(path), @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*", command =>
+        {
+            results.Add(InProcessCli.RunReal([.. command.Groups[2].Value.Split(' ').Select(word =>
+                word.StartsWith("examples/", StringComparison.Ordinal) ? Path.Combine(SourceTree.Root, word)
+                : word.Replace("output/", Scratch + "/", StringComparison.Ordinal))]));
+            return command.Groups[1].Success
+                ? $"$ twolayerchain {command.Groups[2]}\n{results[^1].Out.TrimEnd()}\n"
+                : command.Value;
+        });
+        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        {
+            File.WriteAllText(path, page);
+        }
+
+        Assert.Equal(File.ReadAllText(path), page);
+        Assert.Equal([0, 4, 0], results.Select(result => result.ExitCode));
+        Says("The errors have a pattern", results[1]);
+        Assert.All(ResultFolderCheck.Problems($"{Scratch}/etcd"), problem =>
+            Assert.Matches("^inputs/.* is not described", problem));
+        Assert.Equal(
+            9,
+            ResultFolderCheck.Rows($"{Scratch}/etcd/calibration.csv")
+                .Count(row => Math.Abs(Number(row["error"])) < 0.05));
+        var waits = ResultFolderCheck.Rows($"{Scratch}/leaders/summary.csv")
+            .Where(row => row["metric"] == "client_wait" && row["episode"] == "")
+            .Select(row => (int)Math.Round(1e3 * Number(row["mean"])));
+        Assert.Contains($"(ms) | {string.Join(" | ", waits)} |", page, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("config.yaml")]
+    [InlineData("calibrated.yaml")]
+    public void A_moved_folder_finds_its_own_copies_of_the_input_files(string scenario)
+    {
+        Calibrate($"{Header}\nclient_wait,90,ms");
+        var moved = Path.Combine(Scratch, "moved");
+        Directory.Move(Output, moved);
+
+        var result = InProcessCli.RunReal("run", Path.Combine(moved, scenario), "--output", Output);
+
+        Assert.True(result.ExitCode == 0, result.Error);
+    }
+
+    [Fact]
+    public void Two_planted_constants_are_found_again()
+    {
+        InProcessCli.RunReal(
+            "run", Scenario, "--set", "consensus.processing=7 ms", "--set", "consensus.store=420 ms", "--output",
+            $"{Scratch}/real");
+        var rows = ResultFolderCheck.Rows($"{Scratch}/real/summary.csv")
+            .Where(row => row["metric"] is "client_wait" or "delay" && row["episode"] == "1")
+            .Select(row => $"{row["metric"]},{row["mean"]},s,yes\n");
+
+        var result = Calibrate($"{Header},fit\n{string.Concat(rows)}", "--fit", "consensus.processing,consensus.store");
+
+        Says("7 ms per message (consensus.processing) and 420 ms to store a block", result);
+        Says("no row was held out", result);
+    }
+
+    [Theory]
+    [InlineData(
+        "delay,3,s", "consensus.store stays at 100 ms: the fitted rows cannot tell it apart from consensus.processing")]
+    [InlineData("client_wait,90,ms", "consensus.store stays at 100 ms: the fitted rows do not depend on it")]
+    public void A_constant_that_the_rows_do_not_determine_is_named_and_kept(string row, string remark)
+    {
+        Says(remark, Calibrate($"{Header}\n{row}", "--fit", "consensus.processing,consensus.store"));
+        Assert.DoesNotContain("store:", File.ReadAllText($"{Output}/calibrated.yaml"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(
+        "transactions.rate", "1 2 3 4 5", "90 95 110 150 300",
+        "falls behind as transactions.rate grows. This suggests saturation")]
+    [InlineData("transactions.rate", "1 2 3 4 5", "90 120 70 115 75", "no pattern")]
+    [InlineData(
+        "consensus.client", "n1 n2 n3 n3 n4", "90 148 250 260 188", "only the rows with consensus.client = n3 miss")]
+    public void Held_out_rows_do_not_move_the_fit_and_their_pattern_is_named(
+        string key, string cells, string times, string pattern)
+    {
+        var rows = times.Split(' ').Select((time, i) => $"client_wait,{time},ms,{i == 0},{cells.Split(' ')[i]}\n");
+        var result = Calibrate($"{Header},fit,{key}\n{string.Concat(rows)}");
+
+        Assert.Equal(4, result.ExitCode);
+        Says("Fitted on 1 row: 5 ms", result);
+        Says(pattern, result);
+    }
+
+    [Fact]
+    public void A_spreadsheet_without_marks_fits_every_second_row_and_resumes_only_with_the_same_rows()
+    {
+        const string Rows = "Puts\r\nMetric;Value;Unit;consensus.client\r\n"
+            + "client_wait;90,1;ms;\r\nclient_wait;0,16;s;n2\r\nclient_wait;170,1;ms;n3";
+        Assert.Equal(4, Calibrate(Rows, "--within", "5%", "--threads", "1").ExitCode);
+        var hashes = ResultFolderCheck.Hashes(Output);
+        Says("every second one was fitted", Calibrate(Rows, "--within", "5", "--threads", "3", "--force"));
+
+        Assert.Equal(hashes, ResultFolderCheck.Hashes(Output));
+        Assert.Equal(
+            ["fitted", "held out", "fitted"],
+            ResultFolderCheck.Rows($"{Output}/calibration.csv").Select(row => row["use"]));
+        Assert.Equal(4, Calibrate(Rows, "--within", "5", "--resume").ExitCode);
+        Assert.Equal(2, Calibrate(Rows + "\r\nclient_wait;1;s;n4", "--within", "5", "--resume").ExitCode);
+    }
+
+    [Theory]
+    [InlineData("", "m.csv:1: found no measurements")]
+    [InlineData("\nclient_wiat,1,ms", "did you mean 'client_wait'?")]
+    [InlineData("\ndelay,0,ms", "m.csv:2: value: found '0'")]
+    [InlineData("\ndelay,1,", "m.csv:2: unit: found ''")]
+    [InlineData("\ndelay,1,5,s", "m.csv:2: the row has more cells")]
+    [InlineData("\naccuracy,90,%", "m.csv:2: metric: the simulation of this row has no accuracy")]
+    [InlineData(",consensus.leeder\ndelay,1,s,n1", "did you mean 'consensus.leader'?")]
+    [InlineData(",consensus.leader\ndelay,1,s,n9", "m.csv:2: consensus.leader: found 'n9'")]
+    [InlineData(",consensus.leader,network.mec-nodes\ndelay,1,s,n5,3", "m.csv:2: consensus.leader: found 'n5'")]
+    [InlineData(",learning.program\ndelay,1,s,", "cannot name a program")]
+    [InlineData("\ndelay,1,s", "only continuous values", "--fit", "episodes")]
+    [InlineData("\ndelay,1,s", "--within: found 'a'", "--within", "a")]
+    public void Bad_input_is_explained_and_nothing_is_written(string rest, string message, params string[] options)
+    {
+        var result = Calibrate(Header + rest, options);
+
+        Says(message, result);
+        Assert.Equal((2, false), (result.ExitCode, Directory.Exists(Output)));
+    }
+
+    private static string Scenario => Path.Combine(SourceTree.Root, "examples", "etcd", "etcd.yaml");
+
+    private static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
+
+    private static void Says(string text, CliResult result) => Assert.True(
+        Regex.Replace(result.Out + result.Error, @"\s+", " ").Contains(text, StringComparison.Ordinal),
+        result.Out + result.Error);
+
+    private CliResult Calibrate(string rows, params string[] options)
+    {
+        File.WriteAllText($"{Scratch}/m.csv", rows);
+        return InProcessCli.RunReal(["calibrate", $"{Scratch}/m.csv", Scenario, "--output", Output, .. options]);
+    }
+}

@@ -1,0 +1,58 @@
+namespace TwoLayerChainSim.Tests.Cli;
+
+/// <summary>What the terminal says before a run concerns that run, and its advice works.</summary>
+[Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
+public sealed class RemarkTests : IDisposable
+{
+    private readonly CliRunner _cli = new();
+
+    [Theory]
+    [InlineData("learning.dirichlet-alpha=0.1", "learning.partition=iid", "learning.partition=dirichlet")]
+    [InlineData("privacy.epsilon=1", "privacy.noise=none", "privacy.noise=gaussian")]
+    [InlineData("learning.partition=quantity-skew", "learning.mode=timing-only", "learning.mode=real")]
+    public void A_key_without_effect_is_named_with_what_it_needs(string setting, string idle, string active)
+    {
+        var warning = $"{setting.Split('=')[0]}: has no effect here, only where {idle.Split('=')[0]}";
+
+        Assert.Contains(warning, Remarks("run", "--set", setting, "--set", idle), StringComparison.Ordinal);
+        Assert.DoesNotContain(warning, Remarks("run", "--set", setting, "--set", active), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Only_schemes_that_run_are_warned_about()
+    {
+        var file = Scenario("learning: {mode: timing-only}\nfaults: [{kind: crash, layer: local, count: 1}]");
+
+        Assert.DoesNotContain("no effect on", Remarks("run", file), StringComparison.Ordinal);
+        Assert.Contains("no effect on flchain", Remarks("run", file, "--scheme", "flchain"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_four_MEC_nodes_that_a_warning_asks_for_are_accepted() => Assert.Equal("", Remarks(
+        "run", Scenario(TwoLayerChainSim.Experiments.Scenario.ScenarioTemplate.Write("mine")), "--set",
+        "network.mec-nodes=4"));
+
+    [Theory]
+    [InlineData("seed:\u00a01\nepisodes: 2\n", 1)]
+    [InlineData("seed: 1\nnetwork:\n\tmec-nodes: 4\n", 3)]
+    public void A_character_that_looks_like_a_space_is_named_in_the_error(string text, int line) => Assert.Contains(
+        $"Line {line} has a tab or a non-breaking space", InProcessCli.Run("validate", Scenario(text)).Error,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Booleans_may_be_written_as_in_Python() => Assert.Equal(
+        InProcessCli.Run("show-config", "feng2022", "--set", "d2d.enabled=false"),
+        InProcessCli.Run("show-config", "feng2022", "--set", "d2d.enabled=False"));
+
+    public void Dispose() => _cli.Dispose();
+
+    private string Scenario(string text) => Path.Combine(_cli.Folder, _cli.Write("study.yaml", text));
+
+    private static string Remarks(params string[] arguments)
+    {
+        var result = InProcessCli.RunReal([.. arguments, "--dry-run"]);
+        Assert.True(result.ExitCode == 0, result.Error);
+        return result.Error;
+    }
+}
