@@ -52,8 +52,11 @@ public class SwarmRunnerTests
             SwarmRunner.Run(new() { Seed = (ulong)seed, Faults = [new(0, TwinReplica.Entry) { Variant = 1 }] }, new()
             {
                 ProtocolOverride = Pbft with { Quorum = n => 2 * BftQuorum.Faults(n) },
-            }) is { Verdict: SwarmVerdict.Violation,
-                Signature: "prepared: a correct replica votes to commit what no quorum has prepared" });
+            }) is
+            {
+                Verdict: SwarmVerdict.Violation,
+                Signature: "prepared: a correct replica votes to commit what no quorum has prepared"
+            });
 
     [Fact]
     public void Timers_that_never_grow_are_not_live()

@@ -134,7 +134,7 @@ internal sealed class PlanSession
         {
             foreach (var k in Enumerable.Range(0, _tried.Length).Take(candidates)
                 .Where(k => runs.Used(k).Count < minimum))
-                // Enumerating the sequence executes the runs.
+            // Enumerating the sequence executes the runs.
             {
                 _ = RunAndRecord(k, 0).Take(minimum).Count();
             }
