@@ -69,7 +69,9 @@ public sealed class Participation
         return [.. _agreed.Where(terms => terms.TakesPart)];
     }
 
-    /// <summary>Checks the agreed deadline, for training and consensus, and the scenario's, for training alone.</summary>
+    /// <summary>
+    /// Checks the agreed deadline, for training and consensus, and the scenario's, for training alone.
+    /// </summary>
     private bool MissesDeadline(DeviceTerms terms, double consensusCycles)
     {
         var trainingSeconds = GetTrainingCycles(terms.Device) / TrainingHz(terms.Device);
