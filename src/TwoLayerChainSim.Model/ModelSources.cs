@@ -4,8 +4,8 @@ using System.Text;
 namespace TwoLayerChainSim.Model;
 
 /// <summary>
-/// What identifies the model in results. A commit does not: packages may be built without one, and sources may have
-/// been changed since.
+/// The hash of the model's sources, which identifies the model in results. A commit is not enough: a package may be
+/// built without one, or from changed sources.
 /// </summary>
 public static partial class ModelSources
 {

@@ -105,7 +105,7 @@ internal sealed class RecordFields<T>(T defaults)
     {
         var items = ImmutableArray.CreateBuilder<T>();
 
-        // NameOf translates a former name of the key.
+        // A record may use a former name of the key.
         foreach (var (_, value) in root.Entries.Where(
             entry => RenamedWords.GetCurrentName(entry.Key.Value, key.Equals) == key))
         {

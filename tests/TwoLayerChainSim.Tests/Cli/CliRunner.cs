@@ -32,7 +32,7 @@ internal sealed class CliRunner : IDisposable
     }
 
     /// <summary>
-    /// What is called: the program where the build puts it, or the test assembly, which has a scripted experiment.
+    /// Path of the assembly to run: the built program, or the test assembly with its scripted experiment.
     /// </summary>
     public string Program { get; init; } = Path.Combine(
         SourceTree.Root, "src", "TwoLayerChainSim.Cli", "bin", SourceTree.Configuration, "net10.0",

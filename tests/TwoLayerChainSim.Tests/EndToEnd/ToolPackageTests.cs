@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public sealed class ToolPackageTests : IDisposable
 {
     /// <summary>
-    /// What the README says to install it; here the package is made of what is built already, and goes to a folder.
+    /// Prefixes of the README's install commands. The test packs the existing build and installs it into a folder.
     /// </summary>
     public static readonly string[] Commands =
         ["dotnet pack -c Release src/TwoLayerChainSim.Cli ", "dotnet tool install "];

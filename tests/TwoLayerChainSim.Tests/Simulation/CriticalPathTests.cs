@@ -5,8 +5,8 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>
-/// What is said about causes must be true: a critical path sums to the delay, recording it changes nothing, and what is
-/// slower on it makes the episode longer by exactly that.
+/// Properties of the critical path: it sums to the delay, recording it changes no result, and slowing a step on it
+/// lengthens the episode by the same time.
 /// </summary>
 [Trait("Category", "Slow")]
 public class CriticalPathTests
