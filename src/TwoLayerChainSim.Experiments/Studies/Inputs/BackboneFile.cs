@@ -5,8 +5,9 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The loader of the backbone, the network between MEC nodes. A scenario names a GraphML file, places with a table of
-/// round trips, or neither for a full mesh.
+/// Loads the backbone, the network between MEC nodes. A scenario describes it in one of three ways: by a GraphML file;
+/// by geographic places, such as cloud regions, with a table of round-trip times; or not at all, which gives a full
+/// mesh.
 /// </summary>
 internal static class BackboneFile
 {
@@ -27,18 +28,21 @@ internal static class BackboneFile
         return graph;
     }
 
-    /// <summary>Returns a remark for each key that the loaded network overrides; none for a full mesh.</summary>
+    /// <summary>
+    /// Returns, for each scenario key whose value the GraphML file or the round-trip table replaces, a remark that says
+    /// whether the key is still used. The result is empty for a full mesh.
+    /// </summary>
     /// <exception cref="InputException">The file is invalid.</exception>
     public static IReadOnlyDictionary<string, string> DescribeOverriddenKeys(ResolvedScenario scenario)
     {
-        var hasPlaces = scenario.Settings.World.Backbone.HasPlaces;
-        var delays = $"not used: {(hasPlaces ? "backbone.round-trips" : "backbone.file")} gives the delays";
+        var hasLatencyTable = scenario.Settings.World.Backbone.HasPlaces;
+        var delayRemark = $"not used: {(hasLatencyTable ? "backbone.round-trips" : "backbone.file")} gives the delays";
         var remarks = new Dictionary<string, string>
         {
-            ["backbone.delay-mean"] = delays,
-            ["backbone.delay-deviation"] = delays,
+            ["backbone.delay-mean"] = delayRemark,
+            ["backbone.delay-deviation"] = delayRemark,
         };
-        if (hasPlaces)
+        if (hasLatencyTable)
         {
             return remarks;
         }
@@ -50,6 +54,8 @@ internal static class BackboneFile
 
         var links = import.Graph.Links.Length;
         var withoutRate = import.Notes.DefaultedRates;
+
+        // A link's delay follows from the coordinates of its two ends. Without them it has the scenario's delay.
         var withoutPositions = import.Notes.DefaultedDelays;
         if (withoutPositions > 0)
         {
@@ -63,6 +69,9 @@ internal static class BackboneFile
         return remarks;
     }
 
+    /// <summary>
+    /// Checks that the backbone has the nodes that the scenario names as consensus client and leader.
+    /// </summary>
     private static void ValidateConsensusNodes(ResolvedScenario scenario, BackboneGraph graph)
     {
         var world = scenario.Settings.World;
@@ -80,10 +89,13 @@ internal static class BackboneFile
                 $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
         }
 
+        // The site rule selects the backbone nodes that host MEC nodes. Only for the rule "first" are they checked
+        // here: they are the first entries of graph.Places, the list of all nodes that are able to host one.
         bool CanHostMecNode(string name) => graph.Find(name) is { } node
             && (world.Sites.Rule != SiteRule.First || graph.Places.Take(world.MecNodes).Contains(node));
     }
 
+    /// <summary>Checks the settings that select the sites, the backbone nodes that host MEC nodes.</summary>
     private static void ValidateSites(ResolvedScenario scenario, BackboneGraph graph)
     {
         var world = scenario.Settings.World;
@@ -104,6 +116,8 @@ internal static class BackboneFile
                 + "is neither the id nor the label of one node");
         }
     }
+
+    /// <summary>Builds the backbone from the user's table of round-trip times, or from the built-in AWS one.</summary>
     private static BackboneGraph LoadLatencyTable(ResolvedScenario scenario)
     {
         const int MaximumPlacesShown = 25;
@@ -117,7 +131,7 @@ internal static class BackboneFile
         }
         catch (FormatException exception)
         {
-            // The message begins with the line.
+            // The message begins with a line number, so the result reads "path:line: problem".
             throw CreateError(scenario, "backbone.round-trips", $"{path}:{exception.Message}");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
@@ -128,6 +142,7 @@ internal static class BackboneFile
         var unknown = regions.Except(matrix.Places).ToArray();
         if (unknown.Length > 0)
         {
+            // List the first places of the table. Echo shortens a name and removes its control characters.
             var known = string.Join(", ", matrix.Places.Take(MaximumPlacesShown).Select(LatencyError.Echo));
             var more = matrix.Places.Length > MaximumPlacesShown ? ", ..." : "";
             throw CreateError(
@@ -136,6 +151,7 @@ internal static class BackboneFile
                 $"found '{string.Join("', '", unknown)}', expected places of {path ?? "AWS"}: {known}{more}");
         }
 
+        // Link every two MEC nodes directly. The nodes are assigned to the places in rotation.
         return matrix.Between(
             regions.IsEmpty ? matrix.Places : regions, world.MecNodes, world.Backbone.RateBitsPerSecond);
     }
@@ -143,6 +159,7 @@ internal static class BackboneFile
     private static InputException CreateError(ResolvedScenario scenario, string key, string problem) =>
         new([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem)]);
 
+    /// <summary>Reads the scenario's GraphML file; returns null if it names none.</summary>
     private static BackboneImport? Import(ResolvedScenario scenario)
     {
         if (scenario.Settings.World.BackboneFile is not { } path)

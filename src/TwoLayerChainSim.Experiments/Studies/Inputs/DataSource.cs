@@ -10,7 +10,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed record DataSource(string Name, DigitData Images)
 {
     /// <summary>Returns the settings that, with the seed, determine the images. Equal tuples mean equal data.</summary>
-    internal static (DigitData?, ImageOrigin, string?, string, int, int) GetIdentity(ResolvedScenario scenario)
+    internal static (
+        DigitData? ProgramData, ImageOrigin Origin, string? Directory, string Split, int TrainSamples, int TestSamples)
+        GetIdentity(ResolvedScenario scenario)
     {
         var learning = scenario.Settings.World.Learning;
         return (
@@ -20,7 +22,7 @@ internal sealed record DataSource(string Name, DigitData Images)
 
     /// <summary>
     /// Returns whether the data can be loaded yet. Data from the user's training program is known only after that
-    /// program has started.
+    /// program has started and described itself, which sets <c>ProgramFacts</c>.
     /// </summary>
     internal static bool IsKnown(ResolvedScenario scenario) =>
         scenario.Settings.World.Learning is not { Data: ImageOrigin.Program, ProgramFacts: null };
@@ -45,6 +47,8 @@ internal sealed record DataSource(string Name, DigitData Images)
             "learning.data is idx, so learning.data-directory (or --data DIR) must name a folder");
         try
         {
+            // Despite its name, the origin "idx" covers CIFAR's binary files as well as IDX files, the format of MNIST.
+            // The split selects one of several data sets in the folder, such as EMNIST's digits.
             var images = CifarReader.FolderIn(directory) is { } folder
                 ? CifarReader.LoadDirectory(folder)
                 : IdxReader.LoadDirectory(directory, classCount: 10, learning.Split == "none" ? null : learning.Split);
@@ -58,7 +62,7 @@ internal sealed record DataSource(string Name, DigitData Images)
         }
     }
 
-    /// <summary>SHA-256 over features and labels of both sets, in hexadecimal.</summary>
+    /// <summary>The SHA-256 of the features and labels of the training set and the test set, in hexadecimal.</summary>
     public string Sha256 => field ??= Hash();
 
     /// <summary>
@@ -81,13 +85,15 @@ internal sealed record DataSource(string Name, DigitData Images)
         return NameRule.IsName(folder) ? folder : "idx-files";
     }
 
-    private DataSource VerifyHash(ResolvedScenario scenario, string directory)
+    /// <summary>Returns this data set if it has the hash that the scenario requires; otherwise throws.</summary>
+    /// <param name="source">The folder or scenario key that the error message names.</param>
+    private DataSource VerifyHash(ResolvedScenario scenario, string source)
     {
         var expected = scenario.Settings.World.Learning.DataSha256;
         return expected == "any" || expected == Sha256
             ? this
             : throw new InputException(
-                $"{directory}: the data do not match learning.data-sha256: SHA-256 {Sha256}, not {expected}; "
+                $"{source}: the data do not match learning.data-sha256: SHA-256 {Sha256}, not {expected}; "
                 + "--set learning.data-sha256=any takes them");
     }
 

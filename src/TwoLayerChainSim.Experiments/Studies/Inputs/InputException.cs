@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed class InputException(string message, Exception? inner = null) : Exception(message, inner)
 {
     /// <summary>Creates the error for an invalid scenario.</summary>
-    /// <param name="diagnostics">The problems with their keys.</param>
+    /// <param name="diagnostics">The problems, each with the scenario key that it concerns.</param>
     public InputException(IReadOnlyList<ScenarioDiagnostic> diagnostics, Exception? inner = null)
         : this(string.Join('\n', diagnostics), inner) => Diagnostics = diagnostics;
 

@@ -3,21 +3,27 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The record of a study's input files in the key <c>input-files</c>, with which a rerun rejects changed content.
+/// Lists a study's input files with their hashes in the scenario key <c>input-files</c>, so that a rerun can reject a
+/// file whose content has changed.
 /// </summary>
-/// <remarks>Data sets and the scenario's own learning program are recorded in separate keys.</remarks>
+/// <remarks>
+/// Each item of that list is a hash followed by a name. The list also covers learning programs that a variant or an
+/// axis sets. Data sets and the scenario's own learning program have separate keys.
+/// </remarks>
 internal static class InputFileRecord
 {
-    /// <summary>Returns the scenario with the hash and name of each file and alternative program of a study.</summary>
+    /// <summary>Returns the scenario with <c>input-files</c> set to the files and programs that a study uses.</summary>
     /// <param name="points">The scenarios of the study's runs.</param>
     /// <param name="findProgramItem">
-    /// Returns the item for a scenario's learning program, or null if it has none.
+    /// Returns the list item for a scenario's learning program, or null if that program needs no item.
     /// </param>
     public static ResolvedScenario In(
         ResolvedScenario scenario, IEnumerable<ResolvedScenario> points,
         Func<ResolvedScenario, string?> findProgramItem)
     {
         ResolvedScenario[] scenarios = [.. points.Append(scenario).Distinct()];
+
+        // FileName is empty unless the setting names a file. CreateItem hashes the file.
         var fileItems = scenarios.SelectMany(point => point.Values)
             .Select(setting => (Name: setting.Value.FileName, Path: setting.Value.Text))
             .Where(file => file.Name.Length > 0)
@@ -31,6 +37,7 @@ internal static class InputFileRecord
     /// <summary>Returns the override that sets <c>input-files</c> to the given items.</summary>
     public static ScenarioOverride CreateOverride(IEnumerable<string> items)
     {
+        // In a single-quoted YAML string, a quote is escaped by doubling it.
         var quoted = items.Select(item => $"'{item.Replace("'", "''", StringComparison.Ordinal)}'");
         return new ScenarioOverride(InputFiles.Key, $"[{string.Join(", ", quoted)}]");
     }

@@ -5,8 +5,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The loader of a mobility trace, which checks that the trace fits the scenario. Each device follows one node of the
-/// trace.
+/// Loads a mobility trace and checks that it fits the scenario. A trace holds the paths of moving objects, which it
+/// calls nodes. Each simulated device follows the path of one node.
 /// </summary>
 internal static class TraceFile
 {
@@ -40,6 +40,8 @@ internal static class TraceFile
     {
         var world = scenario.Settings.World;
         var offsetSeconds = world.Movement.TraceOffset.TotalSeconds;
+
+        // The simulation starts to replay the trace at the offset, so earlier movement does not count.
         if (trace is not null && trace.FirstMovementSeconds(CountDevices(world), offsetSeconds) is null)
         {
             yield return new ScenarioDiagnostic(
@@ -49,21 +51,23 @@ internal static class TraceFile
         }
     }
 
+    /// <summary>Counts the devices of all learning tasks. A task has its own devices in each of its cells.</summary>
     private static int CountDevices(WorldOptions world) =>
         FederatedTask.CellsOfTasks(world).Sum(cells => cells.Length) * world.DevicesPerMec;
 
     /// <summary>Returns why a trace has too few nodes or too large an area for the world; null if it fits.</summary>
     private static string? FindProblem(MovementTrace trace, WorldOptions world)
     {
-        var tasks = FederatedTask.CellsOfTasks(world);
+        var cellsOfTasks = FederatedTask.CellsOfTasks(world);
         var devices = CountDevices(world);
         if (trace.Nodes < devices)
         {
             return $"{trace.Nodes} nodes move in it; at least {devices} are needed, one for each device";
         }
 
+        // The trace must fit into the rectangle around the cells of each learning task.
         var radius = world.Placement.CellRadiusMetres;
-        var areas = tasks.Select(
+        var areas = cellsOfTasks.Select(
             cells => Area.Around([.. cells.Select(cell => HexagonalGrid.Centre(cell, radius))], radius)).ToArray();
         var width = areas.Min(area => area.WidthMetres);
         var height = areas.Min(area => area.HeightMetres);
