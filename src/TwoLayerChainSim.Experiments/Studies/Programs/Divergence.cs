@@ -5,14 +5,18 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// Reports the runs in which an attack made a program's model diverge. Such runs are results, not failures.
+/// Detects and reports the runs in which an attack made the model of a user's learning program diverge. Such runs are
+/// results, not failures.
 /// </summary>
 internal static class Divergence
 {
     /// <summary>Start of the remark with which the journal marks such a run.</summary>
     private const string Mark = "The model diverged under attack";
 
-    /// <summary>Growth of the largest parameter, over its initial value or 1, at which a model has diverged.</summary>
+    /// <summary>
+    /// A model has diverged when its largest absolute parameter exceeds that of the initial model by this factor. An
+    /// initial value below 1 counts as 1.
+    /// </summary>
     private const float GrowthFactor = 1e6f;
 
     /// <summary>Returns whether a model or an update has grown beyond any plausible size.</summary>
@@ -26,8 +30,8 @@ internal static class Divergence
     /// <summary>Returns the remark for a finished run; empty if its model did not diverge.</summary>
     public static string CreateRemark(SchemeRun run)
     {
-        var first = run.Tasks.Min(entry => (entry.Task.Learning as RealLearning)?.DivergedInEpisode);
-        return first is null ? string.Empty : $"{Mark} in episode {first}. ";
+        var firstEpisode = run.Tasks.Min(entry => (entry.Task.Learning as RealLearning)?.DivergedInEpisode);
+        return firstEpisode is null ? string.Empty : $"{Mark} in episode {firstEpisode}. ";
     }
 
     /// <summary>Returns whether a run's remark says that its model diverged.</summary>

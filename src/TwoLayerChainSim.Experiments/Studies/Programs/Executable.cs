@@ -10,7 +10,8 @@ internal static class Executable
 
     /// <summary>Returns the path of a command's first word, or null if there is no such file.</summary>
     /// <remarks>
-    /// A word with a directory separator is relative to the command's folder; others are on the PATH.
+    /// A word with a directory separator is a path relative to the command's folder. Any other word is looked up on
+    /// the PATH.
     /// </remarks>
     public static string? Find(ProgramCommand command)
     {

@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 internal sealed class LearningProgram(
     ProgramCommand command, ulong seed, TimeSpan timeout, CancellationToken cancellation) : IDisposable
 {
-    /// <summary>Maximum number of parameters in the cache of initial models: 256 MB.</summary>
+    /// <summary>Maximum number of parameters in the cache of initial models: 256 MB of floats.</summary>
     private const long MaxCachedParameters = 1 << 26;
 
     private readonly Lock _gate = new();
@@ -21,23 +21,35 @@ internal sealed class LearningProgram(
     private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initialModels = new();
     private bool _isStopped;
 
-    /// <summary>True once training changed layers that the program calls frozen, so it must transmit them.</summary>
+    /// <summary>
+    /// True once the self-check has seen training change layers that the program declares frozen. Frozen layers are
+    /// normally left out of the model; processes started from then on are told to include them.
+    /// </summary>
     private bool _transmitsFrozenLayers;
 
-    /// <summary>The parameters that the program draws from the seed of the study.</summary>
+    /// <summary>The initial model that the program draws from the seed of the study.</summary>
     private float[] _firstModel = [];
 
-    /// <summary>True once another seed gave the same parameters, as zeros or a pretrained model do.</summary>
+    /// <summary>
+    /// True once another seed has given the same parameters as <see cref="_firstModel"/>. The initial model is then
+    /// independent of the seed, as a model of zeros or a pretrained one is.
+    /// </summary>
     private volatile bool _isModelFixed;
 
     /// <summary>Checksum of the first process's frozen parameters; null if the program reports none.</summary>
     private uint? _frozenChecksum;
 
-    /// <summary>The value of <c>TWOLAYERCHAIN_DEVICES</c> for processes that serve no particular run.</summary>
+    /// <summary>
+    /// The number of devices that is announced, in <c>TWOLAYERCHAIN_DEVICES</c>, to processes that serve no particular
+    /// run.
+    /// </summary>
     public int TypicalDevices { get; init; } = 1;
 
     /// <summary>Starts the program, asks it to describe itself, and runs a check on that first process.</summary>
-    /// <param name="check">Returns the facts to use. It may train, so the process is discarded afterwards.</param>
+    /// <param name="check">
+    /// Tests the process, given its description of itself (its hello), and returns the final description. The test
+    /// may train, so the process is discarded afterwards.
+    /// </param>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public ProgramFacts Introduce(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
     {
@@ -47,6 +59,7 @@ internal sealed class LearningProgram(
             return facts;
         }
 
+        // Start again, this time with the frozen layers as part of the transmitted model.
         _transmitsFrozenLayers = true;
         return IntroduceProcess(check);
     }
@@ -54,7 +67,8 @@ internal sealed class LearningProgram(
     /// <summary>Returns the initial model of a replication.</summary>
     /// <remarks>
     /// Only the program knows which parameters are random and which are pretrained, so it is started once more with
-    /// the model's seed. That process never trains, because it may have drawn other data.
+    /// the model's seed. That process never trains, because a program also draws its data from its seed, and all
+    /// runs must train on the data of the study's seed.
     /// </remarks>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public float[] GetInitialModel(ulong modelSeed)
@@ -132,13 +146,15 @@ internal sealed class LearningProgram(
         process.Dispose();
     }
 
-    /// <summary>Kills all processes, including those started later. Threads that wait for one are cancelled.</summary>
+    /// <summary>
+    /// Kills all processes, including those started later. A thread that is waiting for an answer gets an exception.
+    /// </summary>
     public void Stop()
     {
         lock (_gate)
         {
             _isStopped = true;
-            _all.ForEach(process => process.End(isLate: false));
+            _all.ForEach(process => process.End(isLate: false)); // isLate would report a timeout.
         }
     }
 
@@ -177,6 +193,8 @@ internal sealed class LearningProgram(
         {
             var hello = ProgramHello.Request(process, command);
             _firstModel = hello.InitialModel;
+
+            // Only a program that supports the optional inspection requests can report this checksum.
             _frozenChecksum = hello.Inspects ? ProgramHello.RequestFrozenChecksum(process) : null;
             return check(process, hello);
         }
@@ -210,7 +228,8 @@ internal sealed class LearningProgram(
     }
 
     /// <summary>
-    /// Starts a process for the runs. Frozen parameters are never sent, so it must have the same ones.
+    /// Starts a process for the pool. Frozen parameters are never sent to a process, so it must create the same ones as
+    /// the first process did.
     /// </summary>
     private ProgramProcess StartWorker()
     {
@@ -219,6 +238,7 @@ internal sealed class LearningProgram(
         {
             if (_frozenChecksum is { } expected && ProgramHello.RequestFrozenChecksum(process) != expected)
             {
+                // "net" is the model object in the user's Python script.
                 throw process.CreateFailure(
                     ProgramHello.Activity,
                     "its frozen layers differ from process to process; import twolayerchain before you build net, "

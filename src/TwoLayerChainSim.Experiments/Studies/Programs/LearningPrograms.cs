@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>The users' programs that train in place of the built-in model in one study.</summary>
 /// <remarks>
-/// A program is introduced before the first run: it is started, describes its model and passes a self-check.
+/// A program is introduced before the first run: it is started, describes itself and passes a self-check. The result
+/// is its <see cref="ProgramFacts"/>: model size, own data, own aggregation, and whether it keeps state.
 /// Disposing this object ends all processes.
 /// </remarks>
 internal sealed class LearningPrograms : IDisposable
@@ -20,16 +21,18 @@ internal sealed class LearningPrograms : IDisposable
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
     private readonly HashSet<string> _reportedMismatches = [];
-    private readonly ProgramRecord _record;
+    private readonly ProgramRecord _hashes;
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
+
+    /// <summary>Counts the runs that a program aggregates for, to give each of them a unique number.</summary>
     private int _aggregatingRuns;
 
     /// <param name="cancellation">Kills all processes at once.</param>
     /// <param name="location">The destination of the results; null if none are written.</param>
     public LearningPrograms(CancellationToken cancellation, ResultLocation? location = null)
     {
-        _record = new ProgramRecord(location);
+        _hashes = new ProgramRecord(location);
         _cancellation = cancellation;
         _stopOnCancellation = cancellation.Register(StopAll);
     }
@@ -61,22 +64,27 @@ internal sealed class LearningPrograms : IDisposable
             return known;
         }
 
-        var recorded = _record.VerifyAndRecord(scenario);
+        var recorded = _hashes.VerifyAndRecord(scenario);
         var facts = GetOrStart(recorded).Facts;
         ValidateFit(scenario, facts);
         facts = facts.KeepsState ? AddMismatches(scenario, facts) : facts;
         if (facts.Data is { } data)
         {
+            // The program's data may have fewer classes than the default of the targeted label attack assumes.
             recorded = TargetedClasses.FitDefault(recorded, data.Train.ClassCount);
         }
 
         return _introduced[scenario] = recorded.WithProgramFacts(facts);
     }
 
-    /// <summary>Returns the runs with their programs introduced and their work estimated again.</summary>
+    /// <summary>
+    /// Returns the runs with their programs introduced. Their computing cost is estimated again, because the size of
+    /// the model is now known.
+    /// </summary>
     public ImmutableArray<PlannedRun> Introduce(IReadOnlyList<PlannedRun> runs)
     {
-        // A program gets its full self-check only if its first scenario trains, so such scenarios go first.
+        // A program is checked once, with the first scenario that uses it, and a timing-only scenario skips most of the
+        // check. Scenarios that train therefore go first.
         foreach (var run in runs.Where(run => run.Trains))
         {
             Introduce(run.Scenario);
@@ -94,7 +102,10 @@ internal sealed class LearningPrograms : IDisposable
         return new ProgramTrainer(program, facts, data, threads, CanCorruptModel(world));
     }
 
-    /// <summary>Creates the program's own aggregation for one run; null if a built-in rule aggregates.</summary>
+    /// <summary>
+    /// Creates the program's own aggregation for one run. Returns null if a built-in rule aggregates, or if the program
+    /// keeps state, because its session aggregates then.
+    /// </summary>
     /// <param name="trainer">The run's trainer, from <see cref="CreateTrainer"/>.</param>
     public ProgramAggregation? CreateAggregation(ResolvedScenario scenario, ITrainer trainer)
     {
@@ -105,7 +116,8 @@ internal sealed class LearningPrograms : IDisposable
     }
 
     /// <summary>
-    /// Creates the session for one learning task of a run, if the program keeps state; otherwise null.
+    /// Creates the session, a dedicated process, for one learning task of a run. Returns null unless the program keeps
+    /// state between requests.
     /// </summary>
     public ProgramSession? CreateSession(ResolvedScenario scenario, SimulatedWorld world, DigitData data)
     {
@@ -128,6 +140,10 @@ internal sealed class LearningPrograms : IDisposable
     private static (ProgramCommand Command, ulong Seed) GetKey(ResolvedScenario scenario) =>
         (scenario.Settings.World.Learning.Program, scenario.Seed);
 
+    /// <summary>
+    /// Returns whether attacks, faults or privacy noise can corrupt the model. A model that diverges is then a result
+    /// of the run, not an error of the program.
+    /// </summary>
     private static bool CanCorruptModel(WorldOptions world) =>
         world.Attacks is { MaliciousFraction: > 0, SpoilsUpdates: true } or { MalfunctioningMecNodes: > 0 }
         || !world.Faults.Faults.IsEmpty
@@ -168,7 +184,10 @@ internal sealed class LearningPrograms : IDisposable
         return new InputException([new ScenarioDiagnostic(Severity.Error, origin, key, problem, allowed)]);
     }
 
-    /// <summary>Adds the warnings that depend on the scenario, and reports each of them once.</summary>
+    /// <summary>
+    /// Adds a warning for each setting of the scenario that does not fit a program that keeps state, and reports each
+    /// warning once.
+    /// </summary>
     private ProgramFacts AddMismatches(ResolvedScenario scenario, ProgramFacts facts)
     {
         string[] mismatches = [.. SessionTrial.FindMismatches(scenario, facts)];
@@ -188,6 +207,8 @@ internal sealed class LearningPrograms : IDisposable
             : run with
             {
                 Scenario = scenario,
+
+                // A run of consensus trials does not use the model, so its estimated cost stays the same.
                 Size = run.Trials is null ? WorkEstimate.EstimateRun(scenario) : run.Size,
             };
     }

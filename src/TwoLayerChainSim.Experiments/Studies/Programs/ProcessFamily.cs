@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// </summary>
 /// <remarks>
 /// On Unix the child leads its own process group, which its descendants inherit. The <c>setsid</c> program creates the
-/// group; where that is missing (macOS), the Python package does. On Linux, descendants that leave the group are
-/// tracked by id. On Windows, only the descendants of a running child can be ended.
+/// group; where that is missing (macOS), the simulator's Python package does so inside the child. On Linux, descendants
+/// that leave the group are tracked by process id. On Windows, only the descendants of a running child can be ended.
 /// </remarks>
 internal sealed class ProcessFamily : IDisposable
 {
@@ -20,7 +20,8 @@ internal sealed class ProcessFamily : IDisposable
     private readonly Lock _gate = new();
 
     /// <summary>
-    /// The start time of each known descendant by id, which tells it from a later process with that id.
+    /// The start time of each known descendant, by process id. It distinguishes the descendant from a later process
+    /// that reuses the id.
     /// </summary>
     private readonly Dictionary<int, string> _descendants = [];
     private bool _isKilled;
@@ -39,7 +40,7 @@ internal sealed class ProcessFamily : IDisposable
         Leader = Process.Start(start)!;
     }
 
-    /// <summary>The child process.</summary>
+    /// <summary>The child process, which leads the process group. The group has the same id.</summary>
     public Process Leader { get; }
 
     /// <summary>Remembers the child's current descendants; they cannot be found once it has exited.</summary>
@@ -60,6 +61,7 @@ internal sealed class ProcessFamily : IDisposable
         TrackDescendants();
         lock (_gate)
         {
+            // A negative id addresses the whole process group. If the signal cannot be sent, kill instead.
             if (!_isKilled && (OperatingSystem.IsWindows() || SendSignal(-Leader.Id, TerminateSignal) != 0))
             {
                 Kill();
@@ -67,7 +69,10 @@ internal sealed class ProcessFamily : IDisposable
         }
     }
 
-    /// <summary>Kills all processes of the family. Later calls do nothing, because ids are reused.</summary>
+    /// <summary>
+    /// Kills all processes of the family. Later calls do nothing, because the ids may belong to other processes by
+    /// then.
+    /// </summary>
     public void Kill()
     {
         lock (_gate)
@@ -106,15 +111,17 @@ internal sealed class ProcessFamily : IDisposable
         Leader.Dispose();
     }
 
+    /// <summary>Remembers all descendants of a process. Linux lists the ids of the children for each thread.</summary>
     private void TrackChildren(int parent)
     {
         try
         {
-            var lists =
-                Directory.GetDirectories($"/proc/{parent}/task").Select(thread => ReadProcFile($"{thread}/children"));
-            foreach (var word in lists.SelectMany(list => list.Split(' ', StringSplitOptions.RemoveEmptyEntries)))
+            var childIds = Directory.GetDirectories($"/proc/{parent}/task")
+                .Select(thread => ReadProcFile($"{thread}/children"))
+                .SelectMany(list => list.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+            foreach (var childId in childIds)
             {
-                var child = int.Parse(word, CultureInfo.InvariantCulture);
+                var child = int.Parse(childId, CultureInfo.InvariantCulture);
                 if (ReadStartTime(child) is { } startTime)
                 {
                     _descendants[child] = startTime;

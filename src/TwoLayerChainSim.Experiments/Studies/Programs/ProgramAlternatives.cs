@@ -2,20 +2,32 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>The learning programs that replace a scenario's own in some runs: in variants, what-ifs and axes.</summary>
+/// <summary>
+/// Finds the alternative learning programs of a scenario: those that a variant, a what-if or an axis sets in place of
+/// the scenario's own program.
+/// </summary>
 internal static class ProgramAlternatives
 {
     /// <summary>The keys whose values are axes, written as <c>key=a,b,c</c>.</summary>
     private static readonly string[] AxisKeys = ["sweep.axes", "plan.vary", "map.x", "map.y"];
 
-    /// <summary>Returns the scenario once with each alternative program, whichever command would run it.</summary>
-    public static IEnumerable<ResolvedScenario> List(ResolvedScenario scenario) =>
-        ListVariantChanges(scenario).Where(change => change.Key.Path == ProgramRecord.ProgramKey)
-            .Select(change => scenario.WithChanges([change], []).Scenario)
-            .OfType<ResolvedScenario>()
-            .Concat(AxisKeys.SelectMany(key => ListAxisValues(scenario, key)));
+    /// <summary>
+    /// Returns one copy of the scenario for each alternative program, with that program set. The alternatives of all
+    /// commands are listed. Invalid scenarios are left out.
+    /// </summary>
+    public static IEnumerable<ResolvedScenario> List(ResolvedScenario scenario)
+    {
+        var fromVariants = ListVariantChanges(scenario)
+            .Where(change => change.Key.Path == ProgramRecord.ProgramKey)
+            .Select(change => scenario.WithChanges([change], overrides: []).Scenario)
+            .OfType<ResolvedScenario>();
+        var fromAxes = AxisKeys.SelectMany(key => ListAxisValues(scenario, key));
+        return fromVariants.Concat(fromAxes);
+    }
 
-    /// <summary>Returns the scenario once with each program on the axes of one key, such as <c>plan.vary</c>.</summary>
+    /// <summary>Returns one copy of the scenario for each value of each axis that varies the program.</summary>
+    /// <remarks>An axis may change several keys together; each value then has one part per key.</remarks>
+    /// <param name="key">The scenario key that holds the axes, such as <c>plan.vary</c>.</param>
     public static IEnumerable<ResolvedScenario> ListAxisValues(ResolvedScenario scenario, string key) =>
         from axis in ParseProgramAxes(scenario, key)
         from value in axis.Values
@@ -28,18 +40,23 @@ internal static class ProgramAlternatives
     /// <summary>Returns whether a variant, a what-if or an axis gave a key of a run's scenario its value.</summary>
     public static bool SetsKey(ResolvedScenario scenario, string key)
     {
+        // The origin says where a value was written. For an axis it is "--axis" or ends in the key that holds the axis.
         var origin = scenario[key].Origin;
         return ListVariantChanges(scenario).Any(change => change.Key.Path == key && change.Origin == origin)
             || origin.Source == "--axis"
             || AxisKeys.Any(axisKey => origin.Source.EndsWith($": {axisKey}", StringComparison.Ordinal));
     }
 
+    /// <summary>Lists the values that any variant or what-if of the scenario sets.</summary>
     private static IEnumerable<ResolvedValue> ListVariantChanges(ResolvedScenario scenario) =>
         scenario.Values.SelectMany(value => value.Value.Variants).SelectMany(variant => variant.Changes);
 
+    /// <summary>Parses the axes that a scenario key holds, and returns those that vary the program.</summary>
     private static IEnumerable<Axis> ParseProgramAxes(ResolvedScenario scenario, string key)
     {
         var (_, value, origin) = scenario[key];
+
+        // The key holds either a list of axes or a single one.
         foreach (var text in value.Items.DefaultIfEmpty(value.Text))
         {
             Axis axis;

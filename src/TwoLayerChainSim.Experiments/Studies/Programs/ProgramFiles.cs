@@ -38,7 +38,10 @@ internal sealed record ProgramFiles(ImmutableArray<string> Named, ImmutableArray
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
-    /// <summary>A word names a file, a Python module (<c>app</c>, <c>app:main</c>) or a Python project.</summary>
+    /// <summary>
+    /// Returns the files that one word of a command refers to. The word may name a file, a Python module (<c>app</c>,
+    /// <c>app:main</c>) or the folder of a Python project.
+    /// </summary>
     private static IEnumerable<string> FindNamedFiles(string word, string folder)
     {
         var moduleFile = $"{word.Split(':')[0]}.py";

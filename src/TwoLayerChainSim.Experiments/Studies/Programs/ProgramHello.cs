@@ -4,20 +4,29 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>A learning program's answer to the first request (frame <c>H</c>), in which it describes itself.</summary>
-/// <param name="Facts">The size of its model, its operations, and the labels of its own data.</param>
+/// <summary>A learning program's answer to the first request, in which it describes itself.</summary>
+/// <remarks>
+/// Each message, or frame, has a letter for its kind; this one has <c>H</c>. docs/write-your-own.md lists them.
+/// </remarks>
+/// <param name="Facts">The size of its model, its arithmetic operations per sample, and its data's labels.</param>
 /// <param name="InitialModel">The parameters that it drew from the seed of its process.</param>
 /// <param name="DeclaresOperations">Whether it stated its operations per sample; otherwise they are assumed.</param>
-/// <param name="Inspects">Whether it answers the optional frames <c>I</c> and <c>F</c>.</param>
+/// <param name="Inspects">
+/// Whether it answers the optional requests <c>I</c> (measure the operations of a training) and <c>F</c> (return a
+/// checksum of the frozen parameters).
+/// </param>
 internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bool DeclaresOperations, bool Inspects)
 {
     /// <summary>The name of this request in error messages.</summary>
     public const string Activity = "introducing itself";
 
-    /// <summary>Version of the protocol; the Python package <c>twolayerchain</c> has the same.</summary>
+    /// <summary>
+    /// Version of the protocol. It must match the version in the Python package <c>twolayerchain</c>.
+    /// </summary>
     private const int Version = 1;
 
-    // Byte offsets in the answer, which begins with the version. The parameters and the labels follow the header.
+    // Byte offsets in the answer, which begins with the version. The header is followed by the parameters, as floats,
+    // and by the training and test labels, one byte each.
     private const int ParameterCountOffset = 4;
     private const int OperationsOffset = 8;
     private const int FlagsOffset = 16;
@@ -59,7 +68,8 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
 
         var model =
             MemoryMarshal.Cast<byte, float>(answer.AsSpan(HeaderBytes, parameterCount * sizeof(float))).ToArray();
-        if (Array.FindIndex(model, value => !float.IsFinite(value)) is >= 0 and var index)
+        var index = Array.FindIndex(model, value => !float.IsFinite(value));
+        if (index >= 0)
         {
             throw process.CreateFailure(
                 Activity, $"parameter {index} of its model is {model[index]}; send only finite ones");
@@ -68,6 +78,8 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         var flags = ReadInt(FlagsOffset);
         var declared = BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(OperationsOffset));
         var isDeclared = double.IsFinite(declared) && declared > 0;
+
+        // Without a stated number, assume that each parameter takes part in one multiply-add of the forward pass.
         var operations = isDeclared ? declared : ProgramFacts.OperationsPerMultiplyAdd * parameterCount;
         var labels = answer[^(trainCount + testCount)..];
         var facts = new ProgramFacts(command, parameterCount, operations, Aggregates: (flags & AggregatesFlag) != 0)
@@ -88,6 +100,9 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         return BinaryPrimitives.ReadUInt32LittleEndian(answer);
     }
 
+    /// <summary>
+    /// Creates a training set and a test set that hold only labels. The features stay in the program.
+    /// </summary>
     private static DigitData SplitLabels(ProgramProcess process, byte[] labels, int trainCount)
     {
         var testCount = labels.Length - trainCount;

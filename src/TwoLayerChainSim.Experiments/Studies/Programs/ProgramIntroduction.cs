@@ -3,13 +3,19 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>Completes a program's description of itself with the results of its self-check, before a study.</summary>
+/// <summary>
+/// Completes a program's description of itself, its hello, with the results of a self-check. The check is a short trial
+/// of training and scoring before the study.
+/// </summary>
 internal static class ProgramIntroduction
 {
     /// <summary>Size of the generated test set that the self-check may score.</summary>
     private const int TestSamples = 100;
 
-    /// <summary>Runs the self-check and returns the program's facts, with measured operations and remarks.</summary>
+    /// <summary>
+    /// Runs the self-check and returns the program's description with the notes and warnings of the check, and with the
+    /// arithmetic operations per training sample if the check measured them.
+    /// </summary>
     /// <param name="scenario">The first scenario that uses the program.</param>
     /// <param name="process">A process that no run will use.</param>
     /// <exception cref="ProgramException">The program failed the self-check.</exception>
@@ -17,10 +23,11 @@ internal static class ProgramIntroduction
     {
         var learning = scenario.Settings.World.Learning;
         var facts = hello.Facts;
-        var source = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";
+        var operationsSource = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";
         if (facts.KeepsState)
         {
-            facts = facts with { Notes = [DescribeSize(facts, learning, source)] };
+            // A program that keeps state between requests, such as a Flower app, runs a trial training of its own.
+            facts = facts with { Notes = [DescribeSize(facts, learning, operationsSource)] };
             return scenario.Trains ? SessionTrial.Run(process, facts) : facts;
         }
 
@@ -34,27 +41,29 @@ internal static class ProgramIntroduction
         if (!hello.DeclaresOperations && check.MeasuredOperations is { } measured)
         {
             facts = facts with { OperationsPerSample = measured };
-            source = "measured";
+            operationsSource = "measured";
         }
 
+        var checkNotes = check.Notes.Select(note => $"'{facts.Command}': {note}");
         return facts with
         {
             TrainsFrozenLayers = check.TrainsFrozenLayers,
-            Notes =
-                [DescribeSize(facts, learning, source), .. check.Notes.Select(note => $"'{facts.Command}': {note}")],
+            Notes = [DescribeSize(facts, learning, operationsSource), .. checkNotes],
             Warnings = [.. check.Warnings.Select(warning => $"'{facts.Command}': {warning}")],
         };
     }
 
     /// <summary>
-    /// Returns data for the self-check; null if the scenario's data are wrong, which is reported later.
+    /// Returns data for the self-check. Returns null if the scenario's data cannot be loaded, or if the scenario and
+    /// the program disagree on who supplies the data. Both errors are reported later.
     /// </summary>
     private static DigitData? LoadSamples(ResolvedScenario scenario, ProgramFacts facts)
     {
         var learning = scenario.Settings.World.Learning;
-        if (learning.Data == ImageOrigin.Program || facts.Data is not null)
+        var expectsProgramData = learning.Data == ImageOrigin.Program;
+        if (expectsProgramData || facts.Data is not null)
         {
-            return learning.Data == ImageOrigin.Program ? facts.Data : null;
+            return expectsProgramData ? facts.Data : null;
         }
 
         if (learning.Data == ImageOrigin.Idx)
@@ -65,6 +74,7 @@ internal static class ProgramIntroduction
             }
             catch (InputException)
             {
+                // A timing-only scenario does not need its image files, so it continues with generated images.
                 if (scenario.Trains)
                 {
                     return null;
@@ -76,19 +86,26 @@ internal static class ProgramIntroduction
         return GeneratedDigits.Create(trainSamples, TestSamples, scenario.Seed);
     }
 
-    /// <summary>Returns the sentence that states the size and the operations with which the runs are timed.</summary>
+    /// <summary>
+    /// Returns the sentence that states the model size and the operations per sample from which transfer and training
+    /// times are computed.
+    /// </summary>
     private static string DescribeSize(ProgramFacts facts, LearningOptions learning, string operationsSource)
     {
+        // The keys learning.parameters and learning.operations, if above 0, override the program's own numbers.
+        // OperationCount is the number of multiply-adds in one forward pass.
         var size = learning.Counted(facts);
         var operations = ProgramFacts.OperationsPerMultiplyAdd * size.OperationCount;
-        var sizeSource =
+
+        // The first parenthesis of the sentence holds the overriding key, or else the size in bytes.
+        var sizeRemark =
             learning.Parameters > 0 ? "learning.parameters" : $"{sizeof(float) * (long)size.ParameterCount:N0} B";
         if (learning.Parameters > 0 || learning.Operations > 0)
         {
             operationsSource = learning.Operations > 0 ? "from learning.operations" : "from learning.parameters";
         }
 
-        return $"'{facts.Command}' transmits {size.ParameterCount:N0} parameters ({sizeSource}) and trains with "
+        return $"'{facts.Command}' transmits {size.ParameterCount:N0} parameters ({sizeRemark}) and trains with "
             + $"{operations:N0} operations per sample ({operationsSource})";
     }
 }

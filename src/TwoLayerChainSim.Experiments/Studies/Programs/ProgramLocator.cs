@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>A search for the folder in which a scenario's learning program runs.</summary>
 /// <remarks>
-/// A program runs in the folder of its scenario. A result's config.yaml is an exception: it lies apart from the
-/// program and holds no path, only the program's hash. The program is then looked for above the result, and in and
-/// below the current folder.
+/// A program normally runs in the folder of its scenario file. The config.yaml in a result folder is an exception: it
+/// is stored apart from the program and holds only the program's hash, not its path. The program is then looked for in
+/// the folders above the result, and in and below the current folder.
 /// </remarks>
 internal static class ProgramLocator
 {
@@ -21,6 +21,8 @@ internal static class ProgramLocator
     {
         var command = scenario.Settings.World.Learning.Program;
         var expectedHash = ProgramRecord.FindExpectedHash(scenario);
+
+        // Origin.Source is the file in which the program's command was written.
         var isInResult = ResultMarkers.Any(name => File.Exists(Path.Combine(command.Folder, name)))
             && Path.GetFileName(scenario[ProgramRecord.ProgramKey].Origin.Source) == ResultFolder.ConfigName;
         if (expectedHash is null && !isInResult)
@@ -28,7 +30,7 @@ internal static class ProgramLocator
             return command;
         }
 
-        // A candidate must supply files that the scenario's folder lacks.
+        // Another folder is a candidate only if it holds more of the program's files than the scenario's folder.
         var ownCount = CountFiles(command);
         var nearby = ListCandidates(SourceFolders.ListAncestors(command.Folder).Append(Environment.CurrentDirectory));
         if (expectedHash is not null && !HasHash(command, expectedHash))
@@ -36,11 +38,13 @@ internal static class ProgramLocator
             var below = ListCandidates(SourceFolders.ListTree(Environment.CurrentDirectory));
             var match = nearby.Concat(below).FirstOrDefault(candidate => HasHash(candidate, expectedHash));
 
-            // Without a match, the nearest candidate lets the hash check name the folder whose files changed.
+            // Without a match, return the nearest candidate. The caller's hash check then fails, and its error names
+            // the folder in which the program has probably been changed.
             return match ?? nearby.FirstOrDefault() ?? command;
         }
 
-        return expectedHash is null ? nearby.FirstOrDefault() ?? command : command;
+        // Either the scenario's folder has the expected hash, or there is no hash and the nearest candidate is taken.
+        return expectedHash is null ? (nearby.FirstOrDefault() ?? command) : command;
 
         IEnumerable<ProgramCommand> ListCandidates(IEnumerable<string> folders) =>
             folders.Select(folder => command with { Folder = folder })

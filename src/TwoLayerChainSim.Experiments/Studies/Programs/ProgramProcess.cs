@@ -16,21 +16,31 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 internal sealed class ProgramProcess : IDisposable
 {
     private const int HeaderBytes = 5;
+
+    /// <summary>The problem that is reported when a pipe breaks. The exit code is appended to it.</summary>
     private const string Exited = "it ended";
 
-    /// <summary>Part of Python's error for a worker process that starts workers while it imports the script.</summary>
+    /// <summary>
+    /// Part of the error that Python's multiprocessing prints when a script lacks the guard <c>if __name__ ==
+    /// "__main__":</c>, so that each worker process starts workers of its own.
+    /// </summary>
     private const string MissingGuardSymptom = "finished its bootstrapping phase";
 
     /// <summary>The time that a program has to exit after its input is closed.</summary>
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>The time for the last output of a terminated program, and of the children of an exited one.</summary>
+    /// <summary>
+    /// The time allowed for last output: that of a program that was told to terminate, or that of the children of a
+    /// program that has exited.
+    /// </summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(2);
 
     /// <summary>The minimum timeout of the first answer, which includes loading the program's libraries.</summary>
     private static readonly TimeSpan MinimumStartTimeout = TimeSpan.FromMinutes(1);
 
-    /// <summary>The time within which a signal that ended the program also reaches the simulator.</summary>
+    /// <summary>
+    /// The time to wait for a signal that ended the program, such as Ctrl+C, to reach the simulator too.
+    /// </summary>
     private static readonly TimeSpan SignalDelay = TimeSpan.FromMilliseconds(300);
 
     private readonly ProgramCommand _command;
@@ -45,7 +55,9 @@ internal sealed class ProgramProcess : IDisposable
     /// <summary>Completes when the program and its descendants are gone.</summary>
     private readonly Task _cleanup;
 
-    /// <summary>The reason why the simulator ended the program; null if it did not, or had no complaint.</summary>
+    /// <summary>
+    /// The error text if the simulator ended the program for a timeout or a missing main guard; otherwise null.
+    /// </summary>
     private volatile string? _abortReason;
     private bool _hasAnswered;
 
@@ -167,7 +179,7 @@ internal sealed class ProgramProcess : IDisposable
         _timeoutTimer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         if (problem == Exited && _family.Leader.WaitForExit(ExitTimeout))
         {
-            // A signal sent to both processes may end the program before it cancels the study.
+            // A signal sent to both processes may end the program before the simulator has cancelled the study.
             _cancellation.WaitHandle.WaitOne(SignalDelay);
             problem += $" with exit code {_family.Leader.ExitCode}";
         }
@@ -256,6 +268,8 @@ internal sealed class ProgramProcess : IDisposable
             var length = BinaryPrimitives.ReadUInt32LittleEndian(header[1..]);
             if (header[0] != kind || length > Array.MaxLength)
             {
+                // The header is not the expected one, most likely because the program printed text. The Python package
+                // twolayerchain redirects such text to standard error once it is imported.
                 throw CreateFailure(
                     doing,
                     $"its standard output, which belongs to the simulator, begins with '{ToPrintable(header)}'; "
@@ -305,7 +319,7 @@ internal sealed class ProgramProcess : IDisposable
             _errorOutput.Add(line);
             if (line.Contains(MissingGuardSymptom, StringComparison.Ordinal))
             {
-                // A process pool would replace the failing workers forever.
+                // Stop now: Python's process pool would replace the failing workers forever.
                 _abortReason ??= "its worker processes import the script and start workers of their own; "
                     + "put the code that starts them under if __name__ == \"__main__\":";
                 End(isLate: false);
@@ -313,6 +327,9 @@ internal sealed class ProgramProcess : IDisposable
         }
     }
 
+    /// <summary>
+    /// Returns whether a read or write failed because the program is gone or <see cref="End"/> aborted the pipes.
+    /// </summary>
     private bool IsBrokenPipe(Exception exception) => exception is IOException or ObjectDisposedException
         || (exception is OperationCanceledException cancelled && cancelled.CancellationToken != _cancellation);
 

@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <summary>The hashes by which a result identifies its learning programs, so that a changed one is rejected.</summary>
 /// <remarks>
 /// <see cref="HashKey"/> holds the hash of the scenario's own program. An alternative program, which a variant, a
-/// what-if or an axis sets, has an item <c>HASH COMMAND (program)</c> in <c>input-files</c>.
+/// what-if or an axis sets, is recorded as an item <c>HASH COMMAND (program)</c> of the list in the scenario key
+/// <c>input-files</c>.
 /// </remarks>
 /// <param name="location">The destination of the results; null if none are written.</param>
 internal sealed class ProgramRecord(ResultLocation? location)
@@ -18,9 +19,13 @@ internal sealed class ProgramRecord(ResultLocation? location)
     private const string HashKey = "learning.program-sha256";
     private const string AnyHash = "any";
     private const string ItemSuffix = " (program)";
+
+    /// <summary>An item keeps at most this many characters from the end of the command.</summary>
     private const int MaximumCommandLength = 120;
 
-    /// <summary>The configuration of the results that are resumed; null if there are none.</summary>
+    /// <summary>
+    /// The text of the configuration stored in the result folder that <c>--resume</c> continues; otherwise null.
+    /// </summary>
     private readonly Lazy<string?> _resumedConfiguration = new(() => ReadResumedConfiguration(location));
 
     /// <summary>Each program is located and hashed once, however many runs use it.</summary>
@@ -32,7 +37,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
         var learning = scenario.Settings.World.Learning;
         if (IsRecordedInItem(scenario))
         {
-            return FindItem(scenario)?.Split(' ')[0];
+            return FindItem(scenario)?.Split(' ')[0]; // The hash is the item's first word.
         }
 
         return learning.ProgramSha256 == AnyHash ? null : learning.ProgramSha256;
@@ -57,7 +62,8 @@ internal sealed class ProgramRecord(ResultLocation? location)
 
         var overrides = new List<ScenarioOverride> { new(HashKey, program.Hash) };
 
-        // Results of earlier releases have no items for programs, and must be resumed with the same configuration.
+        // A resumed study must keep its stored configuration. Earlier releases wrote no items for programs, so add one
+        // only in a new study, or if the stored configuration has such items.
         var recordsItems = _resumedConfiguration.Value?.Contains(ItemSuffix, StringComparison.Ordinal) ?? true;
         if (recordsItems && ProgramAlternatives.SetsKey(scenario, ProgramKey))
         {
@@ -65,8 +71,9 @@ internal sealed class ProgramRecord(ResultLocation? location)
             overrides.Add(InputFileRecord.CreateOverride(scenario.Settings.InputFiles.Union([item])));
         }
 
-        var written = scenario[ProgramKey];
-        var located = written with { Value = written.Value with { Folder = program.Command.Folder } };
+        // Make the program run in the folder in which its files were found.
+        var setting = scenario[ProgramKey];
+        var located = setting with { Value = setting.Value with { Folder = program.Command.Folder } };
         var recorded = scenario.WithChanges([located], overrides);
         return recorded.Scenario ?? throw new InputException(recorded.Diagnostics);
     }
@@ -82,6 +89,8 @@ internal sealed class ProgramRecord(ResultLocation? location)
                 throw CreateMismatchError(scenario, command, files);
             }
 
+            // Earlier releases hashed only the files that the command names, without imported modules. A study that was
+            // started with such a hash keeps it.
             var legacyHash = files.ComputeLegacyHash();
             var resumesLegacyResults =
                 _resumedConfiguration.Value?.Contains(legacyHash, StringComparison.Ordinal) ?? false;
@@ -98,11 +107,15 @@ internal sealed class ProgramRecord(ResultLocation? location)
     private static InputException CreateMismatchError(
         ResolvedScenario scenario, ProgramCommand command, ProgramFiles files)
     {
+        // The key that holds the expected hash, and the value of that key that turns the check off.
         var (key, acceptAny) = IsRecordedInItem(scenario) ? (InputFiles.Key, "[]") : (HashKey, AnyHash);
 
-        // Files that the command names by absolute path, such as the interpreter, exist from any folder.
-        var hasOwnFiles = files.Named.Concat(files.Imported).Any(file => !command.Words.Contains(file));
-        var isMissing = !hasOwnFiles && !command.Words.Skip(1).Any(Path.IsPathRooted);
+        // Decide whether the program is missing or has changed. A file that the command names by absolute path, such
+        // as the interpreter, is found from any folder, so it does not show that this is the program's folder. A
+        // script that is named by absolute path cannot have been looked for in the wrong folder.
+        var hasFilesInFolder = files.Named.Concat(files.Imported).Any(file => !command.Words.Contains(file));
+        var hasAbsoluteArgument = command.Words.Skip(1).Any(Path.IsPathRooted);
+        var isMissing = !hasFilesInFolder && !hasAbsoluteArgument;
         var problem = isMissing
             ? $"the files of '{command}' are missing or changed: the recorded ones were not found in {command.Folder}, "
                 + "above it or below the current folder; run this command from the program's folder"
@@ -112,7 +125,10 @@ internal sealed class ProgramRecord(ResultLocation? location)
         return new InputException([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem)]);
     }
 
-    /// <summary>Returns whether the program is an alternative that does not come with a hash of its own.</summary>
+    /// <summary>
+    /// Returns whether the program's hash belongs in <c>input-files</c>: a variant, a what-if or an axis sets the
+    /// program, but does not also set <see cref="HashKey"/>.
+    /// </summary>
     private static bool IsRecordedInItem(ResolvedScenario scenario) =>
         ProgramAlternatives.SetsKey(scenario, ProgramKey) && !ProgramAlternatives.SetsKey(scenario, HashKey);
 
@@ -126,6 +142,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
     {
         try
         {
+            // Basis is the text of the version and the configuration with which the folder was written.
             return location is { Resume: true, Output: { } folder }
                 ? EarlierRun.Read(folder, new DiskStore())?.Basis
                 : null;

@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>The requests that one process of a learning program answers, encoded as frames.</summary>
 /// <remarks>
-/// A frame's kind is one letter; docs/write-your-own.md lists the kinds and their bodies. Each request first sends the
-/// images and the model if the process does not hold them yet. Every method throws <see cref="ProgramException"/> if
-/// the process fails to answer.
+/// A frame is one message: a letter for its kind, and a body. docs/write-your-own.md lists the kinds and their bodies.
+/// Each request first sends the images and the model if the process does not hold them yet. Every method throws
+/// <see cref="ProgramException"/> if the process fails to answer.
 /// </remarks>
 /// <param name="facts">The program's description of itself.</param>
 /// <param name="data">The data set whose samples the requests name by index.</param>
@@ -22,6 +22,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     /// <summary>Returns the name of a training request in error messages.</summary>
     public static string Describe(TrainingTask task)
     {
+        // Trainer is a device number, or -1 - m for MEC node m.
         var trainer = task.Trainer >= 0 ? $"device {task.Trainer}" : $"MEC node {-1 - task.Trainer}";
         return $"training of {trainer} in episode {task.Episode}";
     }
@@ -38,6 +39,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     }
 
     /// <summary>Trains a model and writes the change of its parameters to <c>task.Update</c>.</summary>
+    /// <param name="start">The parameters from which the training starts.</param>
     /// <returns>The number of samples that the program says it used.</returns>
     public int Train(ProgramProcess process, TrainingTask task, ulong seed, float[] start)
     {
@@ -72,15 +74,20 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     {
         var activity = $"aggregation of episode {round.Episode}";
         SendDataAndModel(process, model, activity);
+
+        // Each update is announced by its device and its weight, which is its number of samples.
         var senders = updates.SelectMany(update => new[] { update.Device, (int)update.Weight });
         var header = Encode([round.Run, round.Task, round.Episode, updates.Count, .. senders]);
         process.Send('A', activity, header, [.. updates.Select(update => update.Delta)]);
         var next = new float[facts.ParameterCount];
-        process.ReceiveAnswer('A', activity, [], next);
+        process.ReceiveAnswer('A', activity, bytes: [], next);
         return next;
     }
 
-    /// <summary>Asks the program to count the operations of a training, and to report its own findings.</summary>
+    /// <summary>
+    /// Asks the program to count the arithmetic operations of one training, and to send the notes and warnings that it
+    /// has for its user.
+    /// </summary>
     /// <returns>Operations per sample (0 if unknown), and lines that begin with "note: " or "warning: ".</returns>
     public (double Operations, string[] Lines) Inspect(
         ProgramProcess process, TrainingTask task, ulong seed, float[] start)
@@ -99,6 +106,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
         return (BinaryPrimitives.ReadDoubleLittleEndian(answer), lines);
     }
 
+    /// <summary>Encodes a training request. The shard is the trainer's local samples, not a committee.</summary>
     private static byte[] EncodeTraining(TrainingTask task, ulong seed) =>
     [
         .. BitConverter.GetBytes(seed),
@@ -109,6 +117,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
 
     private void SendDataAndModel(ProgramProcess process, float[] parameters, string activity)
     {
+        // facts.Data is null unless the program has data of its own, in which case it needs no images.
         if (facts.Data is null && process.Data != data)
         {
             var (train, test) = data;
@@ -117,9 +126,10 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
             process.Data = data;
         }
 
+        // The arrays are compared by reference.
         if (process.HeldParameters != parameters)
         {
-            process.Send('M', activity, [], parameters);
+            process.Send('M', activity, bytes: [], parameters);
             process.HeldParameters = parameters;
         }
     }

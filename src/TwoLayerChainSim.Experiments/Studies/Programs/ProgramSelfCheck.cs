@@ -6,16 +6,20 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
 /// A short test of a learning program before a study. It trains one device twice on the same request, scores the
-/// initial model before and after, and asks the program to measure its operations.
+/// initial model before and after the second training, and asks the program to count its arithmetic operations.
 /// </summary>
 /// <remarks>
 /// Only a result that is certainly wrong rejects the program. Behaviour that may be intended, such as a learning rate
-/// of 0 or state kept per device, gives a warning. If the program crashes, the runs report it in their own context.
+/// of 0 or state kept per device, gives a warning. So does a crash of the program: if it recurs, the affected run
+/// reports it as an error.
 /// </remarks>
 internal sealed class ProgramSelfCheck
 {
     private const string Activity = "self-check";
 
+    /// <summary>
+    /// Advice for a program whose training changes nothing. <c>net</c> is the model object in the user's script.
+    /// </summary>
     private const string InPlaceAdvice =
         "change net in place (net -= step, not net = net - step) or return the new model, and train net, not a copy";
 
@@ -29,6 +33,8 @@ internal sealed class ProgramSelfCheck
 
     private readonly ProgramProcess _process;
     private readonly ProgramHello _hello;
+
+    /// <summary>The training samples of the tested device.</summary>
     private readonly ProgramRequests _requests;
     private readonly TrainingShard _shard;
     private readonly int _device;
@@ -44,7 +50,7 @@ internal sealed class ProgramSelfCheck
         _hello = hello;
         _requests = new ProgramRequests(hello.Facts, data);
 
-        // Device 1 if it exists, because a step that depends on the device number may be 0 for device 0.
+        // Use device 1 if it exists: a program may scale its update by the device number, which gives 0 for device 0.
         _device = world.MecNodes > 1 || world.DevicesPerMec > 1 ? 1 : 0;
 
         // Evenly spaced samples cover all classes, even if the data are sorted by class.
@@ -73,6 +79,7 @@ internal sealed class ProgramSelfCheck
         string? defect = null;
         try
         {
+            // Inspects is true if the program supports the optional requests for operations, checksums and remarks.
             if (_hello.Inspects)
             {
                 MeasureOperations();
@@ -96,7 +103,8 @@ internal sealed class ProgramSelfCheck
 
         if (trains)
         {
-            // A normal exit would flush these extra trainings into the user's logs and checkpoints.
+            // Kill the process. On a normal exit it would write the check's trainings to the user's logs and
+            // checkpoints.
             _process.Kill();
         }
     }
@@ -116,11 +124,14 @@ internal sealed class ProgramSelfCheck
         var score = ScoreInitialModel();
         var isScoreRepeatable = AreClose(score, ScoreInitialModel());
         var repeatedUpdate = Train();
+
+        // If a repeatable score of the same model changes after a training, the training left state in the program.
         var hasHiddenState = isScoreRepeatable && !AreClose(score, ScoreInitialModel());
 
         if (!IsValidAccuracy(score.Accuracy))
         {
-            // Confirm with the request that every run makes: a trained model on the test set.
+            // Before rejecting the program, confirm with the request that every run makes: the score of a trained model
+            // on the test set, which empty indices select.
             var trained = new float[update.Length];
             TensorPrimitives.Add(_hello.InitialModel, update, trained);
             var accuracy = _requests.Score(_process, trained, indices: []).Accuracy;
@@ -158,6 +169,7 @@ internal sealed class ProgramSelfCheck
 
     private void MeasureOperations()
     {
+        // The inspection trains once. If that changes the checksum of the frozen layers, they are not really frozen.
         var checksumBefore = ProgramHello.RequestFrozenChecksum(_process);
         var operations = Inspect().Operations;
         MeasuredOperations = double.IsFinite(operations) && operations > 0 ? operations : null;
@@ -188,7 +200,7 @@ internal sealed class ProgramSelfCheck
 
     private TrainingTask CreateTask()
     {
-        var stream = new RandomStreams(TrainingSeed, 0).Stream(Activity);
+        var stream = new RandomStreams(TrainingSeed, replication: 0).Stream(Activity);
         var update = new float[_hello.Facts.ParameterCount];
         return new TrainingTask(_shard, stream, update) { Trainer = _device, Episode = 1 };
     }

@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <summary>One learning task of one run, served by a program that keeps state, such as a Flower app.</summary>
 /// <remarks>
 /// The task has a process of its own, which starts with the first request and serves nothing else. State therefore
-/// cannot pass between runs or depend on the number of threads. Cells may call concurrently, in any order, but their
-/// requests (reference updates and validation losses) change no state.
+/// cannot pass between runs or depend on the number of threads. The cells of the task may call concurrently and in any
+/// order, but only for their quality checks (to train a reference update or to compute a validation loss), and those
+/// requests change no state.
 /// </remarks>
 /// <param name="data">The data set whose samples the requests name by index.</param>
 /// <param name="devices">Number of devices in the run.</param>
@@ -27,7 +28,10 @@ internal sealed class ProgramSession(
     /// <inheritdoc/>
     public IModelSize Model => facts;
 
-    /// <summary>The task's process. It gets the seed of the initial model, which a strategy may remember.</summary>
+    /// <summary>
+    /// The task's process, started on first use. It is seeded like the initial model, because the program's strategy
+    /// (its server-side aggregation) may keep a copy of the initial model that it creates.
+    /// </summary>
     private ProgramProcess Process
     {
         get
@@ -60,7 +64,7 @@ internal sealed class ProgramSession(
     }
 
     /// <inheritdoc/>
-    /// <remarks>The accuracy is NaN if the program does not evaluate in this episode.</remarks>
+    /// <remarks>Scores the test set. The accuracy is NaN if the program does not evaluate in this episode.</remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages test)
     {
         lock (_gate)
@@ -73,6 +77,7 @@ internal sealed class ProgramSession(
                     ProgramRequests.Scoring, ProgramTrainer.DescribeInvalidAccuracy(result.Accuracy));
             }
 
+            // A diverged model that has no accuracy gets the accuracy of guessing.
             return result is { HasDiverged: true, Accuracy: double.NaN }
                 ? result with { Accuracy = 1.0 / data.Train.ClassCount }
                 : result;
@@ -80,7 +85,10 @@ internal sealed class ProgramSession(
     }
 
     /// <inheritdoc/>
-    /// <remarks>Copies the parameters: the process recognises a model by its array, which the caller reuses.</remarks>
+    /// <remarks>
+    /// Copies the parameters. A model is sent only if its array is not the one sent last, and the caller refills the
+    /// same array with other models.
+    /// </remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices)
     {
         lock (_gate)
@@ -94,6 +102,7 @@ internal sealed class ProgramSession(
     {
         lock (_gate)
         {
+            // The process serves only this task, so the numbers of the run and the task do not matter.
             var next = _requests.Aggregate(Process, (Run: 0, Task: 0, _episode), model.Parameters!, updates);
             RequireFinite(next, $"aggregation of episode {_episode}");
             return next;
@@ -124,10 +133,13 @@ internal sealed class ProgramSession(
         }
 
         RequireFinite(task.Update.Span, ProgramRequests.Describe(task));
-        return new TrainingReport(samples, double.NaN);
+        return new TrainingReport(samples, double.NaN); // A program reports no training loss.
     }
 
-    /// <summary>Fails the run on NaN or infinity, unless an attack may be the cause; then that is a result.</summary>
+    /// <summary>
+    /// Fails the run if an answer holds NaN or infinity. In a run under attack, such values are accepted as the effect
+    /// of the attack.
+    /// </summary>
     private void RequireFinite(ReadOnlySpan<float> answer, string activity)
     {
         if (!isUnderAttack && !TensorPrimitives.IsFiniteAll(answer))

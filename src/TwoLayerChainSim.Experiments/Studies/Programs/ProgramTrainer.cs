@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// Trains, scores and aggregates the models of one run with a user's program, and validates its answers.
 /// </summary>
 /// <remarks>
-/// An answer with NaN normally fails the run. In a run under attack it is a result instead if the model is the cause:
-/// the model has diverged. The aggregation then drops the update, as it does for the built-in models.
+/// An answer with NaN normally fails the run. In a run under attack, the NaN is accepted if the corrupted model that
+/// was sent to the program caused it. The aggregation then drops the update, as it does for the built-in models.
 /// </remarks>
 /// <param name="facts">The program's description of itself.</param>
 /// <param name="data">The data set whose samples the requests name by index.</param>
@@ -19,7 +19,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 internal sealed class ProgramTrainer(
     LearningProgram program, ProgramFacts facts, DigitData data, int threads, bool isUnderAttack) : ITrainer
 {
-    /// <summary>Bits of the seed of an initial model; every language accepts 31.</summary>
+    /// <summary>
+    /// Bits in the seed of an initial model. With 31 it fits a signed 32-bit integer in any language.
+    /// </summary>
     private const int ModelSeedBits = 31;
 
     private readonly ProgramRequests _requests = new(facts, data);
@@ -28,7 +30,9 @@ internal sealed class ProgramTrainer(
     /// <inheritdoc/>
     public IModelSize Model => facts;
 
-    /// <summary>The score of a diverged model that the program cannot score: the accuracy of guessing.</summary>
+    /// <summary>
+    /// The score of a diverged model that the program cannot score: the accuracy of guessing, and no loss.
+    /// </summary>
     private EvaluationResult ChanceLevel => new(1.0 / data.Train.ClassCount, double.NaN) { HasDiverged = true };
 
     /// <summary>Returns the error text for an accuracy outside [0, 1], with its likely causes.</summary>
@@ -46,14 +50,21 @@ internal sealed class ProgramTrainer(
     }
 
     /// <inheritdoc/>
-    public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters) =>
-        ParallelLoop.Array(tasks.Count, i => TrainDevice(tasks[i], tasks[i].Start ?? parameters), small: 1, threads);
+    public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters)
+    {
+        // A single task runs on the calling thread. A task may bring its own model to start from.
+        return ParallelLoop.Array(
+            tasks.Count, i => TrainDevice(tasks[i], tasks[i].Start ?? parameters), small: 1, threads);
+    }
 
     /// <inheritdoc/>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages test) => Score(parameters, indices: []);
 
     /// <inheritdoc/>
-    /// <remarks>Copies the parameters: processes recognise a model by its array, which the caller reuses.</remarks>
+    /// <remarks>
+    /// Copies the parameters. A model is sent to a process only if its array is not the one sent last, and the caller
+    /// refills the same array with other models.
+    /// </remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         Score([.. parameters], [.. indices]);
 
@@ -86,7 +97,7 @@ internal sealed class ProgramTrainer(
         try
         {
             var samples = program.Use(start, process => TrainAndValidate(process, task, seed, start));
-            return new TrainingReport(samples, double.NaN);
+            return new TrainingReport(samples, double.NaN); // A program reports no training loss.
         }
         catch (ProgramException) when (HasDiverged(start))
         {
@@ -102,6 +113,7 @@ internal sealed class ProgramTrainer(
         var samples = _requests.Train(process, task, seed, start);
         if (samples < 1 || samples > task.Shard.Count)
         {
+            // "train" is the function in the user's script, and the shard is the device's samples.
             throw process.CreateFailure(
                 ProgramRequests.Describe(task),
                 $"it reports using {samples} of {task.Shard.Count} samples; an integer that train returns is read as "
@@ -115,7 +127,10 @@ internal sealed class ProgramTrainer(
             ProgramRequests.Describe(task), $"{DescribeNonFinite(task.Update.ToArray())}; try a lower learning rate");
     }
 
-    /// <summary>Repeats a training from the initial model. A finite update shows that the program works.</summary>
+    /// <summary>
+    /// Repeats a training from the initial model. A finite update shows that the program works, so that the attacked
+    /// model caused the earlier NaN.
+    /// </summary>
     private bool IsFiniteFromInitialModel(ProgramProcess process, TrainingTask task, ulong seed)
     {
         var update = new float[facts.ParameterCount];
@@ -123,6 +138,9 @@ internal sealed class ProgramTrainer(
         return TensorPrimitives.IsFiniteAll<float>(update);
     }
 
+    /// <summary>
+    /// Scores a model on the training samples with the given indices, or on the test set if there are none.
+    /// </summary>
     private EvaluationResult Score(float[] parameters, int[] indices)
     {
         try

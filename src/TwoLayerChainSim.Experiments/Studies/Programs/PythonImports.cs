@@ -69,6 +69,7 @@ internal sealed partial class PythonImports
 
         foreach (Match module in ModuleOption().Matches(text))
         {
+            // "python -m name" runs name.py or name/__main__.py; AddModule tries both.
             AddModule(_roots, $"{module.Groups["name"].Value}.__main__");
         }
     }
@@ -92,9 +93,12 @@ internal sealed partial class PythonImports
 
         foreach (Match statement in FromImport().Matches(source))
         {
-            // In "from ..a import b", the first dot is the file's own package, and b may be a module too.
+            // An absolute import has no leading dots and is searched in all roots. A relative one has a single root:
+            // the file's folder for one dot, and one folder higher for each further dot.
             var dots = statement.Groups["dots"].Length;
             var roots = dots == 0 ? _roots : [.. SourceFolders.ListAncestors(file).Skip(dots - 1).Take(1)];
+
+            // In "from a import b", b may be a module too, so look for a.b.
             foreach (var name in SplitNames(statement.Groups["names"].Value))
             {
                 AddModule(roots, $"{statement.Groups["module"].Value}.{name}");
@@ -109,7 +113,8 @@ internal sealed partial class PythonImports
 
     /// <summary>Adds the folders that a source may put on <c>sys.path</c>.</summary>
     /// <remarks>
-    /// These are its folder, the parent, and each folder that a string in it names relative to those.
+    /// These are the source's folder, its parent and the working folder, and each folder that a string literal in the
+    /// source names relative to one of these three.
     /// </remarks>
     private void AddChangedSearchPath(string folder, string source)
     {
@@ -195,9 +200,13 @@ internal sealed partial class PythonImports
         return reader.Read() == '#' && reader.Peek() == '!' ? reader.ReadLine()! : "";
     }
 
+    /// <summary>Matches <c>import a, b</c> at the start of a line or after a semicolon or colon.</summary>
     [GeneratedRegex(@"(?:^|[;:])[ \t]*import[ \t]+(?<names>[^\r\n;#]+)", RegexOptions.Multiline)]
     private static partial Regex PlainImport();
 
+    /// <summary>
+    /// Matches <c>from ..a import b, c</c>. Names in parentheses may span several lines and contain comments.
+    /// </summary>
     [GeneratedRegex(
         @"(?:^|[;:])[ \t]*from[ \t]+(?<dots>\.*)(?<module>[\w.]*)[ \t]+import\b[ \t]*"
             + @"(?<names>\((?:#.*|[^)#])*|[^\r\n;#]+)",
@@ -210,9 +219,11 @@ internal sealed partial class PythonImports
     [GeneratedRegex(@"\bsys\.path\b|\baddsitedir\b")]
     private static partial Regex SearchPathChange();
 
+    /// <summary>Matches a quoted string that could be a path.</summary>
     [GeneratedRegex("""["'](?<path>[\w./ :-]+)["']""")]
     private static partial Regex PathLiteral();
 
+    /// <summary>Matches the path of a <c>.py</c> file in a command line or a shell script.</summary>
     [GeneratedRegex(@"(?<=^|[\s""'=/])[\w./-]+\.py\b")]
     private static partial Regex ScriptName();
 

@@ -5,7 +5,11 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>The trial training (frame <c>Q</c>) that replaces the self-check for a program that keeps state.</summary>
+/// <summary>
+/// The trial training that replaces the usual self-check before a study if the user's program keeps state between
+/// requests, as a Flower app does.
+/// </summary>
+/// <remarks>The request has the kind <c>Q</c>. The program trains on its own and answers in JSON.</remarks>
 internal static class SessionTrial
 {
     private const string Activity = "trial training";
@@ -50,11 +54,13 @@ internal static class SessionTrial
         var attacks = world.Attacks;
         if (facts.LoadsOwnData && attacks.MaliciousFraction > 0 && attacks.LabelAttack != LearningAttack.None.Name)
         {
+            // task.samples and task.labels are the simulator's data, as the user's Python code sees them.
             yield return $"'{facts.Command}' loads its own data, so the label attack ({attacks.LabelAttack}) does not "
                 + "reach it; use attacks.update-attack, or train on task.samples and task.labels";
         }
 
-        // Partitions differ in size, so only a large difference suggests a forgotten setting.
+        // The app's data partitions differ in size, so only a factor of 2 or more suggests that the user forgot to set
+        // learning.samples-per-device.
         var samples = world.Learning.SamplesPerDevice;
         if (facts.ExamplesOfOneDevice is { } examples
             && Math.Max(examples, samples) >= 2L * Math.Min(examples, samples))
@@ -65,6 +71,7 @@ internal static class SessionTrial
 
         if (facts.Rounds < scenario.Settings.Episodes)
         {
+            // The strategy is the app's server-side aggregation, and num_rounds is the number of rounds that it plans.
             yield return $"'{facts.Command}': the strategy continues beyond its num_rounds ({facts.Rounds}), because "
                 + "episodes is larger; code after the last round never runs";
         }

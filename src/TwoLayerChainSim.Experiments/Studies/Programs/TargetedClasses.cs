@@ -3,14 +3,18 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>Fits the two classes of the targeted label attack to the number of classes in the data.</summary>
+/// <summary>
+/// Fits the targeted label attack, which relabels a source class as a target class, to the number of classes in the
+/// data.
+/// </summary>
 internal static class TargetedClasses
 {
     private const string FromKey = "attacks.target-from";
     private const string ToKey = "attacks.target-to";
 
     /// <summary>
-    /// Replaces the default target by the last usable class if a program's data have too few classes.
+    /// Replaces the default target class if the data of a user's program do not have it. The new target is the highest
+    /// class other than the source class. A target that the user set is kept.
     /// </summary>
     public static ResolvedScenario FitDefault(ResolvedScenario scenario, int classCount)
     {
@@ -38,7 +42,7 @@ internal static class TargetedClasses
                 throw new InputException(
                     [
                         new ScenarioDiagnostic(
-                            Severity.Error, scenario[key].Origin, key, problem, $"0 to {classCount - 1}"),
+                            Severity.Error, scenario[key].Origin, key, problem, Allowed: $"0 to {classCount - 1}"),
                     ]);
             }
         }
