@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Model.Learning;
 [Obsolete("Use IDataPartitioner.")]
 public interface IPartitionLaw : IDataPartitioner
 {
+    // Implementations compiled against the former interface define this method; the one below forwards to it.
     new ImmutableArray<ImmutableArray<int>> Assign(
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream);
 
@@ -12,6 +13,7 @@ public interface IPartitionLaw : IDataPartitioner
         Assign(pool, total, devices, data, stream);
 }
 
+/// <summary>An adapter that presents any partitioner as the former interface.</summary>
 [Obsolete("Use IDataPartitioner.")]
 internal sealed class FormerPartitioner(IDataPartitioner partitioner) : IPartitionLaw
 {
@@ -20,7 +22,9 @@ internal sealed class FormerPartitioner(IDataPartitioner partitioner) : IPartiti
         partitioner.Assign(pool, total, devices, data, stream);
 }
 
-#pragma warning disable CS0618 // Programs of the first release hold these by the former interface.
+// Users' programs written for the first release assign the built-in partitions to variables of type IPartitionLaw, so
+// the partitions still implement it.
+#pragma warning disable CS0618 // Use of an obsolete type.
 public sealed partial record DirichletPartition : IPartitionLaw;
 
 public sealed partial record IidPartition : IPartitionLaw;

@@ -33,6 +33,7 @@ public enum PartitionKind
 /// <summary>The architecture of the built-in model.</summary>
 public enum ModelKind
 {
+    // The 784 inputs are the pixels of a 28 × 28 image.
     [Choice("784, hidden units with ReLU, 10 outputs", "[P] 25,450 parameters at 32 units")]
     Mlp,
 
@@ -56,7 +57,8 @@ public enum LearningMode
 /// <summary>Settings of the data, the model and its training.</summary>
 /// <remarks>
 /// An episode is one round of federated learning. A user's <see cref="Program"/> can replace the built-in model. The
-/// source "[P]" marks a choice of this project.
+/// source "[P]" marks a choice of this project. "Results hold no path" means that a result folder stores no local
+/// file paths, so it identifies data and programs by a name and a SHA-256 hash. A hash of "any" accepts all files.
 /// </remarks>
 public sealed record LearningOptions
 {
@@ -97,15 +99,15 @@ public sealed record LearningOptions
     [Setting("How samples are divided among devices", "[P] not given by Feng 2022", When = "learning.mode=real")]
     public PartitionKind Partition { get; init; } = PartitionKind.Iid;
 
-    /// <summary>The partition with class shares.</summary>
+    /// <summary>The settings of the Dirichlet partition.</summary>
     [Section]
     public DirichletPartition Dirichlet { get; init; } = new();
 
-    /// <summary>The partition with shards of labels.</summary>
+    /// <summary>The settings of the label-shards partition.</summary>
     [Section]
     public LabelShardPartition LabelShards { get; init; } = new();
 
-    /// <summary>The partition with unequal sizes.</summary>
+    /// <summary>The settings of the quantity-skew partition.</summary>
     [Section]
     public QuantitySkewPartition QuantitySkew { get; init; } = new();
 
@@ -115,10 +117,12 @@ public sealed record LearningOptions
     [Setting("Hidden units of the MLP", "[P]", 1, 4096, When = "learning.model=mlp")]
     public int HiddenUnits { get; init; } = 32;
 
+    // Transfers and training take as long as for a model with this many parameters, while the accuracy still comes from
+    // training learning.model. With 0, the times follow the real size of learning.model.
     [Setting(
         "Model size used to time transfers and training, while learning.model stands in for accuracy; 0 uses "
-            + "its own size", "[P]", 0,
-        1e9, Before = "0")]
+            + "its own size",
+        "[P]", 0, 1e9, Before = "0")]
     public int Parameters { get; init; }
 
     [Setting(
@@ -190,6 +194,7 @@ public sealed record LearningOptions
             return model;
         }
 
+        // If only Parameters is set, assume one multiply-add per parameter.
         return new ModelSize(
             ParameterCount: Parameters > 0 ? Parameters : model.ParameterCount,
             OperationCount: Operations > 0 ? Operations : Parameters);

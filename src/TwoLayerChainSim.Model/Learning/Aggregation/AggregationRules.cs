@@ -5,7 +5,9 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// </summary>
 public static class AggregationRules
 {
-    /// <summary>Aggregates updates.</summary>
+    /// <summary>
+    /// Aggregates the well-formed updates with a positive weight, and reports which devices contributed.
+    /// </summary>
     /// <param name="updates">The updates in any order; malformed ones are rejected and reported.</param>
     /// <param name="aggregate">
     /// Receives the aggregate, or zeros if no update is usable. Its length is the number of parameters.

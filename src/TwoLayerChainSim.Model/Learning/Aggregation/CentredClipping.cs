@@ -3,9 +3,9 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
-/// The robust aggregation rule centred clipping (Karimireddy et al. 2021). It starts at the coordinate-wise median and
-/// takes three steps. Each step adds the mean offset to the updates, with offsets clipped to their median norm. Sample
-/// counts are ignored.
+/// The robust aggregation rule centred clipping (Karimireddy et al. 2021). Its estimate, the centre, starts at the
+/// coordinate-wise median and takes three steps. Each step computes the offset from the centre to every update, clips
+/// the offsets to their median norm, and moves the centre by their mean. Sample counts are ignored.
 /// </summary>
 public sealed class CentredClipping : IAggregationRule
 {
@@ -23,9 +23,8 @@ public sealed class CentredClipping : IAggregationRule
                 [.. updates.Select(update => update with { Delta = Difference(update, centre) })];
             double[] norms =
                 [.. offsets.Select(update => Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span)))];
-            WeightedSum.Compute(
-                offsets, [.. NormClipping.ComputeClippingFactors(norms).Select(factor => factor / offsets.Length)],
-                meanOffset);
+            var clippingFactors = NormClipping.ComputeClippingFactors(norms);
+            WeightedSum.Compute(offsets, [.. clippingFactors.Select(factor => factor / offsets.Length)], meanOffset);
             TensorPrimitives.Add(aggregate, meanOffset, aggregate);
         }
 

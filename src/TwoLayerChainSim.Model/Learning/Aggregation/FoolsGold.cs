@@ -7,11 +7,15 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// histories.
 /// </summary>
 /// <remarks>
-/// Colluding attackers send similar updates. So do honest devices with similar data, while random attackers do not. An
-/// instance keeps the histories of one learning task.
+/// A device's history is the sum of its updates so far. The rule assumes that colluding attackers have similar
+/// histories. It therefore also penalises honest devices with similar data, and misses attackers that send random
+/// updates. An instance keeps the histories of one learning task.
 /// </remarks>
 public sealed class FoolsGold : IAggregationRule
 {
+    /// <summary>The upper limit of the logit's argument, which keeps the logit finite.</summary>
+    private const double MaximumDissimilarity = 0.99;
+
     private readonly Dictionary<int, float[]> _histories = [];
 
     /// <inheritdoc/>
@@ -52,20 +56,22 @@ public sealed class FoolsGold : IAggregationRule
         double[][] similarities = [.. devices.Select(i => devices.Select(j => ComputeSimilarity(i, j)).ToArray())];
         double[] maxSimilarity = [.. similarities.Select(row => row.Max())];
 
-        // Pardoning: a device that resembles a more suspicious one is probably honest, so scale that similarity down.
+        // Pardoning: if device j has a higher maximum similarity than device i, then j is the likelier attacker and i
+        // may resemble it by chance. So scale i's similarity to j down by the ratio of the two maxima.
         double Pardon(int i, int j) => maxSimilarity[j] > maxSimilarity[i]
             ? similarities[i][j] * maxSimilarity[i] / maxSimilarity[j]
             : similarities[i][j];
         double[] dissimilarities = [.. devices.Select(i => 1 - devices.Max(j => Pardon(i, j)))];
+
+        // Rescale so that the least similar device has 1. If all histories point the same way, all keep full weight.
         var largest = dissimilarities.Max();
         return
         [
-            .. dissimilarities.Select(
-                dissimilarity => largest <= 0 ? 1 : Logit(Math.Min(0.99, dissimilarity / largest))),
+            .. dissimilarities.Select(dissimilarity =>
+                largest <= 0 ? 1 : ClampedLogit(Math.Min(MaximumDissimilarity, dissimilarity / largest))),
         ];
     }
 
-    /// <summary>Returns the logit of a share plus 0.5, clamped to [0, 1].</summary>
-    private static double Logit(double share) =>
-        share <= 0 ? 0 : Math.Clamp(Math.Log(share / (1 - share)) + 0.5, 0, 1);
+    /// <summary>Returns logit(x) + 0.5, clamped to [0, 1]. This pushes weights towards either 0 or 1.</summary>
+    private static double ClampedLogit(double x) => x <= 0 ? 0 : Math.Clamp(Math.Log(x / (1 - x)) + 0.5, 0, 1);
 }

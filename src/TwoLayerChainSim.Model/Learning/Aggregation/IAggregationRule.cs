@@ -9,7 +9,7 @@ public interface IAggregationRule
 {
     /// <summary>Combines well-formed updates; called by <see cref="AggregationRules.Aggregate"/> only.</summary>
     /// <param name="updates">At least one, each with a positive weight, by ascending device number.</param>
-    /// <param name="aggregate">Receives the aggregate; its length is the dimension.</param>
+    /// <param name="aggregate">Receives the aggregate; its length is the number of model parameters.</param>
     /// <returns>The updates that contributed to the aggregate.</returns>
     ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate);
 }

@@ -24,15 +24,16 @@ public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) :
         var n = updates.Length;
         var f = malicious(n);
         var scores = ComputeScores(updates, f);
-        // Equal scores go to the lower device number: sorting is stable.
-        ImmutableArray<ModelUpdate> best =
-            [.. Enumerable.Range(0, n).OrderBy(i => scores[i]).Take(chosen(n, f)).Order().Select(i => updates[i])];
+        // The updates arrive sorted by device and OrderBy is stable, so equal scores go to the lower device number.
+        var bestIndices = Enumerable.Range(0, n).OrderBy(i => scores[i]).Take(chosen(n, f));
+        ImmutableArray<ModelUpdate> best = [.. bestIndices.Order().Select(i => updates[i])];
         WeightedSum.Compute(best, [.. best.Select(_ => 1.0 / best.Length)], aggregate);
         return best;
     }
 
     /// <summary>
-    /// Returns each update's sum of squared distances to its n - f - 2 nearest neighbours (at least one).
+    /// Returns each update's score: the sum of the squared distances to its n - f - 2 nearest neighbours, or to the
+    /// nearest one if n - f - 2 is below 1.
     /// </summary>
     internal static double[] ComputeScores(ImmutableArray<ModelUpdate> updates, int malicious)
     {
@@ -49,7 +50,8 @@ public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) :
         }
 
         var neighbours = Math.Min(n - 1, Math.Max(1, n - malicious - 2));
-        return [.. Enumerable.Range(0, n).Select(i => Enumerable.Range(0, n)
-            .Where(j => j != i).Select(j => distances[i, j]).Order().Take(neighbours).Sum())];
+        IEnumerable<double> DistancesFrom(int i) =>
+            Enumerable.Range(0, n).Where(j => j != i).Select(j => distances[i, j]);
+        return [.. Enumerable.Range(0, n).Select(i => DistancesFrom(i).Order().Take(neighbours).Sum())];
     }
 }

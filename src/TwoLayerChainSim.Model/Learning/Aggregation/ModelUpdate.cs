@@ -1,12 +1,11 @@
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
-/// <summary>
-/// One device's contribution to an episode (learning round). <c>Delta</c> is its local minus the global parameters.
-/// </summary>
+/// <summary>One device's contribution to an episode (learning round).</summary>
 /// <param name="Device">Stable number of the device; unique within an aggregation.</param>
 /// <param name="Weight">
 /// Weight before normalisation, normally the number of samples trained on; finite and at least 0.
 /// </param>
+/// <param name="Delta">The device's trained parameters minus the parameters of the global model.</param>
 public readonly record struct ModelUpdate(int Device, double Weight, ReadOnlyMemory<float> Delta);
 
 /// <summary>The reason why an update was rejected before aggregation.</summary>

@@ -18,7 +18,7 @@ public sealed class NormClipping : IAggregationRule
     }
 
     /// <summary>
-    /// Returns the factor that clips each vector to the median norm; 1 for vectors that are not longer.
+    /// Returns, for each vector, the factor that shortens it to the median norm; 1 if its norm is at most the median.
     /// </summary>
     /// <param name="norms">The norms of the vectors, at least one.</param>
     internal static double[] ComputeClippingFactors(double[] norms)

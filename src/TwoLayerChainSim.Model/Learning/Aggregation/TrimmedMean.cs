@@ -7,8 +7,10 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// <param name="trimmed">Returns f, given the number of updates.</param>
 public sealed class TrimmedMean(Func<int, int> trimmed) : IAggregationRule
 {
-    /// <summary>The coordinate-wise median: the mean with the maximum possible trimming.</summary>
-    public static TrimmedMean Median { get; } = new(updates => updates);
+    /// <summary>
+    /// The coordinate-wise median. It asks to trim all updates, which is capped so that the middle one or two remain.
+    /// </summary>
+    public static TrimmedMean Median { get; } = new(trimmed: updateCount => updateCount);
 
     /// <inheritdoc/>
     public ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate)

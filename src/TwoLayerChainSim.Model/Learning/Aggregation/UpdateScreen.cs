@@ -10,6 +10,7 @@ public static class UpdateScreen
 {
     /// <summary>Separates well-formed from malformed updates.</summary>
     /// <param name="updates">The updates in any order; device numbers are unique.</param>
+    /// <param name="dimension">The number of model parameters, which is the required length of an update.</param>
     public static ScreenedUpdates Screen(IEnumerable<ModelUpdate> updates, int dimension)
     {
         var accepted = ImmutableArray.CreateBuilder<ModelUpdate>();

@@ -30,17 +30,18 @@ internal static class WeightedSum
         }
     }
 
+    /// <summary>Adds factor × values to the sums. Each vector of floats is widened to two vectors of doubles.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
     private static void AddScaled(ReadOnlySpan<float> values, double factor, Span<double> sums)
     {
         var j = 0;
         for (; j + Vector256<float>.Count <= values.Length; j += Vector256<float>.Count)
         {
-            var (lower, upper) = Vector256.Widen(Vector256.Create(values[j..]));
-            var low = sums[j..];
-            var high = low[Vector256<double>.Count..];
-            (Vector256.Create<double>(low) + factor * lower).CopyTo(low);
-            (Vector256.Create<double>(high) + factor * upper).CopyTo(high);
+            var (lowerValues, upperValues) = Vector256.Widen(Vector256.Create(values[j..]));
+            var lowerSums = sums[j..];
+            var upperSums = lowerSums[Vector256<double>.Count..];
+            (Vector256.Create<double>(lowerSums) + factor * lowerValues).CopyTo(lowerSums);
+            (Vector256.Create<double>(upperSums) + factor * upperValues).CopyTo(upperSums);
         }
 
         for (; j < values.Length; j++)

@@ -22,7 +22,7 @@ public sealed record CompressionOptions
         When = "learning.mode=real")]
     public bool ErrorFeedback { get; init; } = true;
 
-    /// <summary>True when updates are smaller than the model.</summary>
+    /// <summary>True if updates are sparsified, quantised or both.</summary>
     public bool IsActive => Keep < 1 || Bits < FullBits;
 
     /// <summary>Returns the number of parameters that a compressed update keeps.</summary>
@@ -30,15 +30,17 @@ public sealed record CompressionOptions
     public int Kept(int parameters) => Rounding.Up(Keep * parameters);
 
     /// <summary>
-    /// Returns the size of an update in bit, without its signature: the kept values, the quantisation step, and the
-    /// positions as a list of indices or a bitmap, whichever is smaller.
+    /// Returns the size of a compressed update in bits, without the sender's digital signature. It consists of the kept
+    /// values, the size of the quantisation step as one float, and the positions of the kept values as a list of
+    /// indices or as a bitmap, whichever is smaller.
     /// </summary>
     /// <param name="parameters">Parameters of the model, at least 1.</param>
     public long SizeBits(int parameters)
     {
         long kept = Kept(parameters);
         var bitsPerIndex = BitOperations.Log2((uint)parameters - 1) + 1;
-        var positionBits = kept == parameters ? 0 : Math.Min(parameters, kept * bitsPerIndex);
+        var bitmapBits = parameters;
+        var positionBits = kept == parameters ? 0 : Math.Min(bitmapBits, kept * bitsPerIndex);
         var stepBits = Bits < FullBits ? FullBits : 0;
         return (kept * Bits) + stepBits + positionBits;
     }

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Model.Learning.Compression;
 /// </summary>
 public sealed class UpdateCompression(CompressionOptions options)
 {
+    /// <summary>The compression error of each sender's last update.</summary>
     private readonly Dictionary<int, float[]> _residuals = [];
 
     /// <summary>True if compression changes updates.</summary>
@@ -27,7 +28,8 @@ public sealed class UpdateCompression(CompressionOptions options)
         var sent = KeepLargest(corrected, options.Kept(corrected.Length));
         if (options.Bits < CompressionOptions.FullBits)
         {
-            Quantise(sent, (1L << (options.Bits - 1)) - 1, stream);
+            // One bit holds the sign, and the others hold the magnitude as a number of steps.
+            Quantise(sent, steps: (1L << (options.Bits - 1)) - 1, stream);
         }
 
         if (options.ErrorFeedback)
@@ -40,7 +42,8 @@ public sealed class UpdateCompression(CompressionOptions options)
     }
 
     /// <summary>
-    /// Keeps the <paramref name="count"/> values of largest magnitude and zeroes the others. Ties go to the first.
+    /// Keeps the <paramref name="count"/> values of largest magnitude and zeroes the others. Among equal magnitudes,
+    /// the lower indices are kept.
     /// </summary>
     private static float[] KeepLargest(float[] values, int count)
     {
@@ -68,15 +71,15 @@ public sealed class UpdateCompression(CompressionOptions options)
     }
 
     /// <summary>
-    /// Rounds each value stochastically, without bias, to a multiple of the largest magnitude divided by
-    /// <paramref name="steps"/>.
+    /// Rounds each value up or down at random, without bias, to a multiple of the step size. The step size is the
+    /// largest magnitude divided by <paramref name="steps"/>.
     /// </summary>
     private static void Quantise(float[] values, long steps, RandomStream stream)
     {
         var step = (double)TensorPrimitives.MaxMagnitude(values) / steps;
         for (var i = 0; i < values.Length; i++)
         {
-            // A value that was left out needs no draw.
+            // Zeros, such as the values that sparsification dropped, stay zero and use no random number.
             if (values[i] != 0)
             {
                 values[i] = (float)(Math.Floor((values[i] / step) + stream.NextDouble()) * step);

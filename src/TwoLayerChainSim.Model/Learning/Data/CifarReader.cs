@@ -3,8 +3,9 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// The reader for the binary version of CIFAR-10 (Krizhevsky 2009). A record is a label followed by 32 × 32 red, green
-/// and blue planes. The reader interleaves the channels, as <see cref="ConvolutionalNetwork"/> expects.
+/// The reader for the binary version of CIFAR-10 (Krizhevsky 2009). A record in a file is one image: a label byte
+/// followed by 32 × 32 red, green and blue planes. The reader interleaves the channels, as
+/// <see cref="ConvolutionalNetwork"/> expects.
 /// </summary>
 public static class CifarReader
 {
@@ -21,19 +22,22 @@ public static class CifarReader
     public static bool IsIn(string directory) => File.Exists(Path.Combine(directory, TestFile));
 
     /// <summary>
-    /// Returns the given folder, or its subfolder from the archive, if it contains the files; otherwise null.
+    /// Returns the folder that contains the binary files: either the given folder or its subfolder
+    /// <c>cifar-10-batches-bin</c>, which unpacking the official archive creates. Returns null if neither does.
     /// </summary>
     /// <exception cref="DataFormatException">The folder contains the Python version instead.</exception>
     public static string? FolderIn(string directory)
     {
-        const string Python = "cifar-10-batches-py";
+        const string PythonFolder = "cifar-10-batches-py";
         string[] folders = [directory, Path.Combine(directory, "cifar-10-batches-bin")];
         if (Array.Find(folders, IsIn) is { } folder)
         {
             return folder;
         }
 
-        if (File.Exists(Path.Combine(directory, "data_batch_1")) || Directory.Exists(Path.Combine(directory, Python)))
+        // The files of the Python version have no extension. The message says that only the binary one is supported.
+        if (File.Exists(Path.Combine(directory, "data_batch_1"))
+            || Directory.Exists(Path.Combine(directory, PythonFolder)))
         {
             throw new DataFormatException(
                 $"{directory}: these are CIFAR-10 files for Python; the binary version is read here");
@@ -42,7 +46,9 @@ public static class CifarReader
         return null;
     }
 
-    /// <summary>Loads the training and the test images of a directory.</summary>
+    /// <summary>
+    /// Loads the training and the test images of a directory. <see cref="DigitData"/> holds images of any kind.
+    /// </summary>
     /// <exception cref="DataFormatException">A file is missing or cannot be used.</exception>
     public static DigitData LoadDirectory(string directory)
     {

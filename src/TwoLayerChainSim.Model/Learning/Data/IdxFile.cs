@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Model.Learning;
 /// real length of the content before anything of the declared size is allocated.
 /// </summary>
 /// <remarks>
-/// To guard against gzip bombs: deflate can expand data 1032 times (zlib technical notes), but images expand only 2 to
-/// 20 times. A file that declares far more is rejected at once. Other content is counted in a first pass that stops
-/// just beyond the declared size.
+/// Two checks guard against gzip bombs. Deflate can expand data 1032 times (zlib technical notes), but images expand
+/// only 2 to 20 times, so a header that declares far more is rejected at once. Every other file is first read without
+/// storing it, to count its bytes; that pass stops one byte beyond the declared size.
 /// </remarks>
 internal sealed class IdxFile
 {
@@ -25,7 +25,9 @@ internal sealed class IdxFile
     /// </summary>
     private const long SmallContent = 1L << 24;
 
+    /// <summary>The code of the element type "unsigned byte" in the magic number.</summary>
     private const int UnsignedByte = 0x08;
+
     private readonly string _path;
 
     private IdxFile(string path, int[] sizes)
@@ -39,6 +41,7 @@ internal sealed class IdxFile
 
     private long ContentLength => Sizes.Aggregate(1L, (product, size) => product * size);
 
+    /// <summary>Bytes of the header: 4 for the magic number and 4 for the size of each dimension.</summary>
     private int HeaderLength => 4 + 4 * Sizes.Count;
 
     /// <summary>Reads and checks the header and the length.</summary>
@@ -47,11 +50,12 @@ internal sealed class IdxFile
     /// <exception cref="DataFormatException">The file cannot be used.</exception>
     public static IdxFile Open(string path, int dimensions) => TranslateErrors(path, () =>
     {
-        using var stream = InputFile.Open(path);
+        using var stream = InputFile.Open(path); // A GZipStream if the file is compressed.
         var file = new IdxFile(path, ReadHeader(path, stream, dimensions));
         var maximumContent = Math.Max(SmallContent, MaximumExpansion * new FileInfo(path).Length);
         if (stream is GZipStream && file.ContentLength > maximumContent)
         {
+            // The message advises to unpack the file if it really has that many values: plain files skip this check.
             throw CreateException(
                 path,
                 $"{file.Declaration}, expected at most {maximumContent} in a gzip file of this size; unpack it if "
@@ -99,6 +103,7 @@ internal sealed class IdxFile
             throw CreateException(path, $"offset {read}: the file ends, expected a header of {header.Length} bytes");
         }
 
+        // The bytes of the magic number are 0, 0, the element type and the number of dimensions.
         var expected = (UnsignedByte << 8) | dimensions;
         var magic = BinaryPrimitives.ReadInt32BigEndian(header);
         if (magic != expected)
@@ -113,7 +118,8 @@ internal sealed class IdxFile
         {
             var offset = 4 + 4 * i;
             var size = BinaryPrimitives.ReadUInt32BigEndian(header[offset..]);
-            if (size == 0 || size > MaximumContentBytes || (product *= size) > MaximumContentBytes)
+            product *= size;
+            if (size == 0 || size > MaximumContentBytes || product > MaximumContentBytes)
             {
                 throw CreateException(
                     path, $"offset {offset}, size of dimension {i + 1}: found {size}, expected at least 1 and at most "

@@ -3,8 +3,9 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// A locator for the IDX files (the MNIST format) of one data set. The files may be directly in the folder, in
-/// subfolders (torchvision's MNIST/raw, or Kaggle's one folder per file), or mixed with other sets (EMNIST's splits).
+/// A locator for the IDX files (the MNIST format) of one data set. The files may be directly in the folder or in
+/// subfolders (torchvision's MNIST/raw, or Kaggle's one folder per file). A folder may hold several data sets, as that
+/// of EMNIST does; each is then called a <em>split</em> and is named by a prefix of its file names.
 /// </summary>
 internal sealed partial class IdxFolder
 {
@@ -12,9 +13,9 @@ internal sealed partial class IdxFolder
     private readonly string _directory;
     private readonly Entry[] _files;
 
-    /// <summary>Searches a directory and keeps the matching files nearest to it.</summary>
-    /// <param name="split">Name of the set where there are several; null for the only one.</param>
-    /// <exception cref="DataFormatException">There are several sets, or none of that name.</exception>
+    /// <summary>Searches a directory and keeps the IDX files that lie the fewest folder levels below it.</summary>
+    /// <param name="split">The split to use; null if the folder is expected to hold only one.</param>
+    /// <exception cref="DataFormatException">The data set is ambiguous, or the named split is missing.</exception>
     public IdxFolder(string directory, string? split)
     {
         _directory = directory;
@@ -35,8 +36,12 @@ internal sealed partial class IdxFolder
         }
 
         string[] splits = [.. files.Select(file => file.Split).Distinct().Order(StringComparer.Ordinal)];
-        if (split is null ? splits.Length > 1 : !splits.Contains(split))
+        var isAmbiguous = split is null && splits.Length > 1;
+        var isMissing = split is not null && !splits.Contains(split);
+        if (isAmbiguous || isMissing)
         {
+            // For example: "<folder>: there are the sets digits, letters, mnist; set learning.split to one of them, to
+            // digits or mnist for ten classes". The hint is for EMNIST, whose other splits have more classes.
             var subject = splits.Length == 1 ? "is the set" : "are the sets";
             var names = string.Join(", ", splits.Select(name => name.Length == 0 ? "without name" : name));
             var hint = splits.Contains("digits") ? ", to digits or mnist for ten classes" : "";
@@ -50,13 +55,14 @@ internal sealed partial class IdxFolder
     /// <summary>Returns the path of one of the data set's four files.</summary>
     /// <param name="set">"train", or "t10k" for the test set.</param>
     /// <param name="content">"images" or "labels".</param>
+    /// <param name="ending">The end of the standard file name: "idx3-ubyte" or "idx1-ubyte".</param>
     /// <exception cref="DataFormatException">The file is missing.</exception>
     public string Find(string set, string content, string ending)
     {
         var stem = $"{set}-{content}";
         string[] names = [$"{stem}-{ending}", $"{stem}-{ending}.gz", $"{stem}.{ending}", $"{stem}.{ending}.gz"];
 
-        // Prefer the standard names, in that order.
+        // Prefer the standard names, in the order of the array above, to any other name.
         int Rank(Entry file)
         {
             var index = Array.FindIndex(names, name => file.Path.EndsWith(name, StringComparison.Ordinal));
@@ -69,6 +75,7 @@ internal sealed partial class IdxFolder
             return found.Path;
         }
 
+        // Show up to five entries of the directory, so that the user can see whether it is the wrong one.
         string[] others =
         [
             .. Directory.EnumerateFileSystemEntries(_directory).Select(path => Path.GetFileName(path)!).Order().Take(5),
@@ -99,19 +106,21 @@ internal sealed partial class IdxFolder
     /// <summary>An IDX file with the parts of its name.</summary>
     /// <param name="Folder">The folder of the data set to which the file belongs.</param>
     /// <param name="Split">The name prefix, such as digits in emnist-digits-train-images-idx3-ubyte.</param>
+    /// <param name="Set">"train", or "t10k" for the test set.</param>
+    /// <param name="Content">"images" or "labels".</param>
     private sealed record Entry(string Path, string Folder, string Split, string Set, string Content)
     {
         public static Entry? Parse(string path)
         {
             var name = System.IO.Path.GetFileName(path);
             var folder = System.IO.Path.GetDirectoryName(path)!;
-            if (Name().Match(name) is not { Success: true } match)
+            if (FileNamePattern().Match(name) is not { Success: true } match)
             {
                 return null;
             }
 
             // Kaggle puts each file in a folder of the same name.
-            var hasOwnFolder = Name().IsMatch(System.IO.Path.GetFileName(folder));
+            var hasOwnFolder = FileNamePattern().IsMatch(System.IO.Path.GetFileName(folder));
             return new Entry(
                 path,
                 Folder: hasOwnFolder ? System.IO.Path.GetDirectoryName(folder)! : folder,
@@ -120,12 +129,14 @@ internal sealed partial class IdxFolder
                 Content: match.Groups[3].Value);
         }
 
+        /// <summary>Returns how many levels <see cref="Folder"/> lies below the searched directory.</summary>
         public int Depth(string directory) =>
             Folder[directory.TrimEnd('/', '\\').Length..].Count(character => character is '/' or '\\');
     }
 
+    /// <summary>Matches an IDX file name. The groups are the split, the set and the content.</summary>
     [GeneratedRegex(
         @"\A(?:emnist-)?(?:(.+)-)?(train|t10k|test)-(images|labels)[-.]idx[13]-ubyte(?:\.gz)?\z",
         RegexOptions.CultureInvariant)]
-    private static partial Regex Name();
+    private static partial Regex FileNamePattern();
 }

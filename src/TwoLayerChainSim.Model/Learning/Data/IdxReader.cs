@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
 /// The loader for data sets in the IDX format of MNIST: <c>train-images-idx3-ubyte</c>, <c>train-labels-idx1-ubyte</c>
-/// and the two test files with <c>t10k</c>. Files may be gzipped, have a dot before <c>idx</c>, or lie in subfolders as
-/// torchvision and Kaggle store them.
+/// and the two test files, whose names have <c>t10k</c> in place of <c>train</c>. Files may be gzipped, have a dot
+/// instead of the hyphen before <c>idx</c>, or lie in subfolders as torchvision and Kaggle store them.
 /// </summary>
 public static class IdxReader
 {
@@ -18,10 +18,10 @@ public static class IdxReader
     public static DigitData LoadDirectory(string directory, int classCount = 10) =>
         LoadDirectory(directory, classCount, split: null);
 
-    /// <summary>Loads the training and the test images of one of several sets in a directory.</summary>
+    /// <summary>Loads the training and the test images of one of several data sets in a directory.</summary>
     /// <param name="classCount">Number of classes; labels must be below it.</param>
     /// <param name="split">
-    /// Name of the set where there are several, such as digits of EMNIST; null for the only one.
+    /// The name of the data set, such as "digits" for EMNIST; null if the directory holds only one data set.
     /// </param>
     /// <exception cref="DataFormatException">The directory or a file in it cannot be used.</exception>
     public static DigitData LoadDirectory(string directory, int classCount, string? split)
@@ -43,6 +43,11 @@ public static class IdxReader
         return new DigitData(train, test);
     }
 
+    /// <summary>Loads the images and labels of one set: "train", or "t10k" for the test set.</summary>
+    /// <remarks>
+    /// The messages give byte offsets in the file. Its header is a magic number and the size of each dimension, with
+    /// 4 bytes each, so the count of items is at offset 4. The image height, or else the first label, is at offset 8.
+    /// </remarks>
     private static (LabelledImages Images, string Shape) Load(IdxFolder folder, string set, int classCount)
     {
         var imageFile = IdxFile.Open(folder.Find(set, "images", "idx3-ubyte"), dimensions: 3);

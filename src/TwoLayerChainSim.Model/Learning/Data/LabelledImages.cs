@@ -56,14 +56,15 @@ public sealed class LabelledImages
     public ReadOnlySpan<byte> Pixels => _pixels.AsSpan();
 
     /// <summary>
-    /// Creates a data set with labels only, for an external training program that keeps the features itself.
+    /// Creates a data set with labels only, for an external training program that keeps the features itself. Each
+    /// sample gets one dummy pixel.
     /// </summary>
     /// <param name="labels">One label per sample, below <paramref name="classCount"/>.</param>
     /// <param name="classCount">Number of classes, at least 2.</param>
     public static LabelledImages OfLabels(ImmutableArray<byte> labels, int classCount) =>
-        new(ImmutableArray.Create(new byte[labels.Length]), labels, 1, classCount);
+        new(ImmutableArray.Create(new byte[labels.Length]), labels, featureCount: 1, classCount);
 
-    /// <summary>Reads features of images, one image after the other.</summary>
+    /// <summary>Reads the features of consecutive images. The length of the destination determines how many.</summary>
     /// <param name="first">Index of the first image, from 0.</param>
     /// <param name="features">The destination, which is filled completely with values in [0, 1].</param>
     public void Read(int first, Span<float> features) =>
@@ -94,8 +95,10 @@ public sealed class LabelledImages
         var i = 0;
         for (; i + Vector128<byte>.Count <= pixels.Length; i += Vector128<byte>.Count)
         {
+            // Widen 16 bytes to 16 shorts and then to 16 ints. Each step first doubles the vector size to make room.
             var bytes = Vector128.LoadUnsafe(ref pixel, (nuint)i);
-            var values = Vector512.WidenLower(Vector256.WidenLower(bytes.ToVector256()).ToVector512()).AsInt32();
+            var shorts = Vector256.WidenLower(bytes.ToVector256());
+            var values = Vector512.WidenLower(shorts.ToVector512()).AsInt32();
             (Vector512.ConvertToSingle(values) / MaximumPixelValue).StoreUnsafe(ref feature, (nuint)i);
         }
 

@@ -1,7 +1,8 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// The samples that one trainer holds, with the labels to learn. An honest shard has the true labels. Label attacks use
+/// The part of a data set that one device or MEC node trains on, with the labels to learn. It is unrelated to the
+/// shards of a blockchain. An honest device has the true labels. A label-poisoning attack replaces them by
 /// <see cref="WithLabels"/>, which affects no other shard.
 /// </summary>
 public sealed class TrainingShard
@@ -47,6 +48,7 @@ public sealed class TrainingShard
         var hash = 0UL;
         for (var i = 0; i < Count; i++)
         {
+            // Pack the sample index and its one-byte label into one number.
             hash = StableHash.Combine(hash, ((ulong)_indices[i] << 8) | _labels[i]);
         }
 

@@ -5,11 +5,12 @@ using System.Runtime.Intrinsics;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>A pen that draws anti-aliased curves on a square greyscale canvas: 0 is paper, 1 is full ink.</summary>
+/// <param name="size">The side of the canvas in pixels.</param>
 internal sealed class DigitPen(int size)
 {
     private const int CurveSteps = 5; // straight pieces between two points of a curve
 
-    // Padded, because the last vector access may reach past the canvas.
+    // Padded by one SIMD vector, because DrawSegment reads and writes whole vectors and may reach past the last pixel.
     private readonly float[] _ink = new float[size * size + Vector256<float>.Count];
 
     /// <summary>The ink of every pixel, row major, [0, 1].</summary>
@@ -34,6 +35,8 @@ internal sealed class DigitPen(int size)
     /// <summary>Returns the point of the Catmull-Rom spline after a number of steps.</summary>
     private static Vector2 Interpolate(ReadOnlySpan<Vector2> points, int step)
     {
+        // The curve runs from p1 to p2 as t goes from 0 to 1. It is the cubic polynomial whose slope at each of these
+        // points is given by that point's two neighbours.
         var piece = Math.Min(step / CurveSteps, points.Length - 2);
         var t = step / (float)CurveSteps - piece;
         var p1 = points[piece];
@@ -42,13 +45,14 @@ internal sealed class DigitPen(int size)
         var p3 = piece + 2 < points.Length ? points[piece + 2] : p2;
         var slope1 = (p2 - p0) * 0.5f;
         var slope2 = (p3 - p1) * 0.5f;
-        var cubic = (p1 - p2) * 2 + slope1 + slope2;
-        var square = (p2 - p1) * 3 - slope1 * 2 - slope2;
-        return ((cubic * t + square) * t + slope1) * t + p1;
+        var cubicCoefficient = (p1 - p2) * 2 + slope1 + slope2;
+        var quadraticCoefficient = (p2 - p1) * 3 - slope1 * 2 - slope2;
+        return ((cubicCoefficient * t + quadraticCoefficient) * t + slope1) * t + p1;
     }
 
     /// <summary>
-    /// Draws a straight segment. A pixel's ink falls from 1 to 0 over the last pixel of its distance to the segment.
+    /// Draws a straight segment. A pixel gets full ink up to a distance of radius - 0.5 from the segment, and the ink
+    /// fades linearly to none at radius + 0.5. A pixel that is already darker keeps its ink.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
     private void DrawSegment(Vector2 from, Vector2 to, float radius)
@@ -64,18 +68,18 @@ internal sealed class DigitPen(int size)
         var inverseLengthSquared = lengthSquared > 0 ? 1 / lengthSquared : 0;
         for (var y = top; y <= bottom; y++)
         {
-            var fromY = Vector256.Create(y - from.Y);
+            var offsetY = Vector256.Create(y - from.Y);
             for (var x = left; x <= right; x += Vector256<float>.Count)
             {
                 var columns = Vector256.CreateSequence((float)x, 1);
-                var fromX = columns - Vector256.Create(from.X);
+                var offsetX = columns - Vector256.Create(from.X);
 
                 // Project each pixel onto the segment: 0 is its start, 1 its end.
                 var along = Vector256.Clamp(
-                    (fromX * lengthX + fromY * lengthY) * inverseLengthSquared, Vector256<float>.Zero,
+                    (offsetX * lengthX + offsetY * lengthY) * inverseLengthSquared, Vector256<float>.Zero,
                     Vector256<float>.One);
-                var distanceX = fromX - along * lengthX;
-                var distanceY = fromY - along * lengthY;
+                var distanceX = offsetX - along * lengthX;
+                var distanceY = offsetY - along * lengthY;
                 var distanceSquared = distanceX * distanceX + distanceY * distanceY;
 
                 // Lanes past the right edge must stay unchanged: they may belong to the next row.

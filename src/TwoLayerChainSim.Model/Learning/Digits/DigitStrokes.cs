@@ -3,8 +3,9 @@ using System.Numerics;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// The pen strokes of the ten digits in a few styles each. A style lists strokes separated by bars; a stroke is a row
-/// of points "x,y" that a smooth curve passes through, in percent of a unit square with y down.
+/// The pen strokes of the ten digits, in a few handwriting styles each. A style is one string of strokes separated by
+/// "|". A stroke is a list of points "x,y" that a smooth curve passes through. Coordinates are in percent of a unit
+/// square, and y points down.
 /// </summary>
 internal static class DigitStrokes
 {

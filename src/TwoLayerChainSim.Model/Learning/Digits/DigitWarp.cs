@@ -9,20 +9,23 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <remarks>Only + - * / are used, which give the same bits on every machine.</remarks>
 internal sealed class DigitWarp
 {
-    private const int Knots = 4; // grid points of the displacement field per axis
-    private const float LargestDisplacement = 0.10f; // largest displacement of a knot, share of the unit square
-    private const float SmallestSize = 17f; // pixels of height
-    private const float LargestSize = 21f;
+    /// <summary>The displacement field is given on a square grid of knots; this is their number per axis.</summary>
+    private const int Knots = 4;
+
+    private const float LargestDisplacement = 0.10f; // of a knot, as a fraction of the unit square's side
+    private const float SmallestHeight = 17f; // of a digit, in pixels
+    private const float LargestHeight = 21f;
     private const float LargestStretch = 0.25f; // relative difference of width and height
     private const float LargestSlant = 0.32f; // horizontal shift per unit of height
-    private const float LargestHalfTurn = 0.12f; // tangent of half the angle: 13.7 degrees
-    private const float LargestShift = 1.2f; // pixels
+    private const float LargestHalfAngleTangent = 0.12f; // tan(angle / 2) for a rotation by 13.7 degrees
+    private const float LargestShift = 1.2f; // of the digit's centre, in pixels
 
     private readonly Vector2[] _field = new Vector2[Knots * Knots];
     private float _xx, _xy, _yx, _yy; // the 2 × 2 matrix of the linear map
     private Vector2 _centre;
 
-    /// <summary>Draws the random distortion for the next image, on a canvas with the given side in pixels.</summary>
+    /// <summary>Picks the random distortion for the next image, on a canvas with the given side in pixels.</summary>
+    /// <remarks><c>NextSigned(b)</c> is a uniform random number between -b and b.</remarks>
     public void Draw(RandomStream stream, int canvas)
     {
         for (var i = 0; i < _field.Length; i++)
@@ -30,15 +33,15 @@ internal sealed class DigitWarp
             _field[i] = new Vector2(stream.NextSigned(LargestDisplacement), stream.NextSigned(LargestDisplacement));
         }
 
-        var height = stream.NextBetween(SmallestSize, LargestSize);
+        var height = stream.NextBetween(SmallestHeight, LargestHeight);
         var width = height * (1 + stream.NextSigned(LargestStretch));
         var slant = stream.NextSigned(LargestSlant);
-        var halfAngleTangent = stream.NextSigned(LargestHalfTurn);
+        var halfAngleTangent = stream.NextSigned(LargestHalfAngleTangent);
         // The tangent half-angle formulas avoid trigonometric functions.
         var cosine = (1 - halfAngleTangent * halfAngleTangent) / (1 + halfAngleTangent * halfAngleTangent);
         var sine = 2 * halfAngleTangent / (1 + halfAngleTangent * halfAngleTangent);
 
-        // rotation · slant · stretch
+        // The linear map is the matrix product rotation · slant · stretch.
         _xx = cosine * width;
         _xy = (cosine * -slant - sine) * height;
         _yx = sine * width;
@@ -57,6 +60,7 @@ internal sealed class DigitWarp
     /// <summary>Applies the elastic deformation and returns the point relative to the centre of the square.</summary>
     private (float X, float Y) Displace(Vector2 point)
     {
+        // Interpolate the displacement between the four knots around the point.
         var (column, rightWeight) = FindKnot(point.X);
         var (row, lowerWeight) = FindKnot(point.Y);
         var first = row * Knots + column;
@@ -68,11 +72,11 @@ internal sealed class DigitWarp
     }
 
     /// <summary>Returns the knot before a coordinate and the smoothstep weight of the next knot.</summary>
-    private static (int Knot, float Share) FindKnot(float coordinate)
+    private static (int Knot, float NextWeight) FindKnot(float coordinate)
     {
         var position = Math.Clamp(coordinate, 0f, 1f) * (Knots - 1);
         var knot = Math.Min((int)position, Knots - 2);
-        var share = position - knot;
-        return (knot, share * share * (3 - 2 * share));
+        var fraction = position - knot;
+        return (knot, fraction * fraction * (3 - 2 * fraction));
     }
 }

@@ -4,15 +4,19 @@ using System.Runtime.CompilerServices;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>A renderer of synthetic handwritten digits, with random style, distortion, pen width and noise.</summary>
+/// <param name="size">The side of an image in pixels.</param>
 internal sealed class DigitWriter(int size)
 {
-    private const float LargestJitter = 0.06f; // largest displacement of a point of a stroke, share of the unit square
+    private const float LargestJitter = 0.06f; // displacement of a stroke's point, as a fraction of the digit's size
     private const float ThinnestPen = 0.9f; // radius in pixels
     private const float ThickestPen = 1.9f;
-    private const float PenVariation = 0.25f; // of the radius between the two ends of a stroke
-    private const float LightestInk = 0.85f;
-    private const float StrayShare = 0.25f; // probability that an image has a stray line
+    private const float PenVariation = 0.25f; // largest relative change of the pen's radius at each end of a stroke
+    private const float LightestInk = 0.85f; // lowest pen pressure, as a fraction of full ink
     private const float Grain = 0.18f; // largest relative loss of ink in a pixel
+    private const float StrayProbability = 0.25f; // that an image has a stray line besides the digit
+    private const int StrayMargin = 3; // least distance in pixels from the image's edge to a stray line's start
+    private const float LongestStray = 5; // pixels along each axis
+    private const float StrayThickness = 0.7f; // relative to the pen
 
     private readonly DigitWarp _warp = new();
     private readonly DigitPen _pen = new(size);
@@ -24,15 +28,15 @@ internal sealed class DigitWriter(int size)
     public void Write(int digit, RandomStream stream, Span<byte> image)
     {
         _pen.Ink.Clear();
-        _warp.Draw(stream, size);
+        _warp.Draw(stream, canvas: size); // Picks this image's random distortion; it paints nothing.
         var radius = stream.NextBetween(ThinnestPen, ThickestPen);
         var styles = DigitStrokes.Styles[digit];
         foreach (var stroke in styles[stream.NextInt(styles.Length)])
         {
-            Draw(stroke, radius, stream);
+            DrawStroke(stroke, radius, stream);
         }
 
-        if (stream.NextDouble() < StrayShare)
+        if (stream.NextDouble() < StrayProbability)
         {
             DrawStray(radius, stream);
         }
@@ -46,7 +50,8 @@ internal sealed class DigitWriter(int size)
         }
     }
 
-    private void Draw(ImmutableArray<Vector2> stroke, float radius, RandomStream stream)
+    /// <remarks><c>NextSigned(b)</c> is a uniform random number between -b and b.</remarks>
+    private void DrawStroke(ImmutableArray<Vector2> stroke, float radius, RandomStream stream)
     {
         Span<Vector2> points = stackalloc Vector2[stroke.Length];
         for (var i = 0; i < stroke.Length; i++)
@@ -57,15 +62,16 @@ internal sealed class DigitWriter(int size)
 
         _pen.DrawCurve(
             points,
-            radius * (1 + stream.NextSigned(PenVariation)),
-            radius * (1 + stream.NextSigned(PenVariation)));
+            startRadius: radius * (1 + stream.NextSigned(PenVariation)),
+            endRadius: radius * (1 + stream.NextSigned(PenVariation)));
     }
 
     /// <summary>Draws a short line at a random position, as if from a neighbouring character.</summary>
     private void DrawStray(float radius, RandomStream stream)
     {
-        var start = new Vector2(stream.NextBetween(3, size - 3), stream.NextBetween(3, size - 3));
-        var end = start + new Vector2(stream.NextSigned(5), stream.NextSigned(5));
-        _pen.DrawCurve([start, end], radius * 0.7f, radius * 0.7f);
+        var start = new Vector2(
+            stream.NextBetween(StrayMargin, size - StrayMargin), stream.NextBetween(StrayMargin, size - StrayMargin));
+        var end = start + new Vector2(stream.NextSigned(LongestStray), stream.NextSigned(LongestStray));
+        _pen.DrawCurve([start, end], radius * StrayThickness, radius * StrayThickness);
     }
 }

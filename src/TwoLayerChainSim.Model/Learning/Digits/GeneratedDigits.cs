@@ -29,6 +29,7 @@ public static class GeneratedDigits
         return new DigitData(CreateSet(trainCount, streams, part: 0), CreateSet(testCount, streams, part: 1));
     }
 
+    /// <param name="part">0 for the training set, 1 for the test set; it gives each set its own random streams.</param>
     private static LabelledImages CreateSet(int count, RandomStreams streams, int part)
     {
         var labels = new byte[count];
@@ -44,8 +45,8 @@ public static class GeneratedDigits
             var writer = new DigitWriter(Side);
             for (var i = batch * ImagesPerBatch; i < Math.Min(count, (batch + 1) * ImagesPerBatch); i++)
             {
-                writer.Write(
-                    labels[i], streams.Stream("generated digit", i, part), pixels.AsSpan(i * Side * Side, Side * Side));
+                var stream = streams.Stream("generated digit", entity: i, part);
+                writer.Write(labels[i], stream, pixels.AsSpan(i * Side * Side, Side * Side));
             }
         });
 

@@ -16,7 +16,7 @@ internal sealed class Convolution
     /// <param name="side">Height and width of the image.</param>
     /// <param name="kernel">Height and width of a patch.</param>
     /// <param name="stride">Distance between two patches.</param>
-    /// <param name="patch">The dense layer: kernel × kernel × channels to filters.</param>
+    /// <param name="patch">The dense layer, with kernel × kernel × channels inputs and one output per filter.</param>
     public Convolution(int side, int kernel, int stride, LayerShape patch)
     {
         var channels = patch.Inputs / (kernel * kernel);
@@ -24,15 +24,20 @@ internal sealed class Convolution
         OutputSide = ((side - kernel) / stride) + 1;
         Inputs = side * side * channels;
         _rowLength = kernel * channels;
+
+        // (top, left) is a patch's position in the output, and y is a row within the patch.
         _rowStarts =
         [
             .. from top in Enumerable.Range(0, OutputSide)
                from left in Enumerable.Range(0, OutputSide)
                from y in Enumerable.Range(0, kernel)
-               select ((((top * stride) + y) * side) + (left * stride)) * channels,
+               let imageRow = (top * stride) + y
+               let imageColumn = left * stride
+               select ((imageRow * side) + imageColumn) * channels,
         ];
     }
 
+    /// <summary>The dense layer that is applied to every patch.</summary>
     public LayerShape Patch { get; }
 
     /// <summary>Height and width of the output, whose channels are the filters.</summary>
@@ -61,7 +66,7 @@ internal sealed class Convolution
     }
 
     /// <summary>Adds each patch value back to the pixel it came from (col2im), for backpropagation.</summary>
-    /// <param name="images">Cleared first.</param>
+    /// <param name="images">Receives the sums; its earlier content is discarded.</param>
     public void Fold(ReadOnlySpan<float> patches, Span<float> images)
     {
         images.Clear();

@@ -8,21 +8,27 @@ public sealed class ConvolutionalNetwork : IModel
 {
     private const int HiddenUnits = 64;
 
+    /// <summary>The smallest side of an image for which the second convolution has an output.</summary>
+    private const int MinimumSide = 11;
+
     /// <summary>Creates a network for square images.</summary>
     /// <param name="featureCount">Pixels times channels (1 or 3, interleaved); at least 11 × 11 pixels.</param>
     /// <param name="classCount">Number of classes, at least 2.</param>
     /// <exception cref="DataFormatException">The images are not square or too small.</exception>
     public ConvolutionalNetwork(int featureCount, int classCount)
     {
+        // A square count is a grey image; any other must be a colour image with three channels.
         var channels = IsSquare(featureCount) ? 1 : 3;
         var side = (int)Math.Round(Math.Sqrt(featureCount / (double)channels));
-        if (side * side * channels != featureCount || side < 11)
+        if (side * side * channels != featureCount || side < MinimumSide)
         {
             throw new DataFormatException(
                 $"learning.model is cnn: images of {featureCount} values are not squares of at least 11 x 11 pixels "
                     + $"with 1 or 3 channels");
         }
 
+        // A convolution is a dense layer (its Patch) applied to each of its Patches, the windows of the image. That
+        // layer has kernel × kernel × input channels inputs. Offset is its first index in the flat parameter vector.
         First = new Convolution(side, kernel: 5, stride: 2, new LayerShape(5 * 5 * channels, Outputs: 8, Offset: 0));
         Second = new Convolution(
             First.OutputSide, kernel: 3, stride: 2,
@@ -54,8 +60,10 @@ public sealed class ConvolutionalNetwork : IModel
     /// <inheritdoc/>
     public ImmutableArray<LayerShape> Layers { get; }
 
+    /// <summary>The first convolution.</summary>
     internal Convolution First { get; }
 
+    /// <summary>The second convolution.</summary>
     internal Convolution Second { get; }
 
     /// <summary>The dense layers.</summary>
@@ -71,6 +79,7 @@ public sealed class ConvolutionalNetwork : IModel
     /// <inheritdoc/>
     public IModelWorkspace CreateWorkspace(int capacity) => new ConvolutionalWorkspace(this, capacity);
 
+    /// <summary>Returns the index after a layer's last parameter; the biases follow the weights.</summary>
     private static int GetEndOffset(LayerShape layer) => layer.Biases.End.Value;
 
     private static bool IsSquare(int count) => Math.Round(Math.Sqrt(count)) is var root && root * root == count;

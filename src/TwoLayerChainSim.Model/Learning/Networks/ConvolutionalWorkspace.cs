@@ -12,8 +12,9 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
     private readonly DenseWorkspace _head;
     private readonly Stage _first;
     private readonly Stage _second;
-    private readonly float[] _delta; // for the outputs of the second convolution
+    private readonly float[] _delta; // the delta of the second convolution's outputs
 
+    /// <param name="capacity">The largest number of samples in a batch.</param>
     public ConvolutionalWorkspace(ConvolutionalNetwork network, int capacity)
     {
         _network = network;
@@ -31,7 +32,7 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
         var features = ExtractFeatures(parameters, inputs, labels.Length);
         var delta = _delta.AsSpan(0, features.Length);
         var loss = _head.Gradient(
-            parameters[_network.HeadOffset..], features, labels, gradient[_network.HeadOffset..], delta);
+            parameters[_network.HeadOffset..], features, labels, gradient[_network.HeadOffset..], inputDelta: delta);
         var firstDelta = _second.Backward(parameters, delta, gradient, isFirst: false);
         _first.Backward(parameters, firstDelta, gradient, isFirst: true);
         return loss;
@@ -43,6 +44,7 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
         _head.Score(
             parameters[_network.HeadOffset..], ExtractFeatures(parameters, inputs, labels.Length), labels, correct);
 
+    /// <summary>Runs both convolutions on a batch and returns the inputs of the dense layers (the head).</summary>
     private ReadOnlySpan<float> ExtractFeatures(ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, int count)
     {
         Require.That(count >= 1 && count <= Capacity, $"a batch of {count} samples, expected 1..{Capacity}");
@@ -53,6 +55,10 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
     }
 
     /// <summary>A convolution with its ReLU and the buffers for a batch.</summary>
+    /// <remarks>
+    /// The images are unfolded into a matrix with one row per patch, a window of the image (im2col). The convolution is
+    /// then one dense layer, <c>convolution.Patch</c>, applied to all rows. <c>Patches</c> counts them per image.
+    /// </remarks>
     private sealed class Stage(Convolution convolution, int capacity)
     {
         private readonly LayerShape _layer = convolution.Patch;
@@ -63,7 +69,8 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
 
         public ReadOnlySpan<float> Forward(ReadOnlySpan<float> parameters, ReadOnlySpan<float> images)
         {
-            var rows = images.Length / convolution.Inputs * convolution.Patches;
+            var imageCount = images.Length / convolution.Inputs;
+            var rows = imageCount * convolution.Patches;
             var patches = _patches.AsSpan(0, rows * _layer.Inputs);
             var outputs = _outputs.AsSpan(0, rows * _layer.Outputs);
             convolution.Unfold(images, patches);
@@ -98,9 +105,9 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
 
             DenseWorkspace.Transpose(parameters[_layer.Weights], _transposed, _layer.Inputs, _layer.Outputs);
             // Reuse the patch buffer for the deltas of the patches.
-            MatrixProduct.Multiply(delta, _transposed, [], patches, rows, _layer.Outputs, _layer.Inputs);
+            MatrixProduct.Multiply(delta, _transposed, bias: [], patches, rows, _layer.Outputs, _layer.Inputs);
             var inputDelta = _inputDelta.AsSpan(0, rows / convolution.Patches * convolution.Inputs);
-            convolution.Fold(patches, inputDelta);
+            convolution.Fold(patches, inputDelta); // Adds each patch value to the pixel that it came from.
             return inputDelta;
         }
     }

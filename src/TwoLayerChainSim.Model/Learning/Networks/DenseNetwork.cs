@@ -17,7 +17,8 @@ public sealed class DenseNetwork : IModel
         for (var i = 1; i < widths.Length; i++)
         {
             Require.That(widths[i - 1] >= 1 && widths[i] >= 1, $"width {i - 1} or {i} is below 1");
-            layers.Add(new LayerShape(widths[i - 1], widths[i], ParameterCount));
+            // ParameterCount is a running total here. A layer has a weight per input and a bias for each output.
+            layers.Add(new LayerShape(Inputs: widths[i - 1], Outputs: widths[i], Offset: ParameterCount));
             var parameters = ParameterCount + ((widths[i - 1] + 1L) * widths[i]);
             Require.That(parameters <= Array.MaxLength, $"{parameters} parameters do not fit in an array");
             ParameterCount = (int)parameters;
@@ -35,7 +36,7 @@ public sealed class DenseNetwork : IModel
     /// <inheritdoc/>
     public int ParameterCount { get; }
 
-    /// <inheritdoc/>
+    /// <summary>Multiply-adds to classify one sample: one per parameter.</summary>
     public double OperationCount => ParameterCount;
 
     /// <inheritdoc/>
@@ -55,7 +56,7 @@ public sealed class DenseNetwork : IModel
     /// <summary>Fills a parameter vector with He-initialised weights and zero biases.</summary>
     internal static void Initialise(ImmutableArray<LayerShape> layers, Span<float> parameters, RandomStream stream)
     {
-        var expected = layers[^1].Biases.End.Value;
+        var expected = layers[^1].Biases.End.Value; // The last layer's biases end the parameter vector.
         Require.That(parameters.Length == expected, $"{parameters.Length} parameters given, {expected} expected");
         foreach (var layer in layers)
         {

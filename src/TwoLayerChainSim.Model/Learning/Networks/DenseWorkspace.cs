@@ -12,9 +12,15 @@ namespace TwoLayerChainSim.Model.Learning;
 internal sealed class DenseWorkspace : IModelWorkspace
 {
     private readonly DenseNetwork _network;
-    private readonly float[][] _outputs; // of each layer; the last holds logits, then probabilities, then deltas
-    private readonly float[][] _deltas; // of each hidden layer, for its pre-activations
-    private readonly float[][] _transposed; // weights of each layer but the first, outputs × inputs
+
+    /// <summary>Each layer's outputs. The last buffer holds logits, then probabilities, then their deltas.</summary>
+    private readonly float[][] _outputs;
+
+    /// <summary>The delta of each hidden layer's values before the ReLU.</summary>
+    private readonly float[][] _deltas;
+
+    /// <summary>The transposed weights (outputs × inputs) of each layer but the first.</summary>
+    private readonly float[][] _transposed;
 
     public DenseWorkspace(DenseNetwork network, int capacity)
     {
@@ -31,10 +37,11 @@ internal sealed class DenseWorkspace : IModelWorkspace
 
     public double Gradient(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient) =>
-        Gradient(parameters, inputs, labels, gradient, []);
+        Gradient(parameters, inputs, labels, gradient, inputDelta: []);
 
     /// <summary>
-    /// Computes the mean loss, its parameter gradient and, for preceding layers, the delta of the inputs.
+    /// Computes the mean loss and its gradient with respect to the parameters. It can also compute the delta of the
+    /// inputs, which is needed when convolutions feed this network.
     /// </summary>
     /// <param name="inputDelta">Receives the delta of the inputs; empty to skip it.</param>
     public double Gradient(
@@ -63,13 +70,16 @@ internal sealed class DenseWorkspace : IModelWorkspace
             {
                 var transposed = new float[layer.WeightCount];
                 Transpose(parameters[layer.Weights], transposed, layer.Inputs, layer.Outputs);
-                MatrixProduct.Multiply(delta, transposed, [], inputDelta, labels.Length, layer.Outputs, layer.Inputs);
+                MatrixProduct.Multiply(
+                    delta, transposed, bias: [], inputDelta, labels.Length, layer.Outputs, layer.Inputs);
             }
         }
 
         return loss / labels.Length;
     }
 
+    /// <summary>Counts the correct classifications of a batch and sums its loss.</summary>
+    /// <param name="correct">Per-class counters, incremented for each correct sample; empty to skip them.</param>
     public BatchScore Score(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels,
         Span<int> correct = default)
@@ -127,7 +137,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         Transpose(parameters[layer.Weights], transposed, layer.Inputs, layer.Outputs);
         var activations = _outputs[index - 1].AsSpan(0, count * layer.Inputs);
         var inputDelta = _deltas[index - 1].AsSpan(0, activations.Length);
-        MatrixProduct.Multiply(delta, transposed, [], inputDelta, count, layer.Outputs, layer.Inputs);
+        MatrixProduct.Multiply(delta, transposed, bias: [], inputDelta, count, layer.Outputs, layer.Inputs);
 
         ApplyReluDerivative(activations, inputDelta);
         return inputDelta;
@@ -155,7 +165,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
     {
         var classes = _network.ClassCount;
         var loss = 0.0;
-        // Subtract each row's maximum, so that the exponentials cannot overflow.
+        // A sample's loss is ln(sum of e^logit) minus the logit of its label. The first loop handles the second term,
+        // and the second loop the first. Each row's maximum is subtracted so that the exponentials cannot overflow.
         for (var sample = 0; sample < labels.Length; sample++)
         {
             var row = rows.Slice(sample * classes, classes);

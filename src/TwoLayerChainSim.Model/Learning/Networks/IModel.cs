@@ -16,11 +16,11 @@ public interface IModelSize
 public interface IModel : IModelSize
 {
     /// <inheritdoc cref="IModelSize.ParameterCount"/>
-    /// <remarks>Declared again because programs compiled against the first release look for it here.</remarks>
+    /// <remarks>Redeclared for binary compatibility: the first release declared it on this interface.</remarks>
     new int ParameterCount => ((IModelSize)this).ParameterCount;
 
     /// <inheritdoc cref="IModelSize.OperationCount"/>
-    /// <remarks>Declared again because programs compiled against the first release look for it here.</remarks>
+    /// <remarks>Redeclared for binary compatibility: the first release declared it on this interface.</remarks>
     new double OperationCount => ((IModelSize)this).OperationCount;
 
     /// <summary>Features per sample.</summary>
@@ -29,7 +29,7 @@ public interface IModel : IModelSize
     /// <summary>Number of classes.</summary>
     int ClassCount { get; }
 
-    /// <summary>The layers, from input to output, with their place in the parameter vector.</summary>
+    /// <summary>The layers, from input to output, with their offsets in the parameter vector.</summary>
     ImmutableArray<LayerShape> Layers { get; }
 
     /// <summary>Writes initial parameters: He initialisation (He et al. 2015, Eq. 10), biases 0.</summary>
@@ -68,7 +68,7 @@ public interface IModelWorkspace
 
 /// <summary>Score of one batch.</summary>
 /// <param name="Correct">
-/// Samples whose largest output is that of their label (the first of equal outputs counts).
+/// The number of samples whose label is the class with the largest output. In a tie, the lowest class is predicted.
 /// </param>
 /// <param name="LossSum">Sum of the cross-entropies in nats.</param>
 public readonly record struct BatchScore(int Correct, double LossSum);

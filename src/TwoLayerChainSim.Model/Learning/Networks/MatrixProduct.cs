@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
 /// Dense products C = bias + A·B of row-major matrices. Each element of C is one chain of fused multiply-adds in the
-/// order of the inner index (<em>depth</em>), and vectors run only over columns. The result therefore has the same bits
-/// for every vector width and block shape.
+/// order of the inner index (<em>depth</em>). A SIMD vector holds adjacent columns of C, never parts of one sum. The
+/// result therefore has the same bits for every vector width and block shape.
 /// </summary>
 internal static unsafe class MatrixProduct
 {
@@ -23,6 +23,8 @@ internal static unsafe class MatrixProduct
         ReadOnlySpan<float> a, ReadOnlySpan<float> b, Span<float> c, int rows, int depth, int columns) =>
         Multiply(a, aRowStride: 1, aDepthStride: rows, b, bias: [], c, rows, depth, columns);
 
+    /// <param name="aRowStride">The distance in <paramref name="a"/> between the values for adjacent rows of C.</param>
+    /// <param name="aDepthStride">The distance in <paramref name="a"/> between adjacent values of one sum.</param>
     private static void Multiply(
         ReadOnlySpan<float> a, nint aRowStride, nint aDepthStride, ReadOnlySpan<float> b, ReadOnlySpan<float> bias,
         Span<float> c, int rows, int depth, int columns)
@@ -60,7 +62,8 @@ internal static unsafe class MatrixProduct
             }
         }
 
-        // The last vectors may overlap earlier ones; the same sums are then written twice.
+        // Compute the remaining columns two 256-bit vectors at a time. Near the right edge, the vectors are moved left
+        // to stay inside the row. They then overlap earlier columns, whose sums are written again unchanged.
         for (; column < columns; column += 2 * Vector256<float>.Count)
         {
             var start = Math.Min(column, columns - Vector256<float>.Count);
@@ -83,17 +86,19 @@ internal static unsafe class MatrixProduct
     {
         unchecked
         {
-            // rI: index of row I of the block. aI: its offset in A from row 0. cIJ: the sum for row I and vector J.
-            var (r0, r1, r2, r3) =
-                (product.ClampRow(row), product.ClampRow(row + 1), product.ClampRow(row + 2), product.ClampRow(row
-                    + 3));
+            // In these names a digit is a row of the block, or for c a row and a vector. For example, r2 is the index
+            // of the block's row 2, a2 is its offset in A from row 0, and c21 holds the sums of row 2 and vector 1.
+            var (r0, r1) = (product.ClampRow(row), product.ClampRow(row + 1));
+            var (r2, r3) = (product.ClampRow(row + 2), product.ClampRow(row + 3));
             var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);
             var (a1, a2, a3) = ((r1 - r0) * stride, (r2 - r0) * stride, (r3 - r0) * stride);
             var bias = product.Bias + column;
+
+            // Left and right are the two vectors: first of the bias, where all sums start, then of each row of B.
             var left = product.Bias == null ? default : Vector256.Load(bias);
             var right = product.Bias == null ? default : Vector256.Load(bias + offset);
-            Vector256<float> c00 = left, c01 = right, c10 = left, c11 = right, c20 = left, c21 = right, c30 = left,
-            c31 = right;
+            Vector256<float> c00 = left, c01 = right, c10 = left, c11 = right;
+            Vector256<float> c20 = left, c21 = right, c30 = left, c31 = right;
             var a = product.A + r0 * stride;
             var b = product.B + column;
             for (var p = product.Depth; p > 0; p--)
@@ -132,22 +137,20 @@ internal static unsafe class MatrixProduct
     {
         unchecked
         {
-            var (r0, r1, r2, r3) =
-                (product.ClampRow(row), product.ClampRow(row + 1), product.ClampRow(row + 2), product.ClampRow(row
-                    + 3));
-            var (r4, r5, r6, r7) =
-                (product.ClampRow(row + 4), product.ClampRow(row + 5), product.ClampRow(row + 6), product.ClampRow(row
-                    + 7));
+            var (r0, r1) = (product.ClampRow(row), product.ClampRow(row + 1));
+            var (r2, r3) = (product.ClampRow(row + 2), product.ClampRow(row + 3));
+            var (r4, r5) = (product.ClampRow(row + 4), product.ClampRow(row + 5));
+            var (r6, r7) = (product.ClampRow(row + 6), product.ClampRow(row + 7));
             var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);
             var (a1, a2, a3, a4) = ((r1 - r0) * stride, (r2 - r0) * stride, (r3 - r0) * stride, (r4 - r0) * stride);
             var (a5, a6, a7) = ((r5 - r0) * stride, (r6 - r0) * stride, (r7 - r0) * stride);
             var bias = product.Bias + column;
             var left = product.Bias == null ? default : Vector512.Load(bias);
             var right = product.Bias == null ? default : Vector512.Load(bias + Vector512<float>.Count);
-            Vector512<float> c00 = left, c01 = right, c10 = left, c11 = right, c20 = left, c21 = right, c30 = left,
-            c31 = right;
-            Vector512<float> c40 = left, c41 = right, c50 = left, c51 = right, c60 = left, c61 = right, c70 = left,
-            c71 = right;
+            Vector512<float> c00 = left, c01 = right, c10 = left, c11 = right;
+            Vector512<float> c20 = left, c21 = right, c30 = left, c31 = right;
+            Vector512<float> c40 = left, c41 = right, c50 = left, c51 = right;
+            Vector512<float> c60 = left, c61 = right, c70 = left, c71 = right;
             var a = product.A + r0 * stride;
             var b = product.B + column;
             for (var p = product.Depth; p > 0; p--)

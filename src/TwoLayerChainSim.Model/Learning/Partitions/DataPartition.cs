@@ -10,12 +10,14 @@ public sealed record DataPartition(
     ImmutableArray<ImmutableArray<int>> Devices, ImmutableArray<ImmutableArray<int>> ValidationSets)
 {
     /// <summary>Divides a training set at random.</summary>
-    /// <param name="law">The rule that assigns samples to devices.</param>
+    /// <param name="law">The partitioner, which assigns samples to devices, for example IID or by Dirichlet.</param>
     /// <exception cref="NotEnoughSamplesException">The training set is too small.</exception>
     public static DataPartition Create(
         LabelledImages data, PartitionOptions options, IDataPartitioner law, RandomStream stream)
     {
         var reserved = (long)options.ValidationSets * options.ValidationSize;
+
+        // Without a given size, the devices share all remaining samples and need at least one each.
         var wanted = (long)options.Devices * (options.SamplesPerDevice ?? 1);
         if (reserved + wanted > data.Count)
         {
@@ -34,8 +36,8 @@ public sealed record DataPartition(
 
         stream.Shuffle<int>(indices);
 
-        // Take validation sets from the end of the shuffled order. With fixed sizes, they then leave the start
-        // unchanged for the devices.
+        // Take the validation sets from the end of the shuffled indices. The devices' pool then begins with the same
+        // samples however many validation sets there are.
         var poolSize = indices.Length - (int)reserved;
         var validation = Enumerable.Range(0, options.ValidationSets)
             .Select(set =>
@@ -46,7 +48,9 @@ public sealed record DataPartition(
         return new DataPartition(devices, [.. validation]);
     }
 
-    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    /// <summary>
+    /// Forwards to the other overload, for users' programs that were compiled against the first release.
+    /// </summary>
     [Obsolete("Use the overload that takes an IDataPartitioner.")]
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public static DataPartition Create(

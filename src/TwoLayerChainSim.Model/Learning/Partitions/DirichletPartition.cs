@@ -7,10 +7,10 @@ namespace TwoLayerChainSim.Model.Learning;
 /// Dirichlet distribution, then draws its samples from that mixture. Device sizes differ by at most one.
 /// </summary>
 /// <remarks>
-/// The concentration of a class is alpha · C · p, for C classes and the class's share p of the training set. The factor
-/// C differs from the paper; it makes alpha the per-class parameter of balanced data, as most papers quote it. Devices
-/// draw in turn without replacement and skip exhausted classes, so the last draws from a fully used pool are less
-/// skewed.
+/// The concentration of a class is alpha · C · p, for C classes and the class's share p of the training set. The paper
+/// has no factor C. With it, every class of a balanced data set has the concentration alpha, which is how most papers
+/// quote alpha. Devices draw in turn without replacement and skip classes that have run out. If all samples are
+/// assigned, the last draws therefore follow the devices' mixtures less closely.
 /// </remarks>
 public sealed partial record DirichletPartition : IDataPartitioner
 {
@@ -52,7 +52,8 @@ public sealed partial record DirichletPartition : IDataPartitioner
     }
 
     /// <summary>
-    /// Draws unnormalised Dirichlet weights from gamma variates, in logarithms because small alphas underflow.
+    /// Draws one device's weight for each class: gamma variates, which are Dirichlet distributed once normalised. They
+    /// are drawn as logarithms and scaled so that the largest is 1, because they underflow for a small alpha.
     /// </summary>
     private double[] DrawMixture(Queue<int>[] classes, int poolSize, RandomStream stream)
     {
@@ -67,6 +68,7 @@ public sealed partial record DirichletPartition : IDataPartitioner
         return [.. logarithms.Select(value => Math.Exp(value - largest))];
     }
 
+    /// <summary>Draws one of the classes that still have samples, in proportion to the mixture's weights.</summary>
     private static int DrawClass(double[] mixture, Queue<int>[] remaining, RandomStream stream)
     {
         var sum = 0.0;
@@ -77,10 +79,10 @@ public sealed partial record DirichletPartition : IDataPartitioner
             available += remaining[label].Count;
         }
 
-        // If the device's classes are exhausted or underflow, all remaining samples are equally likely.
+        // If every class that still has samples has the weight 0, all remaining samples are equally likely.
         var byMixture = sum > 0;
         var target = stream.NextDouble() * (byMixture ? sum : available);
-        var last = -1;
+        var lastPossibleLabel = -1;
         for (var label = 0; label < mixture.Length; label++)
         {
             if (remaining[label].Count == 0)
@@ -89,14 +91,14 @@ public sealed partial record DirichletPartition : IDataPartitioner
             }
 
             var mass = byMixture ? mixture[label] : remaining[label].Count;
-            last = mass > 0 ? label : last;
+            lastPossibleLabel = mass > 0 ? label : lastPossibleLabel;
             target -= mass;
             if (target < 0)
             {
-                return last;
+                return lastPossibleLabel;
             }
         }
 
-        return last; // reached only through rounding error
+        return lastPossibleLabel; // reached only through rounding error
     }
 }

@@ -11,11 +11,12 @@ internal static class GammaDistribution
     {
         if (shape < 1)
         {
-            // Gamma(a) = Gamma(a + 1) · U^(1/a): Marsaglia and Tsang, Sec. 6.
+            // A variate of shape a is one of shape a + 1 times U^(1/a), for U uniform in (0, 1): Marsaglia and Tsang,
+            // Sec. 6. NextOpenDouble draws U; it is never 0.
             return LogSample(shape + 1, stream) + Math.Log(stream.NextOpenDouble()) / shape;
         }
 
-        // Rejection sampling; d, c and v are the paper's symbols.
+        // Rejection sampling with the paper's symbols: the candidate is d · v, where v = (1 + c · normal)³.
         var d = shape - 1.0 / 3.0;
         var c = 1 / Math.Sqrt(9 * d);
         while (true)

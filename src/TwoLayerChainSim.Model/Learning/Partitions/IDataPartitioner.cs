@@ -4,7 +4,8 @@ namespace TwoLayerChainSim.Model.Learning;
 public interface IDataPartitioner
 {
     /// <summary>
-    /// Assigns samples to devices, each sample to one device at most and at least one sample to each device.
+    /// Assigns samples to devices and returns each device's sample indices. No sample goes to two devices, and every
+    /// device gets at least one.
     /// </summary>
     /// <param name="pool">Indices of the samples that may be used, in random order.</param>
     /// <param name="total">Number of samples to assign, in [<paramref name="devices"/>, pool length].</param>

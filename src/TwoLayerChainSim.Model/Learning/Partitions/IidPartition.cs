@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Model.Learning;
 public sealed partial record IidPartition : IDataPartitioner
 {
     /// <inheritdoc/>
+    /// <remarks>The pool is already shuffled, so consecutive pieces of it are random subsets.</remarks>
     public ImmutableArray<ImmutableArray<int>> Assign(
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream) =>
         Shares.Cut(pool, Shares.EvenSizes(total, devices));

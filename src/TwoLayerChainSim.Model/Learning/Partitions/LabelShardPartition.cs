@@ -25,12 +25,15 @@ public sealed partial record LabelShardPartition : IDataPartitioner
         }
 
         var sorted = pool[..total].ToArray().OrderBy(index => data.Labels[index]).ToArray(); // a stable sort
+
+        // Cut the sorted samples into consecutive shards whose sizes differ by at most one, then deal them at random.
         var shards = Shares.Cut(sorted, Shares.EvenSizes(total, shardCount));
         var order = Enumerable.Range(0, shardCount).ToArray();
         stream.Shuffle<int>(order);
         return
         [
-            .. order.Chunk(ShardsPerDevice).Select(own => own.SelectMany(shard => shards[shard]).ToImmutableArray()),
+            .. order.Chunk(ShardsPerDevice).Select(shardsOfDevice =>
+                shardsOfDevice.SelectMany(shard => shards[shard]).ToImmutableArray()),
         ];
     }
 }

@@ -7,13 +7,14 @@ public sealed record PartitionOptions
     public required int Devices { get; init; }
 
     /// <summary>
-    /// Mean samples per device, at least 1. Null, the default, divides all samples outside the validation sets.
+    /// Mean samples per device, at least 1. With null, the default, the devices share all samples that are not in a
+    /// validation set.
     /// </summary>
     public int? SamplesPerDevice { get; init; }
 
     /// <summary>Number of held-out validation sets, one for each MEC node that checks updates; default 0.</summary>
     public int ValidationSets { get; init; }
 
-    /// <summary>Samples in each validation set, IID; default 0.</summary>
+    /// <summary>Samples in each validation set, drawn uniformly from the training set; default 0.</summary>
     public int ValidationSize { get; init; }
 }

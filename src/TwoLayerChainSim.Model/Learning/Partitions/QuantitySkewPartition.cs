@@ -23,16 +23,18 @@ public sealed partial record QuantitySkewPartition : IDataPartitioner
             cumulative[i] = sum;
         }
 
-        // One sample each, the rest in proportion; rounding the running total keeps the sum exact.
+        // Every device gets one sample, and the other samples are divided in proportion to the log-normal weights.
+        // Rounding the running total, rather than each size, makes the sizes add up to the total exactly.
         var sizes = new int[devices];
-        var before = 0;
+        var extraBefore = 0;
         for (var i = 0; i < devices; i++)
         {
-            var upTo = (int)Math.Round((total - devices) * (cumulative[i] / sum));
-            sizes[i] = 1 + upTo - before;
-            before = upTo;
+            var extraSoFar = (int)Math.Round((total - devices) * (cumulative[i] / sum));
+            sizes[i] = 1 + extraSoFar - extraBefore;
+            extraBefore = extraSoFar;
         }
 
+        // The pool is already shuffled, so consecutive pieces of it are random subsets.
         return Shares.Cut(pool, sizes);
     }
 }

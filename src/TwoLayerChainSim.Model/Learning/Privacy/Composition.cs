@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// </summary>
 public static class Composition
 {
+    /// <summary>The relative rounding error that is forgiven when a delta is compared with its limit.</summary>
+    private const double Tolerance = 1e-12;
+
     /// <summary>Returns the smallest epsilon that the theorem guarantees for all releases together.</summary>
     /// <param name="epsilon">Epsilon of each release, above 0.</param>
     /// <param name="delta">Delta of each release, in [0, 1).</param>
@@ -16,11 +19,13 @@ public static class Composition
     /// <returns>Null if the deltas of the releases alone exceed <paramref name="total"/>.</returns>
     public static double? Epsilon(double epsilon, double delta, int releases, double total)
     {
+        // The theorem gives one guarantee for each i: a total epsilon of (releases - 2i) · epsilon, with a delta that
+        // grows with i. Take the last one whose delta is allowed.
         double? best = null;
         for (var i = 0; i <= releases / 2; i++)
         {
             var composedDelta = 1 - (Math.Pow(1 - delta, releases) * (1 - ComputePureDelta(epsilon, releases, i)));
-            if (composedDelta > total * (1 + 1e-12))
+            if (composedDelta > total * (1 + Tolerance))
             {
                 break;
             }
@@ -31,7 +36,14 @@ public static class Composition
         return best;
     }
 
-    /// <summary>Returns the theorem's δᵢ: the delta of pure releases at a total of (releases - 2i) · epsilon.</summary>
+    /// <summary>
+    /// Returns the theorem's δᵢ: the total delta at a total epsilon of (releases - 2i) · epsilon, if each release had a
+    /// delta of 0 (pure differential privacy).
+    /// </summary>
+    /// <remarks>
+    /// The worst case is randomised response. Each term is the binomial probability that exactly <c>term</c> releases
+    /// answer falsely, times 1 - e^(total epsilon - privacy loss of that outcome).
+    /// </remarks>
     private static double ComputePureDelta(double epsilon, int releases, int i) => Enumerable.Range(0, i).Sum(term =>
     {
         var logProbability = SpecialFunctions.BinomialLn(releases, term)

@@ -5,13 +5,13 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// <summary>The way two neighbouring data sets differ in a differential-privacy guarantee.</summary>
 public enum Neighbours
 {
-    /// <summary>One data set has an extra record; the worse of both directions counts.</summary>
+    /// <summary>One data set has an extra record (data item); the worse of the two cases below counts.</summary>
     Either,
 
-    /// <summary>The mechanism ran on the data set without the record.</summary>
+    /// <summary>The mechanism ran on the data set without the record, and the neighbour adds it.</summary>
     Add,
 
-    /// <summary>The mechanism ran on the data set with the record.</summary>
+    /// <summary>The mechanism ran on the data set with the record, and the neighbour removes it.</summary>
     Remove,
 }
 
@@ -21,6 +21,7 @@ public enum Neighbours
 /// </summary>
 public static class GaussianMechanism
 {
+    /// <summary>The value at which <see cref="FindSmallest"/> stops looking for an upper end of its interval.</summary>
     private const double SearchLimit = 1e9;
 
     /// <summary>
@@ -36,31 +37,35 @@ public static class GaussianMechanism
                 Delta(epsilon, noise, rate, Neighbours.Add), Delta(epsilon, noise, rate, Neighbours.Remove));
         }
 
-        // Find the output at which the privacy loss equals epsilon, then compare the tail probabilities beyond it.
-        // Without sampling, both directions are equal.
+        // In units of the sensitivity, the output is N(0, noise²) without the record. With the record, it is N(1,
+        // noise²) with probability rate, and N(0, noise²) otherwise. Find the output (threshold) at which the privacy
+        // loss equals epsilon. Delta is the probability of an output beyond it, minus e^epsilon times that probability
+        // for the neighbour. Without sampling, adding and removing a record give the same delta.
         if (neighbours == Neighbours.Remove || rate == 1)
         {
-            var loss = epsilon + LogOf1Plus((rate - 1) * Math.Exp(-epsilon)) - Math.Log(rate);
-            var threshold = (noise * noise * loss) + 0.5;
+            var lossWithoutSampling = epsilon + LogOf1Plus((rate - 1) * Math.Exp(-epsilon)) - Math.Log(rate);
+            var threshold = (noise * noise * lossWithoutSampling) + 0.5;
             return (rate * NormalCdf((1 - threshold) / noise))
                 + ((1 - rate) * NormalCdf(-threshold / noise))
                 - ExpTimesCdf(epsilon, -threshold / noise);
         }
 
-        var odds = (Math.Exp(-epsilon) - 1 + rate) / rate;
-        if (odds <= 0)
+        // For an added record, the loss exceeds epsilon below the threshold. The ratio is that of the densities of
+        // N(1, noise²) and N(0, noise²) at the threshold.
+        var densityRatio = (Math.Exp(-epsilon) - 1 + rate) / rate;
+        if (densityRatio <= 0)
         {
             return 0; // The privacy loss never reaches epsilon.
         }
 
-        var addThreshold = (noise * noise * Math.Log(odds)) + 0.5;
+        var addThreshold = (noise * noise * Math.Log(densityRatio)) + 0.5;
         return NormalCdf(addThreshold / noise)
-            - ((1 - rate) * ExpTimesCdf(epsilon, addThreshold / noise)) - (rate * ExpTimesCdf(
-                epsilon, (addThreshold - 1) / noise));
+            - ((1 - rate) * ExpTimesCdf(epsilon, addThreshold / noise))
+            - (rate * ExpTimesCdf(epsilon, (addThreshold - 1) / noise));
     }
 
     /// <summary>Returns the smallest epsilon for a given noise and delta.</summary>
-    /// <param name="noise">Standard deviation over sensitivity, at least 0; infinite for no release.</param>
+    /// <param name="noise">Standard deviation over sensitivity, at least 0; infinite if nothing is released.</param>
     /// <param name="delta">In (0, 1).</param>
     public static double Epsilon(double noise, double delta)
     {
@@ -109,7 +114,12 @@ public static class GaussianMechanism
     internal static double NormalCdf(double x) => 0.5 * SpecialFunctions.Erfc(-x / Constants.Sqrt2);
 
     /// <summary>Returns ln(1 + x), accurate even for small x (Kahan).</summary>
-    internal static double LogOf1Plus(double x) => 1 + x is var sum && sum == 1 ? x : Math.Log(sum) * (x / (sum - 1));
+    internal static double LogOf1Plus(double x)
+    {
+        // The factor x / (sum - 1) corrects for the rounding error of the sum.
+        var sum = 1 + x;
+        return sum == 1 ? x : Math.Log(sum) * (x / (sum - 1));
+    }
 
     /// <summary>Returns e^epsilon times the normal CDF at x, without overflow or underflow of the factors.</summary>
     private static double ExpTimesCdf(double epsilon, double x)
@@ -120,7 +130,7 @@ public static class GaussianMechanism
             return Math.Exp(epsilon + Math.Log(NormalCdf(x)));
         }
 
-        // Asymptotic expansion of the normal tail.
+        // Far in the tail, CDF(x) ≈ density(x) / -x · (1 - 1/x² + 3/x⁴ - 15/x⁶).
         var inverseSquare = 1 / (x * x);
         var series = 1 - (inverseSquare * (1 - (3 * inverseSquare * (1 - (5 * inverseSquare)))));
         var logCdf = (-x * x / 2) - Math.Log(-x * Math.Sqrt(2 * Math.PI)) + Math.Log(series);

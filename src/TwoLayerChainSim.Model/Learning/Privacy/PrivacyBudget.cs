@@ -11,12 +11,18 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// <param name="episodes">Episodes for which the budget must last, at least 1.</param>
 public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
 {
-    /// <summary>Factor on the planned number of episodes whenever the loss stops falling.</summary>
+    /// <summary>
+    /// With the option <c>Decay</c>, the planned number of episodes is multiplied by this factor whenever the model's
+    /// loss stops falling. Each remaining episode then gets more of the budget, and so less noise.
+    /// </summary>
     private const double DecayFactor = 0.8;
 
     private readonly double _totalCost = ComputeTotalCost(options, episodes);
-    private readonly Dictionary<int, double> _spentBy = [];
+    private readonly Dictionary<int, double> _spentByDevice = [];
+
+    /// <summary>The cost of all ended episodes: the spending of a device that sent an update in each.</summary>
     private double _spent;
+
     private double _plannedEpisodes = episodes;
     private double _previousLoss = double.PositiveInfinity;
     private int _endedEpisodes;
@@ -33,17 +39,19 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     /// <summary>The cost of the current episode.</summary>
     private double EpisodeCost => (_totalCost - _spent) / Math.Max(1, _plannedEpisodes - _endedEpisodes);
 
-    /// <summary>Charges the episode's cost to the senders and updates the plan.</summary>
+    /// <summary>Ends an episode: charges its cost to the senders and updates the planned number of episodes.</summary>
     /// <param name="senders">Devices that sent an update.</param>
     /// <param name="loss">Loss of the new global model; null if no model is really trained.</param>
     public void Ended(IEnumerable<int> senders, double? loss)
     {
         foreach (var device in senders)
         {
-            _spentBy[device] = _spentBy.GetValueOrDefault(device) + EpisodeCost;
+            _spentByDevice[device] = _spentByDevice.GetValueOrDefault(device) + EpisodeCost;
         }
 
-        _spent = _plannedEpisodes - _endedEpisodes > 1 ? _spent + EpisodeCost : _totalCost;
+        // The last planned episode uses up the budget exactly, so that rounding leaves no remainder.
+        var hasPlannedEpisodesLeft = _plannedEpisodes - _endedEpisodes > 1;
+        _spent = hasPlannedEpisodesLeft ? _spent + EpisodeCost : _totalCost;
         _endedEpisodes++;
         _plannedEpisodes =
             options.Decay && loss >= _previousLoss ? Math.Floor(DecayFactor * _plannedEpisodes) : _plannedEpisodes;
@@ -51,16 +59,17 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     }
 
     /// <summary>
-    /// Returns the maximum and mean over devices of the epsilon actually spent, regardless of the formula that set the
-    /// noise.
+    /// Returns the maximum and the mean over devices of the epsilon spent so far. It comes from the exact analysis of
+    /// the noise that was added, even if an approximate formula chose that noise.
     /// </summary>
     /// <param name="devices">Devices of the task, at least 1.</param>
     public (double Largest, double Mean) Spent(int devices)
     {
-        double[] costs = [.. _spentBy.Values.Distinct().Order()];
+        // Converting a cost to an epsilon is a numerical search, so do it once per distinct cost.
+        double[] costs = [.. _spentByDevice.Values.Distinct().Order()];
         var epsilonByCost = costs.ToDictionary(cost => cost, Epsilon);
         var largest = costs.Length == 0 ? 0 : epsilonByCost[costs[^1]];
-        return (largest, _spentBy.Values.Order().Sum(cost => epsilonByCost[cost]) / devices);
+        return (largest, _spentByDevice.Values.Order().Sum(cost => epsilonByCost[cost]) / devices);
     }
 
     /// <summary>Clips an update and adds noise. Returns zeros once the budget is spent.</summary>
@@ -72,14 +81,14 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
             return new float[update.Length];
         }
 
-        var isNormal = options.Noise == PrivacyNoise.Gaussian;
-        var factor = Factor(update);
+        var isGaussian = options.Noise == PrivacyNoise.Gaussian;
+        var clippingFactor = Factor(update);
         var scale = Noise * options.Sensitivity(samples);
         var sent = new float[update.Length];
         for (var i = 0; i < sent.Length; i++)
         {
-            var draw = isNormal ? stream.NextNormal() : ToLaplace(stream.NextDouble());
-            sent[i] = (float)((factor * update[i]) + (scale * draw));
+            var draw = isGaussian ? stream.NextNormal() : ToLaplace(stream.NextDouble());
+            sent[i] = (float)((clippingFactor * update[i]) + (scale * draw));
         }
 
         return sent;
@@ -116,11 +125,18 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
             return epsilon;
         }
 
+        // The noise of a single release that costs as much as all episodes together. T releases with noise s cost as
+        // much as one with s / sqrt(T).
         var noise = options.Formula switch
         {
+            // The formula in the released code of Ma et al. 2022.
             PrivacyFormula.Published => Math.Sqrt(2 * Math.Log(1 / delta)) / epsilon,
+
+            // Each episode gets an equal part of epsilon and delta.
             PrivacyFormula.Classical =>
                 GaussianMechanism.ClassicalNoise(epsilon / episodes, delta / episodes) / Math.Sqrt(episodes),
+
+            // The least noise that meets the guarantee.
             _ => GaussianMechanism.Noise(epsilon, delta),
         };
         return 1 / (noise * noise);

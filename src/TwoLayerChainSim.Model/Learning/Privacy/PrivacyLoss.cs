@@ -8,14 +8,18 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// distribution of one release and composes it by fast Fourier transform (Gopi et al. 2021).
 /// </summary>
 /// <remarks>
-/// Two measures keep it accurate. The distribution is <em>tilted</em>, that is weighted by e^(tilt · loss), so that the
-/// rare large losses that determine epsilon become likely (Alghamdi et al. 2022). Each loss is spread over four grid
-/// points, which preserves three moments; rounding errors would accumulate. Below, q is the sampling rate and u the
-/// loss without sampling.
+/// A release is one noisy output, and its privacy loss is the log-likelihood ratio of that output between two data sets
+/// that differ in one record. Two techniques keep the result accurate. First, the distribution is <em>tilted</em>, that
+/// is weighted by e^(tilt · loss), so that the rare large losses that determine epsilon become likely (Alghamdi et al.
+/// 2022). Second, each loss is spread over four grid points, which preserves three moments; rounding it to one point
+/// would cause an error that grows with the releases. Below, q is the sampling rate and u the loss without sampling.
 /// </remarks>
-/// <param name="neighbours">Not <see cref="Neighbours.Either"/>.</param>
+/// <param name="neighbours">
+/// Whether the record is added or removed; <see cref="Neighbours.Either"/> is not allowed.
+/// </param>
 internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbours, int releases)
 {
+    /// <summary>Number of points in the grid of losses, which is the length of the Fourier transform.</summary>
     private const int Points = 1 << 16;
 
     /// <summary>Number of noise values at which the loss of one release is evaluated.</summary>
@@ -41,11 +45,11 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
 
     private double Epsilon(double delta)
     {
-        // Choose the tilt that minimises the Chernoff bound on epsilon.
+        // Choose the tilt that minimises a Chernoff-type upper bound on epsilon, which holds for every positive tilt.
         double Bound(double tilt) =>
             (ComputeLogMoment(tilt) - Math.Log(delta)
                 + (tilt * Math.Log(tilt)) - ((1 + tilt) * Math.Log(1 + tilt))) / tilt;
-        var tilt = FindMinimiser(Bound, 8);
+        var tilt = FindMinimiser(Bound, start: 8);
         if (Bound(tilt) <= 0)
         {
             return 0;
@@ -57,9 +61,9 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
             (ComputeLogMoment(tilt + extraTilt) - logNormaliser - LogTruncatedMass) / extraTilt;
         double NegatedLowerBound(double extraTilt) =>
             (ComputeLogMoment(tilt - extraTilt) - logNormaliser - LogTruncatedMass) / extraTilt;
-        var high = UpperBound(FindMinimiser(UpperBound, 1));
-        var low = -NegatedLowerBound(FindMinimiser(NegatedLowerBound, 1));
-        var step = (high - low) / (Points - 4);
+        var high = UpperBound(FindMinimiser(UpperBound, start: 1));
+        var low = -NegatedLowerBound(FindMinimiser(NegatedLowerBound, start: 1));
+        var step = (high - low) / (Points - 4); // Leaves room for spreading a loss over four points.
 
         // Convolve the distribution with itself, once per release.
         var weights = DiscretiseRelease(tilt, step);
@@ -70,8 +74,9 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
         }
 
         Fourier.Inverse(weights, FourierOptions.Matlab);
-        return Epsilon(
-            weights, (long)Math.Ceiling(high / step), step, loss => Math.Exp(logNormaliser - (tilt * loss)), delta);
+        return SolveForEpsilon(
+            weights, highest: (long)Math.Ceiling(high / step), step,
+            untilt: loss => Math.Exp(logNormaliser - (tilt * loss)), delta);
     }
 
     /// <summary>
@@ -81,10 +86,11 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     /// <param name="weights">Tilted weights; the total loss i · step is stored at index i modulo the length.</param>
     /// <param name="highest">The highest grid index.</param>
     /// <param name="untilt">Returns the factor that converts the tilted weight of a loss to a probability.</param>
-    private static double Epsilon(
+    private static double SolveForEpsilon(
         Complex[] weights, long highest, double step, Func<double, double> untilt, double delta)
     {
-        // The expectation is kept relative to the current loss, because e^-loss underflows from 745 on.
+        // scaledExpectation is the equation's expectation times e^(current loss). The plain one would underflow,
+        // because e^-loss is 0 in double precision for a loss above 745.
         var tailProbability = 0.0;
         var scaledExpectation = 0.0;
         var decay = Math.Exp(-step);
@@ -94,11 +100,14 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
             var weight = weights[(int)(gridIndex % Points)].Real * untilt(loss);
             tailProbability += weight;
             scaledExpectation = (scaledExpectation * decay) + weight;
-            if (tailProbability > delta
-                && loss + Math.Log((tailProbability - delta) / scaledExpectation) is var epsilon
-                && epsilon >= loss - step)
+            if (tailProbability > delta)
             {
-                return Math.Max(0, epsilon);
+                // This solution is valid only if it does not lie below the next grid point, which is not yet summed.
+                var epsilon = loss + Math.Log((tailProbability - delta) / scaledExpectation);
+                if (epsilon >= loss - step)
+                {
+                    return Math.Max(0, epsilon);
+                }
             }
         }
 
@@ -109,7 +118,9 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     private double ComputeLogMoment(double tilt) => releases * mechanism.LogMoment(Power(tilt));
 
     /// <summary>
-    /// Returns the exponent k for which E[(1 - q + q e^u)^k], taken without the record, equals E[e^(tilt · loss)].
+    /// Returns the exponent k for which E[(1 - q + q e^u)^k] equals E[e^(tilt · loss)] of one release. The base is the
+    /// likelihood ratio with sampling, and the first expectation is over the outputs for the data set without the
+    /// record. <see cref="SampledGaussian.LogMoment"/> computes its logarithm.
     /// </summary>
     private double Power(double tilt) => neighbours == Neighbours.Add ? -tilt : 1 + tilt;
 
@@ -124,19 +135,20 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
         var logMoment = mechanism.LogMoment(power);
         for (var i = 0; i <= Samples; i++)
         {
+            // x is a value of the noise. Its tilted weight is its normal density times (likelihood ratio)^power.
             var x = from + ((to - from) * i / Samples);
-            var ratio = mechanism.LogRatio(x);
-            var weight = Math.Exp((power * ratio) - (x * x / (2 * noise * noise)) - logMoment);
-            if (weight < 1e-30)
+            var logRatio = mechanism.LogRatio(x);
+            var weight = Math.Exp((power * logRatio) - (x * x / (2 * noise * noise)) - logMoment);
+            if (weight < 1e-30) // negligible
             {
                 continue;
             }
 
             // Spread the weight over the four surrounding grid points by cubic Lagrange interpolation.
-            var gridIndex = (neighbours == Neighbours.Add ? -ratio : ratio) / step;
+            var gridIndex = (neighbours == Neighbours.Add ? -logRatio : logRatio) / step;
             var below = Math.Floor(gridIndex);
             var t = gridIndex - below;
-            var first = (int)((below - 1) % Points) + Points;
+            var first = (int)((below - 1) % Points) + Points; // The grid wraps around; this keeps the index positive.
             weights[first % Points] -= weight * t * (t - 1) * (t - 2) / 6;
             weights[(first + 1) % Points] += weight * (t + 1) * (t - 1) * (t - 2) / 2;
             weights[(first + 2) % Points] -= weight * (t + 1) * t * (t - 2) / 2;
@@ -154,6 +166,8 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     private static double FindMinimiser(Func<double, double> function, double start)
     {
         var (best, value) = (start, function(start));
+
+        // Search upwards and downwards in coarse steps, then in fine steps.
         foreach (var factor in (ReadOnlySpan<double>)[4, 0.25, 1.4, 1 / 1.4])
         {
             while (function(best * factor) is var next && next < value - (1e-3 * Math.Abs(value)))

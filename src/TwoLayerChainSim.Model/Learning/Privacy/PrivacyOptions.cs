@@ -17,6 +17,8 @@ public enum PrivacyNoise
 /// <summary>The unit of data that differential privacy protects.</summary>
 public enum PrivacyUnit
 {
+    // The guarantee hides whether a device holds a given sample. Papers use it for any local training, but it is proved
+    // only if that training is one gradient step on all of the device's samples.
     [Choice("Whether a device holds a given sample; proved for one full-batch step, and what papers use", "Ma 2022")]
     Sample,
 
@@ -30,6 +32,7 @@ public enum PrivacyFormula
     [Choice("The least noise that meets the guarantee", "Balle 2018, arXiv 1805.06530")]
     Exact,
 
+    // The formula gives the standard deviation of the noise divided by the sensitivity.
     [Choice(
         "sqrt(2 T ln(1/delta)) / epsilon for T episodes; too little noise for large epsilon",
         "Ma 2022 (released code)")]
@@ -48,6 +51,7 @@ public sealed record PrivacyOptions
     [Setting("Noise that devices add to their updates", "Ma 2022, Sec. III-C")]
     public PrivacyNoise Noise { get; init; } = PrivacyNoise.None;
 
+    // The source says that the default is a typical norm of the default model's updates.
     [Setting("Norm to which updates are clipped", "[P] a usual length of updates of the default model", 1e-6, 1e6,
         When = "privacy.noise!=none and learning.mode=real")]
     public double Clip { get; init; } = 2;
@@ -67,15 +71,17 @@ public sealed record PrivacyOptions
     [Setting("How Gaussian noise is derived from epsilon", "[P]", When = "privacy.noise=gaussian")]
     public PrivacyFormula Formula { get; init; } = PrivacyFormula.Exact;
 
+    // Whenever the loss stops falling, the planned number of episodes shrinks by 20 %. The remaining budget then covers
+    // fewer episodes, so each needs less noise. After the last planned episode, devices send updates of zeros.
     [Setting(
         "Whether devices plan a fifth fewer episodes, and so less noise, whenever the loss stops falling; "
-            + "after the last "
-            + "one their updates are empty",
+            + "after the last one their updates are empty",
         "Ma 2022, Sec. III-C; released code", When = "privacy.noise!=none and learning.mode=real")]
     public bool Decay { get; init; }
 
     /// <summary>
-    /// Returns the maximum change of a clipped update caused by one protected unit (a sample or a device).
+    /// Returns the maximum change of a clipped update caused by one protected unit (a sample or a device). Two clipped
+    /// updates differ by at most twice <see cref="Clip"/>, and one sample accounts for an equal part of that.
     /// </summary>
     /// <param name="samples">Samples of the device.</param>
     public double Sensitivity(int samples) => 2 * Clip / (Protects == PrivacyUnit.Sample ? samples : 1);

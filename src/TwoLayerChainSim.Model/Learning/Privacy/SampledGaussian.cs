@@ -18,7 +18,8 @@ public enum Accountant
 }
 
 /// <summary>
-/// The differential-privacy analysis of the Gaussian mechanism applied repeatedly to a random subset of the records.
+/// The differential-privacy analysis of the Gaussian mechanism applied repeatedly to a random subset of the records
+/// (data items). Each application is a <em>release</em>.
 /// </summary>
 /// <remarks>
 /// In the formulas, q is <see cref="Rate"/>, x is a draw of the noise, and u = (2x - 1) / (2 · Noise²) is the privacy
@@ -29,8 +30,8 @@ public enum Accountant
 public readonly record struct SampledGaussian(double Noise, double Rate = 1)
 {
     /// <summary>
-    /// The orders of Rényi divergence to try: 1.1, 1.2 ... 10.9 and 12, 13 ... 63, as in the library Opacus, plus
-    /// higher ones that are needed for an epsilon below ln(1 / delta) / 63.
+    /// The orders of Rényi divergence to try: 1.1, 1.2 ... 10.9 and 12, 13 ... 63, as in the library Opacus, and then
+    /// orders that grow by 10 % each. These are needed for an epsilon below about ln(1 / delta) / 63.
     /// </summary>
     private static readonly ImmutableArray<double> Orders =
     [
@@ -40,7 +41,8 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     ];
 
     /// <summary>
-    /// Below this noise, the integrand is negligible where the likelihood ratio bends, so a coarser step suffices.
+    /// Below this noise, <see cref="LogMoment"/> may use a coarser integration step. The fine step only serves the
+    /// region where q e^u overtakes 1 - q, and with so little noise that region contributes almost nothing.
     /// </summary>
     private const double SmallNoise = 0.06;
 
@@ -49,10 +51,13 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     /// <param name="delta">In (0, 1).</param>
     public double Epsilon(int releases, double delta, Accountant accountant) => accountant switch
     {
+        // Without sampling, n releases are equivalent to one with the noise divided by sqrt(n).
         Accountant.Exact when Rate == 1 => GaussianMechanism.Epsilon(Noise / Math.Sqrt(releases), delta),
         Accountant.Exact =>
             GetSamplingProbability(Rate, releases) <= delta ? 0 : PrivacyLoss.Epsilon(this, releases, delta),
         Accountant.Renyi => RenyiEpsilon(releases, delta).Epsilon,
+
+        // Gaussian differential privacy with the parameter mu is that of one release with the noise 1 / mu.
         _ => GaussianMechanism.Epsilon(1 / CentralLimit(releases), delta),
     };
 
@@ -73,6 +78,8 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         // bound to start from.
         var high = accountant == Accountant.Exact ? NoiseFor(epsilon, rate, releases, delta, Accountant.Renyi) : 1;
         var low = 0.8 * high;
+
+        // Positive if the noise is too small. Logarithms and clamping keep the function tame for the root finder.
         double Excess(double noise) => Math.Log(Math.Clamp(
             new SampledGaussian(noise, rate).Epsilon(releases, delta, accountant) / epsilon, 1e-3, 1e3));
         while (Excess(high) > 0)
@@ -85,7 +92,8 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
             (low, high) = (low / 2, low);
         }
 
-        return Math.Exp(Brent.FindRoot(noise => Excess(Math.Exp(noise)), Math.Log(low), Math.Log(high), 1e-10));
+        var logNoise = Brent.FindRoot(x => Excess(Math.Exp(x)), Math.Log(low), Math.Log(high), accuracy: 1e-10);
+        return Math.Exp(logNoise);
     }
 
     /// <summary>
@@ -136,46 +144,52 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
             return power * (power - 1) / (2 * variance);
         }
 
-        // The poles nearest to the real axis are pi times the variance away from it.
+        // The error of the rule falls exponentially with the ratio of two lengths to the step. One is the width of the
+        // normal density, Noise. The other is pi times the variance: the distance from the real axis to the nearest
+        // complex x at which the integrand is singular.
         var step = Math.Min(Noise < SmallNoise ? double.PositiveInfinity : 0.25 * variance, 0.35 * Noise);
         var (from, to) = GetIntegrationRange(power);
         var largest = double.NegativeInfinity;
-        var excess = 0.0;
+        var sumAbove1 = 0.0;
         var exponents = new double[(int)((to - from) / step)];
         for (var i = 0; i < exponents.Length; i++)
         {
             var x = from + (i * step);
-            var gain = Rate * (Math.Exp(((2 * x) - 1) / (2 * variance)) - 1);
-            var ratio = LogRatio(x);
+            var ratioMinus1 = Rate * (Math.Exp(((2 * x) - 1) / (2 * variance)) - 1);
+            var logRatio = LogRatio(x);
             var logDensity = -(x * x) / (2 * variance);
-            exponents[i] = (power * ratio) + logDensity;
+            exponents[i] = (power * logRatio) + logDensity;
             largest = Math.Max(largest, exponents[i]);
 
-            // Since E[gain] = 0, this sums to the mean minus 1 without cancellation.
-            excess += Math.Exp(logDensity) * (ExpMinus1(power * ratio) - (power * gain));
+            // Integrate ratio^power - 1 - power · (ratio - 1) as well. The last term has the expectation 0, so this
+            // gives the moment minus 1, and it avoids adding large terms that cancel.
+            sumAbove1 += Math.Exp(logDensity) * (ExpMinus1(power * logRatio) - (power * ratioMinus1));
         }
 
-        // Use the excess if the mean is near 1, otherwise log-sum-exp.
-        var unit = step / (Noise * Math.Sqrt(2 * Math.PI));
-        return Math.Abs(excess * unit) < 0.5
-            ? GaussianMechanism.LogOf1Plus(excess * unit)
-            : largest + Math.Log(unit * exponents.Sum(exponent => Math.Exp(exponent - largest)));
+        // For a moment near 1, its difference from 1 is more accurate. Otherwise use log-sum-exp, which cannot
+        // overflow. Both sums still lack the step and the normalising constant of the density.
+        var scale = step / (Noise * Math.Sqrt(2 * Math.PI));
+        return Math.Abs(sumAbove1 * scale) < 0.5
+            ? GaussianMechanism.LogOf1Plus(sumAbove1 * scale)
+            : largest + Math.Log(scale * exponents.Sum(exponent => Math.Exp(exponent - largest)));
     }
 
     /// <summary>Returns ln(1 - q + q e^u) for one noise value, even if e^u overflows.</summary>
     internal double LogRatio(double x)
     {
         var loss = ((2 * x) - 1) / (2 * Noise * Noise);
-        var gain = Rate * (Math.Exp(loss) - 1);
-        return double.IsFinite(gain) ? GaussianMechanism.LogOf1Plus(gain) : Math.Log(Rate) + loss;
+        var ratioMinus1 = Rate * (Math.Exp(loss) - 1);
+        return double.IsFinite(ratioMinus1) ? GaussianMechanism.LogOf1Plus(ratioMinus1) : Math.Log(Rate) + loss;
     }
 
     /// <summary>Returns the range of noise values that contribute to <see cref="LogMoment"/>.</summary>
     internal (double From, double To) GetIntegrationRange(double power)
     {
-        // A negative power shifts the mass towards small ratios, but no further than where the ratio flattens at 1 - q.
-        var flat = (Noise * Noise * (Math.Log((1 - Rate) / Rate) - 40)) + 0.5;
-        return (Math.Min(0, Math.Max(power, flat)) - (12 * Noise), Math.Max(1, power) + (12 * Noise));
+        // The integrand peaks between x = 0 and x = power. For a negative power, the peak does not move below
+        // flatBelow, where q e^u is only e^-40 times 1 - q and the likelihood ratio is practically constant.
+        var flatBelow = (Noise * Noise * (Math.Log((1 - Rate) / Rate) - 40)) + 0.5;
+        var margin = 12 * Noise; // The normal density is negligible beyond 12 standard deviations.
+        return (Math.Min(0, Math.Max(power, flatBelow)) - margin, Math.Max(1, power) + margin);
     }
 
     /// <summary>Returns the probability that a record is sampled in at least one release.</summary>
@@ -191,6 +205,7 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
             return x;
         }
 
+        // The factor x / ln(power) corrects for the rounding error of e^x. Skip it if e^x is negligible or infinite.
         return power - 1 == -1 || double.IsInfinity(power) ? power - 1 : (power - 1) * (x / Math.Log(power));
     }
 }

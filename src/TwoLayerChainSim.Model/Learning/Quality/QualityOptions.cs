@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// <summary>The method that validates a model update before it is aggregated or enters a block.</summary>
 public enum QualityCheck
 {
+    // FLTrust weights updates by their agreement with the reference; this check only accepts or rejects them.
     [Choice("An update must agree with what the MEC node learns from its own samples, and copy no other update",
         "Cao 2021 (FLTrust), as a yes or no")]
     Reference,
@@ -32,6 +33,7 @@ public enum QualityCheck
 /// </remarks>
 public sealed record QualityOptions
 {
+    // The default is slightly negative because honest updates scatter around a cosine of 0 near convergence.
     [Setting("Minimum cosine between an accepted update and the reference",
         "[P] near convergence honest updates are mostly noise", -1, 1,
         When = "aggregation.check=reference or two-layer.quality-check=reference and learning.mode=real")]
@@ -60,6 +62,7 @@ public sealed record QualityOptions
     /// Returns the arithmetic operations needed to validate a cell's updates in one episode. A multiply-add counts as
     /// two, training costs three times as much as classifying, and each norm, cosine or correlation is one dot product.
     /// </summary>
+    /// <param name="samples">The number of validation samples at the MEC node.</param>
     /// <param name="localEpochs">Training epochs of a device, and therefore of the reference.</param>
     public static double Operations(QualityCheck check, int updates, IModelSize model, int samples, int localEpochs)
     {
@@ -70,19 +73,26 @@ public sealed record QualityOptions
         {
             _ when updates == 0 => 0,
 
-            // The length of each update, its cosine to the reference, and its cosines to those before it.
+            // Training the reference, then each update's norm and cosine to the reference, and one cosine per pair of
+            // updates to find copies.
             QualityCheck.Reference =>
                 ReferenceOperations(check, model, samples, localEpochs) + (dotProductCost * ((2 * updates) + pairs)),
 
             // One evaluation per update, and one of the global model as the baseline.
             QualityCheck.Roni => classifyCost * (updates + 1),
+
+            // Each update's norm and its cosine to the median.
             QualityCheck.Cosine => dotProductCost * 2 * updates,
+
+            // Each update's norm, and its correlation with the watermark of every other device.
             QualityCheck.Watermark => dotProductCost * (updates + (2 * pairs)),
             _ => 0,
         };
     }
 
-    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    /// <summary>
+    /// Forwards to the other overload, for users' programs that were compiled against the first release.
+    /// </summary>
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public static double Operations(QualityCheck check, int updates, IModel model, int samples, int localEpochs) =>
         Operations(check, updates, (IModelSize)model, samples, localEpochs);
@@ -92,8 +102,8 @@ public sealed record QualityOptions
         check == QualityCheck.Reference ? 3 * (2 * model.OperationCount * samples) * localEpochs : 0;
 
     /// <summary>
-    /// Returns the operations needed to verify, on a tenth of the samples, that another node's reference lowers the
-    /// loss.
+    /// Returns the operations that a MEC node needs to verify that a reference trained by another node lowers the loss.
+    /// It classifies a tenth of its samples twice, with and without the reference, at two operations per multiply-add.
     /// </summary>
     internal static double ReferenceTrialOperations(IModelSize model, int samples) =>
         2 * 2 * model.OperationCount * samples / 10;

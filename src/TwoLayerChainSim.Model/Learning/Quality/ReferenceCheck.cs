@@ -16,7 +16,7 @@ public sealed class ReferenceCheck(double threshold, double normBound)
 
     /// <summary>Validates the updates of a cell.</summary>
     /// <param name="updates">The updates in the order of their arrival.</param>
-    /// <param name="reference">The validator's own update, weighted by its number of samples.</param>
+    /// <param name="reference">The validator's own update; its weight is the validator's number of samples.</param>
     /// <returns>True for each update that passes.</returns>
     public bool[] Judge(IReadOnlyList<ModelUpdate> updates, ModelUpdate reference)
     {
@@ -35,7 +35,8 @@ public sealed class ReferenceCheck(double threshold, double normBound)
             return false;
         }
 
-        // Updates from more samples may be longer. A zero reference accepts everything.
+        // An update from more samples than the reference's may be longer in proportion, because it took more gradient
+        // steps. A zero reference gives no direction, so it accepts every update that got this far.
         var maximumNorm = normBound * Math.Max(1, update.Weight / reference.Weight) * referenceNorm;
         return referenceNorm == 0
             || (norm <= maximumNorm

@@ -8,6 +8,7 @@ public static class UpdateQuality
 {
     /// <summary>Validates updates with the selected check.</summary>
     /// <param name="updates">The updates of one cell in the order of their arrival.</param>
+    /// <param name="judge">The validator, usually a MEC node, which supplies what a check compares with.</param>
     /// <returns>True for each update that passed.</returns>
     public static bool[] Judge(
         QualityCheck check, QualityOptions options, IReadOnlyList<ModelUpdate> updates, IJudge judge)
@@ -17,12 +18,12 @@ public static class UpdateQuality
             return [.. updates.Select(_ => true)];
         }
 
-        // Reject non-finite updates first; they would corrupt the baselines for the others.
+        // Reject non-finite updates first; they would corrupt the comparisons between updates, such as their median.
         ImmutableArray<ModelUpdate> finite =
             [.. updates.Where(update => TensorPrimitives.IsFiniteAll(update.Delta.Span))];
-        var verdicts = finite.Zip(RunCheck(check, options, finite, judge))
+        var passedByDevice = finite.Zip(RunCheck(check, options, finite, judge))
             .ToDictionary(pair => pair.First.Device, pair => pair.Second);
-        return [.. updates.Select(update => verdicts.GetValueOrDefault(update.Device))];
+        return [.. updates.Select(update => passedByDevice.GetValueOrDefault(update.Device))];
     }
 
     private static IEnumerable<bool> RunCheck(
@@ -35,14 +36,14 @@ public static class UpdateQuality
                     .Judge(updates, judge.Reference());
             case QualityCheck.Roni:
                 // Reject on negative influence: an update may raise the validation loss only by the tolerance.
-                var limit = judge.LossWith(default) + options.RoniTolerance;
+                var limit = judge.LossWith(update: default) + options.RoniTolerance; // The global model alone.
                 return updates.Select(update => judge.LossWith(update.Delta.Span) <= limit);
             case QualityCheck.Watermark:
                 return Watermark.AreCopies(updates, judge.Episode, options.WatermarkSnrDb).Select(isCopy => !isCopy);
             case QualityCheck.Cosine when !updates.IsEmpty:
                 return CosinesToMedian(updates).Select(cosine => cosine >= options.CosineThreshold);
             default:
-                return [];
+                return []; // The cosine check without any update.
         }
     }
 
@@ -64,7 +65,7 @@ public interface IJudge
     /// <summary>Number of the episode in which the updates were made.</summary>
     int Episode { get; }
 
-    /// <summary>Trains an update on the validator's own samples, weighted by their number.</summary>
+    /// <summary>Trains the reference update on the validator's own samples. Its weight is their number.</summary>
     ModelUpdate Reference();
 
     /// <summary>

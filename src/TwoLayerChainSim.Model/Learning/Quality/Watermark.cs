@@ -8,34 +8,39 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// pseudo-noise sequence of +1 and -1 to its update. An update that contains another device's sequence is a copy.
 /// </summary>
 /// <remarks>
-/// Each pair is tested separately; the printed algorithm sums over all devices and cannot tell which was copied. The
-/// sequence has 2^15 - 1 elements, not 2^15. Each device uses a different cyclic shift in each episode (learning
-/// round). Attackers that compute the shifts are not modelled.
+/// This differs from the paper in two ways. Each pair of devices is tested separately, whereas the paper's algorithm
+/// sums over all devices and cannot tell which one was copied. And the sequence has 2^15 - 1 elements, not 2^15. All
+/// devices use that one sequence, each with its own cyclic shift, which changes in each episode (learning round).
+/// Attackers that compute the shifts are not modelled.
 /// </remarks>
 public static class Watermark
 {
     /// <summary>The period of the sequence.</summary>
     public const int Period = (1 << 15) - 1;
 
-    /// <summary>The change of all shifts per episode; coprime to the period.</summary>
+    /// <summary>The amount by which every device's shift grows per episode; coprime to the period.</summary>
     private const long Stride = 9_973;
 
-    /// <summary>Two periods of the sequence, so that every cyclic shift is a contiguous slice.</summary>
+    /// <summary>
+    /// The sequence as values of +1 and -1 (chips). It is stored twice, so that every cyclic shift is a contiguous
+    /// slice.
+    /// </summary>
     private static readonly float[] Chips = [.. Sequence().Concat(Sequence()).Select(bit => bit ? 1f : -1f)];
 
     /// <summary>
-    /// Generates one period of the maximum-length sequence of x^15 + x + 1, with the 15-bit shift register of the
-    /// authors' code.
+    /// Generates one period of the maximum-length sequence of the polynomial x^15 + x + 1, with the 15-bit
+    /// linear-feedback shift register of the code that Ma et al. released.
     /// </summary>
     public static IEnumerable<bool> Sequence()
     {
-        const int last = 14;
-        var register = 0b011101101011111; // The register's first stage is the lowest bit.
+        const int lastStage = 14;
+        const int registerMask = (1 << 15) - 1;
+        var register = 0b011101101011111; // The initial state. The register's first stage is the lowest bit.
         for (var i = 0; i < Period; i++)
         {
-            var output = (register >> last) & 1;
+            var output = (register >> lastStage) & 1;
             yield return output == 1;
-            register = ((register << 1) | (output ^ (register & 1))) & Period;
+            register = ((register << 1) | (output ^ (register & 1))) & registerMask;
         }
     }
 
@@ -55,14 +60,15 @@ public static class Watermark
     }
 
     /// <summary>
-    /// Returns, for each update, whether its correlation with another device's sequence exceeds half of that expected
-    /// in a copy.
+    /// Returns, for each update, whether it is a copy: whether its correlation with another device's sequence exceeds
+    /// half of the correlation that a copy of that device's update would have.
     /// </summary>
     /// <param name="updates">Marked updates of one episode.</param>
     /// <param name="snrDb">As in <see cref="Mark"/>.</param>
     public static bool[] AreCopies(IReadOnlyList<ModelUpdate> updates, int episode, double snrDb)
     {
-        // Derive each watermark's amplitude from the power sent, which is the sum of update and watermark power.
+        // A copy of update i has the correlation length × amplitude of i's watermark. The power of a marked update is
+        // the watermark's power times 1 + SNR, which gives the amplitude.
         double[] thresholds =
         [
             .. updates.Select(update =>
@@ -82,12 +88,17 @@ public static class Watermark
     /// <param name="length">Number of parameters.</param>
     public static (double Detection, double FalseAlarm) Theory(int length, double snrDb)
     {
-        var power = Math.Pow(10, -snrDb / 10);
-        var half = Math.Sqrt(length * power) / 2;
-        return (GaussianMechanism.NormalCdf(half), GaussianMechanism.NormalCdf(-half / Math.Sqrt(1 + power)));
+        // In units of a parameter's standard deviation, a copy has the mean correlation length · sqrt(power) and the
+        // deviation sqrt(length). The threshold is half of that mean, given here in deviations. An honest update has
+        // the mean 0, and its own watermark widens the deviation by sqrt(1 + power).
+        var power = Math.Pow(10, -snrDb / 10); // of the watermark, relative to the update
+        var threshold = Math.Sqrt(length * power) / 2;
+        return (GaussianMechanism.NormalCdf(threshold), GaussianMechanism.NormalCdf(-threshold / Math.Sqrt(1 + power)));
     }
 
-    /// <summary>Returns the dot product of an update with a device's sequence.</summary>
+    /// <summary>
+    /// Returns the dot product of an update with a device's sequence, which repeats for longer updates.
+    /// </summary>
     private static double Correlation(ReadOnlySpan<float> update, int device, int episode)
     {
         var sequence = Chips.AsSpan(Shift(device, episode), Period);

@@ -15,26 +15,24 @@ public sealed class Evaluation(IModel model)
     public EvaluationResult Evaluate(ReadOnlySpan<float> parameters, LabelledImages data)
     {
         var sum = default(BatchScore);
-        var correct = new int[model.ClassCount];
+        var correctByClass = new int[model.ClassCount];
         for (var start = 0; start < data.Count; start += BatchSize)
         {
             var count = Math.Min(BatchSize, data.Count - start);
             var inputs = _inputs.AsSpan(0, count * data.FeatureCount);
             data.Read(start, inputs);
-            sum = Add(sum, _workspace.Score(parameters, inputs, data.Labels.Slice(start, count), correct));
+            sum = Add(sum, _workspace.Score(parameters, inputs, data.Labels.Slice(start, count), correctByClass));
         }
 
-        var samples = new int[correct.Length];
+        var samplesByClass = new int[correctByClass.Length];
         foreach (var label in data.Labels)
         {
-            samples[label]++;
+            samplesByClass[label]++;
         }
 
-        return EvaluationResult.FromScore(sum, data.Count) with
-        {
-            Recall = new ClassShares(
-                [.. correct.Zip(samples, (found, all) => all == 0 ? double.NaN : (double)found / all)]),
-        };
+        var recall = correctByClass.Zip(
+            samplesByClass, (correct, all) => all == 0 ? double.NaN : (double)correct / all);
+        return EvaluationResult.FromScore(sum, data.Count) with { Recall = new ClassShares([.. recall]) };
     }
 
     /// <summary>Returns the accuracy and loss on selected images, such as the validation set of a MEC node.</summary>
@@ -83,7 +81,7 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
     }
 }
 
-/// <summary>One share per class, with value equality.</summary>
+/// <summary>One fraction per class, such as its recall. Two instances are equal if their elements are.</summary>
 /// <param name="Of">The shares by class, in [0, 1]; NaN for a class without samples.</param>
 public sealed record ClassShares(ImmutableArray<double> Of)
 {

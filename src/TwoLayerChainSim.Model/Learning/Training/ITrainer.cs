@@ -10,8 +10,11 @@ public interface ITrainer
     /// <param name="parameters">The destination, with one element per parameter.</param>
     void Initialise(Span<float> parameters, RandomStream stream);
 
-    /// <summary>Trains several devices in parallel. Each update depends only on its own task.</summary>
-    /// <param name="parameters">The global model, from which a task starts unless it names another.</param>
+    /// <summary>
+    /// Trains several devices in parallel. A <see cref="TrainingTask"/> is the local training of one device, and its
+    /// result does not depend on the other tasks.
+    /// </summary>
+    /// <param name="parameters">The global model, from which a device starts unless its task has other values.</param>
     /// <returns>One report per task, in the order of the tasks.</returns>
     TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters);
 

@@ -20,7 +20,7 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
     private int[] _order = [];
 
     /// <summary>Trains from the global model on a shard.</summary>
-    /// <param name="shard">The device's samples and the labels to learn; at least one sample.</param>
+    /// <param name="shard">The device's part of the data, with the labels to learn; at least one sample.</param>
     /// <param name="stream">Source of the sample order; each epoch has a fresh order.</param>
     /// <param name="update">Receives the update: local minus global parameters.</param>
     public TrainingReport Train(
@@ -44,15 +44,15 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
         // The update buffer holds the local parameters during training.
         var local = update;
         globalParameters.CopyTo(local);
-        var lossSum = 0.0;
+        var lastEpochLossSum = 0.0;
         for (var epoch = 0; epoch < options.LocalEpochs; epoch++)
         {
             stream.Shuffle(order);
-            lossSum = TrainEpoch(shard, order, local, globalParameters);
+            lastEpochLossSum = TrainEpoch(shard, order, local, globalParameters);
         }
 
         TensorPrimitives.Subtract(local, globalParameters, update);
-        return new TrainingReport(shard.Count, lossSum / shard.Count);
+        return new TrainingReport(shard.Count, lastEpochLossSum / shard.Count);
     }
 
     /// <summary>Runs one pass over the samples and returns the sum of their losses.</summary>
@@ -76,7 +76,8 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
             }
 
             var inputs = _inputs.AsSpan(0, batch.Length * model.FeatureCount);
-            lossSum += batch.Length * _workspace.Gradient(parameters, inputs, labels, _gradient);
+            var meanLoss = _workspace.Gradient(parameters, inputs, labels, _gradient); // Also fills _gradient.
+            lossSum += batch.Length * meanLoss;
             if (options.Proximal > 0)
             {
                 // The proximal term (FedProx) pulls the parameters towards the global model.
@@ -93,6 +94,8 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
 }
 
 /// <summary>Outcome of a local training.</summary>
-/// <param name="Samples">Samples trained on: the usual weight of the update.</param>
-/// <param name="MeanLoss">Mean cross-entropy in nats over the last epoch, each batch before its step.</param>
+/// <param name="Samples">The number of samples trained on, which is usually the update's weight in aggregation.</param>
+/// <param name="MeanLoss">
+/// Mean cross-entropy in nats over the last epoch. Each batch is measured before the gradient step that it causes.
+/// </param>
 public readonly record struct TrainingReport(int Samples, double MeanLoss);

@@ -10,10 +10,11 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <param name="threads">Largest number of devices that train at the same time, at least 1.</param>
 public sealed class ParallelTraining(IModel model, TrainingOptions options, int threads)
 {
+    /// <summary>The trainers, with their buffers, that no thread is using at the moment.</summary>
     private readonly ConcurrentBag<LocalTraining> _idle = [];
 
     /// <summary>Trains all devices, starting from the global model unless a task names other parameters.</summary>
-    /// <param name="tasks">The devices; no two share a stream or a destination.</param>
+    /// <param name="tasks">One task per device; no two share a random stream or an update buffer.</param>
     /// <returns>One report per task, in the order of the tasks.</returns>
     public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, ReadOnlyMemory<float> globalParameters)
     {
@@ -25,15 +26,15 @@ public sealed class ParallelTraining(IModel model, TrainingOptions options, int 
                 0,
                 tasks.Count,
                 limit,
-                () => _idle.TryTake(out var training) ? training : new LocalTraining(model, options),
-                (index, _, training) =>
+                localInit: () => _idle.TryTake(out var training) ? training : new LocalTraining(model, options),
+                body: (index, _, training) =>
                 {
                     var task = tasks[index];
                     reports[index] = training.Train(
                         task.Shard, task.Start ?? globalParameters.Span, task.Stream, task.Update.Span);
                     return training;
                 },
-                _idle.Add);
+                localFinally: _idle.Add);
         }
         catch (AggregateException failure)
         {
@@ -45,7 +46,8 @@ public sealed class ParallelTraining(IModel model, TrainingOptions options, int 
 }
 
 /// <summary>The training of one device in one episode.</summary>
-/// <param name="Stream">Source of the sample order, named by device and episode.</param>
+/// <param name="Shard">The device's training samples and their labels.</param>
+/// <param name="Stream">The random stream that shuffles the samples; each device and episode has its own.</param>
 /// <param name="Update">
 /// Receives the trained minus the initial parameters. The caller owns the buffer and may reuse it.
 /// </param>
@@ -54,7 +56,7 @@ public sealed record TrainingTask(TrainingShard Shard, RandomStream Stream, Memo
     /// <summary>The initial parameters; null for the global model.</summary>
     public float[]? Start { get; init; }
 
-    /// <summary>The trainer: a device number, or -1 - m for MEC node m.</summary>
+    /// <summary>The node that trains: a device's number, or -1 - m if MEC node m trains on its own samples.</summary>
     public int Trainer { get; init; }
 
     /// <summary>Episode number, from 1.</summary>

@@ -26,7 +26,7 @@ public sealed record ProgramCommand(ImmutableArray<string> Words, string Folder)
 /// <param name="Command">The command that starts the program.</param>
 /// <param name="ParameterCount">Number of model parameters that are transmitted.</param>
 /// <param name="OperationsPerSample">Arithmetic operations of training per sample and episode, over all passes.</param>
-/// <param name="Aggregates">True if the program computes the global model, instead of a built-in rule.</param>
+/// <param name="Aggregates">True if the program combines the updates itself, in place of a built-in rule.</param>
 public sealed record ProgramFacts(
     ProgramCommand Command, int ParameterCount, double OperationsPerSample, bool Aggregates) : IModelSize
 {
@@ -36,10 +36,15 @@ public sealed record ProgramFacts(
     /// </summary>
     internal const double OperationsPerMultiplyAdd = 6;
 
-    /// <summary>The labels of the program's own data; null if it trains on the simulator's data.</summary>
+    /// <summary>
+    /// The labels of the program's own data, as training and test sets without images; null if the program trains on
+    /// the simulator's data.
+    /// </summary>
     public DigitData? Data { get; init; }
 
-    /// <summary>True if training changes parameters that the program left out of its model as frozen.</summary>
+    /// <summary>
+    /// True if training changes parameters that the program declared frozen and therefore does not transmit.
+    /// </summary>
     internal bool TrainsFrozenLayers { get; init; }
 
     /// <inheritdoc/>
@@ -48,20 +53,26 @@ public sealed record ProgramFacts(
     /// <summary>True if the program keeps state between requests, so that each run needs its own process.</summary>
     internal bool KeepsState { get; init; }
 
-    /// <summary>True if the program ignores the samples and labels that it is sent, so label attacks miss it.</summary>
+    /// <summary>
+    /// True if the program ignores the samples and labels that it is sent and loads its own. Attacks that poison labels
+    /// then have no effect.
+    /// </summary>
     internal bool LoadsOwnData { get; init; }
 
     /// <summary>
-    /// Number of examples that one device reported in a trial on the program's own data; null if unknown.
+    /// The number of training examples that the program reported for one device, when it was tried out before the study
+    /// on data that it loads itself; null if unknown.
     /// </summary>
     internal int? ExamplesOfOneDevice { get; init; }
 
-    /// <summary>Number of rounds that the program itself asks for; null if it names none.</summary>
+    /// <summary>The number of learning rounds in the program's own configuration; null if it has none.</summary>
     internal int? Rounds { get; init; }
 
-    /// <summary>Information for the user, such as the model size that the runs use.</summary>
+    /// <summary>Messages to show to the user, such as the model size that the runs use.</summary>
     internal ImmutableArray<string> Notes { get; init; } = [];
 
-    /// <summary>Suspicious behaviour that the program's self-check found.</summary>
+    /// <summary>
+    /// Warnings to show to the user about suspicious behaviour, found when the program was tried out.
+    /// </summary>
     internal ImmutableArray<string> Warnings { get; init; } = [];
 }
