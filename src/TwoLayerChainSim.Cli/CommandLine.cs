@@ -24,10 +24,11 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
             root.Add(command.Create());
         }
 
-        // No response files: a value may start with '@'.
+        // Turn off response files (@file arguments), so that a value may start with '@'.
         var parsed = root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
-        // An action such as --help clears the parse errors: it runs even if a required argument is missing.
-        if (parsed.Errors.Count > 0 && parsed.Action is not { ClearsParseErrors: true })
+        // Parse errors are ignored for an action such as --help, which runs even if a required argument is missing.
+        var ignoresErrors = parsed.Action is { ClearsParseErrors: true };
+        if (parsed.Errors.Count > 0 && !ignoresErrors)
         {
             PrintParseErrors(parsed);
             return ExitCodes.BadInput;
@@ -38,7 +39,7 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
             return await parsed.InvokeAsync(new InvocationConfiguration
             {
                 EnableDefaultExceptionHandler = false,
-                // Interruption handles Ctrl-C and SIGTERM instead.
+                // The class Interruption handles Ctrl-C and SIGTERM, so the library's own handling is turned off.
                 ProcessTerminationTimeout = null,
             });
         }
@@ -62,6 +63,7 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
         }
     }
 
+    /// <summary>Replaces each run of white space, including line breaks, by one space.</summary>
     private static string ToSingleLine(string message) =>
         string.Join(' ', message.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 

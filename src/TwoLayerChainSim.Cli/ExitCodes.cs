@@ -16,15 +16,15 @@ internal static class ExitCodes
     public const int NotAsExpected = 3;
 
     /// <summary>
-    /// No configuration meets the targets, a calibration exceeds its error limit, or the verdict on a paper's claim
-    /// differs from the recorded verdict.
+    /// A goal was missed: <c>plan</c> found no configuration that meets the targets, <c>calibrate</c> exceeded its
+    /// error limit, or <c>reproduce</c> reached a verdict on a paper's claim that differs from the expected verdict.
     /// </summary>
     public const int NotMet = 4;
 
-    /// <summary>Stopped by Ctrl-C (128 + SIGINT); finished work is kept.</summary>
+    /// <summary>The command was stopped by Ctrl-C (128 + SIGINT). Finished runs are kept.</summary>
     public const int Interrupted = 130;
 
-    /// <summary>Stopped by SIGTERM (128 + 15); finished work is kept.</summary>
+    /// <summary>The command was stopped by SIGTERM (128 + 15). Finished runs are kept.</summary>
     public const int Terminated = 143;
 
     /// <summary>Returns the exit code for the outcome of a study.</summary>

@@ -12,8 +12,8 @@ namespace TwoLayerChainSim.Cli;
 internal sealed class Interruption : IDisposable
 {
     /// <summary>
-    /// The time from the first signal until the process exits even if work is still running. Batch systems kill a job
-    /// 30 s after SIGTERM.
+    /// The time from the first signal until the process exits even if runs are still going on. It is a little less than
+    /// the 30 s that batch systems commonly wait after SIGTERM before they kill a job.
     /// </summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(27);
 
@@ -47,8 +47,9 @@ internal sealed class Interruption : IDisposable
 
     private void OnSignal(PosixSignalContext context, int exitCode)
     {
-        // GNU timeout and some batch systems send the same signal twice; the repeat must not abort the shutdown.
-        // A signal of the other kind takes its default action: the process ends at once.
+        // GNU timeout and some batch systems send the same signal twice; the repeat must not abort the shutdown. But
+        // SIGTERM after SIGINT, or SIGINT after SIGTERM, ends the process at once. Setting context.Cancel suppresses
+        // the signal's default action, which is to end the process.
         var earlierExitCode = Interlocked.CompareExchange(ref _exitCode, exitCode, comparand: 0);
         var isFirstSignal = earlierExitCode == 0;
         context.Cancel = isFirstSignal || earlierExitCode == exitCode;

@@ -14,15 +14,19 @@ internal static class ScenarioSource
     private static readonly ConditionalWeakTable<ParseResult, ResolvedScenario> Substitutes = [];
 
     /// <summary>
-    /// Makes a parsed command use the given scenario instead of its file and options. The command <c>collect</c> uses
-    /// this to apply the settings that the parts of a study recorded.
+    /// Makes <see cref="Read"/> return the given scenario for this parsed command line, whatever its file and options
+    /// say.
     /// </summary>
+    /// <remarks>
+    /// The command <c>collect</c> joins the results of a study that was split over several machines. It uses this
+    /// method to analyse them with the scenario that those machines stored.
+    /// </remarks>
     public static void Substitute(ParseResult parsed, ResolvedScenario scenario) => Substitutes.Add(parsed, scenario);
 
     /// <summary>
     /// Reads the scenario and applies the options. Returns the diagnostics and, if valid, the scenario.
     /// </summary>
-    /// <param name="file">The scenario file, or null for the built-in scenario.</param>
+    /// <param name="file">The scenario file, or null for <see cref="BuiltInScenario"/>.</param>
     /// <param name="forced">The overrides that the command itself sets; they take precedence over the options.</param>
     public static ScenarioReadResult Read(string? file, ParseResult parsed, params IEnumerable<ScenarioOverride> forced)
     {
@@ -31,9 +35,10 @@ internal static class ScenarioSource
             return new ScenarioReadResult(substitute, []);
         }
 
+        // Drop an option's override if the command forces the same key. The option may use a former name of the key.
+        bool IsForced(string key) => forced.Any(fromCommand => fromCommand.Key == ScenarioKeys.GetCurrentName(key));
         var overrides = SharedOptions.GetOverrides(parsed)
-            .Where(
-                fromOption => forced.All(fromCommand => fromCommand.Key != ScenarioKeys.GetCurrentName(fromOption.Key)))
+            .Where(fromOption => !IsForced(fromOption.Key))
             .Concat(forced)
             .ToList();
         var result = file is null
@@ -41,6 +46,7 @@ internal static class ScenarioSource
             : ScenarioReader.ReadFile(file, overrides);
         if (parsed.GetValue(SharedOptions.Variant) is { Length: > 0 } variants && result.Scenario is not null)
         {
+            // The variants given with --variant replace those of the file.
             result = VariantReader.Replace(result.Scenario, variants);
         }
 
@@ -74,13 +80,18 @@ internal static class ScenarioSource
         }
     }
 
-    /// <summary>Lowers values from the file and defaults to the limits. Values from the command line stay.</summary>
+    /// <summary>
+    /// Applies <see cref="QuickLimits"/>: a value above its limit is lowered to it, unless the value was set on the
+    /// command line.
+    /// </summary>
     private static ScenarioReadResult ApplyQuickLimits(ResolvedScenario scenario)
     {
         var overrides = new List<ScenarioOverride>();
         foreach (var (key, maximum) in QuickLimits)
         {
             var resolved = scenario[key];
+
+            // Only a value from a file has a line number.
             var isFromFileOrDefault = resolved.Origin.Line > 0 || resolved.Origin == ValueOrigin.Default;
             if (isFromFileOrDefault && resolved.Value.Number > maximum)
             {

@@ -9,13 +9,17 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>campaign</c>, which checks consensus protocols in many scenarios with randomly drawn faults.
 /// </summary>
 /// <remarks>
-/// A record is the complete description of one drawn scenario; <c>campaign replay FILE</c> runs a record again. A
-/// scenario's verdict is "unknown" if it tested nothing. With <c>--twins</c>, the command enumerates Byzantine
-/// schedules instead of drawing faults; see <see cref="TwinsAction"/>.
+/// A record is the complete description of one drawn scenario; <c>campaign replay FILE</c> runs a record again. Each
+/// scenario ends with a verdict on safety and liveness, which is "unknown" if the scenario tested nothing. The classes
+/// whose names start with "Swarm" draw and run the scenarios (swarm testing). With <c>--twins</c>, the command
+/// enumerates Byzantine schedules instead of drawing faults; see <see cref="TwinsAction"/>.
 /// </remarks>
 internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
 {
     private const long MaximumScenarios = 1_000_000_000_000;
+
+    /// <summary>The number of schedules per protocol that <c>--twins</c> enumerates.</summary>
+    private const long TwinsScheduleCount = 1_502_936;
 
     /// <summary>The share of unknown verdicts at which a campaign fails, because it tested too little.</summary>
     private const double UnknownShareLimit = 0.05;
@@ -24,11 +28,12 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
     private const long MinimumScenariosForShare = 2_000;
 
     private readonly Option<long?> _scenarios = SharedOptions.CreateIntegerOption(
-        "--scenarios", "Number of scenarios (default: 20000)", 1, MaximumScenarios);
+        "--scenarios", "Number of scenarios (default: 20000)", minimum: 1, MaximumScenarios);
 
-    private readonly Option<long?> _seed =
-        SharedOptions.CreateIntegerOption("--seed", "Seed of the campaign (default: 1)", 0, long.MaxValue);
+    private readonly Option<long?> _seed = SharedOptions.CreateIntegerOption(
+        "--seed", "Seed of the campaign (default: 1)", minimum: 0, maximum: long.MaxValue);
 
+    // "All committees" in the help text means all protocols in which a committee votes, unlike proof of work.
     private readonly Option<string[]> _protocols = new("--protocol")
     {
         Description = "Protocols to draw from (default: all committees)",
@@ -43,10 +48,10 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
     };
 
     private readonly Option<long?> _every = SharedOptions.CreateIntegerOption(
-        "--every", "With --twins: run only one schedule in n (default: 1)", 1, 1_502_936);
+        "--every", "With --twins: run only one schedule in n (default: 1)", minimum: 1, maximum: TwinsScheduleCount);
 
     private readonly Option<string?> _output = SharedOptions.CreateTextOption(
-        "--output", "Folder for the records that failed (default: output/campaign-<seed>)", "dir");
+        "--output", "Folder for the records that failed (default: output/campaign-<seed>)", placeholder: "dir");
 
     public Command Create()
     {
@@ -54,7 +59,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
             [.. SwarmGenerator.AllProtocols, .. RenamedWords.OldNames(SwarmGenerator.AllProtocols)]);
         var command = new CommandWithExample(
             "campaign", "Tests consensus protocols against randomly drawn faults",
-            "campaign --scenarios 2000 --progress off", null,
+            example: "campaign --scenarios 2000 --progress off", argument: null,
             [_scenarios, _seed, _protocols, _twins, _every, SharedOptions.Threads, _output, SharedOptions.Part,
                 SharedOptions.Format, SharedOptions.Progress]);
         command.Add(CreateReplay());
@@ -83,8 +88,8 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
 
     private static int Replay(string file)
     {
-        var record = SwarmRecordText.ReadFile(file, out var remarks);
-        ScenarioSource.PrintDiagnostics(remarks);
+        var record = SwarmRecordText.ReadFile(file, out var diagnostics);
+        ScenarioSource.PrintDiagnostics(diagnostics);
         var result = SwarmRunner.Run(record, new() { Observer = new EventLogWriter(Console.Out) });
         foreach (var violation in result.Violations)
         {
@@ -123,6 +128,8 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
 
     private static void Print(CampaignReport report, TimeSpan elapsed, string format)
     {
+        // A probe is a rare situation in which bugs are likely; the probe table shows which ones the campaign reached.
+        // The trace hash is a checksum of all simulated events: equal options must give an equal hash.
         ResultTable[] tables =
         [
             CampaignTables.BuildVerdictTable(report),

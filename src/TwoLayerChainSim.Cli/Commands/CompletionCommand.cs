@@ -6,12 +6,16 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// </summary>
 internal sealed class CompletionCommand : ICliCommand
 {
-    /// <summary>
-    /// The script for each shell. A script gets its candidates from this program through the System.CommandLine
-    /// directive <c>[suggest:n]</c>, where n is the cursor position.
-    /// </summary>
+    /// <summary>The script for each shell. The first line of a script shows how to load it.</summary>
+    /// <remarks>
+    /// Every script does three things. It takes the typed command line without the program name. It calls this program
+    /// with that text and the System.CommandLine directive <c>[suggest:n]</c>, where n is the cursor position in the
+    /// text. Then it offers the printed lines as candidates, or file names if there are none.
+    /// </remarks>
     private static readonly Dictionary<string, string> Scripts = new()
     {
+        // "head" is the line without the program name, and "at" is the cursor position within it. No space is added
+        // after a candidate that ends in '=', so that the key's value can follow.
         ["bash"] = """
             # source <(twolayerchain completion bash)
             _twolayerchain() {
@@ -23,6 +27,7 @@ internal sealed class CompletionCommand : ICliCommand
             }
             complete -o default -F _twolayerchain twolayerchain
             """,
+        // "(j: :)" joins the words up to the cursor with spaces, and "(@f)" splits the output into lines.
         ["zsh"] = """
             # source <(twolayerchain completion zsh)
             _twolayerchain() {
@@ -33,6 +38,7 @@ internal sealed class CompletionCommand : ICliCommand
             (( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
             compdef _twolayerchain twolayerchain
             """,
+        // "commandline -opc" gives the complete words before the cursor, and "commandline -ct" the word being typed.
         ["fish"] = """
             # twolayerchain completion fish | source
             function __twolayerchain_suggest
@@ -58,8 +64,8 @@ internal sealed class CompletionCommand : ICliCommand
         var shell = new Argument<string?>("shell") { Description = string.Join(", ", Scripts.Keys) };
         shell.AcceptOnlyFromAmong([.. Scripts.Keys]);
         var command = new CommandWithExample(
-            "completion", "Writes a script that completes commands, options and keys in a shell", "completion bash",
-            shell, []);
+            "completion", "Writes a script that completes commands, options and keys in a shell",
+            example: "completion bash", shell, options: []);
         command.SetAction(parsed => Console.Out.WriteLine(Scripts[parsed.GetRequiredValue(shell)!]));
         return command;
     }

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
 /// The command <c>doctor [DIR]</c>, which checks that this machine can write results and PNG figures. Given a result
-/// folder, it verifies the folder's files against its manifest instead.
+/// folder, it instead verifies the folder's files against the checksums in its manifest.
 /// </summary>
 internal sealed class DoctorCommand : ICliCommand
 {
@@ -17,7 +17,7 @@ internal sealed class DoctorCommand : ICliCommand
             Arity = ArgumentArity.ZeroOrOne,
         };
         var command = new CommandWithExample(
-            "doctor", "Checks this machine, or the files of a result folder", "doctor", folder, []);
+            "doctor", "Checks this machine, or the files of a result folder", example: "doctor", folder, options: []);
         command.SetAction(
             parsed => parsed.GetValue(folder) is { } results ? CheckResultFolder(results) : CheckMachine());
         return command;
@@ -25,15 +25,15 @@ internal sealed class DoctorCommand : ICliCommand
 
     private static int CheckResultFolder(string folder)
     {
-        var problems = FolderCheck.FindProblems(folder, out var files);
+        var problems = FolderCheck.FindProblems(folder, out var fileCount);
         foreach (var problem in problems)
         {
             Console.Error.WriteLine($"error: {problem}");
         }
 
         Console.Out.WriteLine(problems.Count == 0
-            ? $"{folder}: all {files} files are intact"
-            : $"{folder}: {problems.Count} of {files} files are changed or missing");
+            ? $"{folder}: all {fileCount} files are intact"
+            : $"{folder}: {problems.Count} of {fileCount} files are changed or missing");
         return problems.Count == 0 ? ExitCodes.Done : ExitCodes.Failed;
     }
 
@@ -41,12 +41,14 @@ internal sealed class DoctorCommand : ICliCommand
     {
         var runtime = RuntimeInformation.FrameworkDescription;
         var memoryGiB = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / (double)(1L << 30);
-        PrintStatus(true, FormattableString.Invariant(
+        PrintStatus(isOk: true, FormattableString.Invariant(
             $"{runtime}, {Environment.ProcessorCount} processors, {memoryGiB:0.#} GB of memory"));
         var isWritable = CanWriteToWorkingDirectory();
         PrintStatus(isWritable, isWritable
             ? "results can be written into this folder"
             : "nothing can be written into this folder: use --output");
+
+        // Missing PNG support is no failure: the SVG files, the LaTeX files and the report still have every figure.
         var hasPng = PngCanvas.IsAvailable;
         PrintStatus(hasPng, hasPng
             ? "figures have PNG files"
@@ -61,7 +63,7 @@ internal sealed class DoctorCommand : ICliCommand
     {
         try
         {
-            File.Create(Path.GetRandomFileName(), 1, FileOptions.DeleteOnClose).Dispose();
+            File.Create(Path.GetRandomFileName(), bufferSize: 1, FileOptions.DeleteOnClose).Dispose();
             return true;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

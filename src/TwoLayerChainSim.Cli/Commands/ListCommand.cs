@@ -3,9 +3,12 @@ using TwoLayerChainSim.Papers;
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The command <c>list</c>, which prints the built-in scenarios, the scenario keys, the reproducible figures or, by
-/// default, the choices: the allowed values of each key that takes one of a fixed set.
+/// The command <c>list</c>, which prints the built-in scenarios, the scenario keys, or the figures of papers that
+/// <c>reproduce</c> can run. By default it prints the choices: the words that a key such as <c>scheme</c> accepts.
 /// </summary>
+/// <remarks>
+/// In the tables, "source" is the paper or other reference from which a default, a choice or a figure comes.
+/// </remarks>
 internal sealed class ListCommand : ICliCommand
 {
     public Command Create()
@@ -21,7 +24,7 @@ internal sealed class ListCommand : ICliCommand
             new Option<bool>("--reproductions") { Description = "List the figures that reproduce can run" };
         var markdown = new Option<bool>("--markdown") { Description = "Print the key reference, topologies/README.md" };
         var command = new CommandWithExample(
-            "list", "Lists everything that can be selected, with its source", "list scenarios", topic,
+            "list", "Lists everything that can be selected, with its source", example: "list scenarios", topic,
             [keys, reproductions, markdown, SharedOptions.Format]);
         command.Aliases.Add("ls");
         command.SetAction(parsed =>
@@ -54,12 +57,15 @@ internal sealed class ListCommand : ICliCommand
         return command;
     }
 
+    /// <summary>
+    /// The keys that take exactly one word from a fixed set. The fields of an entry of <c>faults:</c> count as keys.
+    /// </summary>
     private static IEnumerable<ScenarioKey> KeysWithChoices =>
-        ScenarioKeys.WithFaultFields.Where(key => key is { IsList: false, Choices.IsEmpty: false });
+        ScenarioKeys.WithFaultFields.Where(key => !key.IsList && !key.Choices.IsEmpty);
 
     private static ResultTable CreateChoiceTable(ScenarioKey key) => ResultTable.Of(
         key.Path,
-        "",
+        title: "",
         [
             new(key.Path, choice => choice.Name + (choice.Name == key.Default ? " (default)" : "")),
             new("meaning", choice => choice.Description),
@@ -69,7 +75,7 @@ internal sealed class ListCommand : ICliCommand
 
     private static ResultTable CreateTableOfAllChoices() => ResultTable.Of(
         "choices",
-        "",
+        title: "",
         [
             new("key", row => row.Key.Path),
             new("word", row => row.Choice.Name),
@@ -81,9 +87,10 @@ internal sealed class ListCommand : ICliCommand
         from choice in key.Choices
         select (Key: key, Choice: choice));
 
+    /// <summary>Lists each built-in scenario with the command that runs it and the question that it answers.</summary>
     private static ResultTable CreateScenarioTable() => ResultTable.Of(
         "scenarios",
-        "",
+        title: "",
         [
             new("command", scenario => scenario.Command),
             new("scenario", scenario => scenario.Name),
@@ -93,7 +100,7 @@ internal sealed class ListCommand : ICliCommand
 
     private static ResultTable CreateKeyTable() => ResultTable.Of(
         "keys",
-        "",
+        title: "",
         [
             new("key", key => key.Path),
             new("default", key => key.Default),
@@ -105,7 +112,7 @@ internal sealed class ListCommand : ICliCommand
 
     private static ResultTable CreateReproductionTable() => ResultTable.Of(
         "reproductions",
-        "",
+        title: "",
         [new("id", figure => figure.Id), new("shows", figure => figure.Title), new("source", figure => figure.Source)],
         ReproductionCatalog.All);
 }

@@ -18,8 +18,8 @@ internal sealed class NewCommand : ICliCommand
     private static readonly Option<bool> CSharp =
         new("--csharp") { Description = "Add a C# scheme for the scenario to compare" };
 
-    private static readonly Option<string?> From =
-        SharedOptions.CreateTextOption("--from", "Copies a built-in scenario; see list scenarios", "scenario");
+    private static readonly Option<string?> From = SharedOptions.CreateTextOption(
+        "--from", "Copies a built-in scenario; see list scenarios", placeholder: "scenario");
 
     public Command Create()
     {
@@ -29,7 +29,7 @@ internal sealed class NewCommand : ICliCommand
             Arity = ArgumentArity.ZeroOrOne,
         };
         var command = new CommandWithExample(
-            "new", "Writes a commented scenario to start from", "new my-study", name, [From, Python, CSharp]);
+            "new", "Writes a commented scenario to start from", example: "new my-study", name, [From, Python, CSharp]);
         command.SetAction(parsed => Run(parsed.GetValue(name), parsed));
         return command;
     }
@@ -52,16 +52,20 @@ internal sealed class NewCommand : ICliCommand
 
     private static int CopyBuiltInScenario(string from, string? name)
     {
+        // A built-in scenario's name may include a folder. The full name is tried first, then the name without it.
         var shipped = ShippedScenario.All.FirstOrDefault(scenario => scenario.Name == from || scenario.FileName == from)
             ?? ShippedScenario.All.FirstOrDefault(scenario => Path.GetFileName(scenario.Name) == from);
         if (shipped is null)
         {
+            // Suggest a scenario of a simulation, not an input file of the command "game".
             var closest = ShippedScenario.FindClosestName(from, isGame: false);
             var advice = closest is null ? "see list scenarios" : $"did you mean '{closest}'?";
             throw new InputException($"--from: no built-in scenario is called '{from}'; {advice}");
         }
 
         name ??= Path.GetFileName(shipped.Name);
+
+        // CopyNamed returns the scenario's text with the new name filled in.
         return ValidateName(name)
             ? Save([($"{name}.yaml", shipped.CopyNamed(name))], $"twolayerchain {shipped.Command} {name}.yaml")
             : ExitCodes.BadInput;
@@ -70,6 +74,7 @@ internal sealed class NewCommand : ICliCommand
     /// <summary>Returns whether the name is a valid study name, and prints the errors if it is not.</summary>
     private static bool ValidateName(string name)
     {
+        // The name is valid if the scenario reader accepts the template text with that name in it.
         var read = ScenarioReader.ReadText(ScenarioTemplate.Write(name), $"{name}.yaml");
         ScenarioSource.PrintDiagnostics(read.Scenario is null ? read.Diagnostics : []);
         return read.Scenario is not null;
@@ -77,17 +82,20 @@ internal sealed class NewCommand : ICliCommand
 
     private static int WriteTemplate(string name, bool python, bool csharp)
     {
-        var scenario = $"{name}.yaml";
+        var scenarioFile = $"{name}.yaml";
         if (!ValidateName(name))
         {
             return ExitCodes.BadInput;
         }
 
+        // The C# example is a program of its own that includes the simulator, so it replaces "twolayerchain".
         var command = csharp ? $"dotnet run {name}.cs --" : "twolayerchain";
+
+        // The command line of the Python example, as a YAML list.
         var learningProgram = python ? $"[python, {name}.py]" : null;
         var extraScheme = csharp ? ExampleScheme : null;
         List<(string File, string Text)> files =
-            [(scenario, ScenarioTemplate.Write(name, command, learningProgram, extraScheme))];
+            [(scenarioFile, ScenarioTemplate.Write(name, command, learningProgram, extraScheme))];
         if (python)
         {
             files.Add(($"{name}.py", ReadExample("my_model.py")));
@@ -98,14 +106,15 @@ internal sealed class NewCommand : ICliCommand
             files.Add(($"{name}.cs", ReadExample("my-scheme.cs")));
         }
 
-        return Save(files, $"{command} compare {scenario} --quick");
+        return Save(files, $"{command} compare {scenarioFile} --quick");
     }
 
     /// <summary>Writes the files and the schema, unless one of the files exists.</summary>
     /// <param name="nextCommand">The command to suggest to the user.</param>
     private static int Save(List<(string File, string Text)> files, string nextCommand)
     {
-        if (files.Find(file => File.Exists(file.File)) is { File: { } existing })
+        var existing = files.Select(file => file.File).FirstOrDefault(File.Exists);
+        if (existing is not null)
         {
             throw new InputException($"{existing} exists; give another name");
         }

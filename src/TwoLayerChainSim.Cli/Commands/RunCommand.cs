@@ -7,8 +7,11 @@ internal sealed class RunCommand(Interruption interruption, IExperimentRunner ru
     : ExperimentCommand(interruption, runner)
 {
     public override Command Create() => Create(
-        "run", "Runs one scheme and shows each episode, with means over the replications", "run --scheme flchain",
-        [SharedOptions.Scheme],
-        (scenario, _) => Experiment.CreateSingleScheme(scenario),
-        SharedOptions.CreateFileArgument("Scenario file; without it a small built-in scenario", isRequired: false));
+        name: "run",
+        description: "Runs one scheme and shows each episode, with means over the replications",
+        example: "run --scheme flchain",
+        extraOptions: [SharedOptions.Scheme],
+        createExperiment: (scenario, _) => Experiment.CreateSingleScheme(scenario),
+        file: SharedOptions.CreateFileArgument(
+            "Scenario file; without it a small built-in scenario", isRequired: false));
 }

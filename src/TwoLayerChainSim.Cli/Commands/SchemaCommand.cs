@@ -6,7 +6,8 @@ internal sealed class SchemaCommand : ICliCommand
     public Command Create()
     {
         var command = new CommandWithExample(
-            "schema", "Prints the JSON schema that lets editors complete and check scenarios", "schema", null, []);
+            "schema", "Prints the JSON schema that lets editors complete and check scenarios", example: "schema",
+            argument: null, options: []);
         command.SetAction(_ => Console.Out.Write(ScenarioSchema.ToJson()));
         return command;
     }

@@ -3,7 +3,8 @@ using System.Text.Json.Nodes;
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The command <c>show-config FILE</c>, which prints the effective value and the origin of every scenario key.
+/// The command <c>show-config FILE</c>, which prints the effective value and the origin of every scenario key. It also
+/// prints the config hash, a SHA-256 hash that identifies these values.
 /// </summary>
 internal sealed class ShowConfigCommand : ICliCommand
 {
@@ -12,7 +13,7 @@ internal sealed class ShowConfigCommand : ICliCommand
         var file = SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
         var command = new CommandWithExample(
             "show-config", "Shows every key with its value and origin",
-            "show-config topologies/feng2022.yaml --set attacks.malicious-fraction=0.5",
+            example: "show-config topologies/feng2022.yaml --set attacks.malicious-fraction=0.5",
             file, [SharedOptions.Scheme, .. SharedOptions.ScenarioOptions]);
         command.SetAction(parsed => Show(parsed.GetRequiredValue(file)!, parsed));
         return command;
@@ -40,35 +41,45 @@ internal sealed class ShowConfigCommand : ICliCommand
         return ExitCodes.Done;
     }
 
+    /// <summary>
+    /// Builds the table of all keys. The column "from" says where a value was set, such as a line of the file or an
+    /// option. The column "source" cites the literature behind a value that the user did not set.
+    /// </summary>
     private static ResultTable ToTable(ResolvedScenario scenario)
     {
-        // With a backbone file, these remarks say for each affected key whether the file or the key takes precedence.
+        // A scenario may read its backbone network from a separate file. The remarks say, for each key that describes
+        // the backbone too, whether that file or the key takes precedence.
         var remarks = BackboneFile.DescribeOverriddenKeys(scenario);
         var rows = scenario.Values.SelectMany(resolved => resolved.Value.Faults.Length > 0
             ? CreateFaultRows(resolved)
             : [CreateRow(resolved, remarks.GetValueOrDefault(resolved.Key.Path))]);
-        return new ResultTable("values", "", ["key", "value", "si_value", "from", "source"], [.. rows]);
+        return new ResultTable("values", Title: "", ["key", "value", "si_value", "from", "source"], [.. rows]);
     }
 
     private static ImmutableArray<ResultCell> CreateRow(ResolvedValue resolved, string? remark)
     {
         var key = resolved.Key;
+
+        // A quantity is a number with a unit, such as "20 ms". It is shown in YAML form and again in SI units.
         var isQuantity = key.Kind == KeyKind.Quantity;
         var text = key.IsList || isQuantity ? resolved.Value.Yaml : resolved.Value.Text;
         var siText = isQuantity ? resolved.Value.SiText(key) : null;
 
-        // An environment is a named preset of values. Only presets and defaults have a source to cite.
+        // An environment is a named preset whose values replace the defaults. Its values, like the defaults, cite a
+        // source; a value that the user set does not.
         var origin = resolved.Environment is null ? $"{resolved.Origin}" : "environment";
         var source = resolved.Origin == ValueOrigin.Default ? resolved.Environment?.Source ?? key.Source : "";
         return [key.Path, text, siText, remark is null ? origin : $"{origin}; {remark}", source];
     }
 
-    /// <summary>Returns one row for each entry of a list of faults.</summary>
+    /// <summary>
+    /// Returns one row for each entry of a list of faults, with the same columns as for any other key.
+    /// </summary>
     private static IEnumerable<ImmutableArray<ResultCell>> CreateFaultRows(ResolvedValue resolved) =>
-        resolved.Value.Faults.Select((fault, index) => ImmutableArray.Create<ResultCell>(
-            FormattableString.Invariant($"{resolved.Key.Path}[{index}]"),
-            fault.Yaml,
-            resolved.Value.Items[index],
-            fault.Origin.ToString(),
-            ""));
+        resolved.Value.Faults.Select((fault, index) =>
+        {
+            var key = FormattableString.Invariant($"{resolved.Key.Path}[{index}]");
+            var siText = resolved.Value.Items[index];
+            return ImmutableArray.Create<ResultCell>(key, fault.Yaml, siText, fault.Origin.ToString(), "");
+        });
 }

@@ -7,8 +7,9 @@ internal sealed class StressCommand(Interruption interruption, IExperimentRunner
     : ExperimentCommand(interruption, runner)
 {
     public override Command Create() => Create(
-        "stress", "Sweeps malicious devices and Byzantine MEC nodes: failure of consensus, accuracy, heat maps",
-        "stress topologies/stress-gmuc.yaml --quick",
-        [SharedOptions.Variant],
-        (scenario, _) => Experiment.CreateStress(scenario));
+        name: "stress",
+        description: "Sweeps malicious devices and Byzantine MEC nodes: failure of consensus, accuracy, heat maps",
+        example: "stress topologies/stress-gmuc.yaml --quick",
+        extraOptions: [SharedOptions.Variant],
+        createExperiment: (scenario, _) => Experiment.CreateStress(scenario));
 }

@@ -9,28 +9,29 @@ internal sealed class SweepCommand(Interruption interruption, IExperimentRunner 
 {
     public override Command Create()
     {
+        // In the help texts, "default: key sweep.axes" means that the scenario key of that name applies.
         var axes = SharedOptions.CreateKeyValueOption(
             "--axis", "Key and values to sweep (default: key sweep.axes); repeatable, the first is the x axis",
-            "key=a,b,c");
+            placeholder: "key=a,b,c");
         var metric = SharedOptions.CreateTextOption(
-            "--metric", "Metric to plot (default: key sweep.metrics); metrics.csv has them all", "name");
+            "--metric", "Metric to plot (default: key sweep.metrics); metrics.csv has them all", placeholder: "name");
         string[] metrics = [.. MetricCatalog.RunMetrics.Select(known => known.Name)];
 
         // Former metric names remain valid.
         metric.AcceptOnlyFromAmong([.. metrics, .. RenamedWords.OldNames(metrics)]);
         return Create(
             "sweep", "Runs a scenario for every combination of the given settings",
-            "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis "
+            example: "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis "
                 + "scheme=two-layer,flchain",
-            [axes, metric, SharedOptions.Scheme, SharedOptions.Variant],
-            (scenario, parsed) =>
+            extraOptions: [axes, metric, SharedOptions.Scheme, SharedOptions.Variant],
+            createExperiment: (scenario, parsed) =>
                 Experiment.CreateSweep(scenario, ParseAxes(parsed.GetValue(axes) ?? []), parsed.GetValue(metric)));
     }
 
     /// <summary>Parses the values of <c>--axis</c> and prints their warnings.</summary>
     private static ImmutableArray<Axis> ParseAxes(string[] texts)
     {
-        ImmutableArray<Axis> axes = [.. texts.Select(axis => Axis.Parse(axis, new("--axis")))];
+        ImmutableArray<Axis> axes = [.. texts.Select(text => Axis.Parse(text, origin: new("--axis")))];
         ScenarioSource.PrintDiagnostics([.. axes.SelectMany(axis => axis.Remarks)]);
         return axes;
     }

@@ -13,11 +13,12 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// </remarks>
 internal static class TwinsAction
 {
+    /// <summary>The number of consensus views that a schedule covers.</summary>
     private const int Views = 4;
 
     /// <summary>Runs the schedules on each protocol, prints one row per protocol and returns the exit code.</summary>
-    /// <param name="every">The sampling interval: one schedule in this many is run.</param>
-    public static int Run(string[] protocols, int every, ParseResult parsed, Interruption interruption)
+    /// <param name="samplingInterval">1 to run all schedules, or n to run one schedule in n.</param>
+    public static int Run(string[] protocols, int samplingInterval, ParseResult parsed, Interruption interruption)
     {
         var rows = ImmutableArray.CreateBuilder<ImmutableArray<ResultCell>>();
         var violations = 0L;
@@ -33,12 +34,16 @@ internal static class TwinsAction
             TwinsReport report;
             using (var reporter = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
             {
-                var total = (TwinsSpace.EnumerateSchedules(Views).Count + every - 1) / every;
-                report = new TwinsCampaign(ConsensusCatalog.FindCommittee(protocol)).Run(
-                    Views, every, SharedOptions.GetSettings(parsed).Threads,
-                    new CountedProgress(reporter, total, $"schedules of {protocol}"), interruption.Token);
+                // The number of schedules that will run, rounded up.
+                var total = (TwinsSpace.EnumerateSchedules(Views).Count + samplingInterval - 1) / samplingInterval;
+                var committeeProtocol = ConsensusCatalog.FindCommittee(protocol);
+                report = new TwinsCampaign(committeeProtocol).Run(
+                    Views, samplingInterval, SharedOptions.GetSettings(parsed).Threads,
+                    new CountedProgress(reporter, total, unit: $"schedules of {protocol}"), interruption.Token);
             }
 
+            // Broken counts the schedules with a violation. AllDecided and SomeDecided count those in which all, or
+            // only some, of the correct replicas decided a block.
             violations += report.Broken;
             rows.Add([protocol, report.Schedules, report.AllDecided, report.SomeDecided, report.Broken, report.Events]);
             Console.Error.WriteLine(string.Create(
@@ -52,7 +57,7 @@ internal static class TwinsAction
         }
 
         var table = new ResultTable(
-            "twins", "", ["protocol", "schedules", "all_decided", "some_decided", "violations", "events"],
+            "twins", Title: "", ["protocol", "schedules", "all_decided", "some_decided", "violations", "events"],
             rows.DrainToImmutable());
         TableWriter.Write(table, parsed.GetValue(SharedOptions.Format)!);
         return interruption.ExitCode ?? (violations == 0 ? ExitCodes.Done : ExitCodes.NotAsExpected);

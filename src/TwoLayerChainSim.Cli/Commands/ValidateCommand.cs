@@ -4,8 +4,8 @@ using TwoLayerChainSim.Experiments.Studies.Programs;
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The command <c>validate FILE</c>, which lists a scenario's errors and warnings, and the programs that it would
-/// start.
+/// The command <c>validate FILE</c>, which lists a scenario's errors and warnings. It also names the user's training
+/// programs that running the scenario would start.
 /// </summary>
 internal sealed class ValidateCommand : ICliCommand
 {
@@ -14,7 +14,8 @@ internal sealed class ValidateCommand : ICliCommand
         var file = SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
         var command = new CommandWithExample(
             "validate", "Checks a scenario and lists everything that is wrong with it",
-            "validate topologies/feng2022.yaml", file, [SharedOptions.Scheme, .. SharedOptions.ScenarioOptions]);
+            example: "validate topologies/feng2022.yaml",
+            file, [SharedOptions.Scheme, .. SharedOptions.ScenarioOptions]);
         command.SetAction(parsed => Validate(parsed.GetRequiredValue(file)!, parsed));
         return command;
     }
@@ -22,6 +23,8 @@ internal sealed class ValidateCommand : ICliCommand
     private static int Validate(string file, ParseResult parsed)
     {
         var read = ScenarioSource.Read(file, parsed);
+
+        // The dry run prepares the scenario's studies without running them, and adds the errors that this reveals.
         var result = DryRun.Check(read);
         var table = CreateDiagnosticsTable(result);
         var document = new JsonObject
@@ -31,12 +34,16 @@ internal sealed class ValidateCommand : ICliCommand
             ["config_hash"] = result.Scenario?.ConfigHash,
             ["diagnostics"] = TableWriter.ToJson(table),
         };
-        TableWriter.Write(parsed.GetValue(SharedOptions.Format)!, document, table, () => PrintSummary(file, result));
+        TableWriter.Write(
+            parsed.GetValue(SharedOptions.Format)!, document, csvTable: table,
+            writeText: () => PrintSummary(file, result));
 
-        // The notes go to standard error in every format, as those of the commands that start the programs do.
+        // These notes go to standard error whatever the output format is, as they do when a study runs.
         if (read.Scenario is { } scenario)
         {
-            foreach (var program in ProgramNotice.Describe([scenario, .. ProgramAlternatives.List(scenario)]))
+            // Variants, what-ifs and axes may name other programs than the scenario itself does.
+            var alternatives = ProgramAlternatives.List(scenario);
+            foreach (var program in ProgramNotice.Describe([scenario, .. alternatives]))
             {
                 Console.Error.WriteLine($"note: running this scenario starts {program}");
             }
@@ -50,6 +57,7 @@ internal sealed class ValidateCommand : ICliCommand
         ScenarioSource.PrintDiagnostics(result.Diagnostics);
         if (result.Scenario is { } scenario)
         {
+            // "Keys written" counts the keys that the user set, in the file or with options.
             var written = scenario.Values.Count(value => value.Origin != ValueOrigin.Default);
             var defaults = scenario.Values.Length - written;
             Console.Out.WriteLine($"{file}: valid, {written} keys written, {defaults} defaults");
@@ -58,10 +66,11 @@ internal sealed class ValidateCommand : ICliCommand
 
     private static ResultTable CreateDiagnosticsTable(ScenarioReadResult result) => ResultTable.Of(
         "diagnostics",
-        "",
+        title: "",
         [
             new("severity", item => item.Severity == Severity.Error ? "error" : "warning"),
             new("source", item => item.Origin.Source),
+            // The line is 0 for a value that does not come from a file.
             new("line", item => item.Origin.Line > 0 ? item.Origin.Line : ResultCell.Missing),
             new("column", item => item.Origin.Line > 0 ? item.Origin.Column : ResultCell.Missing),
             new("key", item => item.Key),

@@ -9,13 +9,14 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>why FILE</c>, which shows the critical path of an episode and the changes that would have shortened
 /// it. It can also write a Perfetto trace and an HTML page that animates the episode.
 /// </summary>
+/// <remarks>Each scheme or variant to explain is called a subject. Several subjects can be shown together.</remarks>
 internal sealed class WhyCommand(Interruption interruption) : ICliCommand
 {
     private const int LineWidth = 80;
 
     private static readonly Option<long?> Episode =
         SharedOptions.CreateIntegerOption(
-            "--episode", "The episode to explain, from 1 (default: the longest)", 1, 100_000);
+            "--episode", "The episode to explain, from 1 (default: the longest)", minimum: 1, maximum: 100_000);
 
     private static readonly Option<string?> Play = new("--play")
     {
@@ -26,7 +27,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
 
     private static readonly Option<string?> Trace =
         SharedOptions.CreateTextOption(
-            "--trace", "Write the episode's events as a trace for ui.perfetto.dev", "file.json");
+            "--trace", "Write the episode's events as a trace for ui.perfetto.dev", placeholder: "file.json");
 
     private static readonly Option<string[]> TraceNodes = new("--trace-node")
     {
@@ -40,7 +41,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         var file = SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
         var command = new CommandWithExample(
             "why", "Explains the delay of an episode: what it waited for, and what would have made it shorter",
-            "why topologies/feng2022.yaml --episode 3",
+            example: "why topologies/feng2022.yaml --episode 3",
             file,
             [
                 Episode, SharedOptions.Scheme, SharedOptions.Variant, SharedOptions.Beside, Play, Trace, TraceNodes,
@@ -54,22 +55,25 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
     private int Run(string file, ParseResult parsed)
     {
         // The command explains delays only, so no model is trained.
-        var timingOnly = new ScenarioOverride("learning.mode", "timing-only", "why");
+        var timingOnly = new ScenarioOverride("learning.mode", "timing-only", Option: "why");
         if (ScenarioSource.ReadAndPrintDiagnostics(file, parsed, timingOnly) is not { } scenario)
         {
             return ExitCodes.BadInput;
         }
 
         var subjects = GetSubjects(scenario, parsed);
-        var page = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
+        var playerPath = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
+
+        // Tell the user about any external training program that the scenarios name.
         ProgramNotice.Write(subjects.Select(subject => subject.Scenario));
         var explainers = Array.ConvertAll(subjects, subject => Explainer.Create(subject.Scenario));
         var explanations = new List<Explanation>();
         foreach (var (subject, explainer) in subjects.Zip(explainers))
         {
-            // The first subject determines the episode for all others.
+            // The first subject explains the requested episode, or else its longest. The others explain the episode
+            // with the same number. (Explanation.Episode is the episode's result; its Episode is the number.)
             var episodeNumber =
-                explanations is [var first, ..] ? first.Episode.Episode : (int?)parsed.GetValue(Episode);
+                explanations.Count > 0 ? explanations[0].Episode.Episode : (int?)parsed.GetValue(Episode);
             var explanation =
                 explainer.Explain(episodeNumber, SharedOptions.GetSettings(parsed).Threads, interruption.Token);
             explanations.Add(explanation with { Scheme = subject.Name });
@@ -82,8 +86,9 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
                 path, explainers[0].Trace(explanations[0].Episode, parsed.GetValue(TraceNodes)!, interruption.Token));
         }
 
-        if (page is not null)
+        if (playerPath is not null)
         {
+            // Simulate each explained episode again, and record its events for the animation.
             var recordings = explanations.Select((explanation, i) => explainers[i].Record(
                 subjects[i].Label,
                 explanation.Episode.Episode,
@@ -91,23 +96,24 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
                 EpisodePlayer.MaximumEvents,
                 interruption.Token));
             var html = ReportPage.WritePlayer(new EpisodePlayer([.. recordings]), scenario.Name);
-            Save(Play, page, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
+            Save(Play, playerPath, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
         }
 
         return ExitCodes.Done;
     }
 
     /// <summary>
-    /// Returns the variants (or else the scenario's scheme), followed by the schemes of <c>--beside</c>.
+    /// Returns the subjects: the scenario's variants or, if it has none, its own scheme. The schemes that
+    /// <c>--beside</c> names for comparison follow.
     /// </summary>
     private static Subject[] GetSubjects(ResolvedScenario scenario, ParseResult parsed)
     {
         // --scheme without --variant ignores the variants that the file defines.
         var isOneScheme = parsed.GetValue(SharedOptions.Scheme) is not null
-            && parsed.GetValue(SharedOptions.Variant) is null or [];
+            && (parsed.GetValue(SharedOptions.Variant) is null or []);
         var variants = isOneScheme ? [] : scenario.Settings.Compare.Variants;
         var variantSubjects =
-            variants.Select(variant => new Subject(variant.Name, variant.Name, scenario.WithVariant(variant)));
+            variants.Select(variant => new Subject(variant.Name, Label: variant.Name, scenario.WithVariant(variant)));
         var besideSubjects = parsed.GetValue(SharedOptions.Beside)!.Distinct()
             .Select(scheme => scenario.Changed(new ScenarioOverride("scheme", scheme, SharedOptions.Beside.Name)))
             .Select(CreateSchemeSubject);
@@ -152,7 +158,10 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             format, document, ExplanationText.CreatePathTable(explanations), () => Console.Out.WriteLine(text));
     }
 
-    /// <summary>Wraps the lines of an explanation, and indents continuation lines by the width of the margin.</summary>
+    /// <summary>
+    /// Wraps the lines of an explanation. Each line has a prefix with a time (its margin) and a text (its words).
+    /// Continuation lines get spaces in place of the prefix.
+    /// </summary>
     private static IEnumerable<string> WrapLines(Explanation explanation)
     {
         foreach (var line in ExplanationText.CreateLines(explanation))
@@ -176,6 +185,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
 
     private static void WriteTrace(string path, CausalTrace trace)
     {
+        // A span is one timed activity in the trace. The trace drops spans when there are too many.
         if (trace.LeftOut > 0)
         {
             Console.Error.WriteLine(string.Create(
@@ -186,6 +196,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         Save(Trace, path, stream => PerfettoTrace.Write(stream, trace));
     }
 
+    /// <summary>Writes a file and prints its path. An error message names the option that asked for the file.</summary>
     private static void Save(Option option, string path, Action<Stream> write)
     {
         try

@@ -4,7 +4,8 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>
-/// The notice that names a scenario's learning programs before they start: running a scenario runs its author's code.
+/// The notice that names the external training programs of scenarios before they start. The user should know about
+/// them, because running such a scenario executes code that the scenario's author chose.
 /// </summary>
 internal static class ProgramNotice
 {
@@ -17,13 +18,16 @@ internal static class ProgramNotice
         }
     }
 
-    /// <summary>Returns the command, the folder and the place in the scenario of each distinct program.</summary>
+    /// <summary>
+    /// Describes each distinct program: its command line, its working folder, and where the key that names it was set.
+    /// </summary>
     public static IEnumerable<string> Describe(IEnumerable<ResolvedScenario> scenarios)
     {
         var withProgram = scenarios.Where(scenario => !scenario.Settings.World.Learning.Program.IsNone);
         var described = new HashSet<ProgramCommand>();
         foreach (var scenario in withProgram.DistinctBy(scenario => scenario.Settings.World.Learning.Program))
         {
+            // Different settings can resolve to the same command and folder, so duplicates are removed a second time.
             var command = ProgramLocator.Locate(scenario);
             var origin = scenario[ProgramRecord.ProgramKey].Origin;
             if (described.Add(command))

@@ -3,7 +3,8 @@ namespace TwoLayerChainSim.Cli.Output;
 /// <summary>The progress display on standard error.</summary>
 /// <remarks>
 /// In live mode (the default on a terminal), one line is rewritten in place with carriage returns and spaces, without
-/// escape codes. In plain mode, a line is written after 10 s and then once a minute.
+/// escape codes. In plain mode, a line is written after 10 s and then once a minute. The mode <c>auto</c> is live if
+/// the writer can rewrite a line, and plain otherwise.
 /// </remarks>
 internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposable
 {
@@ -19,6 +20,8 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
 
     /// <summary>The function that returns the terminal width in live mode; null in the other modes.</summary>
     private readonly Func<int>? _getTerminalWidth;
+
+    /// <summary>The timer that refreshes the display; null if progress is off.</summary>
     private readonly ITimer? _timer;
     private ExperimentProgress _latest;
 
@@ -51,12 +54,12 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         }
     }
 
-    /// <summary>Creates a reporter that writes to standard error, in a mode of <c>--progress</c>.</summary>
+    /// <summary>Creates a reporter that writes to standard error. The mode is the value of <c>--progress</c>.</summary>
     public static ProgressReporter OnStandardError(string mode)
     {
         var canRewriteLines = !Console.IsErrorRedirected && Environment.GetEnvironmentVariable("TERM") != "dumb";
-        Func<int>? columns = canRewriteLines ? () => Console.WindowWidth : null;
-        return new ProgressReporter(mode, Console.Error, columns, TimeProvider.System);
+        Func<int>? getTerminalWidth = canRewriteLines ? () => Console.WindowWidth : null;
+        return new ProgressReporter(mode, Console.Error, getTerminalWidth, TimeProvider.System);
     }
 
     public void Report(ExperimentProgress value)
@@ -97,10 +100,9 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         _timer?.Dispose();
         lock (_lock)
         {
-            if (_getTerminalWidth is not null && !_isDisposed)
+            if (!_isDisposed)
             {
-                Rewrite(string.Empty);
-                _writer.Write('\r');
+                EraseLiveLine();
             }
 
             _isDisposed = true;
@@ -109,13 +111,18 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
 
     private void WriteAboveProgress(string text)
     {
+        EraseLiveLine();
+        _writer.WriteLine(text);
+    }
+
+    /// <summary>In live mode, blanks the progress line and moves the cursor to its start.</summary>
+    private void EraseLiveLine()
+    {
         if (_getTerminalWidth is not null)
         {
             Rewrite(string.Empty);
             _writer.Write('\r');
         }
-
-        _writer.WriteLine(text);
     }
 
     private void Show()
@@ -164,6 +171,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         var left = "time left unknown";
         if (done > 0)
         {
+            // Both counts are doubles. At a constant rate, time left = time spent * (total - done) / done.
             var timeLeft = _clock.GetElapsedTime(_workStart!.Value) * Math.Max(0, (total / done) - 1);
             left = $"about {FormatDuration(timeLeft)} left";
         }

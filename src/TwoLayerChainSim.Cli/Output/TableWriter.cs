@@ -38,8 +38,10 @@ internal static class TableWriter
         }
     }
 
-    /// <summary>Writes a table in a format of <see cref="SharedOptions.Format"/>.</summary>
-    /// <param name="textTables">The tables that replace the table in the text format, or null to keep it.</param>
+    /// <summary>Writes a table in the given format: <c>json</c>, <c>csv</c>, or otherwise text.</summary>
+    /// <param name="textTables">
+    /// Other tables to print instead of <paramref name="table"/> if the format is text; null to print the table itself.
+    /// </param>
     public static void Write(ResultTable table, string format, IEnumerable<ResultTable>? textTables = null) =>
         Write(format, ToJson(table), table, () => WriteAsText(textTables ?? [table]));
 
