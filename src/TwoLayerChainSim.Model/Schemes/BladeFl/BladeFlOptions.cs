@@ -2,8 +2,9 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>The settings of BLADE-FL (Ma et al. 2022), in which every client (device) both trains and mines.</summary>
 /// <remarks>
-/// Each setting states its description, source and range. "[P]" marks an assumption of this project: the paper gives
-/// neither prices nor a peer graph. Its symbol t_B is the block time.
+/// A smart contract picks the clients by their bids and pays them from the deposit of the task's publisher. The paper
+/// gives neither prices nor a peer graph. Its symbol t_B is the block time. In a mining race, all clients try to find
+/// the next block; the race forks if a second client finds one before the first block has reached it.
 /// </remarks>
 public sealed record BladeFlOptions
 {

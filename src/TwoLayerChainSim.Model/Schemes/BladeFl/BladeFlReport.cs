@@ -5,9 +5,13 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 /// <param name="IsMinerMalicious">True if a malicious client mined the block.</param>
 internal sealed record BladeFlReport(double DepositLeft, bool IsMinerMalicious)
 {
-    /// <summary>The scheme's metrics: name, unit ("1" for none), description and value of each.</summary>
+    /// <summary>
+    /// The scheme's metrics: name, unit ("1" for none), description and value of each. An episode's report holds this
+    /// record in <see cref="EpisodeReport.Own"/>.
+    /// </summary>
     public static SchemeMetrics Rows { get; } = new(
-        "Contract and mining",
+        Title: "Contract and mining",
+        Shown:
         [
             Metrics.Aggregated,
             Metrics.Payment,
@@ -23,7 +27,8 @@ internal sealed record BladeFlReport(double DepositLeft, bool IsMinerMalicious)
                 IsShare = true,
             },
         ],
-        []);
+        Others: []);
 
+    /// <summary>The episode's one block, counted as 1 or 0, so that the mean over episodes is a share.</summary>
     private int MaliciousBlocks => IsMinerMalicious ? 1 : 0;
 }

@@ -14,16 +14,17 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     /// <summary>For each update, the number of clients that do not have it yet.</summary>
     private readonly Dictionary<int, int> _missing = [];
 
-    /// <summary>Spreads one client's update. Completes when every client has it.</summary>
+    /// <summary>Spreads the update of the client <paramref name="from"/>. Completes when every client has it.</summary>
     public async Task Spread(int from)
     {
         var done = new Completion(world.Simulator);
         _missing[from] = _clients.Count;
         _clients[from].Expected.Add(from);
-        Receive(from, from, done);
+        Receive(client: from, update: from, done);
         await done;
     }
 
+    /// <summary>Gives an update to a client, which then starts to pass it on to its peers.</summary>
     private void Receive(int client, int update, Completion done)
     {
         _clients[client].Held.Add((update, done));
@@ -42,6 +43,7 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     private async Task Send(int client)
     {
         var sender = _clients[client];
+        // Several updates that arrive at one instant may each spawn this method; only the first call sends.
         if (sender.IsSending)
         {
             return;
@@ -54,6 +56,8 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
             episode.Traffic.UplinkBits += episode.UpdateBits;
             await world.Cellular.Upload(client, station, episode.UpdateBits);
             var destination = ChooseStation(peer);
+
+            // The message travels on by itself, while the client already uploads the next one.
             _ = world.Simulator.Spawn(async () =>
             {
                 await episode.SendBetweenMecNodes(station, destination, episode.UpdateBits);
@@ -65,15 +69,17 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         sender.IsSending = false;
     }
 
-    /// <summary>Chooses the next peer and update to send to it; returns null if the peers lack nothing.</summary>
+    /// <summary>Chooses the next peer and the update to send to it; returns null if the peers lack nothing.</summary>
     private (int Peer, int Update, Completion Done)? TakeNextMessage(Client sender)
     {
-        foreach (var i in Enumerable.Range(0, sender.Peers.Length).OrderBy(i => sender.Offered[i]))
+        var leastOfferedFirst = Enumerable.Range(0, sender.Peers.Length).OrderBy(i => sender.Offered[i]);
+        foreach (var i in leastOfferedFirst)
         {
             while (sender.Offered[i] < sender.Held.Count)
             {
                 var (update, done) = sender.Held[sender.Offered[i]++];
-                if (_clients[sender.Peers[i]].Expected.Add(update))
+                var isNewToPeer = _clients[sender.Peers[i]].Expected.Add(update);
+                if (isNewToPeer)
                 {
                     return (sender.Peers[i], update, done);
                 }
@@ -84,8 +90,8 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     }
 
     /// <summary>
-    /// Returns the base station that a client uses. If its own MEC node malfunctions, which signatures reveal, it uses
-    /// the nearest working one in reach, if there is any.
+    /// Returns the base station that a client uses. Failed signature checks tell a client that its own MEC node
+    /// malfunctions; it then uses the nearest working one in reach, if there is any.
     /// </summary>
     private int ChooseStation(int client)
     {
@@ -100,7 +106,8 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         public ImmutableArray<int> Peers => peers;
 
         /// <summary>
-        /// For each peer, the number of leading items of <see cref="Held"/> that it has been offered.
+        /// For each peer, the number of updates at the start of <see cref="Held"/> that it has been offered: they were
+        /// sent to it, or skipped because it already expected them.
         /// </summary>
         public int[] Offered { get; } = new int[peers.Length];
 

@@ -21,10 +21,11 @@ internal sealed class PeerGraph
         _peers = clients.ToDictionary(client => client, _ => new SortedSet<int>());
         var stream = world.Streams.Stream("peers", GetStableId(clients.FirstOrDefault()), episode);
         int[] ring = [.. clients];
-        for (var links = 0; links < peers; links += 2)
+        for (var peersSoFar = 0; peersSoFar < peers; peersSoFar += 2)
         {
             stream.Shuffle<int>(ring);
-            var step = links + 1 < peers ? 1 : 2;
+            var isFullRing = peersSoFar + 2 <= peers;
+            var step = isFullRing ? 1 : 2;
             for (var i = 0; i + step <= ring.Length; i += step)
             {
                 var next = ring[(i + 1) % ring.Length];
@@ -44,6 +45,7 @@ internal sealed class PeerGraph
     /// Draws the time that a block takes from its miner to each client, along paths with the fewest hops. A hop costs
     /// the backbone delay plus the airtime of upload and download at 1 bit/s/Hz.
     /// </summary>
+    /// <param name="finder">The client that mined the block.</param>
     public IReadOnlyDictionary<int, SimDuration> SampleBlockDelays(int finder, long sizeBits)
     {
         var times = new Dictionary<int, SimDuration> { [finder] = SimDuration.Zero };
@@ -51,6 +53,8 @@ internal sealed class PeerGraph
         var airtime =
             SimDuration.FromSeconds((sizeBits / radio.UplinkBandwidthHz) + (sizeBits / radio.DownlinkBandwidthHz));
         var stream = _world.Streams.Stream("block-to-peers", GetStableId(finder), _episode);
+
+        // Search the graph breadth first, starting at the miner.
         var holders = new Queue<int>([finder]);
         while (holders.TryDequeue(out var from))
         {
@@ -67,5 +71,6 @@ internal sealed class PeerGraph
 
     private int GetBackboneNode(int client) => _world.BackboneNode(_world.CellOf(client));
 
+    /// <summary>Returns the number that names a device's random streams.</summary>
     private long GetStableId(int device) => _world.Topology.Devices[device].StableId;
 }

@@ -19,17 +19,17 @@ public static class ResourceSplit
 
     /// <summary>
     /// Returns the number of rounds that minimises the final loss if all time not spent on mining is spent on training:
-    /// K = T / sqrt(β² + αβx).
+    /// K = T_sum / sqrt(t_B² + t_T t_B x).
     /// </summary>
     /// <remarks>
-    /// Ma et al. do not print their closed form. This one is derived from the convergence bound of Wang et al. 2019
-    /// (JSAC 37(6)).
+    /// Ma et al. do not state their own formula in the paper. This one is derived from the convergence bound of
+    /// Wang et al. 2019 (JSAC 37(6)).
     /// </remarks>
-    /// <param name="total">The task's total time T.</param>
-    /// <param name="epoch">The time α of one epoch.</param>
-    /// <param name="block">The time β to mine a block.</param>
+    /// <param name="total">The task's total time T_sum.</param>
+    /// <param name="epoch">The time t_T of one epoch.</param>
+    /// <param name="block">The time t_B to mine a block.</param>
     /// <param name="gain">
-    /// The ratio x of an epoch's progress to the loss that it adds as local models drift apart; ηφ/c in that bound.
+    /// The ratio x of an epoch's progress to the loss that the epoch adds because local models drift apart.
     /// </param>
     public static double BestRounds(double total, double epoch, double block, double gain) =>
         total / Math.Sqrt((block * block) + (epoch * block * gain));

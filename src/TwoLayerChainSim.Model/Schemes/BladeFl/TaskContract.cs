@@ -21,7 +21,10 @@ internal sealed class TaskContract
     private readonly TokenLedger _books = new();
     private readonly TokenAudit _audit = new();
 
-    /// <summary>Number of journal entries that need no further recording in a block.</summary>
+    /// <summary>
+    /// The index of the first transfer in the token ledger's journal that the next block must record. Earlier ones are
+    /// already in a block, or are the initial minting, which no block records.
+    /// </summary>
     private int _recorded;
 
     /// <summary>Creates the contract with its deposit, and gives every device the tokens for one stake.</summary>
@@ -32,6 +35,7 @@ internal sealed class TaskContract
         _options = options;
         _stake = Tokens.FromTokens(options.Stake);
 
+        // The accounts call the task's publisher its requestor.
         var publisher = new Account(AccountOwner.Requestor, task.Index);
         var deposit = Tokens.FromTokens(options.Deposit);
         _books.Mint(publisher, deposit);
@@ -52,11 +56,14 @@ internal sealed class TaskContract
 
     private Account Contract => new(AccountOwner.Contract, _task.Index);
 
-    /// <summary>Takes a stake from every device that can afford one, selects the best, and refunds the rest.</summary>
-    /// <returns>The selected clients, ascending.</returns>
+    /// <summary>
+    /// Takes a stake from every device that can afford one, selects the best bidders, and refunds the others.
+    /// </summary>
+    /// <returns>The device numbers of the selected clients, ascending.</returns>
     public ImmutableArray<int> SelectClients(IEnumerable<int> devices)
     {
-        int[] bidders = [.. devices.Where(device => !(_books.Balance(GetAccount(device)) < _stake))];
+        bool CanAffordStake(int device) => !(_books.Balance(GetAccount(device)) < _stake);
+        int[] bidders = [.. devices.Where(CanAffordStake)];
         foreach (var bidder in bidders)
         {
             Transfer(GetAccount(bidder), Contract, _stake);
@@ -96,7 +103,9 @@ internal sealed class TaskContract
         ];
     }
 
-    /// <summary>Audits the accounts and returns the transfers since the last block as entries for the next.</summary>
+    /// <summary>
+    /// Audits the accounts, and returns the transfers since the last block as entries for the next block.
+    /// </summary>
     public ImmutableArray<Transaction> TakeNewEntries()
     {
         var problem = _audit.Problem(_books);
@@ -109,7 +118,10 @@ internal sealed class TaskContract
 
     private static Account GetAccount(int device) => new(AccountOwner.Device, device);
 
-    /// <summary>Returns a client's cost of training on one sample, which is also its asking price.</summary>
+    /// <summary>
+    /// Returns a client's cost of training on one sample, which is also its asking price. It is uniform between 0.5 and
+    /// 1.5 times the configured mean. Every call restarts the random stream, so a client's cost never changes.
+    /// </summary>
     private double GetSampleCost(int device) => _options.SampleCost
         * (0.5 + _world.Streams.Stream("training-cost", _world.Topology.Devices[device].StableId).NextDouble());
 
