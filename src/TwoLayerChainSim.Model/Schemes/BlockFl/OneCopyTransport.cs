@@ -27,10 +27,15 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         _world = world;
         _devices = devices;
         _traffic = traffic;
+
+        // A MEC node's time to relay a message is a multiple of the processing time, which is given in time units t.
         _serviceTime = world.Units(world.Options.Chain.ProcessingUnits * world.Options.Chain.RelayProcessing);
         _relays = RelayTransport.CreateRelays(world);
     }
 
+    /// <summary>
+    /// Uploads a message, lets the sender's MEC node process it, and forwards it to the receivers' cells.
+    /// </summary>
     public void Transmit(in Transmission transmission)
     {
         var from = _devices[transmission.From];
@@ -63,6 +68,7 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         }
         else if (cell == CellularNetwork.Nowhere)
         {
+            // These receivers are attached to no base station.
             Lose(arrivals.Values);
         }
         else
@@ -96,7 +102,12 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         }
     }
 
-    /// <summary>Queues a message at a MEC node's processor and continues when it has been processed.</summary>
-    private void Serve(int cell, Action served) =>
-        _world.Simulator.After(_relays[cell].Enter(_serviceTime) - _world.Simulator.Now, served);
+    /// <summary>
+    /// Queues a message at a MEC node's processor, and calls <paramref name="served"/> when it is processed.
+    /// </summary>
+    private void Serve(int cell, Action served)
+    {
+        var processedAt = _relays[cell].Enter(_serviceTime);
+        _world.Simulator.After(processedAt - _world.Simulator.Now, served);
+    }
 }
