@@ -4,8 +4,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The application of a replica that has computed the next block itself. It proposes that block, and accepts a leader's
-/// proposal only if it is the same block apart from the time stamp.
+/// The application (the source and validator of proposals) of a replica that has computed the next block itself. It
+/// proposes that block, and accepts a leader's proposal only if it is the same block apart from the time stamp.
 /// </summary>
 /// <param name="own">The proposal that this replica computed.</param>
 /// <param name="onReceived">Called whenever the replica validates a leader's proposal; may be null.</param>
@@ -16,6 +16,8 @@ internal sealed class AgreedProposal(Proposal own, Action? onReceived = null) : 
     public bool IsValid(int height, Proposal proposal)
     {
         onReceived?.Invoke();
+
+        // A proposal's value is the digest of its block's header.
         if (proposal.Value == own.Value)
         {
             return true;
@@ -31,6 +33,7 @@ internal sealed class AgreedProposal(Proposal own, Action? onReceived = null) : 
 /// <summary>Conversions from ledger blocks to the proposals on which consensus protocols decide.</summary>
 internal static class BlockProposals
 {
+    /// <summary>The amount by which <see cref="CreateVariant"/> shifts a block's time stamp.</summary>
     private const long VariantNanoseconds = 1;
 
     /// <summary>Wraps a block as a proposal whose value is the digest of its header.</summary>

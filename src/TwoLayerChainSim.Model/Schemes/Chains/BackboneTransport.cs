@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nodes) : ICommitteeTransport
 {
     /// <summary>
-    /// True if a broadcast goes first to the member after the sender and then on around the committee, so that the next
-    /// leader gets the block early. Default false.
+    /// True if a broadcast is sent in cyclic order of replica index, starting after the sender. Leaders rotate in that
+    /// order, so the next leader gets the block early. Default false: in the order of the list of receivers.
     /// </summary>
     public bool IsNextFirst { get; init; }
 
@@ -23,6 +23,8 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
         for (var sent = 0; sent < count; sent++)
         {
             var i = (first + sent) % count;
+
+            // The arrival names the event handler, and its token, that deliver the message to this receiver.
             var arrival = transmission.ArrivalAt(i);
             Send(transmission.From, transmission.Receivers[i], transmission.SizeBits, arrival.Sink, arrival.Token);
         }
@@ -36,6 +38,7 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
             return 0;
         }
 
+        // Receivers are in ascending order. Find the first one after the sender, or wrap around to the start.
         var first = 0;
         while (first < transmission.Receivers.Length && transmission.Receivers[first] < transmission.From)
         {
@@ -46,7 +49,8 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
     }
 
     /// <summary>
-    /// Sends data between two members, given by replica index; see <see cref="BackboneNetwork.Send"/>.
+    /// Sends data between two members, given by replica index. On arrival, the simulator calls <paramref name="done"/>
+    /// with <paramref name="token"/>.
     /// </summary>
     protected void Send(int from, int to, long sizeBits, IEventHandler done, long token) =>
         backbone.Send(nodes[from], nodes[to], sizeBits, done, token);

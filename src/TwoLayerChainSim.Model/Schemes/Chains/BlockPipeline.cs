@@ -3,8 +3,9 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The feeder of a chained (pipelined) consensus protocol such as chained HotStuff, which decides many blocks in one
-/// long run. A block joins the current run if it can; otherwise it waits for that run to end.
+/// Feeds a chain's blocks to a chained (pipelined) consensus protocol such as chained HotStuff. Such a protocol decides
+/// many blocks in one long consensus run (<see cref="ChainedRun"/>). A block joins the current run if it has the same
+/// faults and a similar timeout; otherwise it waits for that run to end and starts another.
 /// </summary>
 /// <param name="proposeNext">
 /// Asks the chain for its next block. If one is due, the chain calls <see cref="Decide"/> synchronously.
@@ -17,7 +18,10 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
     /// <summary>True from a leader's request for a block until the chain supplies one or declines.</summary>
     private bool _isLeaderAsking;
 
-    /// <summary>True while a block waits for the current run to end, or is being decided alone.</summary>
+    /// <summary>
+    /// True while the pipeline accepts no further block, because one waits for the current run to end or is being
+    /// decided in a run of its own.
+    /// </summary>
     private bool _isReserved;
 
     /// <summary>
@@ -28,6 +32,7 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
     private ChainedRun? ActiveRun => _run is { Ended.IsCompleted: false } ? _run : null;
 
     /// <summary>Decides on a single block in a consensus run of its own.</summary>
+    /// <param name="wiring">The committee's members, each with its version of the block, and their links.</param>
     public static async Task<BlockOutcome> DecideAlone(
         Simulator simulator, CommitteeOptions options, CommitteeWiring wiring)
     {
@@ -52,6 +57,7 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
             await current.Ended;
         }
 
+        // An attacked block keeps the pipeline reserved until it is decided. Any other block releases it now.
         _isReserved = isAttacked;
         if (isAttacked)
         {
@@ -75,6 +81,9 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
     private void AskForBlock()
     {
         _isLeaderAsking = true;
+
+        // If the chain has a block, proposeNext reaches Decide before it returns. The rest of that task runs as a
+        // simulated process.
         var deciding = proposeNext();
         simulator.Spawn(() => deciding);
 

@@ -15,7 +15,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
 {
     private readonly List<BlockInFlight> _blocks = [];
-    private SimDuration _blockTimeAtLastChange;
+    private SimDuration _blockSecondsAtLastChange;
     private SimTime _lastChange;
     private Completion? _lastBlockEnded;
 
@@ -26,12 +26,15 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
 
     public bool HasRoom => _blocks.Count < window;
 
-    /// <summary>The chain's busy time so far. Time at half of <see cref="Full"/> counts half.</summary>
-    public SimDuration BusyTime => new(BlockTime.Nanoseconds / full);
+    /// <summary>
+    /// The chain's busy time so far, weighted by its load: a second in which half of <see cref="Full"/> blocks are in
+    /// flight counts as half a second.
+    /// </summary>
+    public SimDuration BusyTime => new(BlockSeconds.Nanoseconds / full);
 
     /// <summary>The integral over time of the number of blocks in flight, capped at <see cref="Full"/>.</summary>
-    private SimDuration BlockTime =>
-        _blockTimeAtLastChange + ((simulator.Now - _lastChange) * Math.Min(full, _blocks.Count));
+    private SimDuration BlockSeconds =>
+        _blockSecondsAtLastChange + ((simulator.Now - _lastChange) * Math.Min(full, _blocks.Count));
 
     /// <summary>The parent for the next block; null if that is the last appended block.</summary>
     private BlockInFlight? Tip => _blocks.FindLast(block => !block.IsOrphaned);
@@ -54,21 +57,22 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
         _blocks.Remove(inFlight);
     }
 
+    /// <summary>Brings the integral up to date; call it before the number of blocks changes.</summary>
     private void CountTime()
     {
-        _blockTimeAtLastChange = BlockTime;
+        _blockSecondsAtLastChange = BlockSeconds;
         _lastChange = simulator.Now;
     }
 }
 
 /// <summary>A block that has been proposed but not yet appended or lost.</summary>
-/// <param name="parent">The in-flight block that it names; null if it names the last appended block.</param>
+/// <param name="parent">Its predecessor, if that is still in flight; null if it is the last appended block.</param>
 /// <param name="previousEnded">The end signal of the block proposed before it; null if that has already ended.</param>
 /// <param name="ended">The signal that this block has been appended or lost.</param>
 internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousEnded, Completion ended)
 {
     private BlockInFlight? _parent = parent;
-    private bool _isLost;
+    private bool _isLostOrChanged;
 
     public Completion Ended => ended;
 
@@ -79,9 +83,9 @@ internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousE
     public Block? Parent => _parent?.Proposed;
 
     /// <summary>True if this block or an ancestor was lost, or was decided with other content than proposed.</summary>
-    public bool IsOrphaned => _isLost || _parent is { IsOrphaned: true };
+    public bool IsOrphaned => _isLostOrChanged || _parent is { IsOrphaned: true };
 
-    /// <summary>Waits until all earlier blocks have ended, so that blocks are appended in order.</summary>
+    /// <summary>Waits until all earlier blocks have ended, so that blocks are appended in the order proposed.</summary>
     /// <returns>False if this block is orphaned and cannot be appended.</returns>
     public async Task<bool> WaitForTurn()
     {
@@ -93,11 +97,11 @@ internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousE
         return !IsOrphaned;
     }
 
-    /// <summary>Records the result and releases the next block.</summary>
+    /// <summary>Records the result, and lets the next block return from <see cref="WaitForTurn"/>.</summary>
     /// <param name="block">The block that was appended, or null if none was.</param>
     public void End(Block? block)
     {
-        _isLost = block is null || block.Header != Proposed!.Header;
+        _isLostOrChanged = block is null || block.Header != Proposed!.Header;
         _parent = null;
         ended.Complete();
     }

@@ -10,7 +10,10 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 internal sealed record DecisionRequest
 {
-    /// <summary>The layer of the chain, by which faults are targeted. A scheme's only chain counts as global.</summary>
+    /// <summary>
+    /// The layer (local or global), by which faults select their target. In a scheme with one chain, that chain counts
+    /// as global.
+    /// </summary>
     public required ChainLayers Layer { get; init; }
 
     /// <summary>The block's entry in a window of concurrent blocks; null if blocks are decided one at a time.</summary>
@@ -37,13 +40,19 @@ internal sealed record DecisionRequest
     /// <summary>The client that requested the block and waits for replies. Optional.</summary>
     public ChainClient? Client { get; init; }
 
-    /// <summary>Builds the proposal of a malicious coalition for a given attack strength.</summary>
+    /// <summary>
+    /// Builds the poisoned block that colluding malicious members propose, for a given attack strength.
+    /// </summary>
     public required Func<double, Proposal> Poisoned { get; init; }
 
-    /// <summary>One member's record of the votes, which names the culprits if the decision stalls. Optional.</summary>
+    /// <summary>
+    /// One member's log of the votes that it saw, from which it blames members if the decision fails. Optional.
+    /// </summary>
     public VoteRecord? Votes { get; init; }
 
-    /// <summary>The entries submitted for this block. The audit compares the decided block with them.</summary>
+    /// <summary>
+    /// The entries that nodes submitted for this block. The audit compares the decided block with them.
+    /// </summary>
     public required ImmutableArray<RelayedEntry> Relayed { get; init; }
 
     /// <summary>The MEC nodes that store the block. Default none.</summary>
@@ -51,8 +60,8 @@ internal sealed record DecisionRequest
 }
 
 /// <summary>
-/// A blockchain in the simulation. It runs the consensus on each block, counts the traffic, energy and losses,
-/// remembers the certifying committees, and audits each block as it is appended.
+/// A blockchain in the simulation. It runs the consensus on each block, counts the traffic, the energy and the blocks
+/// that fail, remembers the certifying committees, and audits each block as it is appended.
 /// </summary>
 /// <remarks>
 /// Ledgers identify MEC nodes and devices by one node number: the MEC nodes come first, then the devices.
@@ -71,6 +80,7 @@ internal class Chain(SimulatedWorld world, string name)
 
     /// <summary>Builds a block on top of the last appended one, with the current time.</summary>
     /// <param name="proposer">The node number of the proposer.</param>
+    /// <param name="entries">Lists of entries, which the block holds one after the other.</param>
     public Block Propose(int proposer, params ImmutableArray<Transaction>[] entries) =>
         ProposeAfter(null, proposer, entries);
 
@@ -84,102 +94,116 @@ internal class Chain(SimulatedWorld world, string name)
     /// The block with its certificate. Null if the committee reached no decision, or if the block is orphaned because
     /// its parent did not make it onto the chain.
     /// </returns>
-    public async Task<Block?> Decide(Episode episode, DecisionRequest ballot)
+    public async Task<Block?> Decide(Episode episode, DecisionRequest request)
     {
+        // The checkers are the nodes' workers that check a block's entries. By default that takes no time.
         if (world.Checkers.AreUsed)
         {
-            ballot = AddEntryChecks(ballot);
+            request = AddEntryChecks(request);
         }
 
         // Run the consensus with the scenario's faults.
-        var members = world.Options.Chain.WithStakes(ballot.Members);
-        var wiring = ApplyFaults(episode, ballot, members);
-        var (run, height, outcome) = await RunConsensus(ballot, wiring, members);
-        CountCosts(episode, ballot, wiring, outcome);
+        var members = world.Options.Chain.WithStakes(request.Members);
+        var wiring = ApplyFaults(episode, request, members);
+        var (run, height, outcome) = await RunConsensus(request, wiring, members);
+        CountCosts(episode, request, wiring, outcome);
         if (outcome.Status != ConsensusStatus.Decided)
         {
-            // An orphaned block is proposed again, so it does not count as lost.
-            var isOrphaned = ballot.InFlight is { } undecided && !await undecided.WaitForTurn();
-            return isOrphaned ? null : RecordFailure(episode, ballot, wiring, run, outcome);
+            // Wait until the earlier blocks have ended. If this block is orphaned by then, it is proposed again and
+            // does not count as lost.
+            var isOrphaned = request.InFlight is { } undecided && !await undecided.WaitForTurn();
+            return isOrphaned ? null : RecordFailure(episode, request, wiring, run, outcome);
         }
 
-        if (ballot.Layer == ChainLayers.Global)
+        if (request.Layer == ChainLayers.Global)
         {
             episode.Counts = episode.Counts with
             {
-                Decided = DecisionTimes.Of(outcome, ballot.Options.FirstLeader, run.Committee.Quorum, ballot.Client),
+                Decided = DecisionTimes.Of(outcome, request.Options.FirstLeader, run.Committee.Quorum, request.Client),
             };
         }
 
         // Store the block, and append it after all earlier ones.
-        await episode.Store(ballot.StoredAt);
-        if (ballot.InFlight is { } decided && !await decided.WaitForTurn())
+        await episode.Store(request.StoredAt);
+        if (request.InFlight is { } decided && !await decided.WaitForTurn())
         {
             return null;
         }
 
         var block = (Block)outcome.Decisions[0].Proposal.Content!;
         var certified = block with { Certificate = run.Certify(height) };
-        return Append(certified, run.Committee, ballot.Relayed, ballot.FurtherCheck);
+        return Append(certified, run.Committee, request.Relayed, request.FurtherCheck);
     }
 
-    /// <summary>Makes each member check the block's entries once, and extends the timeouts for that.</summary>
-    private DecisionRequest AddEntryChecks(DecisionRequest ballot)
+    /// <summary>
+    /// Makes each member check the block's entries once, and extends the timeouts by twice the slowest member's time
+    /// for that.
+    /// </summary>
+    private DecisionRequest AddEntryChecks(DecisionRequest request)
     {
-        CommitteeMember[] members = [.. ballot.Members];
+        CommitteeMember[] members = [.. request.Members];
         var block = (Block)members[0].Application.Propose(height: 0).Content!;
-        double CountWork(CommitteeMember member) => block.Transactions.Length * member.ProcessingFactor;
+
+        // A slower member is modelled as one that has proportionally more entries to check.
+        double ScaleEntries(CommitteeMember member) => block.Transactions.Length * member.ProcessingFactor;
 
         var slowestCheck = members.Max(
-            member => world.Checkers.Backlog(member.Node) + world.Checkers.GetCheckTime(CountWork(member)));
+            member => world.Checkers.Backlog(member.Node) + world.Checkers.GetCheckTime(ScaleEntries(member)));
         var checkedAt = new SimTime?[members.Length];
-        return ballot with
+        return request with
         {
             Members = members.Select((member, i) => member with
             {
-                StartValidation = _ => checkedAt[i] ??= world.Checkers.Check(member.Node, CountWork(member)),
+                StartValidation = _ => checkedAt[i] ??= world.Checkers.Check(member.Node, ScaleEntries(member)),
             }),
-            Options = world.Options.Chain.ExtendTimeouts(ballot.Options, slowestCheck * 2),
+            Options = world.Options.Chain.ExtendTimeouts(request.Options, slowestCheck * 2),
         };
     }
 
     /// <summary>Returns the committee and its links with the faults that are active during this decision.</summary>
     private CommitteeWiring ApplyFaults(
-        Episode episode, DecisionRequest ballot, ImmutableArray<CommitteeMember> members)
+        Episode episode, DecisionRequest request, ImmutableArray<CommitteeMember> members)
     {
         var now = world.Simulator.Now;
+
+        // The scene gives the faults their context, and the blocks with which Byzantine members equivocate (Variant)
+        // or poison the model.
         var scene = new CommitteeScene(
-            name, ballot.Layer, episode.Number, episode.StartedAt, now, LatestEnd: now + ballot.Options.LongestWait)
+            name, request.Layer, episode.Number, episode.StartedAt, now, LatestEnd: now + request.Options.LongestWait)
         {
-            FirstLeader = ballot.Options.FirstLeader,
+            FirstLeader = request.Options.FirstLeader,
             Misbehaves = node => Misbehaves(episode, node),
             Variant = BlockProposals.CreateVariant,
-            Poisoned = strength => new AgreedProposal(ballot.Poisoned(strength)),
+            Poisoned = strength => new AgreedProposal(request.Poisoned(strength)),
         };
         var wiring = world.Faults.Apply(
-            new CommitteeWiring(members, ballot.Transport, world.Keys) { Observer = ballot.Votes }, scene);
+            new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene);
+
+        // Rules are network faults. The run does not wait for a member that is faulty in any other way.
         var isFaultless = wiring.Rules.Count == 0
             && wiring.Members.All(member => member.Fault is null && member.IsAwaited);
-        return isFaultless ? wiring with { Transport = ballot.FaultlessTransport ?? ballot.Transport } : wiring;
+        return isFaultless ? wiring with { Transport = request.FaultlessTransport ?? request.Transport } : wiring;
     }
 
+    /// <summary>Decides on the block in a consensus run of its own, or in the chained protocol's pipeline.</summary>
     /// <param name="originalMembers">The members before faults were applied.</param>
     private Task<BlockOutcome> RunConsensus(
-        DecisionRequest ballot, CommitteeWiring wiring, ImmutableArray<CommitteeMember> originalMembers)
+        DecisionRequest request, CommitteeWiring wiring, ImmutableArray<CommitteeMember> originalMembers)
     {
-        if (ballot.Pipeline is null)
+        if (request.Pipeline is null)
         {
-            return BlockPipeline.DecideAlone(world.Simulator, ballot.Options, wiring);
+            return BlockPipeline.DecideAlone(world.Simulator, request.Options, wiring);
         }
 
+        // The block is attacked if applying the faults has replaced a member by an incorrect one.
         var isAttacked = wiring.Members.Where((member, i) => !member.IsCorrect && member != originalMembers[i]).Any();
-        return ballot.Pipeline.Decide(ballot.Options, wiring, isAttacked);
+        return request.Pipeline.Decide(request.Options, wiring, isAttacked);
     }
 
     /// <summary>Adds a decision's messages, energy, traffic and view changes to the episode.</summary>
-    private void CountCosts(Episode episode, DecisionRequest ballot, CommitteeWiring wiring, ConsensusOutcome outcome)
+    private void CountCosts(Episode episode, DecisionRequest request, CommitteeWiring wiring, ConsensusOutcome outcome)
     {
-        episode.Traffic.AddMessages(ballot.Layer, outcome.Messages);
+        episode.Traffic.AddMessages(request.Layer, outcome.Messages);
 
         // The processing time is divided between devices and MEC nodes by their shares of the committee.
         var deviceCount = wiring.Members.Count(member => member.Node >= world.Options.MecNodes);
@@ -188,7 +212,7 @@ internal class Chain(SimulatedWorld world, string name)
         episode.Energy.Process(
             deviceSeconds: processingSeconds * deviceShare * world.Options.Chain.DeviceProcessing,
             mecSeconds: processingSeconds * (1 - deviceShare));
-        if (ballot.Transport is BackboneTransport)
+        if (request.Transport is BackboneTransport)
         {
             // The other transports count their own traffic.
             episode.Traffic.BackboneBits += outcome.Bits;
@@ -197,25 +221,29 @@ internal class Chain(SimulatedWorld world, string name)
         episode.Counts = episode.Counts with { ViewChanges = episode.Counts.ViewChanges + outcome.ViewChanges };
     }
 
-    /// <summary>Records a failed decision and lets the vote record name the culprits. Always returns null.</summary>
+    /// <summary>Records a failed decision and lets the vote log blame members for it. Always returns null.</summary>
     private Block? RecordFailure(
-        Episode episode, DecisionRequest ballot, CommitteeWiring wiring, CommitteeRun run, ConsensusOutcome outcome)
+        Episode episode, DecisionRequest request, CommitteeWiring wiring, CommitteeRun run, ConsensusOutcome outcome)
     {
         var hasMaliciousVoters = world.Options.Attacks.MaliciousVotes
-            && wiring.Members.Any(member => episode.Attacks.Strikes(member.Node - world.Options.MecNodes));
+            && wiring.Members.Any(member => IsAttackingDevice(episode, member.Node));
 
-        // A decision takes at most half the first timeout. Nobody is blamed for not voting on a later proposal.
-        ballot.Votes?.AssignBlame(
-            ConsensusCatalog.FindCommittee(ballot.Options.Protocol),
+        // Timeouts are set so that a decision needs at most half of the first one. A proposal that came less than that
+        // time ago left too little time to vote, so nobody is blamed for not voting on it.
+        request.Votes?.AssignBlame(
+            ConsensusCatalog.FindCommittee(request.Options.Protocol),
             run.Voters,
-            ballot.Options.FirstLeader,
-            latestProposal: world.Simulator.Now - ballot.Options.BaseTimeout.Scale(0.5));
-        return RecordLoss(episode, ballot.Relayed, outcome, isOutvoted: hasMaliciousVoters);
+            request.Options.FirstLeader,
+            latestProposal: world.Simulator.Now - request.Options.BaseTimeout.Scale(0.5));
+        return RecordLoss(episode, request.Relayed, outcome, isOutvoted: hasMaliciousVoters);
     }
 
     private bool Misbehaves(Episode episode, int node) => node < world.Options.MecNodes
         ? episode.Forwarding[node].Malfunctions
-        : episode.Attacks.Strikes(node - world.Options.MecNodes);
+        : IsAttackingDevice(episode, node);
+
+    /// <summary>Checks whether a node number belongs to a malicious device that attacks in this episode.</summary>
+    private bool IsAttackingDevice(Episode episode, int node) => episode.Attacks.Strikes(node - world.Options.MecNodes);
 
     /// <summary>Stores and appends a block that was decided by proof of work.</summary>
     /// <param name="block">The block, or null if the miners gave up.</param>
@@ -265,7 +293,10 @@ internal class Chain(SimulatedWorld world, string name)
         [.. updates.OrderBy(update => update.Device).Select(update => new Transaction(
             TransactionKind.LocalUpdate, GetSenderNode(update), episode.SizeOf(update), update.Digest))];
 
-    /// <summary>Returns the node number of the update's device or, for a cell's mean, of its MEC node.</summary>
+    /// <summary>
+    /// Returns the node number of the update's device. For the mean of a cell's updates, which lists their devices in
+    /// <c>MeanOf</c>, returns that of the cell's MEC node.
+    /// </summary>
     private int GetSenderNode(LocalUpdate update) =>
         update.MeanOf.IsDefault ? world.NodeOfDevice(update.Device) : SimulatedWorld.NodeOfMec(world.CellOf(update));
 

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="world">
 /// A world that is not used for a run, because the estimate simulates a few decisions in it.
 /// </param>
-/// <param name="nodes">The MEC nodes of the committee, in order.</param>
+/// <param name="nodes">The MEC nodes of the committee, by replica index.</param>
 /// <param name="window">The number of blocks that the chain decides concurrently.</param>
 /// <param name="options">The protocol and its timeouts.</param>
 internal sealed class ChainCapacity(
@@ -23,16 +23,21 @@ internal sealed class ChainCapacity(
     private readonly ChainOptions _chain = world.Options.Chain;
     private readonly ImmutableArray<int> _backboneNodes = [.. nodes.Select(world.BackboneNode)];
 
-    /// <summary>Computes the time per block that each resource needs, and returns the limit of the slowest.</summary>
+    /// <summary>
+    /// Computes the time per block that each resource needs, and returns the block rate that the slowest allows.
+    /// </summary>
     public ChainBound Bound()
     {
         var members = nodes.Length;
         var protocol = ConsensusCatalog.FindCommittee(options.Protocol);
         var messageSeconds = world.Units(_chain.ProcessingUnits).TotalSeconds;
+
+        // The time that a leader needs to send an empty block to all other members.
         var broadcastSeconds =
             members > 1 ? _chain.BlockHeaderBits / world.Backbone.BroadcastRate(_backboneNodes[0], _backboneNodes) : 0;
 
-        // A chained protocol needs one proposal and one round of votes per block, and always rotates its leader.
+        // A chained (pipelined) protocol needs one proposal and one round of votes per block, and always rotates its
+        // leader.
         var isChained = protocol.ChainedBlocks > 0 && window > 1;
         var messagesPerMember = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
         var rotatesLeader = _chain.Leader == LeaderOrder.Turns || isChained;
@@ -46,13 +51,17 @@ internal sealed class ChainCapacity(
                 : SampleHopSeconds() + messageSeconds;
         }
 
-        // Rotating leaders spread the broadcasts over the network ports of all members.
+        // If all messages of a node share one network port, that port limits the broadcasts. Rotating leaders spread
+        // them over the ports of all members.
         var senders = rotatesLeader ? members : 1;
         var portSeconds = world.Options.Backbone.Port == PortSharing.Shared ? broadcastSeconds / senders : 0;
 
-        // A block has at least one entry for the model and one for each cell that a task has on this chain.
+        // A block has at least one entry for the model and one for each cell that a task has on this chain. If the MEC
+        // nodes are split into areas with one chain each, that may be a single cell.
         var hasSeveralAreas = world.Options.Gmuc is { Chains: ChainMembers.Area, Shards: > 1 };
         var entries = 1 + (hasSeveralAreas ? 1 : world.Options.CellsPerTask);
+
+        // Messages to the user name the bottleneck with these phrases; "its" refers to the chain.
         (string Resource, double SecondsPerBlock)[] limits =
         [
             ("the time of a decision", MeasureDecisionSeconds() / window),
@@ -66,7 +75,10 @@ internal sealed class ChainCapacity(
         return new ChainBound(1 / bottleneck.SecondsPerBlock, bottleneck.Resource, CountMaxTasksPerBlock());
     }
 
-    /// <summary>Returns how many tasks fit into a block if each needs one digest. The first one always fits.</summary>
+    /// <summary>
+    /// Returns how many tasks fit into a block if each needs only the digest of its model, of <c>RecordBits</c>. The
+    /// first task always fits, even beyond the size limit.
+    /// </summary>
     private int CountMaxTasksPerBlock()
     {
         var payloadBits = world.Options.Gmuc.BlockLimitBits - _chain.BlockHeaderBits;
@@ -84,6 +96,8 @@ internal sealed class ChainCapacity(
         {
             var leader = turn % nodes.Length;
             var started = world.Simulator.Now;
+
+            // The block belongs to a throwaway chain named "capacity", and has no parent and no entries.
             var emptyBlock =
                 Ledger.Block.Propose("capacity", null, SimulatedWorld.NodeOfMec(nodes[leader]), started, []);
             var proposal = emptyBlock.ToProposal(_chain.BlockHeaderBits);
@@ -93,6 +107,8 @@ internal sealed class ChainCapacity(
             var wiring = new CommitteeWiring(members, transport, world.Keys);
             var run = CommitteeRun.Start(world.Simulator, options with { FirstLeader = leader }, wiring);
             world.Simulator.Run();
+
+            // A run that fails has no decision. Last is the time at which the last member decided.
             seconds.AddRange(run.Outcome.Decisions.Select(decision => (decision.Last - started).TotalSeconds));
         }
 

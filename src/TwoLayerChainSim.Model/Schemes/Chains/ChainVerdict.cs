@@ -25,7 +25,7 @@ public enum VerdictKind
 public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
 {
     /// <summary>
-    /// Time of the last block before a stall that lasted to the end; null if the ledger was live or diverged.
+    /// The time of the last appended block, if all later decisions failed; null if the ledger was live or diverged.
     /// </summary>
     public SimTime? NoProgressSince { get; init; }
 
@@ -36,7 +36,7 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
     public string Reason { get; init; } = "";
 
     /// <summary>
-    /// Number of stalls, including those that ended. Consecutive failed decisions count as one stall.
+    /// Number of stalls, including those that ended. A stall is a series of one or more failed decisions.
     /// </summary>
     public int Stalls { get; init; }
 
@@ -68,6 +68,8 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
     {
         var verifier = new LedgerVerifier(chain.Chain.Name, keys, header => chain.Committees[(int)header.Height]);
         var verification = verifier.Verify(chain.Chain);
+
+        // A safety violation seen during the run takes precedence over the first block that fails verification now.
         var (height, reason) = chain.Audit.Violation ?? (verification.FirstBadBlock, verification.Reason);
         var kind = chain.Audit switch
         {
@@ -79,6 +81,8 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
         return new ChainVerdict(chain.Chain.Name, chain.Chain.Blocks.Count, kind)
         {
             DivergedAt = height,
+
+            // A race is one attempt of the miners to find a block; they give up after too many forks.
             Reason = kind == VerdictKind.NoProgress && chain.Audit.KeptForking
                 ? "every race forked, as blocks are found faster than they spread (mine more slowly)"
                 : reason,

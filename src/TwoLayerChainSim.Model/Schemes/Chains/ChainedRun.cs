@@ -25,8 +25,8 @@ internal sealed class ChainedRun(
     : ICommitteeObserver
 {
     /// <summary>
-    /// Maximum number of heights per run. A run keeps all its blocks in memory; restarting costs about 1 % of the
-    /// capacity.
+    /// Maximum number of heights per run, which bounds the blocks that a run keeps in memory. Starting a new run after
+    /// that many costs about 1 % of the chain's throughput.
     /// </summary>
     private const int MaxHeights = 256;
 
@@ -36,7 +36,7 @@ internal sealed class ChainedRun(
     private CommitteeRun? _run;
 
     /// <summary>
-    /// The run's totals when the previous block was completed; the next block is charged the difference.
+    /// The run's message counts when the previous block was completed; the next block is charged the difference.
     /// </summary>
     private ConsensusOutcome? _previousTotals;
     private int _previousView;
@@ -45,8 +45,8 @@ internal sealed class ChainedRun(
     public Completion Ended { get; } = new(simulator);
 
     /// <summary>
-    /// Checks whether a block can join this run: it must have the same faults, and the timeout that it needs may exceed
-    /// the run's by at most half.
+    /// Checks whether a block can join this run. It must have as many network faults (rules) and equally faulty
+    /// members, and the timeout that it needs may be at most 1.5 times the run's.
     /// </summary>
     public bool CanJoin(CommitteeOptions blockOptions, CommitteeWiring blockWiring) =>
         blockOptions.BaseTimeout <= options.BaseTimeout.Scale(1.5)
@@ -65,6 +65,7 @@ internal sealed class ChainedRun(
             Start();
         }
 
+        // Patience is the time limit for one block; zero means none.
         if (options.Patience > SimDuration.Zero)
         {
             simulator.After(options.Patience, () => StopIfUndecided(slot));
@@ -74,6 +75,7 @@ internal sealed class ChainedRun(
         return new BlockOutcome(_run!, slot.Height, slot.Outcome!);
     }
 
+    /// <summary>Notes that a replica has decided a height; the consensus run calls this on its observer.</summary>
     public void Committed(SimTime now, int replica, Decision decision)
     {
         if (_heights.ElementAtOrDefault(decision.Height) is { } slot)
@@ -85,12 +87,14 @@ internal sealed class ChainedRun(
         simulator.After(SimDuration.Zero, CompleteDecidedBlocks);
     }
 
-    private static (Type?, bool, bool, double) GetFaultState(CommitteeMember member) =>
+    private static (Type? Fault, bool IsCorrect, bool IsAwaited, double Slowdown) GetFaultState(
+        CommitteeMember member) =>
         (member.Fault?.GetType(), member.IsCorrect, member.IsAwaited, member.ProcessingFactor);
 
     private void Start()
     {
-        // Each member's application and entry check look up the block that belongs to the height.
+        // Members are configured per block, as if each block were height 0 of its own run. So the members of this run
+        // look up the block at a height and delegate proposing and validating to its configuration.
         var members = wiring.Members.Select((member, replica) => member with
         {
             Application = new Application(this, replica),
@@ -105,10 +109,12 @@ internal sealed class ChainedRun(
         simulator.Spawn(async () =>
         {
             await _run.Finished;
+
+            // The run is over. A block that is still open counts as decided if a quorum has decided it.
             var hasDiverged = _run.Outcome.Status == ConsensusStatus.Diverged;
             while (_undecided.TryPeek(out var slot))
             {
-                CompleteOldest(!hasDiverged && HasQuorum(slot));
+                CompleteOldest(isDecided: !hasDiverged && HasQuorum(slot));
             }
 
             Ended.Complete();
@@ -119,18 +125,22 @@ internal sealed class ChainedRun(
     private CommitteeMember? FindMember(int height, int replica) =>
         _heights.ElementAtOrDefault(height)?.Members[replica];
 
-    /// <summary>Checks that a quorum of correct members has decided, or all of them if they are fewer.</summary>
+    /// <summary>
+    /// Checks that a quorum of correct members has decided. If there are fewer correct members than a quorum, all of
+    /// them must have decided, and at least one.
+    /// </summary>
     private bool HasQuorum(Slot slot)
     {
-        bool[] correctMembers = [.. slot.HasDecided.Where((_, i) => wiring.Members[i].IsCorrect)];
-        var needed = Math.Clamp(correctMembers.Length, 1, _run!.Committee.Quorum);
-        return correctMembers.Count(hasDecided => hasDecided) >= needed;
+        bool[] decidedByCorrectMember = [.. slot.HasDecided.Where((_, i) => wiring.Members[i].IsCorrect)];
+        var needed = Math.Clamp(decidedByCorrectMember.Length, 1, _run!.Committee.Quorum);
+        return decidedByCorrectMember.Count(hasDecided => hasDecided) >= needed;
     }
 
     /// <summary>Checks whether a block must wait for this replica: it is correct, or its fault has not begun.</summary>
     private bool IsAwaited(int replica) =>
         wiring.Members[replica].IsAwaited || wiring.Members[replica].FaultyFrom > simulator.Now;
 
+    /// <summary>Checks that all awaited replicas have decided the block; false if none is awaited.</summary>
     private bool HaveAllAwaitedDecided(Slot slot) =>
         slot.HasDecided.Where((_, i) => IsAwaited(i)).DefaultIfEmpty(false).All(hasDecided => hasDecided);
 
@@ -167,6 +177,8 @@ internal sealed class ChainedRun(
         var newMessages = totals.MessagesByKind.Select(
             (count, kind) => count - (_previousTotals?.MessagesByKind[kind] ?? 0));
         var newBits = totals.BitsByKind.Select((bits, kind) => bits - (_previousTotals?.BitsByKind[kind] ?? 0));
+
+        // Views count from the previous block's view, so that the number tells this block's view changes.
         slot.Outcome = totals with
         {
             Status = isDecided ? ConsensusStatus.Decided : failure,
@@ -209,8 +221,8 @@ internal sealed class ChainedRun(
     }
 
     /// <summary>
-    /// A replica's application for the whole run. It delegates each height to that block's own application, which knows
-    /// only one block, at height 0.
+    /// A replica's source and validator of proposals for the whole run. It delegates each height to the application
+    /// that came with that height's block, which knows only that one block, as height 0.
     /// </summary>
     private sealed class Application(ChainedRun run, int replica) : IReplicaApplication
     {

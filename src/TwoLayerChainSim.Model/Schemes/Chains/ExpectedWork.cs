@@ -16,11 +16,16 @@ public static class ExpectedWork
     {
         var chain = world.Options.Chain;
         var messagesPerMember = (double)ConsensusCatalog.FindCommittee(protocol).Messages(members) / members;
+
+        // The processing time is set in time units t; DeviceProcessing is a device's multiple of it.
         var secondsPerMessage = world.Units(chain.ProcessingUnits * chain.DeviceProcessing).TotalSeconds;
         return messagesPerMember * secondsPerMessage * world.Options.Devices.ReferenceFrequencyHz;
     }
 
-    /// <summary>Returns the mean cycles that a member spends on proof of work until any member finds a block.</summary>
+    /// <summary>
+    /// Returns the mean cycles that a member spends on proof of work until any member finds a block, which takes 1 /
+    /// (rate × members) seconds on average.
+    /// </summary>
     /// <param name="rateHz">The blocks that one member finds per second.</param>
     /// <param name="members">The number of miners, at least 1.</param>
     public static double OfRace(SimulatedWorld world, double rateHz, int members) =>

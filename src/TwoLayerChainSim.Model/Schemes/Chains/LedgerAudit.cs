@@ -17,10 +17,15 @@ public sealed class LedgerAudit
     /// <summary>True if the most recent decision failed.</summary>
     public bool IsStalled { get; private set; }
 
-    /// <summary>True if malicious devices had a vote in the most recent failed decision.</summary>
+    /// <summary>
+    /// True if malicious devices were among the voters of the most recent failed decision, whether or not they caused
+    /// the failure.
+    /// </summary>
     public bool IsOutvoted { get; private set; }
 
-    /// <summary>True if miners gave up their last failed block because of repeated forks.</summary>
+    /// <summary>
+    /// True if the miners, the last time that they gave up on a block, did so because of repeated forks.
+    /// </summary>
     internal bool KeptForking { get; set; }
 
     /// <summary>Number of stalls. Consecutive failed decisions count as one.</summary>

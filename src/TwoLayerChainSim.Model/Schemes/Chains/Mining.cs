@@ -4,7 +4,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The result of mining one episode's block.</summary>
 /// <param name="Winner">The index of the miner whose block wins; null if the miners gave up.</param>
-/// <param name="Forks">The number of attempts that forked or, under the longest-chain rule, of stale blocks.</param>
+/// <param name="Forks">
+/// The number of attempts that forked. Under the longest-chain rule, the number of blocks off the winning chain.
+/// </param>
 internal sealed record MiningOutcome(int? Winner, int Forks);
 
 /// <summary>
@@ -18,7 +20,8 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
 {
     /// <summary>Mines until a block wins or the limit is reached.</summary>
     /// <param name="prepare">
-    /// Runs the work that precedes an attempt (numbered from 0) and returns the time at which each miner starts.
+    /// Runs the steps that precede an attempt, such as exchanging the updates. It takes the attempt's number, from 0,
+    /// and returns the time at which each miner starts.
     /// </param>
     /// <param name="maxAttempts">The maximum number of attempts or, under the longest-chain rule, of blocks.</param>
     public async Task<MiningOutcome> Run(Func<int, Task<IReadOnlyList<SimTime>>> prepare, int maxAttempts)
@@ -30,13 +33,15 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
         }
 
         var confirmations = world.Options.Chain.Confirmations;
-        var chain = attacker is { } secret
-            ? new SecretChain(world.Simulator, miners, secret, confirmations)
+        var chain = attacker is { } secretMiner
+            ? new SecretChain(world.Simulator, miners, secretMiner, confirmations)
             : new LongestChain(world.Simulator, miners);
         var startTimes = await prepare(0);
 
         // The episode's updates are one transaction, number 0, which must get into a confirmed block.
         chain.Submit(0);
+
+        // Mine until that transaction is confirmed. The result is its block, or null if the limit was reached first.
         var settled = await chain.Settle(startTimes, confirmations, maxAttempts);
         return new MiningOutcome(settled?.Miner, chain.Count().Stale);
     }

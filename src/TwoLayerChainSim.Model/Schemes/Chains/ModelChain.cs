@@ -9,9 +9,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>A chain on which MEC nodes agree on global models over the backbone. Several tasks may share it.</summary>
 /// <remarks>
 /// A task submits a part (<see cref="ModelPart"/>): its next model and the entries that go with it. Parts wait in a
-/// queue, and a block takes as many as fit. Up to a window of blocks are decided concurrently. Each block is a turn; by
-/// default the leader rotates with the turns. A chained protocol, such as chained HotStuff, gets its blocks through a
-/// <see cref="BlockPipeline"/> instead of one consensus run per block.
+/// queue, and a block takes as many as fit. The window is the number of blocks that may be decided concurrently. Turns
+/// number the proposed blocks; by default the leader rotates with each turn. A chained (pipelined) protocol, such as
+/// chained HotStuff, gets its blocks through a <see cref="BlockPipeline"/> instead of one consensus run per block.
 /// </remarks>
 internal sealed class ModelChain : Chain, ISharedChain
 {
@@ -31,7 +31,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     private int _turn = 1;
 
     /// <summary>Creates an empty chain.</summary>
-    /// <param name="nodes">The MEC nodes of the committee, in order.</param>
+    /// <param name="nodes">The MEC nodes of the committee, by replica index.</param>
     public ModelChain(SimulatedWorld world, ImmutableArray<int> nodes, string protocol, string name)
         : base(world, name)
     {
@@ -39,7 +39,8 @@ internal sealed class ModelChain : Chain, ISharedChain
         _protocol = protocol;
         _backboneNodes = [.. nodes.Select(world.BackboneNode)];
 
-        // Pipelining pays only if several tasks share the chain. The protocol then limits the blocks in flight itself.
+        // Pipelining is used only if tasks share MEC nodes (world.Shared), as a single task never has two blocks ready.
+        // A chained protocol limits its blocks in flight itself, to ChainedBlocks, so it needs no window.
         var committee = ConsensusCatalog.FindCommittee(protocol);
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
             && world.Options.Gmuc.Window != 1 && nodes.Length > 1;
@@ -57,7 +58,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         world.Shared?.Add(this);
     }
 
-    /// <summary>The MEC nodes of the committee, in order.</summary>
+    /// <summary>The MEC nodes of the committee, by replica index.</summary>
     public ImmutableArray<int> Nodes { get; }
 
     /// <summary>The MEC node that is the first leader of the next block.</summary>
@@ -69,10 +70,11 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <inheritdoc/>
     public SimDuration BusyTime => _blocksInFlight.BusyTime;
 
-    /// <inheritdoc/>
+    /// <summary>Estimates the chain's maximum throughput. Afterwards the world cannot be used for a run.</summary>
     public ChainBound Bound()
     {
-        // Stop the background transactions, or the simulated decisions would never drain the calendar.
+        // IsOver stops the background transactions. Otherwise the event calendar would never become empty, and the
+        // estimate's simulated decisions would not return.
         World.IsOver = true;
         var options = CreateOptions(turn: 0, World.Options.Chain.BlockHeaderBits);
         return new ChainCapacity(World, Nodes, _window, options).Bound();
@@ -91,6 +93,8 @@ internal sealed class ModelChain : Chain, ISharedChain
         };
         _waiting.Add(part);
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
+
+        // Try again when the batch time is over, in case the block is still waiting to be filled then.
         if (_waiting.BatchTime > SimDuration.Zero)
         {
             _ = World.Simulator.Spawn(async () =>
@@ -116,14 +120,19 @@ internal sealed class ModelChain : Chain, ISharedChain
 
         // The first part's episode determines the faults and is charged with the block's messages.
         var (parts, sizeBits) = _waiting.Take();
+
+        // Add the block and its parts' waiting times to the usage counters.
         var use = ChainUse.CountBlock(parts.Select(part => part.QueuedAt), World.Simulator.Now);
         Use = Use.Add(use);
         var inFlight = _blocksInFlight.Begin();
         var block = await Decide(parts[0].Episode, BeginTurn(parts, sizeBits, inFlight));
         var isOrphaned = !await inFlight.WaitForTurn();
-        foreach (var (part, entries) in block is null ? [] : SplitEntries(block, parts))
+        if (block is not null)
         {
-            part.ReadDecision(entries);
+            foreach (var (part, entries) in SplitEntries(block, parts))
+            {
+                part.ReadDecision(entries);
+            }
         }
 
         _blocksInFlight.End(inFlight);
@@ -141,6 +150,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         }
         else
         {
+            // Only the first part's episode has recorded the latencies of the decision; copy them to the others.
             foreach (var part in parts)
             {
                 part.Episode.Counts = part.Episode.Counts with { Decided = parts[0].Episode.Counts.Decided };
@@ -184,7 +194,8 @@ internal sealed class ModelChain : Chain, ISharedChain
         var honest = CreateProposal(leader, part => part.Next);
         inFlight.Proposed = (Block)honest.Content!;
 
-        // Within a window, the same leader proposes again at once. A new leader must first receive this block.
+        // If the window has room, a leader that stays in office proposes again at once. A new leader must first receive
+        // this block.
         _awaitedByNextLeader = _pipeline is null && _window > 1 && nextLeader != leader ? inFlight : null;
         if (_pipeline is null && _awaitedByNextLeader is null && _blocksInFlight.HasRoom)
         {
@@ -212,6 +223,7 @@ internal sealed class ModelChain : Chain, ISharedChain
             StoredAt = Nodes,
         };
 
+        // Builds a node's block from all parts; getModel chooses the correct or a wrong model for each.
         Proposal CreateProposal(int mecNode, Func<ModelPart, GlobalModel> getModel)
         {
             var proposer = SimulatedWorld.NodeOfMec(mecNode);
@@ -219,7 +231,8 @@ internal sealed class ModelChain : Chain, ISharedChain
             return ProposeAfter(inFlight.Parent, proposer, [.. entries]).ToProposal(sizeBits);
         }
 
-        // Every MEC node recomputes the model before it votes, so a malfunctioning one proposes a corrupt model.
+        // Every MEC node recomputes the model before it votes, so a malfunctioning one proposes a corrupt model. The
+        // part remembers each wrong model (RegisterAlternative), in case the committee decides on it.
         CommitteeMember CreateMember(int node)
         {
             var computesWrongly = parts[0].Content.IsRecomputed && parts[0].Episode.Forwarding[node].Malfunctions;
@@ -246,7 +259,10 @@ internal sealed class ModelChain : Chain, ISharedChain
         .Select(slice => slice.Part.Content.FurtherCheck?.Invoke(block with { Transactions = slice.Entries }))
         .FirstOrDefault(problem => problem is not null);
 
-    /// <summary>Returns a malicious coalition's model: the aggregate update times minus the strength.</summary>
+    /// <summary>
+    /// Returns the model that colluding malicious members propose: the current model plus the aggregate update
+    /// multiplied by -<paramref name="strength"/>.
+    /// </summary>
     private GlobalModel PoisonModel(ModelPart part, double strength)
     {
         // The coalition acts like a malfunctioning MEC node with a number that no real node has.
@@ -263,7 +279,8 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>Chooses a turn's leader and seed, and timeouts that allow for all concurrent decisions.</summary>
     private CommitteeOptions CreateOptions(int turn, long proposalBits)
     {
-        // A fixed leader may fill the window right after this block.
+        // Estimate the blocks that are decided together with this one. A fixed leader may fill the window right after
+        // this block, with up to one block per task.
         var hasFixedLeader = World.Options.Chain.Leader == LeaderOrder.First;
         var expectedBlocks = hasFixedLeader ? Math.Min(_window, World.Options.Load.Tasks) : 0;
         var blocks = _pipeline is not null ? _blocksInFlight.Full : Math.Max(_blocksInFlight.Count, expectedBlocks);
@@ -299,7 +316,8 @@ internal sealed class ModelChain : Chain, ISharedChain
         };
         load.Start();
 
-        // Register the permanent load, so that overloaded workers and links can be reported before the run.
+        // Declare the constant load of these transactions to the workers that check them and to the links. This sends
+        // nothing; it lets overloaded workers and links be reported before the run.
         World.Checkers.Announce(Nodes);
         var (interval, bits) = World.Options.Transactions.GetBatching(_backboneNodes.Length);
         foreach (var member in _backboneNodes)
@@ -335,8 +353,9 @@ internal sealed class ModelChain : Chain, ISharedChain
     }
 
     /// <summary>
-    /// Creates links without queues, which are faster to simulate. They stand in for a full mesh, where at most one
-    /// vote queues behind another.
+    /// Creates a transport that gives each message a random delay and has no queues, which is faster to simulate. It
+    /// replaces the backbone only in a full mesh, where each pair of members has its own link and waiting is
+    /// negligible.
     /// </summary>
     /// <returns>Null if messages can queue noticeably at processors, ports or links.</returns>
     private DelayTransport? CreatePlainLinks(int turn, CommitteeOptions options)

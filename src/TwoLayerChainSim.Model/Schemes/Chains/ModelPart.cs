@@ -5,9 +5,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The content that a task wants recorded in a block along with its new global model.</summary>
 /// <param name="Entries">The entries that precede the model's entry.</param>
 /// <param name="SizeBits">The size of a block with only this content, including the header.</param>
-/// <param name="Relayed">
-/// The entries submitted by alternative nodes; the audit compares the decided block with them.
-/// </param>
+/// <param name="Relayed">The entries as their senders submitted them; the audit compares the block with them.</param>
 /// <param name="FurtherCheck">An additional audit of the decided block, which returns a problem or null.</param>
 /// <param name="IsRecomputed">
 /// True if voters recompute the model. If false, a malfunctioning node has nothing to get wrong and votes correctly.
@@ -23,6 +21,7 @@ internal sealed record ModelBlock(
 internal sealed record ModelPart(
     Episode Episode, GlobalModel Before, GlobalModel Next, ModelBlock Content, Completion Done)
 {
+    /// <summary>The wrong models that faulty nodes have proposed in place of <see cref="Next"/>, by digest.</summary>
     private readonly Dictionary<Digest, (GlobalModel Model, bool IsPoisoned)> _alternatives = [];
 
     /// <summary>The time at which the part joined the chain's queue.</summary>
@@ -42,11 +41,15 @@ internal sealed record ModelPart(
             new Transaction(TransactionKind.Aggregate, proposer, Transaction.RecordBits, model.Digest),
         ];
 
-    /// <summary>Returns the next model as a MEC node computes it; corrupt if that node malfunctions.</summary>
+    /// <summary>
+    /// Returns the next model as a MEC node computes it; the model is corrupt if that node malfunctions.
+    /// </summary>
     public GlobalModel ComputeModelAt(int node) => Episode.Forwarding[node].Publish(Before, Next);
 
-    /// <summary>Remembers a wrong model that a node proposes, so that its digest can be resolved later.</summary>
-    /// <param name="isPoisoned">True for a malicious coalition's model; its win counts as a captured decision.</param>
+    /// <summary>Remembers a wrong model that a node proposes, because the block records only its digest.</summary>
+    /// <param name="isPoisoned">
+    /// True if colluding malicious members propose it. If it wins, the episode counts the block as captured by them.
+    /// </param>
     /// <returns>The given model.</returns>
     public GlobalModel RegisterAlternative(GlobalModel model, bool isPoisoned)
     {
@@ -55,7 +58,7 @@ internal sealed record ModelPart(
     }
 
     /// <summary>
-    /// Sets <see cref="Decided"/> from this part's entries in a decided block. The last one names the model.
+    /// Sets <see cref="Decided"/> from this part's entries in a decided block. The last entry has the model's digest.
     /// </summary>
     public void ReadDecision(ImmutableArray<Transaction> entries)
     {

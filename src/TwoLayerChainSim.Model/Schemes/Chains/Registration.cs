@@ -17,6 +17,8 @@ internal static class Registration
         params IEnumerable<(ModelChain Chain, ImmutableArray<int> Cells)> chains)
     {
         var world = episode.World;
+
+        // An announcement and a registration are each one signed entry of the standard size.
         var messageBits = Transaction.RecordBits + world.Options.Chain.SignatureSizeBits;
 
         // Announce the task to all MEC nodes. Its devices hear of it and answer with a registration.
@@ -29,16 +31,19 @@ internal static class Registration
             episode.Clock.Finish(Stage.Upload);
         });
 
-        // Send the registrations to each chain's leader and decide on the first block.
-        await world.ForEach(chains, async part =>
+        // Send the registrations to each chain's leader and decide on the first block. The stage CrossChain covers
+        // transfers between MEC nodes.
+        await world.ForEach(chains, async shard =>
         {
-            await world.ForEach(part.Cells, cell => episode.SendBetweenMecNodes(
-                cell, part.Chain.Leader, episode.DevicesIn(cell).Length * messageBits));
+            await world.ForEach(shard.Cells, cell => episode.SendBetweenMecNodes(
+                cell, shard.Chain.Leader, episode.DevicesIn(cell).Length * messageBits));
             episode.Clock.Finish(Stage.CrossChain);
-            var content = CreateFirstBlock(episode, initialModel, part.Cells, messageBits);
-            await part.Chain.Decide(episode, before: initialModel, next: initialModel, content);
+            var content = CreateFirstBlock(episode, initialModel, shard.Cells, messageBits);
+            await shard.Chain.Decide(episode, before: initialModel, next: initialModel, content);
             episode.Clock.Finish(Stage.GlobalChain);
         });
+
+        // Send the initial model to the devices, which verify it against the block.
         await episode.DistributeRecorded(initialModel, episode.ModelBits);
     }
 
@@ -53,6 +58,8 @@ internal static class Registration
             TransactionKind.Registration, node, messageBits, signature))];
         var publication =
             new Transaction(TransactionKind.TaskPublished, publisher, episode.ModelBits, initialModel.Digest);
+
+        // The audit expects the relayed entries in the decided block. Voters have no aggregate to recompute.
         return new ModelBlock(
             Entries: [publication, .. registrations],
             SizeBits: world.Options.Chain.BlockHeaderBits + episode.ModelBits + (registrations.Length * messageBits),

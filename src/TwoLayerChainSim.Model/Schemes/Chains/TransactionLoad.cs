@@ -26,8 +26,8 @@ public sealed class TransactionLoad(
     private long _batchCount;
 
     /// <summary>
-    /// Queues a number of transactions for checking at a member and returns the time at which the check ends. Null if
-    /// checking takes no time.
+    /// A function that queues transactions for checking. It takes a member and their number, and returns the time at
+    /// which the check ends. The property is null if checking takes no time.
     /// </summary>
     internal Func<int, double, SimTime>? Check { get; init; }
 
@@ -56,6 +56,8 @@ public sealed class TransactionLoad(
             return;
         }
 
+        // Send the copies in the base class's order. Each must wait for the batches that the leader has and its
+        // receiver lacks.
         var count = transmission.Receivers.Length;
         var first = FirstPlace(transmission);
         for (var sent = 0; sent < count; sent++)
@@ -78,7 +80,8 @@ public sealed class TransactionLoad(
         }
         else
         {
-            simulator.After(Check((int)member, TransactionsPerBatch) - simulator.Now, () => AcceptBatch(batch, member));
+            var checkedAt = Check((int)member, TransactionsPerBatch);
+            simulator.After(checkedAt - simulator.Now, () => AcceptBatch(batch, member));
         }
     }
 
@@ -86,10 +89,10 @@ public sealed class TransactionLoad(
     private void AcceptBatch(long batch, long member)
     {
         _pendingBatches[member].Remove(batch);
-        foreach (var block in _waiting[member].Where(block => block.HasAllBatches).ToArray())
+        foreach (var proposal in _waiting[member].Where(proposal => proposal.HasAllBatches).ToArray())
         {
-            _waiting[member].Remove(block);
-            block.Handle(token: 0);
+            _waiting[member].Remove(proposal);
+            proposal.Handle(token: 0);
         }
     }
 
@@ -102,6 +105,8 @@ public sealed class TransactionLoad(
         }
 
         var batch = _batchCount++;
+
+        // Checking its own batch occupies the sender too, but it does not wait for the result.
         Check?.Invoke(member, TransactionsPerBatch);
         foreach (var other in Enumerable.Range(0, Members).Where(other => other != member))
         {
@@ -120,6 +125,7 @@ public sealed class TransactionLoad(
     {
         public bool HasAllBatches => !load._pendingBatches[member].Overlaps(missing);
 
+        /// <summary>Delivers the arrived proposal, or holds it back until the missing batches are there.</summary>
         public void Handle(long token)
         {
             if (HasAllBatches)

@@ -11,7 +11,8 @@ internal sealed class WaitingParts(WorldOptions options)
     public bool IsEmpty => _parts.Count == 0;
 
     /// <summary>
-    /// The time for which a block that is not full waits for more tasks; zero unless tasks share chains.
+    /// The time for which a block that is not full waits for more parts. It is zero unless tasks share chains, which
+    /// they do if <c>load.tasks</c> is above 0.
     /// </summary>
     public SimDuration BatchTime => options.Load.Tasks > 0 ? options.Gmuc.BatchTime : SimDuration.Zero;
 
@@ -32,7 +33,8 @@ internal sealed class WaitingParts(WorldOptions options)
             return true;
         }
 
-        // A block is full if a waiting part does not fit, or if another part as large as its last would not.
+        // A block is full if a waiting part does not fit. It also counts as full if it has no room for a future part,
+        // which is assumed to be as large as the block's last one.
         var (count, sizeBits) = MeasureNextBlock();
         return count < _parts.Count || sizeBits + GetPayloadBits(count - 1) > options.Gmuc.BlockLimitBits;
     }
@@ -53,6 +55,7 @@ internal sealed class WaitingParts(WorldOptions options)
         _parts.InsertRange(index < 0 ? _parts.Count : index, parts);
     }
 
+    /// <summary>Returns the size that the part at an index adds to a block; its own size includes a header.</summary>
     private long GetPayloadBits(int part) => _parts[part].Content.SizeBits - options.Chain.BlockHeaderBits;
 
     /// <summary>Returns the number of parts that the next block would take, and its size.</summary>
