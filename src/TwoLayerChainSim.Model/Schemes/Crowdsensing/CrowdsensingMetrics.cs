@@ -1,14 +1,16 @@
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>
-/// The metrics that only the crowdsensing scheme reports. In that scheme edge servers buy sensing data from devices, a
-/// leader aggregates their updates, and the requestor (the task's customer) pays.
+/// The metrics that only the crowdsensing scheme reports. In that scheme edge servers buy sensing data from devices and
+/// train on them, a leader aggregates the servers' updates, and the requestor (the task's customer) pays. Leader and
+/// requestor play a repeated payment game, in which one may withhold the model and the other the payment.
 /// </summary>
 internal static class CrowdsensingMetrics
 {
     /// <summary>
     /// The metrics, each with its name, unit ("1" for none), description and value. Tables show the first list; the
-    /// second appears only in the result files.
+    /// second appears only in the result files. In the lambdas, <c>own</c> is the episode's
+    /// <see cref="CrowdsensingReport"/>.
     /// </summary>
     public static SchemeMetrics All { get; } = new(
         "Data and payments",
@@ -16,6 +18,8 @@ internal static class CrowdsensingMetrics
             Define("delay_collect", "s", "Delay due to negotiating and submitting sensing data.",
                 (_, report) => report.Delay.Collect.TotalSeconds) with { Stage = "Collecting data" },
             Define("negotiations", "1", "Negotiations about sensing data that began.", (own, _) => own.Negotiations),
+
+            // The number of negotiations in which the offer was late or missing, or meant a loss for the device.
             Define("negotiations_refused", "1",
                 "This number of negotiations ended without an offer in time, or with one by which the device "
                     + "would have lost.",
@@ -23,6 +27,8 @@ internal static class CrowdsensingMetrics
             Define("data_submitted", "1", "Items of sensing data submitted.", (own, _) => own.DataSubmitted),
             Define("samples_held", "1", "Samples that the edge servers hold.", (own, _) => own.SamplesHeld),
             Metrics.Aggregated,
+
+            // The number of updates that were forged, were signed for another round, or repeated a sender.
             Define("updates_invalid", "1",
                 "The leader refused this number of submitted updates: bad signature, another round, or second "
                     + "of a sender.",
@@ -34,6 +40,8 @@ internal static class CrowdsensingMetrics
             Metrics.Payment,
             DefineForSettlement("models_delivered", "1", "Models that the leader delivered to the requestor.",
                 settlement => settlement.IsDelivered ? 1 : 0),
+
+            // Mix is the requestor's mixed strategy; the leader cooperates by delivering the model.
             DefineForSettlement("requestor_cooperation", "1",
                 "The requestor pays in full with this probability after the leader published the model.",
                 settlement => settlement.Mix.AfterCooperation),
@@ -64,7 +72,9 @@ internal static class CrowdsensingMetrics
         string name, string unit, string meaning, Func<CrowdsensingReport, EpisodeReport, double> getValue) =>
         new(name, unit, meaning, report => report.Crowdsensing is { } own ? getValue(own, report) : null);
 
-    /// <summary>Defines a metric that has a value only in rounds that were settled by a block.</summary>
+    /// <summary>
+    /// Defines a metric that has a value only in episodes whose block was decided, and so was billed.
+    /// </summary>
     private static Metric<EpisodeReport> DefineForSettlement(
         string name, string unit, string meaning, Func<SettlementReport, double> getValue) =>
         new(name, unit, meaning, report => report.Crowdsensing?.Settlement is { } settled ? getValue(settled) : null);

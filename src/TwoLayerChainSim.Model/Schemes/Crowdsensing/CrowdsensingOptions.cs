@@ -5,8 +5,9 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>The method that solves the price negotiation between a device and its edge server.</summary>
 /// <remarks>
-/// The device is paid a value plus a profit for one sensing datum; both have bounds. <see cref="Published"/> uses the
-/// paper's closed-form pair of value and profit.
+/// For one item of sensing data (a datum), the device is paid the datum's value plus a profit; both have bounds.
+/// <see cref="Published"/> uses the closed-form pair of value and profit that the paper prints. If that pair is outside
+/// the bounds, the edge server makes no offer.
 /// </remarks>
 public enum SubmissionSolution
 {
@@ -22,13 +23,16 @@ public enum SubmissionSolution
 /// train on them.
 /// </summary>
 /// <remarks>
-/// Each setting states its description, source and range. "[P]" marks an assumption of this project; the paper gives no
-/// sizes or times. "t" is the scenario's time unit. In a negotiation the device sends its pricing rule, and the edge
-/// server answers with an offer.
+/// The paper gives no sizes or times. In a negotiation the device sends its pricing rule, and the edge server answers
+/// with an offer. A round is an episode. Its leader is the edge server that verifies and aggregates the updates.
+/// Outsiders are attackers that are not registered for the task.
 /// </remarks>
 public sealed record CrowdsensingOptions
 {
-    /// <summary>The parameters of the negotiation. The privacy leakage among them is drawn for each device.</summary>
+    /// <summary>
+    /// The parameters of the negotiation. One of them, the privacy leakage, is replaced by a random value for each
+    /// device.
+    /// </summary>
     [Section]
     public DataSubmissionOptions Submission { get; init; } = new();
 

@@ -40,7 +40,9 @@ public sealed record CrowdsensingReport
     /// <summary>Tokens that edge servers paid to devices for data.</summary>
     public Tokens SensingPayment { get; init; }
 
-    /// <summary>The settlement of the round; null if no block was decided.</summary>
+    /// <summary>
+    /// The settlement of the episode, which is one round of the payment game; null if no block was decided.
+    /// </summary>
     public SettlementReport? Settlement { get; init; }
 }
 
@@ -49,16 +51,17 @@ public sealed record CrowdsensingReport
 /// <param name="Billed">The amount due for the round, W in Hu et al. 2021.</param>
 /// <param name="Paid">The part of that amount that the requestor paid.</param>
 /// <param name="Game">The moves and payoffs of this round of the game.</param>
-/// <param name="Mix">The requestor's mixed strategy for the next round.</param>
+/// <param name="Mix">The requestor's mixed strategy for the next round: its probabilities of paying in full.</param>
 /// <param name="LongRun">The long-run payoffs under that strategy; null if they depend on the first move.</param>
 public sealed record SettlementReport(
     Tokens Billed, Tokens Paid, PaymentRound Game, RequestorMix Mix, LongRunPayoffs? LongRun)
 {
     /// <summary>True if the leader cooperated, that is, delivered the model to the requestor.</summary>
+    /// <remarks>An outcome names the leader's move, then the requestor's: c for cooperate, d for defect.</remarks>
     public bool IsDelivered => Game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Cd;
 }
 
-/// <summary>Typed access to the crowdsensing report, which episodes store as a plain object.</summary>
+/// <summary>Typed access to the crowdsensing report, which episodes store as a plain object in <c>Own</c>.</summary>
 internal static class CrowdsensingEpisodes
 {
     extension(EpisodeReport report)

@@ -6,9 +6,10 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// The market in which edge servers (MEC nodes) buy sensing data from their devices (Hu et al. 2021, Sec. IV-B).
 /// </summary>
 /// <remarks>
-/// For each datum, the device sends its pricing rule v(s), which gives the datum's value v for any profit s. The edge
-/// server offers a profit s or stays silent. The device declines an offer on which it would lose. Otherwise it submits
-/// the datum with probability g and is paid v + s at once. Unsold data are offered again in the next episode.
+/// A datum is a small group of a device's samples. Its price is its value v plus the device's profit s. For each datum,
+/// the device sends its pricing rule, which gives v as a function of s. The edge server offers a profit or stays
+/// silent. The device declines an offer on which it would lose. Otherwise it submits the datum with a probability that
+/// depends on the offer, and is paid at once. Unsold data are offered again in the next episode.
 /// </remarks>
 internal sealed class DataMarket
 {
@@ -16,6 +17,8 @@ internal sealed class DataMarket
     private readonly CrowdsensingOptions _options;
     private readonly TaskPayments _payments;
     private readonly Dictionary<int, List<SensedDatum>> _unsoldByDevice;
+
+    /// <summary>The outcome of a negotiation with each device, which is the same for all its data.</summary>
     private readonly Dictionary<int, SubmissionTerms> _terms;
     private readonly Dictionary<int, List<SensedDatum>> _boughtByCell;
     private readonly Dictionary<int, Tokens> _income = [];
@@ -50,6 +53,7 @@ internal sealed class DataMarket
     public Task Collect(Episode episode, int cell) =>
         _world.ForEach(_world.DevicesIn(cell, episode.Task), device => Offer(episode, device, cell));
 
+    /// <summary>Tries to sell a device's remaining data to its edge server, one datum at a time.</summary>
     private async Task Offer(Episode episode, int device, int cell)
     {
         var terms = _terms[device];
@@ -63,8 +67,10 @@ internal sealed class DataMarket
                 return;
             }
 
-            if (draws.NextDouble() >= terms.Probability)
+            var keepsDatum = draws.NextDouble() >= terms.Probability;
+            if (keepsDatum)
             {
+                // Free the money that the edge server reserved during the negotiation.
                 _payments.Release(cell, terms.Payment);
                 continue;
             }
@@ -131,7 +137,10 @@ internal sealed class DataMarket
         return isAgreed;
     }
 
-    /// <summary>Draws the privacy leakage of a device's data and solves the negotiation for it.</summary>
+    /// <summary>
+    /// Draws the privacy leakage of a device's data, uniform in [0, 1), and computes the terms on which device and edge
+    /// server agree with that leakage.
+    /// </summary>
     private SubmissionTerms ComputeTerms(int device)
     {
         var leakage = _world.Streams.Stream("privacy-leakage", _world.Topology.Devices[device].StableId).NextDouble();

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 internal sealed class LeaderInbox(
     Simulator simulator, SubmissionValidator validator, SimDuration verificationTime, int awaited)
 {
+    /// <summary>The leader's processor. The cause labels its delays, and names it, in explanations of a run.</summary>
     private readonly FifoServer _verifier = new(
         simulator, name: new Cause("the leader verified updates", With: "the verifying of updates"));
 
@@ -26,6 +27,7 @@ internal sealed class LeaderInbox(
     {
         simulator.After(deadline, () =>
         {
+            // If the run traces the causes of delays, label the wait that ends here.
             simulator.Causes?.Ended(new Cause("the deadline for submissions passed"));
             Close();
         });
@@ -39,7 +41,10 @@ internal sealed class LeaderInbox(
         CountResponse();
     }
 
-    /// <summary>Verifies a submission without counting it as a response; used directly for an intruder's.</summary>
+    /// <summary>
+    /// Verifies a submission without counting it as a response. Forged and replayed submissions of attackers enter
+    /// here, because they come from no awaited edge server.
+    /// </summary>
     public async Task Verify(SignedUpdate submission)
     {
         if (!Closed.IsCompleted)
@@ -47,6 +52,7 @@ internal sealed class LeaderInbox(
             await simulator.Until(_verifier.Enter(verificationTime));
         }
 
+        // The validator keeps a valid submission. Once the inbox is closed, it counts every submission as late.
         validator.Take(submission);
     }
 

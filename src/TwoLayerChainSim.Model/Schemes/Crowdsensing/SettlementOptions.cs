@@ -27,6 +27,7 @@ public sealed record SettlementOptions
     [Setting("Step size of the adaptation", "[P]", 1e-9, 10)]
     public double AdaptationRate { get; init; } = 0.02;
 
+    // Q1 and Q2 are the two probabilities of the requestor's mixed strategy; "First" marks their initial values.
     [Setting("Initial probability that the requestor pays in full after the leader cooperated", "[P]", 0, 1)]
     public double FirstQ1 { get; init; } = 0.5;
 

@@ -25,7 +25,8 @@ public readonly record struct SubmissionTerms(bool IsOffered, bool IsAccepted, d
                 best.IsOffered, best.IsAccepted, best.Probability, Tokens.FromTokens(best.Payment));
         }
 
-        // The paper's closed-form solution is offered only if it is within the bounds and profitable for the server.
+        // Published() is the paper's closed-form pair of the datum's value and the device's profit. The server offers
+        // it only if both are within their bounds and the server gains by it.
         if (game.Published() is { IsWithinBounds: true } pair && game.ServerUtility(pair.Value, pair.Profit) > 0)
         {
             return new SubmissionTerms(

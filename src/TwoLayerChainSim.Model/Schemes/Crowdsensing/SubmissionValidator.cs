@@ -37,7 +37,7 @@ public class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArr
     /// <summary>The valid submissions in the order of their senders.</summary>
     public ImmutableArray<SignedUpdate> Valid => [.. _valid.Values];
 
-    /// <summary>Returns the number of submissions that received a verdict.</summary>
+    /// <summary>Returns the number of submissions that received the given verdict.</summary>
     public int Count(SubmissionVerdict verdict) => _counts[(int)verdict];
 
     /// <summary>Validates a submission and keeps it if it is valid.</summary>

@@ -16,19 +16,29 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// </remarks>
 internal sealed class TaskPayments
 {
+    /// <summary>The payoffs of the payment game, which always have their default values.</summary>
     private static readonly PaymentGameOptions Game = new();
 
     private readonly SimulatedWorld _world;
     private readonly int _task;
     private readonly SettlementOptions _options;
+
+    /// <summary>The probability that the leader cooperates, for each outcome of the previous round.</summary>
     private readonly PerOutcome _leaderStrategy;
     private readonly PaymentContract _contract;
     private readonly TokenLedger _books = new();
     private readonly TokenAudit _audit = new();
+
+    /// <summary>For each edge server, the amount that it has promised to devices but not yet paid.</summary>
     private readonly Dictionary<int, Tokens> _reserved = [];
+
+    /// <summary>The edge servers' payments to devices that no decided block has billed to the requestor yet.</summary>
     private readonly List<(int Cell, Tokens Payment)> _advanced = [];
 
-    /// <summary>Number of journal entries that need no further recording in a block.</summary>
+    /// <summary>
+    /// The index of the first transfer in the token ledger's journal that the next block must record. Earlier ones are
+    /// already in a block, or are the initial minting, which no block records.
+    /// </summary>
     private int _recorded;
 
     /// <summary>Opens the accounts with the initial funds of the requestor and the edge servers.</summary>
@@ -38,6 +48,8 @@ internal sealed class TaskPayments
         _task = task.Index;
         _options = options.Settlement;
         _leaderStrategy = _options.Leader.Strategy(Game, _options.ZeroDeterminant);
+
+        // The requestor's mixed strategy: its probabilities of paying after the leader cooperated and defected.
         var initialMix = new RequestorMix(_options.FirstQ1, _options.FirstQ2);
         _contract = new PaymentContract(
             Game, _leaderStrategy, _options.Requestor, initialMix, world.Streams, _options.AdaptationRate);
@@ -111,10 +123,11 @@ internal sealed class TaskPayments
 
         // An outcome names the leader's move, then the requestor's: c for cooperate, d for defect.
         var paysInFull = game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Dc;
-        var paid = bill.Part(paysInFull ? 1 : _options.DefectionShare);
+        var paid = bill.Part(share: paysInFull ? 1 : _options.DefectionShare);
         if (paid.Total > _books.Balance(Requestor))
         {
-            paid = bill.Part(0);
+            // A requestor that cannot afford the amount pays nothing.
+            paid = bill.Part(share: 0);
         }
 
         var mix = _contract.StateOf(_task).Mix;
@@ -147,10 +160,15 @@ internal sealed class TaskPayments
         }
     }
 
-    /// <summary>Undoes the game round of an undecided block. The advances remain due.</summary>
+    /// <summary>
+    /// Undoes the game round of an undecided block. The edge servers' advances go on the next round's bill.
+    /// </summary>
     public void Cancel(RoundSettlement settlement) => _contract.Resume(_task, settlement.Before);
 
-    /// <summary>Audits the accounts, and compares their new transfers with those in a newly decided block.</summary>
+    /// <summary>
+    /// Audits the accounts, and checks that a newly decided block lists exactly the transfers since the previous block.
+    /// Those transfers then count as recorded.
+    /// </summary>
     /// <returns>A description of the first problem, or null if there is none.</returns>
     public string? FindProblem(Block block)
     {
