@@ -9,19 +9,21 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal readonly record struct Uploader(int Index, int Device, SimDuration Training, bool Sends);
 
 /// <summary>
-/// The training and uploads of one cell, simulated in advance on a separate event calendar. This is valid while nothing
-/// else uses the cell's uplink. The main simulation then reads the finishing times in order.
+/// The training and uploads of one cell, simulated in advance on a separate event calendar, which is faster. This is
+/// valid while nothing else uses the cell's uplink. The main simulation then reads the finishing times, earliest first.
 /// </summary>
 /// <param name="sizeBits">The size of one upload.</param>
 internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray<Uploader> devices, long sizeBits)
     : IEventHandler
 {
-    // An event's token is device index × StepCount + the step that has just ended.
+    // A device passes through up to three steps: training, transmission and, if the scenario has one, a radio access
+    // delay. An event's token is (index into devices) × StepCount + the step that has just ended, so adding 1 to a
+    // token gives that of the next step.
     private const int Trained = 0;
     private const int Transmitted = 1;
-    private const int StepCount = 3; // The last step is the optional access delay.
+    private const int StepCount = 3;
 
-    /// <summary>The time at which each device finished, with its index, in order of time.</summary>
+    /// <summary>The finishing time of each device with its index into <c>devices</c>, earliest first.</summary>
     private readonly List<(SimTime At, int Index)> _ends = new(devices.Length);
     private Simulator? _simulator;
     private RadioChannel? _uplink;
@@ -50,14 +52,15 @@ internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray
         }
     }
 
-    /// <inheritdoc/>
+    /// <summary>Starts a device's next step, or records its finishing time if it has none left.</summary>
     public void Handle(long token)
     {
         var (index, step) = Math.DivRem(token, StepCount);
         var device = devices[(int)index];
         if (step == Trained && device.Sends)
         {
-            // Create a temporary radio path, because the network would cache one for each of up to a million devices.
+            // UplinkPath computes the radio path for this upload only. The network's usual lookup would keep one path
+            // in memory for each of up to a million devices.
             _uplink!.Start(device.Device, world.Cellular.UplinkPath(device.Device, cell), sizeBits, this, token + 1);
         }
         else if (step == Transmitted && world.Options.Radio.Access is not null)

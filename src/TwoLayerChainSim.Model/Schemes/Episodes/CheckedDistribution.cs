@@ -8,9 +8,14 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 internal static class CheckedDistribution
 {
-    /// <summary>Sends the recorded model or block to the devices of every cell; the last step of an episode.</summary>
+    /// <summary>
+    /// Sends the model or block that the chain has recorded to the devices of every cell. This is the last step of an
+    /// episode.
+    /// </summary>
     /// <param name="previousModel">The model that devices keep if they get no valid copy.</param>
-    /// <param name="receivers">Returns the receiving devices of a cell; null for all that do not abstain.</param>
+    /// <param name="receivers">
+    /// Returns the receiving devices of a cell; null for all that have not declined to take part.
+    /// </param>
     public static Task DistributeRecorded(
         this Episode episode, GlobalModel previousModel, long sizeBits, Func<int, IReadOnlyList<int>>? receivers = null)
     {
@@ -28,8 +33,8 @@ internal static class CheckedDistribution
     /// Sends content to devices of a cell. If their MEC node malfunctions, they download it again from the other base
     /// stations, nearest first, until a copy is valid.
     /// </summary>
-    /// <param name="firstStage">The stage to which the first download counts.</param>
-    /// <param name="retryStage">The stage to which further downloads count.</param>
+    /// <param name="firstStage">The stage of the episode to which the time of the first download is added.</param>
+    /// <param name="retryStage">The stage to which the time of further downloads is added.</param>
     /// <returns>False if no copy was valid.</returns>
     public static async Task<bool> DistributeChecked(
         this Episode episode, int cell, IReadOnlyList<int> devices, long sizeBits, Stage firstStage, Stage retryStage)
@@ -47,6 +52,8 @@ internal static class CheckedDistribution
         foreach (var neighbour in runningNeighbours)
         {
             var download = episode.Distribute(neighbour, devices, sizeBits);
+
+            // Wait for the download, and give the failed verification as its cause in explanations of the delay.
             await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
             episode.Clock.Finish(retryStage);
             if (!episode.Forwarding[neighbour].Malfunctions)

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// A wrapper around a malfunctioning MEC node that records whether the scheme relies on the node: by passing an update
 /// or a model through it, or by asking whether it works. A scheme that does neither is not affected by it.
 /// </summary>
+/// <param name="activity">The counter of the attacks that really took effect in the run.</param>
 /// <param name="nodesInEpisode">The number of MEC nodes that malfunction in the episode.</param>
 internal sealed class CountedMalfunction(IForwarding node, ActivityCounter activity, int nodesInEpisode) : IForwarding
 {
@@ -24,6 +25,7 @@ internal sealed class CountedMalfunction(IForwarding node, ActivityCounter activ
 
     public GlobalModel Publish(GlobalModel before, GlobalModel after) => Use().Publish(before, after);
 
+    /// <summary>Returns the wrapped node, and reports its first use to the counter.</summary>
     private IForwarding Use()
     {
         if (!_isCounted)

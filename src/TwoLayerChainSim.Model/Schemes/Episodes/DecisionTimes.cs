@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The latencies of one consensus decision, measured from the first proposal.</summary>
 /// <param name="First">The time until the first member decided.</param>
-/// <param name="Leader">The time until the first leader decided; null if it did not.</param>
+/// <param name="Leader">The time until the leader of the first view decided; null if it did not.</param>
 /// <param name="Quorum">The time until a quorum had decided; null if fewer members did.</param>
 /// <param name="Last">The time until the last member decided.</param>
 /// <param name="Client">
@@ -19,6 +19,8 @@ public sealed record DecisionTimes(
     public static DecisionTimes Of(ConsensusOutcome outcome, int leader, int quorum, ChainClient? client)
     {
         var proposed = outcome.Proposed ?? outcome.Started;
+
+        // The run has one decision. A member's time is null if it did not decide.
         SimDuration?[] times = [.. outcome.Decisions[0].CommitTimes.Select(time => time - proposed)];
         SimDuration[] sorted = [.. times.OfType<SimDuration>().Order()];
         return new DecisionTimes(
@@ -46,8 +48,8 @@ public sealed record ChainClient(int Replies, Func<int, SimDuration> Way)
     /// <param name="decided">Each member's time from the proposal to its decision; null if it did not decide.</param>
     internal SimDuration? SampleWait(SimDuration?[] decided, int leader)
     {
-        var request = Way(leader);
-        var replies = decided.Select((time, member) => time + Way(member)).OfType<SimDuration>().Order();
-        return request + DecisionTimes.GetKthSmallest([.. replies], Replies);
+        var requestDelay = Way(leader);
+        var replyTimes = decided.Select((time, member) => time + Way(member)).OfType<SimDuration>().Order();
+        return requestDelay + DecisionTimes.GetKthSmallest([.. replyTimes], Replies);
     }
 }

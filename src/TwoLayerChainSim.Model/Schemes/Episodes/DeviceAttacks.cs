@@ -15,7 +15,7 @@ internal sealed class DeviceAttacks(
 {
     private readonly AttackOptions _options = world.Options.Attacks;
     private readonly HashSet<int> _striking = [];
-    private readonly Dictionary<int, SimDuration> _waits = [];
+    private readonly Dictionary<int, SimDuration> _copyWaits = [];
 
     /// <summary>Determines the devices that strike: the malicious ones whose reputation is high enough.</summary>
     /// <param name="reputation">Returns a device's reputation; if null, every malicious device strikes.</param>
@@ -35,11 +35,11 @@ internal sealed class DeviceAttacks(
     public bool Strikes(int device) => _striking.Contains(device);
 
     /// <summary>
-    /// Returns how long a lazy device waits to hear the others' updates; null for a device that trains.
+    /// Returns how long a lazy attacker waits to overhear the others' updates; null for a device that trains.
     /// </summary>
-    public SimDuration? GetCopyWait(int device) => _waits.TryGetValue(device, out var wait) ? wait : null;
+    public SimDuration? GetCopyWait(int device) => _copyWaits.TryGetValue(device, out var wait) ? wait : null;
 
-    /// <summary>Applies the update attack to the striking devices' updates. The attack may drop some.</summary>
+    /// <summary>Applies the scenario's attack on updates to those of the striking devices. It may drop some.</summary>
     /// <param name="updates">The honestly computed updates.</param>
     /// <param name="trainingTime">Returns the duration of a device's training.</param>
     public IReadOnlyList<LocalUpdate> Tamper(IReadOnlyList<LocalUpdate> updates, Func<int, SimDuration> trainingTime)
@@ -60,20 +60,22 @@ internal sealed class DeviceAttacks(
         activity.AddUpdateFalsifier(update.Device);
         var attack = MisbehaviourCatalog.FindAttack(_options.UpdateAttack);
 
-        // A lazy attacker copies the fastest honest device in its cell, and sends when the slowest has finished.
+        // Only a lazy attack needs the others' updates. The attacker copies that of the fastest honest device in its
+        // cell, and sends when the slowest has finished.
         bool IsHonestNeighbour(LocalUpdate other) =>
             !Strikes(other.Device) && world.CellOf(other.Device) == world.CellOf(update.Device);
         LocalUpdate[] others = attack.NeedsOthers ? [.. updates.Where(IsHonestNeighbour)] : [];
-        var heard = others.MinBy(other => trainingTime(other.Device));
-        if (heard is not null)
+        var overheard = others.MinBy(other => trainingTime(other.Device));
+        if (overheard is not null)
         {
-            _waits[update.Device] = others.Max(other => trainingTime(other.Device));
+            _copyWaits[update.Device] = others.Max(other => trainingTime(other.Device));
         }
 
         var delta = update.Delta ?? [];
         var previousDelta = previous.GetValueOrDefault(update.Device)?.Delta ?? delta;
         var stream = world.Streams.Stream("update-tampering", update.Device, episode);
-        var falsified = attack.Update!(new(delta, previousDelta, heard?.Delta, _options.UpdateStrength, stream));
+        var honest = new HonestUpdate(delta, previousDelta, overheard?.Delta, _options.UpdateStrength, stream);
+        var falsified = attack.Update!(honest);
         if (falsified is null)
         {
             return null;

@@ -31,13 +31,16 @@ public enum Stage
     SecondDownload,
 }
 
-/// <summary>
-/// Divides an episode into stages. Stages of different cells overlap; a stage lasts from the latest end of the stages
-/// previousEnd it to its own latest end, so the parts add up to the length of the episode.
-/// </summary>
+/// <summary>The clock that divides an episode's duration into stages.</summary>
+/// <remarks>
+/// Cells pass through the stages at different times. A stage is therefore counted from the moment when the last cell
+/// finished the earlier stages until the last cell finishes this one. So the parts add up to the episode's length.
+/// </remarks>
 public sealed class EpisodeClock(Simulator simulator)
 {
     private readonly SimTime _start = simulator.Now;
+
+    /// <summary>For each stage, the latest time at which a device or node finished it.</summary>
     private readonly SimTime[] _ends = new SimTime[Enum.GetValues<Stage>().Length];
     private SimTime _attemptStart = simulator.Now;
 
@@ -61,7 +64,10 @@ public sealed class EpisodeClock(Simulator simulator)
     /// </summary>
     public void Close(Stage last) => _lastClosedStage = (int)last;
 
-    /// <summary>Starts the stages again, as after a fork. All time until now is reported as lost to restarts.</summary>
+    /// <summary>
+    /// Starts the stages again, as after a fork of a mined chain. All time until now is reported as
+    /// <see cref="DelayParts.Restarts"/>.
+    /// </summary>
     public void Restart()
     {
         Array.Clear(_ends);

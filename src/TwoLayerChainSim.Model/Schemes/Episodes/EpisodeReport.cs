@@ -43,7 +43,9 @@ public sealed record EpisodeReport
     /// </summary>
     public (double Largest, double Mean)? Privacy { get; init; }
 
-    /// <summary>The terms agreed with the devices and the payments made to them.</summary>
+    /// <summary>
+    /// The terms that the incentive mechanism agreed with the devices, and the payments made to them.
+    /// </summary>
     public required IncentiveReport Incentive { get; init; }
 
     /// <summary>A scheme-specific report; null for most schemes.</summary>
@@ -51,7 +53,9 @@ public sealed record EpisodeReport
 }
 
 /// <summary>The duration of an episode, divided into stages along its critical path.</summary>
-/// <remarks>Each stage starts where the previous one ends, so the parts add up to the total.</remarks>
+/// <remarks>
+/// Each stage starts where the previous one ends, so the parts add up to the total. The parameters say when each ends.
+/// </remarks>
 /// <param name="Collect">Until the last training data are bought, in schemes that buy data.</param>
 /// <param name="Train">Until the last device finished its training.</param>
 /// <param name="Upload">Until the last update reached its MEC node and, if there is one, its local committee.</param>
@@ -62,7 +66,7 @@ public sealed record EpisodeReport
 /// Until the global block (or the chain's only block) is stored, or the server has aggregated.
 /// </param>
 /// <param name="Download">Until the last device has the new model.</param>
-/// <param name="Restarts">Time lost in attempts that a fork undid.</param>
+/// <param name="Restarts">Time lost in earlier attempts at the episode that ended in a fork of a mined chain.</param>
 public sealed record DelayParts(
     SimDuration Collect,
     SimDuration Train,
@@ -83,7 +87,7 @@ public sealed record DelayParts(
 /// <param name="UplinkBits">Bits that devices sent to base stations.</param>
 /// <param name="DownlinkBits">Bits that base stations sent; a multicast counts once.</param>
 /// <param name="D2dBits">Bits that devices sent to devices; a broadcast counts once.</param>
-/// <param name="BackboneBits">Bits between MEC nodes, each message once.</param>
+/// <param name="BackboneBits">Bits between MEC nodes; a message counts once, however many links it crosses.</param>
 /// <param name="LocalChainMessages">Consensus messages of the local chains.</param>
 /// <param name="GlobalChainMessages">Consensus messages of the global chain, or of the only chain.</param>
 /// <param name="DeviceEnergyJoules">
@@ -129,11 +133,15 @@ public sealed record EpisodeCounts
     public double? MaliciousKeptOut { get; init; }
 
     /// <summary>
-    /// Mean staleness: models published between computing and using an update; null in synchronous rounds.
+    /// The mean number of global models that were published between an update's computation and its use; null in
+    /// synchronous schemes.
     /// </summary>
     public double? Staleness { get; init; }
 
-    /// <summary>Number of times that the episode submitted a model to a chain of MEC nodes and waited for it.</summary>
+    /// <summary>
+    /// Number of times that the episode submitted a model to a chain of MEC nodes and waited for the decision. Each
+    /// such submission is one part of a block.
+    /// </summary>
     public int Parts { get; init; }
 
     /// <summary>
@@ -147,10 +155,14 @@ public sealed record EpisodeCounts
     /// <summary>Forks that forced a restart.</summary>
     public int Forks { get; init; }
 
-    /// <summary>Local blocks that failed verification after the relay and were fetched another way.</summary>
+    /// <summary>
+    /// Local blocks that a MEC node corrupted while relaying them, and that were fetched another way.
+    /// </summary>
     public int Refetches { get; init; }
 
-    /// <summary>Number of local blocks that never reached the shard, plus decisions that failed.</summary>
+    /// <summary>
+    /// Number of local blocks that never reached the global chain, plus consensus decisions that failed.
+    /// </summary>
     public int Lost { get; init; }
 
     /// <summary>Number of blocks in which a malicious coalition got its own proposal decided.</summary>

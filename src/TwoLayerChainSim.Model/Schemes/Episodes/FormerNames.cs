@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
 /// The former name of <see cref="Participation"/>, kept for compatibility. Every member forwards to the member of the
-/// participation name there.
+/// same name in that class, where it is documented.
 /// </summary>
 [Obsolete("Use Participation.")]
 public sealed class Engagements

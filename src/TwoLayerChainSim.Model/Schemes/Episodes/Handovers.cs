@@ -30,10 +30,12 @@ internal sealed class Handovers
         _task = task;
         _episode = episode;
         _handoversAtStart = HasMobility ? CountHandovers() : 0;
+
+        // Attach connects each device to a base station, and returns the MEC nodes that are running.
         MecNodesUp = world.Attach(task, episode);
     }
 
-    /// <summary>MEC nodes of the task that are up in this episode, in order.</summary>
+    /// <summary>The task's MEC nodes that are running in this episode, in the order of the task's cells.</summary>
     public ImmutableArray<int> MecNodesUp { get; }
 
     /// <summary>The handovers so far; null if devices neither move nor go offline.</summary>
@@ -62,16 +64,19 @@ internal sealed class Handovers
     /// <summary>
     /// Reattaches a device that has finished training, and notes whether it still has an update to send.
     /// </summary>
+    /// <param name="isLate">True if the device missed its training deadline.</param>
     public void EndTraining(int device, bool isLate)
     {
-        var isLost = Reattach(device) && _world.Options.Movement.Handover == HandoverPolicy.Drop;
+        var hasChangedStation = Reattach(device);
+        var isLost = hasChangedStation && _world.Options.Movement.Handover == HandoverPolicy.Drop;
         if (isLate || isLost)
         {
             _silent.Add(device);
         }
         else
         {
-            // An earlier attempt in this episode, before a fork, may have lost its update.
+            // A fork of a mined chain makes devices train again. The earlier attempt may have marked this device as
+            // silent.
             _silent.Remove(device);
         }
 
@@ -93,5 +98,6 @@ internal sealed class Handovers
     /// <summary>True if devices move or go offline (churn).</summary>
     private bool HasMobility => _world.Options.Movement.Moves || _world.Options.Movement.Churn != 0;
 
+    /// <summary>Returns the handovers of the task's devices since the start of the run.</summary>
     private int CountHandovers() => _world.DevicesOf(_task).Sum(_world.Cellular.Handovers);
 }

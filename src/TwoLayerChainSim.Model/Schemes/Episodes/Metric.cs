@@ -14,17 +14,21 @@ public record Metric(string Name, string Unit, string Meaning) : ICatalogueEntry
 /// <param name="Unit">The unit of the values; <c>1</c> for a dimensionless number.</param>
 /// <param name="Meaning">A description in one sentence.</param>
 /// <param name="Of">
-/// Computes the value. Null means that the metric does not apply; a non-finite value is written as an empty cell.
+/// Computes the value. Null means that the metric does not apply. For a non-finite value, result files leave the field
+/// empty.
 /// </param>
 public sealed record Metric<TReport>(string Name, string Unit, string Meaning, Func<TReport, double?> Of)
     : Metric(Name, Unit, Meaning)
 {
     /// <summary>
-    /// True if result files also contain the mean over a run's episodes; always true for a delay stage.
+    /// True if result files also contain the mean over a run's episodes; always true if <see cref="Stage"/> is set.
     /// </summary>
     public bool HasMean { get => field || Stage.Length > 0; init; }
 
-    /// <summary>The display name of the stage, if the metric is one stage of the delay; otherwise empty.</summary>
+    /// <summary>
+    /// If the metric is the duration of one stage of an episode, such as training, the display name of that stage;
+    /// otherwise empty.
+    /// </summary>
     public string Stage { get; init; } = string.Empty;
 }
 

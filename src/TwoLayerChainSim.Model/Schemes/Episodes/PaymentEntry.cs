@@ -7,7 +7,10 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The conversion of token transfers to block entries.</summary>
 internal static class PaymentEntry
 {
-    /// <summary>Creates the block entry of a payment. Its digest covers four fields of 8 bytes each.</summary>
+    /// <summary>
+    /// Creates the block entry of a payment. Its digest covers four fields of 8 bytes each, which fill one entry of
+    /// <see cref="Transaction.RecordBits"/>: serial number, payer, payee, and amount in millionths of a token.
+    /// </summary>
     /// <param name="number">A serial number that distinguishes equal payments made at different times.</param>
     public static Transaction CreatePaymentEntry(this SimulatedWorld world, LedgerEntry payment, long number)
     {
@@ -27,7 +30,8 @@ internal static class PaymentEntry
     }
 
     /// <summary>
-    /// Returns a payer's node number on ledgers. Requestors and contracts are numbered after the devices.
+    /// Returns a payer's node number on ledgers. The MEC nodes (edge servers) come first, then the devices. The other
+    /// accounts, those of a task's paying customer and its contract, are numbered as if they were further devices.
     /// </summary>
     private static int GetNodeNumber(SimulatedWorld world, Account account) => account.Owner switch
     {

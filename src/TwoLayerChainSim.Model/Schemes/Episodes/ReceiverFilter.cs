@@ -3,7 +3,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// A radio receiver that reports a broadcast only at its addressees, though other devices hear it too.
+/// A handler for a radio broadcast that reports the reception only for the addressed devices, though others hear the
+/// broadcast too.
 /// </summary>
 /// <param name="addressees">The devices that the message is for.</param>
 /// <param name="onDelivered">Called with each addressee when it has the message.</param>
@@ -14,7 +15,10 @@ internal sealed class ReceiverFilter(HashSet<int> addressees, Action<int> onDeli
     public void Received(int member, long token) => onDelivered(member);
 }
 
-/// <summary>An event handler that calls a delegate and ignores the event's token.</summary>
+/// <summary>
+/// An event handler that calls a delegate. It ignores the token, the number with which other handlers tell their events
+/// apart.
+/// </summary>
 internal sealed class CallbackHandler(Action action) : IEventHandler
 {
     public void Handle(long token) => action();

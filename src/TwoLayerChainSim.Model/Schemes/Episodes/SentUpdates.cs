@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The processing of updates between training and sending: privacy noise, watermark and compression.</summary>
 internal static class SentUpdates
 {
-    /// <summary>Adds privacy noise and a watermark to each update, as far as the scenario uses them.</summary>
+    /// <summary>Adds privacy noise and a watermark to each update, each only if the scenario uses it.</summary>
     /// <param name="check">The quality check. Only the watermark check, which exposes copies, needs watermarks.</param>
     public static IReadOnlyList<LocalUpdate> Prepare(
         SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
@@ -35,11 +35,10 @@ internal static class SentUpdates
                 delta = Watermark.Mark(delta, update.Device, episode, world.Options.Aggregation.Quality.WatermarkSnrDb);
             }
 
-            // Keep the magnitude of the clipped update without noise, because attacks are scaled to it.
-            return LocalUpdate.Of(update.Device, update.Samples, delta) with
-            {
-                LearnedRms = privacy.IsActive ? privacy.Factor(original) * RootMeanSquare(original) : null,
-            };
+            // Attacks are scaled to the size of what was learned, not to the noise. So keep the root mean square
+            // (RMS) that the update has after privacy clipping and before the noise is added.
+            double? clippedRms = privacy.IsActive ? privacy.Factor(original) * RootMeanSquare(original) : null;
+            return LocalUpdate.Of(update.Device, update.Samples, delta) with { LearnedRms = clippedRms };
         }
 
         static double RootMeanSquare(float[] values) => Math.Sqrt(PortableMath.Dot(values, values) / values.Length);
@@ -56,7 +55,9 @@ internal static class SentUpdates
                     update => Compress(world, task, episode, update, world.Topology.Devices[update.Device].StableId)),
             ];
 
-    /// <summary>Compresses one sender's update. Returns it unchanged without compression or content.</summary>
+    /// <summary>
+    /// Compresses one sender's update. Returns it unchanged if compression is off or the run is timing-only.
+    /// </summary>
     /// <param name="stableId">The number that names the sender's random streams.</param>
     public static LocalUpdate Compress(
         SimulatedWorld world, FederatedTask task, int episode, LocalUpdate update, long stableId)
