@@ -19,6 +19,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel
 
     /// <summary>The devices that are training or whose update is not yet on the chain.</summary>
     private readonly HashSet<int> _busy = [];
+
+    /// <summary>The updates of the block that is being decided.</summary>
     private ImmutableArray<WaitingUpdate> _block = [];
     private Episode? _currentEpisode;
 
@@ -27,12 +29,16 @@ internal sealed class AsynchronousFlChain : FlChainChannel
         : base(world, task, options.Consensus)
     {
         _options = options;
+
+        // The base class's setting for how MEC nodes get the new global model.
         Transfer = options.Transfer;
         var updatesPerBlock = Math.Max(1, Rounding.Up(options.BlockShare * world.DevicesOf(task).Length));
         _queue = new BatchQueue<WaitingUpdate>(world.Simulator, new(updatesPerBlock, options.BlockTimeout));
     }
 
-    /// <inheritdoc/>
+    /// <summary>
+    /// Starts the training of idle devices, waits for a block's worth of updates, and brings them to the leader.
+    /// </summary>
     protected override async Task<IReadOnlyList<LocalUpdate>> Collect(Episode episode, int leader)
     {
         _currentEpisode = episode;
@@ -44,23 +50,34 @@ internal sealed class AsynchronousFlChain : FlChainChannel
         }
 
         _block = await _queue.Take();
+
+        // Devices that are still training or uploading no longer extend this episode's stages.
         episode.Clock.Close(Stage.Upload);
 
         // Updates that wait at a MEC node that has since gone down are lost.
         var collected = new List<LocalUpdate>();
-        var waitingByCell = _block.GroupBy(waiting => waiting.Cell);
-        await World.ForEach(waitingByCell.Where(group => episode.MecNodesUp.Contains(group.Key)), async group =>
-            collected.AddRange(
-                await Forward(episode, group.Key, [.. group.Select(waiting => waiting.Update)], leader)));
+        var groupsAtRunningNodes = _block
+            .GroupBy(waiting => waiting.Cell)
+            .Where(group => episode.MecNodesUp.Contains(group.Key));
+        await World.ForEach(groupsAtRunningNodes, async group =>
+        {
+            var atLeader = await Forward(episode, group.Key, [.. group.Select(waiting => waiting.Update)], leader);
+            collected.AddRange(atLeader);
+        });
 
         // An update's age is the number of model versions that have appeared since its training began.
         var ages = _block.ToDictionary(waiting => waiting.Update.Device, waiting => Model.Version - waiting.Version);
         episode.Counts = episode.Counts with { Staleness = ages.Count > 0 ? ages.Values.Average() : null };
+
+        // Aggregation scales each update by its freshness, (1 + age)^-exponent.
         double GetWeight(LocalUpdate update) => Math.Pow(1 + ages[update.Device], -_options.StalenessExponent);
         return [.. collected.Select(update => update with { Freshness = GetWeight(update) })];
     }
 
-    /// <inheritdoc/>
+    /// <summary>
+    /// Frees the block's devices to train again if the block is on the chain. Otherwise its updates return to the front
+    /// of the queue.
+    /// </summary>
     protected override void Ended(bool isRecorded)
     {
         if (isRecorded)
@@ -83,6 +100,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel
         await startEpisode.Train(update.Device);
         _currentEpisode!.Clock.Finish(Stage.Train);
         var cell = World.CellOf(update.Device);
+
+        // The update is lost if the device was late, lost it in a handover, or has no base station.
         if (!startEpisode.Handovers.Sends(update.Device) || cell == CellularNetwork.Nowhere)
         {
             _busy.Remove(update.Device);
