@@ -20,7 +20,9 @@ internal sealed class ActivityCounter
     private readonly HashSet<int> _updateFalsifiers = [];
     private readonly HashSet<QualityCheck> _checks = [];
 
-    /// <summary>Malicious devices that took part in an episode without pretending to be honest.</summary>
+    /// <summary>
+    /// Malicious devices that attacked in some episode, rather than behaving honestly to gain reputation.
+    /// </summary>
     public IReadOnlySet<int> Attackers => _attackers;
 
     /// <summary>Devices with at least one changed label among the samples that were trained on.</summary>
@@ -32,7 +34,10 @@ internal sealed class ActivityCounter
     /// <summary>The quality checks that validated at least one update.</summary>
     public IReadOnlySet<QualityCheck> Checks => _checks;
 
-    /// <summary>The number of malfunctioning MEC nodes per episode; 0 if the scheme never relied on one.</summary>
+    /// <summary>
+    /// The largest number of MEC nodes that malfunctioned in one episode. Only episodes count in which the scheme used
+    /// such a node or asked whether it works.
+    /// </summary>
     public int MalfunctioningNodes { get; private set; }
 
     /// <summary>The number of global models that the aggregation rule computed from trained updates.</summary>
@@ -44,7 +49,7 @@ internal sealed class ActivityCounter
 
     public void AddUpdateFalsifier(int device) => Add(_updateFalsifiers, device);
 
-    /// <summary>Records that a check was applied to a number of updates.</summary>
+    /// <summary>Records that a quality check was applied, unless it is <c>None</c> or there were no updates.</summary>
     public void AddCheck(QualityCheck check, int updates)
     {
         if (check != QualityCheck.None && updates > 0)

@@ -10,7 +10,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// second run takes it out of the cache.
 /// </summary>
 /// <remarks>An update is determined by its key, so results do not depend on which run computes it.</remarks>
-/// <param name="mostParameters">The maximum number of cached parameters over all updates; the default is 64 MB.</param>
+/// <param name="mostParameters">
+/// The maximum number of cached parameters over all updates. The default, 2^24 parameters of 4 bytes, takes 64 MB.
+/// </param>
 public sealed class CommonTraining(long mostParameters = 1 << 24)
 {
     private readonly ConcurrentDictionary<TrainingKey, Lazy<LocalUpdate>> _updates = new();
@@ -35,7 +37,8 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     internal LocalUpdate[] Train(
         IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads)
     {
-        // First compute this run's own updates. Only then wait for those that another run is still computing.
+        // First compute the updates that no other run has begun. Only then wait for those that another run is still
+        // computing. With "small: 0", even the shortest list is computed in parallel.
         var updates = ParallelLoop.Array(keys.Count, ComputeOrTake, small: 0, threads);
         return [.. updates.Select(update => update.Value)];
 
@@ -50,6 +53,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
             }
             else
             {
+                // Another run has computed or is computing the update. Take it, and free its place in the cache.
                 _updates.TryRemove(keys[i], out _);
             }
 
@@ -58,8 +62,8 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     }
 
     /// <summary>
-    /// Checks for room for one more update. If the cache is full, it first evicts the updates from before the previous
-    /// replication, which no run is likely to take any more.
+    /// Checks for room for one more update. If the cache is full, it first evicts the updates of replications that are
+    /// two or more behind the given one, because their runs have probably finished.
     /// </summary>
     private bool TryMakeRoom(int replication, int parameters)
     {
@@ -88,7 +92,9 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// <param name="Start">The digest of the model from which training starts.</param>
 /// <param name="Data">The data set that the samples come from.</param>
 /// <param name="Samples">The hash of the device's samples and labels.</param>
-/// <param name="Program">The identity of the external program that trains; null for the built-in training.</param>
+/// <param name="Program">
+/// The model of the user's training program, which identifies that program; null for the built-in training.
+/// </param>
 internal readonly record struct TrainingKey(
     int Replication, ulong Stream, Digest Start, LabelledImages Data, ulong Samples, TrainingOptions Options,
     IModelSize? Program = null);

@@ -24,16 +24,23 @@ public interface ILearningTask
     /// <summary>Returns the number of training samples of a device.</summary>
     int SamplesOf(int device);
 
-    /// <summary>Arithmetic operations to train on one sample: 6 × the model's operation count × local epochs.</summary>
+    /// <summary>
+    /// Arithmetic operations to train on one sample in all local epochs. Each epoch takes 6 operations per multiply-add
+    /// of the model: 2 in the forward pass and 4 in the backward pass.
+    /// </summary>
     double OperationsPerSample { get; }
 
-    /// <summary>Returns the arithmetic operations to validate a number of updates with a quality check.</summary>
+    /// <summary>
+    /// Returns the arithmetic operations to validate (judge) a number of updates with a quality check.
+    /// </summary>
     double JudgingOperations(QualityCheck check, int updates);
 
     /// <summary>Returns the part of <see cref="JudgingOperations"/> that is spent on training the reference.</summary>
     double ReferenceOperations(QualityCheck check) => 0;
 
-    /// <summary>Arithmetic operations to test a reference that another node has trained.</summary>
+    /// <summary>
+    /// Arithmetic operations to test a reference update that another node has trained, before relying on it.
+    /// </summary>
     double ReferenceTrialOperations => 0;
 
     /// <summary>Computes the devices' updates for an episode. No simulated time passes.</summary>
@@ -58,13 +65,14 @@ public interface ILearningTask
     bool[] Judge(QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode);
 
     /// <summary>Returns the mean of updates, weighted by their sample counts, as one update.</summary>
-    /// <param name="sender">The number for <see cref="LocalUpdate.Device"/> of the result.</param>
+    /// <param name="sender">The number that the result carries in place of a device number.</param>
     /// <param name="updates">At least one update.</param>
     LocalUpdate Join(int sender, IReadOnlyList<LocalUpdate> updates);
 
     /// <summary>
     /// Returns the weighted mean of a cell's updates as an update of its MEC node. It can be forwarded, recorded,
-    /// validated and aggregated like a device's update, and counts as the work of all devices behind it.
+    /// validated and aggregated like a device's update. <see cref="LocalUpdate.MeanOf"/> lists the devices that
+    /// contributed, so that they get the credit.
     /// </summary>
     /// <param name="updates">At least one update.</param>
     LocalUpdate Mean(int cell, IReadOnlyList<LocalUpdate> updates) =>
@@ -88,11 +96,15 @@ public interface ILearningTask
 /// <param name="Used">The senders whose updates were used, ascending: devices, or MEC nodes if those train.</param>
 public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<int> Used)
 {
-    /// <summary>Returns a copy in which each cell's mean in <see cref="Used"/> is replaced by its devices.</summary>
+    /// <summary>
+    /// Returns a copy in which <see cref="Used"/> lists, instead of the sender of a cell's mean update, the devices
+    /// that contributed to that mean.
+    /// </summary>
     /// <param name="updates">The input of the aggregation.</param>
     internal AggregatedModel ExpandMeans(IReadOnlyList<LocalUpdate> updates)
     {
-        if (updates.All(update => update.MeanOf.IsDefault))
+        var hasNoCellMeans = updates.All(update => update.MeanOf.IsDefault);
+        if (hasNoCellMeans)
         {
             return this;
         }
@@ -106,14 +118,14 @@ public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<i
 }
 
 /// <summary>A device that trains in an episode.</summary>
-/// <param name="Share">The share of its samples that it trains on, in (0, 1]. It takes the first ones.</param>
+/// <param name="Share">The share of its samples that it trains on, in (0, 1], counted from its first sample.</param>
 public readonly record struct Trainee(int Device, double Share = 1)
 {
     /// <summary>True for a malicious device that does not tamper with its labels in this episode.</summary>
     public bool Behaves { get; init; }
 
     /// <summary>
-    /// The model that the device trains from, if that is not the current global model; otherwise null.
+    /// The outdated or corrupt model that the device holds and trains from; null if it has the current global model.
     /// </summary>
     public GlobalModel? Holds { get; init; }
 

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The unit of data that a device sells in the crowdsensing scheme: a run of consecutive samples.</summary>
+/// <summary>The unit of data that a device sells in the crowdsensing scheme: a range of consecutive samples.</summary>
 /// <param name="First">The index of the first sample among the device's samples, from 0.</param>
 /// <param name="Samples">Number of samples, at least 1.</param>
 public readonly record struct SensedDatum(int Device, int First, int Samples)

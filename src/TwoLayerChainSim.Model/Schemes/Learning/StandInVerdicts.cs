@@ -5,8 +5,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// A statistical stand-in for the quality check in timing-only runs, whose updates have no content. It draws verdicts
-/// with the error rates of real training, so that devices lose their reputation at a realistic pace.
+/// A statistical stand-in for the quality check in timing-only runs, whose updates have no content. It draws whether an
+/// update passes, with the error rates of real training, so that devices lose their reputation at a realistic pace.
 /// </summary>
 /// <param name="attacks">The attack settings, which include the rates of detection and of false rejection.</param>
 /// <param name="stableId">Returns the number that names a device's random streams.</param>
@@ -36,15 +36,20 @@ public sealed class StandInVerdicts(
     /// <param name="model">The global model from which the update starts.</param>
     public bool Passes(LocalUpdate update, QualityCheck check, GlobalModel model, int episode)
     {
-        // A cell's mean, which has a negative device number, always passes.
-        if (check == QualityCheck.None || !attacks.StrikesUntrained || update.Device < 0)
+        // Every update passes if there is no check or attacks are off in timing-only runs. So does the mean of a
+        // cell's updates, which has a negative device number.
+        var areAttacksOn = attacks.StrikesUntrained;
+        if (check == QualityCheck.None || !areAttacksOn || update.Device < 0)
         {
             return true;
         }
 
         var isTampered = isMalicious[update.Device] && !_behaving.Contains(update.Device) && attacks.SpoilsUpdates;
+
+        // The check detects tampering at a different rate until the global model has been updated for the first time.
         var detectionRate = model.HasLearned ? attacks.Detected : attacks.DetectedFirst;
-        var rejectionRate = isTampered ? detectionRate : attacks.Suspected;
+        var falseRejectionRate = attacks.Suspected;
+        var rejectionRate = isTampered ? detectionRate : falseRejectionRate;
 
         // While the model is untrained, a device repeats nearly the same update, so it gets the same draw each time.
         var stream = streams.Stream("stand-in-verdict", stableId(update.Device), model.HasLearned ? episode : 0);

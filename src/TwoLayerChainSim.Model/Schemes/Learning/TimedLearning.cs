@@ -18,14 +18,14 @@ public sealed class TimedLearning(
 
     ActivityCounter ICountsActivity.Activity => _activity;
 
-    /// <summary>Creates the task; kept for programs that were compiled against the first release.</summary>
+    /// <summary>An overload for <see cref="IModel"/>, kept for programs compiled against the first release.</summary>
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public TimedLearning(IModel model, int samplesPerDevice, int validationSamples, int localEpochs)
         : this((IModelSize)model, samplesPerDevice, validationSamples, localEpochs)
     {
     }
 
-    /// <summary>The source of the quality check's verdicts; null (the default) lets every update pass.</summary>
+    /// <summary>The random stand-in for the quality check; null (the default) lets every update pass.</summary>
     public StandInVerdicts? Verdicts { get; init; }
 
     /// <inheritdoc/>
@@ -34,26 +34,33 @@ public sealed class TimedLearning(
     /// <inheritdoc/>
     public GlobalModel InitialModel { get; } = new(Version: 0, Digest: default, Parameters: null);
 
-    /// <inheritdoc/>
+    /// <summary>Returns the arithmetic operations to validate a number of updates with a quality check.</summary>
     public double JudgingOperations(QualityCheck check, int updates) =>
         QualityOptions.Operations(check, updates, model, validationSamples, localEpochs);
 
-    /// <inheritdoc/>
+    /// <summary>
+    /// Returns the operations that the check spends on its reference: an update trained on clean samples, with which it
+    /// compares the devices' updates.
+    /// </summary>
     public double ReferenceOperations(QualityCheck check) =>
         QualityOptions.ReferenceOperations(check, model, validationSamples, localEpochs);
 
-    /// <inheritdoc/>
+    /// <summary>Arithmetic operations to test a reference update that another node has trained.</summary>
     public double ReferenceTrialOperations => QualityOptions.ReferenceTrialOperations(model, validationSamples);
 
     /// <inheritdoc/>
     public int SamplesOf(int device) => samplesPerDevice;
 
-    /// <inheritdoc/>
+    /// <summary>
+    /// Arithmetic operations to train on one sample in all local epochs. Each epoch takes 6 operations per multiply-add
+    /// of the model: 2 in the forward pass and 4 in the backward pass.
+    /// </summary>
     public double OperationsPerSample => 6.0 * model.OperationCount * localEpochs;
 
     /// <inheritdoc/>
     public IReadOnlyList<LocalUpdate> Train(GlobalModel model, IReadOnlyList<Trainee> trainees, int episode)
     {
+        // Tell the stand-in check which malicious devices behave honestly in this episode.
         Verdicts?.Trained(trainees);
         return LocalUpdate.StandIns(
             [.. trainees.Select(trainee => (trainee.Device, trainee.Samples(samplesPerDevice)))], episode);
@@ -63,7 +70,7 @@ public sealed class TimedLearning(
     public LocalUpdate TrainCollected(GlobalModel model, CollectedData collected, int episode) =>
         LocalUpdate.StandIn(collected.MecNode, collected.Samples, episode);
 
-    /// <inheritdoc/>
+    /// <summary>Returns, for each update, whether it passes the quality check.</summary>
     public bool[] Judge(
         QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode)
     {
@@ -71,7 +78,7 @@ public sealed class TimedLearning(
         return [.. updates.Select(update => Verdicts?.Passes(update, check, model, episode) ?? true)];
     }
 
-    /// <inheritdoc/>
+    /// <summary>Returns the placeholder for the mean of several updates.</summary>
     public LocalUpdate Join(int sender, IReadOnlyList<LocalUpdate> updates) =>
         new(sender, updates.Sum(update => update.Samples), CombineDigests(updates, update => update.Digest),
             Delta: null);
