@@ -4,7 +4,9 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>The devices of one cell that take part in an episode (Feng et al. 2022, step 2).</summary>
 /// <param name="Selected">The devices that train, in ascending order.</param>
-/// <param name="FullDevices">The selected devices that also validate and vote on the local chain, ascending.</param>
+/// <param name="FullDevices">
+/// The "full devices" of the paper: the selected devices that also validate and vote on the local chain, ascending.
+/// </param>
 public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<int> FullDevices)
 {
     /// <summary>Recorded reputations of the full devices, in the same order.</summary>
@@ -15,7 +17,9 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     /// </summary>
     public ImmutableArray<int> OnProbation { get; init; } = [];
 
-    /// <summary>The devices that reach the threshold but are not selected. They can relay messages.</summary>
+    /// <summary>
+    /// The devices that reach the reputation threshold but are not selected. They can relay others' messages.
+    /// </summary>
     public ImmutableArray<int> Idle { get; init; } = [];
 
     /// <summary>Returns a copy in which some devices neither train nor vote.</summary>
@@ -39,6 +43,7 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     }
 
     /// <summary>Selects a cell's devices by the reputations recorded on the global chain, highest first.</summary>
+    /// <param name="mec">The cell's MEC node, whose view of the reputations is used.</param>
     /// <param name="probation">The schedule on which devices below the threshold get another chance.</param>
     /// <param name="episode">The number of the episode to select for.</param>
     internal static CellSelection SelectByReputation(
@@ -47,6 +52,8 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     {
         var reputations = devices.ToDictionary(device => device, device => book.Reputation(mec, device));
         bool IsTrusted(int device) => reputations[device] >= options.SelectionThreshold;
+
+        // The candidates are all trusted devices, and the others if their next chance is due in this episode.
         int[] ranked =
         [
             .. devices.Where(device => probation.Trains(device, IsTrusted(device), episode))

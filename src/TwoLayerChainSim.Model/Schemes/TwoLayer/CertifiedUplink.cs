@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The upload to the MEC node under <c>two-layer.uplink: certified</c>. In that mode the full devices (the voters of
-/// the local chain) decide without their MEC node, so it has to be sent the result.
+/// The upload to the MEC node under the setting <c>two-layer.uplink: certified</c>. In that mode the full devices (the
+/// voters of the local chain) decide without their MEC node, so one of them must send it the result.
 /// </summary>
 internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions options)
 {
@@ -11,7 +11,9 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
     /// view timeout, and so on.
     /// </summary>
     /// <param name="sizeBits">Size of the block with its certificate and payload.</param>
-    /// <param name="isCaptured">True if malicious devices won the vote. They withhold only honest blocks.</param>
+    /// <param name="isCaptured">
+    /// True if malicious devices got their own block decided. They upload that one, and withhold only honest blocks.
+    /// </param>
     public async Task SendBlock(LocalRound round, long sizeBits, bool isCaptured)
     {
         var chainOptions = options.ApplyLocalTimeout(world.Options.Chain, world.DevicePositions.AreFixed);
@@ -19,8 +21,8 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
         for (var turn = 0; turn < round.FullDevices.Length; turn++)
         {
             var device = round.FullDevices[(round.LeaderIndex + turn) % round.FullDevices.Length];
-            var withholdsBlock =
-                !isCaptured && round.Episode.Attacks.Strikes(device) && world.Options.Attacks.MaliciousVotes;
+            var isAttacker = round.Episode.Attacks.Strikes(device);
+            var withholdsBlock = !isCaptured && isAttacker && world.Options.Attacks.MaliciousVotes;
             if (!withholdsBlock)
             {
                 await Upload(round.Radio, device, sizeBits);
@@ -31,14 +33,17 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
         }
     }
 
-    /// <summary>Lets each device upload its update, so that the MEC node can validate them after a stall.</summary>
+    /// <summary>
+    /// Lets each device upload its own update, so that the MEC node can validate the updates itself after the committee
+    /// has failed to decide.
+    /// </summary>
     public Task SendUpdates(LocalRound round, IEnumerable<int> devices) =>
         world.ForEach(devices, device => Upload(round.Radio, device, round.Episode.UpdateBits));
 
     private async Task Upload(LocalRadio radio, int device, long sizeBits)
     {
         var delivered = new Completion(world.Simulator);
-        radio.SendToAll(device, [LocalRadio.Mec], sizeBits, delivered);
+        radio.SendToAll(device, [LocalRadio.Mec], sizeBits, delivered); // The MEC node is the only receiver.
         await delivered;
     }
 }

@@ -28,17 +28,23 @@ public enum TrialEnd
 /// <param name="sizeBits">Size of each value in bits.</param>
 internal sealed class ContestedValues(long sizeBits)
 {
+    // The values have no content; any three different digests will do.
     private readonly Proposal _correct = new(Digest.Of([1]), sizeBits);
     private readonly Proposal _alternative = new(Digest.Of([2]), sizeBits);
     private readonly Proposal _poisoned = new(Digest.Of([3]), sizeBits);
 
     /// <summary>
-    /// The application of a correct member: it proposes the correct value and accepts both valid ones.
+    /// The application (the source and validator of proposals) of a correct member: it proposes the correct value and
+    /// accepts both valid ones.
     /// </summary>
     public IReplicaApplication Correct => new FixedApplication(_correct, [_correct.Value, _alternative.Value]);
 
-    /// <summary>The values available to Byzantine members. A trial has no chain name, episode or time window.</summary>
-    public CommitteeScene Scene => new("", ChainLayers.All, 0, default, default, default)
+    /// <summary>
+    /// The context for the faults, which gives Byzantine members the alternative (<c>Variant</c>) and the poisoned
+    /// value. A trial has no chain name, episode or times, so those are left empty.
+    /// </summary>
+    public CommitteeScene Scene => new(
+        Ledger: "", ChainLayers.All, Episode: 0, EpisodeStart: default, Now: default, LatestEnd: default)
     {
         Variant = _ => _alternative,
         Poisoned = _ => new FixedApplication(_poisoned, [_poisoned.Value]),

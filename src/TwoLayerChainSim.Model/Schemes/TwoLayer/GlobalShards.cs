@@ -20,6 +20,8 @@ internal sealed class GlobalShards
     {
         _world = world;
         _options = options;
+
+        // world.Shared is null unless tasks share MEC nodes.
         if (world.Shared is not null && options.Chains == ChainMembers.Area)
         {
             var areas = Enumerable.Range(0, world.Options.MecNodes).GroupBy(GetArea);
@@ -27,7 +29,10 @@ internal sealed class GlobalShards
         }
     }
 
-    /// <summary>Returns the shards of a task, in the order of their first cells. Call it once per task.</summary>
+    /// <summary>
+    /// Returns the shards of a task, each with the task's cells in it. Call it once per task, as it may create the
+    /// task's chain.
+    /// </summary>
     public IEnumerable<ShardPart> Assign(FederatedTask task)
     {
         if (!_areaChains.IsEmpty)
@@ -35,7 +40,8 @@ internal sealed class GlobalShards
             return task.Cells.GroupBy(GetArea).Select(cells => new ShardPart(_areaChains[cells.Key], [.. cells]));
         }
 
-        // On shared MEC nodes a task may have few cells, so neighbouring nodes fill up its committee.
+        // On shared MEC nodes a task may have few cells, so neighbouring nodes fill up its committee to the minimum
+        // size, the setting gmuc.members.
         var members = _world.Shared is null
             ? task.Cells
             : task.WithNeighbours(_options.Members, _world.Options.MecNodes);
@@ -45,5 +51,8 @@ internal sealed class GlobalShards
     private ModelChain CreateChain(int shard, ImmutableArray<int> members) =>
         new(_world, members, _options.Consensus, $"gmuc-shard-{shard}");
 
+    /// <summary>
+    /// Returns a MEC node's area, from 0; there is one area per shard, and their sizes are nearly equal.
+    /// </summary>
     private int GetArea(int mecNode) => (int)((long)mecNode * _options.Shards / _world.Options.MecNodes);
 }

@@ -17,11 +17,17 @@ internal interface ILocalChain
     /// </summary>
     double EstimateCycles(int device, CellSelection selection, ILearningTask learning);
 
-    /// <summary>Runs the cell's steps of an episode: train and share, validate, agree.</summary>
+    /// <summary>
+    /// Runs the cell's steps of an episode: its devices train, exchange and validate their updates, and agree on a
+    /// block that records them.
+    /// </summary>
     /// <param name="model">The global model from which the updates start.</param>
     /// <param name="selection">The devices that take part and will meet the deadline.</param>
     /// <param name="updates">The updates of all participating devices, including late ones.</param>
-    /// <returns>The block and the MEC node's opinions of its devices; null if the cell has no committee.</returns>
+    /// <returns>
+    /// The block, and the MEC node's opinion of each device: whether its update passed the quality check. Null if the
+    /// cell has no committee.
+    /// </returns>
     Task<LocalRecord?> Record(
         Episode episode, GlobalModel model, CellSelection selection, ImmutableArray<LocalUpdate> updates);
 }

@@ -9,6 +9,8 @@ internal sealed record LocalRound(Episode Episode, CellSelection Selection, Loca
     /// <summary>The selected devices that validate updates and vote; at least one.</summary>
     public ImmutableArray<int> FullDevices => Selection.FullDevices;
 
-    /// <summary>Index of the first leader in <see cref="FullDevices"/>. The role rotates with each episode.</summary>
+    /// <summary>
+    /// Index in <see cref="FullDevices"/> of the leader of the first view. The role rotates with each episode.
+    /// </summary>
     public int LeaderIndex => Episode.Number % FullDevices.Length;
 }

@@ -10,6 +10,8 @@ internal sealed class LocalTransport(LocalRadio radio, ImmutableArray<int> membe
     public void Transmit(in Transmission transmission)
     {
         var receivers = new int[transmission.Receivers.Length];
+
+        // An arrival is the handle with which the delivery at one receiver is reported to the consensus run.
         var arrivals = new Arrival[receivers.Length];
         for (var i = 0; i < receivers.Length; i++)
         {
@@ -17,7 +19,8 @@ internal sealed class LocalTransport(LocalRadio radio, ImmutableArray<int> membe
             arrivals[i] = transmission.ArrivalAt(i);
         }
 
-        // The radio reports each delivery by device number. Sort both arrays by it for a binary search.
+        // The radio reports each delivery by device number. Sort both arrays by device number, so that a binary search
+        // finds the receiver's arrival.
         Array.Sort(receivers, arrivals);
         radio.Send(
             members[transmission.From],

@@ -5,18 +5,22 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// update passed the quality check.
 /// </summary>
 /// <remarks>
-/// With <see cref="OpinionSource.Certified"/>, an opinion that contradicts the certified local block counts only when
-/// it is repeated. An honest MEC node contradicts a committee of malicious devices in every episode, whereas lying
-/// nodes are drawn anew and rarely lie twice in a row.
+/// With <see cref="OpinionSource.Mec"/>, every opinion counts. With <see cref="OpinionSource.Certified"/>, an opinion
+/// that contradicts the certified local block counts only when it is repeated. An honest MEC node contradicts a
+/// committee of malicious devices in every episode. Malfunctioning MEC nodes are chosen at random for each episode, so
+/// the same one rarely lies twice in a row.
 /// </remarks>
 internal sealed class OpinionFilter(OpinionSource source)
 {
-    /// <summary>The last opinion of each device, if it contradicted the block.</summary>
+    /// <summary>For each device, the MEC node's last opinion about it, if that contradicted the block.</summary>
     private readonly Dictionary<int, bool> _disputed = [];
 
     /// <summary>Returns whether an opinion counts, and remembers it if it contradicts the block.</summary>
+    /// <param name="record">The cell's result of the episode, with its block if one was decided.</param>
+    /// <param name="hasPassed">The MEC node's opinion: true if the device's update passed.</param>
     public bool Accept(LocalRecord record, int device, bool hasPassed)
     {
+        // The two disagree if the block rejects an update that passed for the MEC node, or the other way round.
         var contradictsBlock = record.Block is { } block && block.Rejected.Contains(device) == hasPassed;
         if (source == OpinionSource.Mec || !contradictsBlock)
         {

@@ -6,10 +6,11 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// The model exchange among cooperating shards (Feng et al. 2022, task sharding). Every few episodes each shard sends
 /// its global model to the others, waits for theirs, and continues with the average.
 /// </summary>
-/// <param name="shards">The task of each shard.</param>
+/// <param name="shards">The shards. Each is simulated as a task of its own, with its cells and its model.</param>
 /// <param name="interval">Episodes between two exchanges, at least 1.</param>
 public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<FederatedTask> shards, int interval)
 {
+    /// <summary>For each episode, the models that have reached all other shards, by shard number.</summary>
     private readonly Dictionary<int, SortedDictionary<int, GlobalModel>> _modelsByEpisode = [];
     private readonly Dictionary<int, Completion> _allArrivedByEpisode = [];
 
@@ -24,11 +25,13 @@ public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<Federated
             return model;
         }
 
+        // The first shard to reach this episode's exchange creates its entries.
         if (_modelsByEpisode.TryAdd(episode.Number, []))
         {
             _allArrivedByEpisode[episode.Number] = new Completion(world.Simulator);
         }
 
+        // The first MEC node of each shard sends and receives the models.
         await world.ForEach(
             shards.Where(other => other.Index != shard.Index),
             other => episode.SendBetweenMecNodes(shard.Cells[0], other.Cells[0], episode.ModelBits));
@@ -40,7 +43,7 @@ public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<Federated
         }
 
         await _allArrivedByEpisode[episode.Number];
-        await episode.Store();
+        await episode.Store(); // Waits for the time that storing the averaged model takes.
         return shard.Learning.Average([.. models.Values]);
     }
 }

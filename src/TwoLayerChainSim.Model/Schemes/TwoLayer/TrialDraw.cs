@@ -1,11 +1,12 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The random draws of one stress trial: the Byzantine MEC nodes, the malicious devices and the members of the shard.
+/// The random draws of one stress trial, a single consensus decision with Byzantine members: the Byzantine MEC nodes,
+/// the malicious devices and the members of the shard.
 /// </summary>
 /// <remarks>
-/// Each node gets a random rank, and the lowest ranks are faulty. Raising the count therefore adds nodes and keeps the
-/// others, so the points of a sweep differ only in the swept value.
+/// Each node gets a random rank, and the lowest ranks are faulty. Raising the number of faulty nodes therefore keeps
+/// those that were faulty before, so trials that are compared differ only in the added ones.
 /// </remarks>
 public sealed class TrialDraw
 {

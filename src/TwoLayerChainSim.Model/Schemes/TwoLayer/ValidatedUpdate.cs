@@ -8,7 +8,10 @@ internal enum UpdateStatus
     /// <summary>The update passed the quality check and is aggregated.</summary>
     Accepted,
 
-    /// <summary>The update passed, but its device is on probation: it earns reputation and is not aggregated.</summary>
+    /// <summary>
+    /// The update passed, but its device is on probation for a low reputation. The device earns reputation, but the
+    /// update is not aggregated.
+    /// </summary>
     Cleared,
 
     /// <summary>The update failed the quality check.</summary>
