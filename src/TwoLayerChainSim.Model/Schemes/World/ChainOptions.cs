@@ -21,6 +21,8 @@ public enum RelayedCopies
     [Choice("The sender sends one copy per receiver", "Feng 2022, as its Fig. 5b counts; [P]")]
     Each,
 
+    // The device uploads one copy. Its MEC node sends one to each MEC node that has receivers, which delivers it by
+    // multicast or one by one, as the key radio.downlink says.
     [Choice(
         "One copy goes up, one to each MEC node with receivers, and down as radio.downlink says", "[P] as in an LMUC")]
     Once,
@@ -44,9 +46,9 @@ internal sealed class WordOrNameAttribute(Type words, string meaning, string sou
 
 /// <summary>The block and consensus settings that all schemes share.</summary>
 /// <remarks>
-/// Each setting states its description, source and range; "[P]" marks an assumption of this project. Properties that
-/// end in <c>Units</c> are multiples of the scenario's time unit t. <c>When</c> is the condition under which a setting
-/// applies, and <c>Before</c> the value that reproduces releases without it.
+/// Properties that end in <c>Units</c> are multiples of the scenario's time unit t. The settings' texts name other
+/// settings by their keys: <c>consensus.processing</c> is <see cref="ProcessingUnits"/>. Sources of the form
+/// "asonnino/hotstuff" are GitHub repositories with benchmarks.
 /// </remarks>
 public sealed record ChainOptions
 {
@@ -62,6 +64,7 @@ public sealed record ChainOptions
         "A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
     public double RelayProcessing { get; init; } = 1;
 
+    // A batch is a group of background transactions that the members exchange outside the blocks.
     [Setting("Time a member needs to check one entry of a block, or one transaction of a batch, before it votes",
         "Thakkar 2018: 7.1 ms; asonnino/hotstuff: 9.8 us (fitted)", "0 t", "10000 t", Before = "0 t")]
     public double EntryProcessingUnits { get; init; }
@@ -97,6 +100,7 @@ public sealed record ChainOptions
     [Setting("How base stations relay a device's broadcast in blockfl-bft", "[P]", Before = "each")]
     public RelayedCopies Relay { get; init; } = RelayedCopies.Once;
 
+    // "pos" is proof of stake and "dpos" delegated proof of stake. A skew of 0 gives all members equal stakes.
     [Setting(
         "Stake inequality in pos and dpos: member k, from 0, holds (k+1)^-skew; a local chain's MEC node comes last",
         "[P] Zipf's law", 0, 5,
@@ -105,6 +109,8 @@ public sealed record ChainOptions
             + "or crowdsensing.consensus=pos|dpos")]
     public double StakeSkew { get; init; }
 
+    // The value "turns" rotates the leader, "first" keeps the first member, and any other value names the backbone node
+    // of a fixed leader. A chain that has no member there uses its first member.
     [WordOrName(
         typeof(LeaderOrder),
         "Which MEC node starts as the leader of each decision: turns, first, or the name of its backbone "
@@ -139,10 +145,13 @@ public sealed record ChainOptions
         Before = "doubling")]
     public ViewGrowth ViewGrowth { get; init; }
 
+    // With doubling timeouts, the first view and 8 more last 1 + 2 + ... + 256 = 511 times the first timeout.
     [Setting("Failed views after which a committee gives up for the episode",
         "[P] at most 511 first timers that double", 1, 20, Before = "8")]
     public int ViewsMax { get; init; } = 8;
 
+    // The default, 2, is the smallest whole multiple that leaves a second leader time to propose after the first
+    // timeout.
     [Setting(
         "A committee gives up for the episode after this multiple of its first timeout; 0 leaves only "
             + "consensus.views-max",
@@ -150,7 +159,7 @@ public sealed record ChainOptions
     public double Patience { get; init; } = 2;
 
     /// <summary>Assigns stakes by Zipf's law with the exponent <see cref="StakeSkew"/>.</summary>
-    /// <param name="members">The members in order.</param>
+    /// <param name="members">The members by replica index; the first gets the largest stake.</param>
     public ImmutableArray<CommitteeMember> WithStakes(IEnumerable<CommitteeMember> members) =>
         [.. members.Select((member, k) => member with { Stake = Math.Pow(k + 1, -StakeSkew) })];
 

@@ -4,7 +4,10 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// The workers that check block entries and transactions at each node, first come, first served. All chains of a node
 /// share its workers.
 /// </summary>
-/// <remarks>Nodes have ledger numbers: MEC nodes first, then devices. A device has one worker.</remarks>
+/// <remarks>
+/// Node numbers list the MEC nodes first, then the devices. A device has one worker. Background transactions are other
+/// users' traffic, which a chain orders besides the blocks of the learning tasks.
+/// </remarks>
 internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
 {
     private readonly Dictionary<int, FifoServer> _workersByNode = [];
@@ -14,7 +17,7 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
 
     /// <summary>The utilisation that background transactions alone cause at the busiest node's workers.</summary>
     public double BackgroundUtilisation =>
-        _loadedChains.Max() * options.Transactions.Rate * GetCheckTime(1).TotalSeconds / options.Chain.Workers;
+        _loadedChains.Max() * options.Transactions.Rate * GetCheckTime(entries: 1).TotalSeconds / options.Chain.Workers;
 
     /// <summary>False if checking takes no time in this scenario.</summary>
     public bool AreUsed => options.Chain.EntryProcessingUnits > 0;
@@ -41,7 +44,10 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
         }
     }
 
-    /// <summary>Returns the checking time that is queued at a node and not yet served.</summary>
+    /// <summary>
+    /// Returns the checking time that is queued at a node: the time of all accepted checks (<c>BusyTime</c>) minus the
+    /// part that has already been served.
+    /// </summary>
     public SimDuration Backlog(int node) => GetWorkers(node).BusyTime - GetWorkers(node).TimeServed;
 
     private FifoServer GetWorkers(int node)
@@ -49,6 +55,8 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
         if (!_workersByNode.TryGetValue(node, out var workers))
         {
             var count = node < options.MecNodes ? options.Chain.Workers : 1;
+
+            // The cause labels these delays, and names the resource, in explanations; {n0} becomes the node's name.
             var cause = new Cause("{n0} checked entries", node, With: "the checker of {n0}");
             workers = new FifoServer(simulator, count, cause);
             _workersByNode[node] = workers;

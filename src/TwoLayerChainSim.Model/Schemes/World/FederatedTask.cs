@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A federated learning task: the cells that have devices for it, and the model that they train.</summary>
 /// <param name="Index">The task's number, from 0.</param>
-/// <param name="Cells">The task's cells, in order. A cell has the same number as its MEC node.</param>
+/// <param name="Cells">The numbers of the task's cells. A cell has the same number as its MEC node.</param>
 /// <param name="Learning">The training, validation and aggregation of the task's model.</param>
 public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearningTask Learning)
 {
@@ -20,7 +20,8 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
     public UpdateCompression Compression { get; init; } = new(new CompressionOptions());
 
     /// <summary>
-    /// Returns the members of the task's chain: its own MEC nodes, filled up with those that follow the last one.
+    /// Returns the members of the task's chain: its own MEC nodes and, if those are too few, the nodes whose numbers
+    /// follow that of its last cell, wrapping around to 0.
     /// </summary>
     /// <param name="least">The minimum number of members, at most <paramref name="nodes"/>.</param>
     /// <param name="nodes">The total number of MEC nodes.</param>
@@ -42,7 +43,10 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
         ];
     }
 
-    /// <summary>Returns each task's cells. They are consecutive and disjoint unless <c>load.tasks</c> is set.</summary>
+    /// <summary>
+    /// Returns each task's cells. By default there is one task per shard, with consecutive cells of its own. If the key
+    /// <c>load.tasks</c> is set, that many tasks share the cells.
+    /// </summary>
     /// <param name="options">Numbers of MEC nodes and tasks.</param>
     public static ImmutableArray<ImmutableArray<int>> CellsOfTasks(WorldOptions options)
     {

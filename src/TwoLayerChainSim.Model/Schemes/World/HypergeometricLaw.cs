@@ -34,6 +34,7 @@ public readonly record struct HypergeometricLaw(int Population, int Marked, int 
             var nextSafe = new double[marked + 1];
             for (var remaining = 0; remaining <= marked; remaining++)
             {
+                // draws[count] is the probability that this sample has that many marked items.
                 var draws = safe[remaining] > 0
                     ? new HypergeometricLaw(population, remaining, size).ComputeProbabilities()
                     : [];
@@ -63,7 +64,8 @@ public readonly record struct HypergeometricLaw(int Population, int Marked, int 
 
     /// <summary>
     /// Returns P(k) = C(marked, k) C(population - marked, sample - k) / C(population, sample) for each k from 0 to its
-    /// maximum. To avoid overflow, it starts at the mode, steps by the ratio of neighbours, and normalises.
+    /// maximum, where C is the binomial coefficient. Those would overflow, so it gives the most likely k (the mode) the
+    /// weight 1, derives the other weights from the ratios P(k) / P(k - 1), and normalises.
     /// </summary>
     private double[] ComputeProbabilities()
     {

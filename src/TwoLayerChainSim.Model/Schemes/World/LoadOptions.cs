@@ -12,8 +12,8 @@ public enum TaskPlacement
 
 /// <summary>The settings for concurrent learning tasks that share MEC nodes.</summary>
 /// <remarks>
-/// Each setting states its description, source and range; "[P]" marks an assumption of this project. <c>When</c> is the
-/// condition under which a setting applies.
+/// "[P]" is followed by this project's reason for a setting. The number of tasks is a setting because a network planner
+/// wants to know how many tasks a network can carry.
 /// </remarks>
 public sealed record LoadOptions
 {
@@ -32,6 +32,7 @@ public sealed record LoadOptions
     /// <param name="nodes">The number of MEC nodes, at least <see cref="TaskCells"/>.</param>
     public ImmutableArray<ImmutableArray<int>> CellsOfTasks(int nodes)
     {
+        // The step is the distance between the numbers of a task's cells.
         var step = Placement == TaskPlacement.Near ? 1 : nodes / TaskCells;
         return [.. Enumerable.Range(0, Tasks).Select(PlaceTask)];
 

@@ -65,6 +65,8 @@ public sealed class MalfunctioningForwarding(
     /// <inheritdoc/>
     public LocalUpdate? Forward(LocalUpdate update)
     {
+        // Timing-only updates have no parameters (Delta). The attack still runs, on an empty array, because it may drop
+        // the update.
         var previousDelta = previous.TryGetValue(update.Device, out var last) ? last.Delta ?? [] : null;
         var stream = streams.Stream("malfunction-of-update", update.Device, episode);
         if (Corrupt(update.Delta ?? [], previousDelta, stream, update.LearnedRms) is not { } delta)
@@ -72,10 +74,11 @@ public sealed class MalfunctioningForwarding(
             return null;
         }
 
+        // A placeholder's variant changes its digest; the honest placeholder is variant 0.
         var corrupted = update.Delta is null
             ? LocalUpdate.StandIn(update.Device, update.Samples, episode, variant: mec + 1)
             : LocalUpdate.Of(update.Device, update.Samples, delta);
-        return corrupted with { MeanOf = update.MeanOf };
+        return corrupted with { MeanOf = update.MeanOf }; // A cell's mean update keeps its list of contributors.
     }
 
     /// <inheritdoc/>
@@ -83,6 +86,7 @@ public sealed class MalfunctioningForwarding(
     {
         if (before.Parameters is null || after.Parameters is null)
         {
+            // Timing-only run: borrow the digest of a placeholder update, which differs for each node and episode.
             var placeholder = LocalUpdate.StandIn(mec, samples: 0, episode, variant: mec + 1);
             return after with { Digest = placeholder.Digest };
         }
@@ -93,6 +97,7 @@ public sealed class MalfunctioningForwarding(
         var stream = streams.Stream("malfunction-of-aggregate", mec, episode);
         if (Corrupt(buffer, previousDelta: null, stream) is not { } corrupted)
         {
+            // The attack dropped the aggregate update, so the parameters stay as they were.
             return before with { Version = after.Version };
         }
 
@@ -101,9 +106,14 @@ public sealed class MalfunctioningForwarding(
     }
 
     /// <summary>Applies the attack to a parameter difference; returns null if the attack drops it.</summary>
+    /// <param name="learnedRms">
+    /// The update's root mean square without privacy noise, to which attacks are scaled; null if it has no noise.
+    /// </param>
     private float[]? Corrupt(float[] delta, float[]? previousDelta, RandomStream stream, double? learnedRms = null)
     {
         var tamper = MisbehaviourCatalog.FindAttack(attack).Update!;
+
+        // Heard is another device's overheard update, which only a lazy device copies.
         return tamper(new(delta, previousDelta, Heard: null, strength, stream) { LearnedRms = learnedRms });
     }
 }

@@ -15,6 +15,7 @@ public enum ShardStrategy
 /// <summary>The way in which chains are formed when several tasks share the MEC nodes.</summary>
 public enum ChainMembers
 {
+    // An area is a group of MEC nodes with consecutive numbers; the key gmuc.shards sets the number of areas.
     [Choice("One chain for each of gmuc.shards areas; a task that spans areas merges their models",
         "Feng 2022, task sharding by area")]
     Area,
@@ -38,8 +39,8 @@ public enum BlockContent
 /// The settings of the global chain (GMUC) and its shards. By default each shard has its own learning task.
 /// </summary>
 /// <remarks>
-/// Each setting states its description, source and range; "[P]" marks an assumption of this project. <c>When</c> is the
-/// condition under which a setting applies, and <c>Before</c> the value that reproduces releases without it.
+/// Tasks share MEC nodes if the key <c>load.tasks</c> is not 0; several settings apply only then. A task submits one
+/// entry per episode to a chain: its model together with the updates that led to it.
 /// </remarks>
 public sealed record ShardOptions
 {
@@ -73,6 +74,7 @@ public sealed record ShardOptions
         "Hyperledger Fabric, PreferredMaxBytes", "1 kB", "1 GB", When = "load.tasks!=0")]
     public long BlockLimitBits { get; init; } = 16_000_000;
 
+    // Null, written "auto", selects the protocol's own number of concurrent blocks.
     [Setting("Blocks that a chain of MEC nodes decides concurrently; auto uses what its protocol is built for",
         "Castro & Liskov 1999, Sec. 4.2: watermarks; Hyperledger Fabric, MaxInflightBlocks", 1, 1000, Unset = "auto",
         Before = "1")]
@@ -82,6 +84,8 @@ public sealed record ShardOptions
         When = "load.tasks!=0", Before = "0 s")]
     public SimDuration BatchTime { get; init; }
 
+    // A task that spans several shards sends each shard's model to its cells in the other shards. If true, its MEC
+    // nodes in the shard divide those copies among them; if false, the first one sends them all.
     [Setting(
         "Whether a task's MEC nodes in a shard share the sending of its model to other shards; else the first "
             + "sends every copy",

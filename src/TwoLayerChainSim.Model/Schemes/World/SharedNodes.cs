@@ -11,6 +11,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class SharedNodes(Simulator simulator, int nodes)
 {
     private readonly List<ISharedChain> _chains = [];
+
+    /// <summary>For each MEC node, the number of chains that it belongs to.</summary>
     private readonly int[] _memberships = new int[nodes];
 
     /// <summary>Each node's processor, which handles the consensus messages of all its chains.</summary>
@@ -32,8 +34,10 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
         }
     }
 
-    /// <summary>Returns the capacity of one chain of each size; see <see cref="ISharedChain.Bound"/>.</summary>
-    /// <returns>For each size: the number of such chains, their number of members, and the capacity of one.</returns>
+    /// <summary>
+    /// Groups the chains by their number of members, and estimates the maximum throughput of one chain per group.
+    /// </summary>
+    /// <returns>For each group: the number of chains, the members of each, and the estimate.</returns>
     public IReadOnlyList<(int Chains, int Members, ChainBound Bound)> Bounds() =>
         [
             .. _chains.GroupBy(chain => chain.Nodes.Length)
@@ -62,10 +66,12 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
             return double.NaN;
         }
 
+        // The formula needs disjoint committees. It takes each one's size and the number of faults that it tolerates.
         var sizes = AreChainsDisjoint ? _chains.Select(chain => chain.Nodes.Length) : [SmallestChain];
         return HypergeometricLaw.SomeHasMore(nodes, byzantine, sizes.Select(size => (size, BftQuorum.Faults(size))));
     }
 
+    /// <summary>Creates one queue per node; <paramref name="name"/> labels a node's delays in explanations.</summary>
     private static ImmutableArray<FifoServer> CreateServers(Simulator simulator, int nodes, Func<int, Cause> name) =>
         [.. Enumerable.Range(0, nodes).Select(node => new FifoServer(simulator, name: name(node)))];
 }
@@ -73,15 +79,15 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
 /// <summary>A chain whose MEC nodes may also belong to other chains.</summary>
 internal interface ISharedChain
 {
-    /// <summary>The MEC nodes of the committee, in order.</summary>
+    /// <summary>The MEC nodes of the committee, by replica index.</summary>
     ImmutableArray<int> Nodes { get; }
 
     /// <summary>The chain's counts of blocks and waiting time so far.</summary>
     ChainUse Use { get; }
 
     /// <summary>
-    /// The chain's busy time so far: time spent deciding and storing, weighted by how full its window of concurrent
-    /// blocks was.
+    /// The chain's busy time so far: the time spent deciding and storing blocks, weighted by the number of blocks in
+    /// progress as a share of those that the chain can decide concurrently.
     /// </summary>
     SimDuration BusyTime { get; }
 

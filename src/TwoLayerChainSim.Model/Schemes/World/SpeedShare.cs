@@ -5,7 +5,10 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="Weight">The share, relative to the weights of the other speeds; above 0.</param>
 public readonly record struct SpeedShare(double Hz, double Weight)
 {
-    /// <summary>The description of the valid syntax, for error messages.</summary>
+    /// <summary>
+    /// The description of the valid syntax, for error messages: a frequency, an equals sign and a weight. In the
+    /// example, devices with 1.76 GHz have the weight 46.
+    /// </summary>
     internal const string Form = "a frequency from 1 kHz to 1000 GHz, = and a share above 0, such as 1.76 GHz=46";
 
     private const double MinHz = 1e3;
@@ -45,5 +48,8 @@ public readonly record struct SpeedShare(double Hz, double Weight)
 /// <summary>The attribute of a list setting whose items must parse as <see cref="SpeedShare"/>.</summary>
 internal sealed class SpeedShareSettingAttribute(string meaning, string source) : SettingAttribute(meaning, source)
 {
+    /// <summary>
+    /// Returns the error text for an invalid list item, "not a frequency from ..."; null if it is valid.
+    /// </summary>
     public override string? Objection(string word) => SpeedShare.Parse(word) is null ? $"not {SpeedShare.Form}" : null;
 }

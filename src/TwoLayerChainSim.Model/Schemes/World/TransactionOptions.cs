@@ -5,14 +5,15 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// of the learning tasks.
 /// </summary>
 /// <remarks>
-/// Each setting states its description, source and range; "[P]" marks an assumption of this project. <c>When</c> is the
-/// condition under which a setting applies.
+/// Each member of a chain receives an equal share of the transactions, and sends them to all other members in batches.
+/// A member votes on a proposal only when it has every batch that the leader had.
 /// </remarks>
 public sealed record TransactionOptions
 {
     /// <summary>The source of the defaults: the benchmark in this GitHub repository.</summary>
     private const string Source = "asonnino/hotstuff, benchmark";
 
+    // The default rate is 0: no background transactions.
     [Setting(
         "Background transactions per second on each chain of MEC nodes; members spread equal shares in "
             + "batches and vote "
