@@ -3,13 +3,13 @@ using System.Text;
 
 namespace TwoLayerChainSim.Model;
 
-/// <summary>Files that people bring: plain or packed by gzip, whatever their name says.</summary>
+/// <summary>
+/// Reads the user's input files. A file may be plain or compressed with gzip, whatever its extension.
+/// </summary>
 internal static class InputFile
 {
-    /// <summary>The content of a file.</summary>
-    /// <remarks>
-    /// Browsers unpack downloads silently and keep the name, so the first two bytes tell what the file is.
-    /// </remarks>
+    /// <summary>Opens a file and decompresses it if it starts with the gzip signature 1F 8B.</summary>
+    /// <remarks>The extension is not reliable, because browsers may decompress a download and keep its name.</remarks>
     public static Stream Open(string path)
     {
         var file = File.OpenRead(path);
@@ -35,7 +35,8 @@ internal static class InputFile
     }
 
     /// <summary>
-    /// The text of a file: in the encoding that its first bytes name, else UTF-8 or, where it is none, that of Windows.
+    /// Reads a file as text, in the encoding that its byte order mark names or else in UTF-8. A file that is not valid
+    /// UTF-8 is read as Latin-1, which is close to the Western code page of Windows.
     /// </summary>
     /// <exception cref="IOException">The file cannot be read, or is no text.</exception>
     public static string ReadText(string path) => Read(path, content =>
@@ -43,7 +44,8 @@ internal static class InputFile
         using var copy = new MemoryStream();
         content.CopyTo(copy);
         var bytes = copy.ToArray();
-        if (bytes is [(byte)'P', (byte)'K', 3, 4, ..])
+        var hasZipSignature = bytes is [(byte)'P', (byte)'K', 3, 4, ..]; // Excel workbooks are ZIP archives too.
+        if (hasZipSignature)
         {
             throw new IOException("it is a workbook or an archive, not a text; save the table as CSV");
         }

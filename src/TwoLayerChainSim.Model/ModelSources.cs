@@ -4,8 +4,8 @@ using System.Text;
 namespace TwoLayerChainSim.Model;
 
 /// <summary>
-/// The hash of the model's sources, which identifies the model in results. A commit is not enough: a package may be
-/// built without one, or from changed sources.
+/// The hash of the simulator's source code (the projects Engine and Model), by which results name the code that
+/// produced them. A Git commit is not enough: a package may be built without one, or from changed sources.
 /// </summary>
 public static partial class ModelSources
 {
@@ -13,6 +13,6 @@ public static partial class ModelSources
     public static string Sha256 { get; } = Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(
         string.Join(' ', Hashes().Split(' ').Order(StringComparer.Ordinal)))));
 
-    /// <summary>The hash of each file, with blanks between them; the build writes it.</summary>
+    /// <summary>Returns the hashes of the source files, separated by spaces. The build generates this method.</summary>
     private static partial string Hashes();
 }

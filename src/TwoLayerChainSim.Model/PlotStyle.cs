@@ -19,16 +19,16 @@ public enum Marker
     Diamond,
 }
 
-/// <summary>
-/// How a scheme or an incentive looks in every figure. Colours are those of Okabe and Ito that keep 3:1 contrast on
-/// white and stay apart for colour-blind readers; dash and marker differ for each scheme, so that the figure works in
-/// grey print.
-/// </summary>
+/// <summary>The style of a scheme's or an incentive's curve in every figure.</summary>
+/// <remarks>
+/// The colours are those of the Okabe-Ito palette that have a contrast of at least 3:1 on white; people with colour
+/// blindness can tell them apart. Dash pattern and marker also differ between schemes, for printing in grey.
+/// </remarks>
 /// <param name="Dash">Lengths of dashes and gaps in points; empty for a solid line.</param>
 /// <param name="IsOpen">True when the marker is only outlined.</param>
 public sealed record PlotStyle(string Label, string Color, string Dash, Marker Marker, bool IsOpen)
 {
-    /// <summary>Colour of schemes without a chain.</summary>
+    /// <summary>The colour of schemes without a blockchain.</summary>
     public const string Black = "#000000";
 
     /// <summary>A colour of curves.</summary>

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The inputs from which the simulation effort of an episode is estimated before a run.</summary>
+/// <summary>The inputs from which the computing time to simulate an episode is estimated before a run.</summary>
 /// <param name="SamplesPerDevice">The mean number of samples per device.</param>
 public sealed record EpisodePlan(
     WorldOptions World, SchemeOptions Schemes, int ParameterCount, int SamplesPerDevice)
@@ -26,7 +26,8 @@ internal static class EpisodeCost
     public static double Transfers(EpisodePlan plan) => (EventsPerDevice * plan.Devices) + (EventsPerCell * plan.Cells);
 
     /// <summary>
-    /// Returns <see cref="Transfers"/> plus the events for each MEC node to send to all others of its shard.
+    /// Returns <see cref="Transfers"/> plus the events for each cell's MEC node to send one message to every other
+    /// member of its shard, which has <c>ChainSize</c> members.
     /// </summary>
     public static double Relaying(EpisodePlan plan) =>
         Transfers(plan) + (EventsPerBackboneMessage * plan.Cells * (plan.World.ChainSize - 1));

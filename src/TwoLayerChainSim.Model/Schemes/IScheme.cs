@@ -11,12 +11,12 @@ public interface IScheme
     GlobalModel Model { get; }
 
     /// <summary>
-    /// The ledgers, each with the committee that certifies its blocks (null where blocks carry no certificate).
+    /// The scheme's ledgers, each with the committees that certified its blocks and the audit kept during the run.
     /// </summary>
     IReadOnlyList<CertifiedChain> Chains { get; }
 
     /// <summary>Runs episode 0, the one-off set-up that ends when the devices hold the initial model.</summary>
-    /// <returns>The running set-up; null (the default) if the scheme needs none.</returns>
+    /// <returns>An awaitable that completes with the set-up; null (the default) if the scheme needs none.</returns>
     Task? SetUp(Episode episode) => null;
 
     /// <summary>

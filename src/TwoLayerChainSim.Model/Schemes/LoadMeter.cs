@@ -9,15 +9,22 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="episodes">The minimum number of episodes per task.</param>
 internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tasks, int episodes)
 {
+    /// <summary>Capture probabilities are reported for 1 to this many Byzantine MEC nodes.</summary>
     private const int MaxByzantineNodes = 4;
     private const int WarmUpDivisor = 5;
 
     private readonly int _warmUpEpisodes = episodes / WarmUpDivisor;
     private readonly List<SimDuration> _delays = [];
+
+    /// <summary>The tasks that have finished their warm-up; all from the start if it has no episodes.</summary>
     private int _warmedUpTasks = episodes < WarmUpDivisor ? tasks : 0;
     private int _finishedTasks;
     private long _updates;
+
+    /// <summary>The number of models that the measured episodes submitted to chains.</summary>
     private long _parts;
+
+    /// <summary>The bits that the measured episodes sent from one shard to another.</summary>
     private long _crossingBits;
     private Reading? _start;
 
@@ -39,22 +46,33 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             _parts += episode.Counts.Parts;
             _crossingBits += episode.Traffic.CrossingBits;
         }
-        else if (episode.Number == _warmUpEpisodes && ++_warmedUpTasks == tasks)
+        else if (episode.Number == _warmUpEpisodes)
         {
-            _start = Read();
+            _warmedUpTasks++;
+            if (_warmedUpTasks == tasks)
+            {
+                _start = Read();
+            }
         }
 
-        if (episode.Number == episodes && ++_finishedTasks == tasks)
+        if (episode.Number == episodes)
         {
-            Report = CreateReport(_start);
+            _finishedTasks++;
+            if (_finishedTasks == tasks)
+            {
+                Report = CreateReport(_start);
+            }
         }
     }
 
+    /// <summary>Computes the report from the growth of the counters since the warm-up.</summary>
     /// <param name="start">The counters at the end of the warm-up; null if there was none.</param>
     private LoadReport CreateReport(Reading? start)
     {
         var end = Read();
         var length = end.At - (start?.At ?? SimTime.Zero);
+
+        // A resource's utilisation is its busy time during the measurement divided by the measurement's length.
         double[] ComputeUtilisations(ImmutableArray<SimDuration> busyAtEnd, int kind) =>
         [
             .. busyAtEnd.Select((time, i) =>
@@ -72,12 +90,15 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),
             Busy = [.. utilisationsByKind.Select(utilisations => utilisations.DefaultIfEmpty().Max())],
             ChainsAtWork = utilisationsByKind[(int)StationKind.Chain].Sum(),
+
+            // A chain is captured if it has more Byzantine members than it tolerates.
             CaptureProbabilities = [.. Enumerable.Range(1, MaxByzantineNodes).Select(nodes.CaptureProbabilityOf)],
         };
     }
 
     /// <summary>
-    /// Reads the current counters. The lists of busy times are in the order of <see cref="StationKind"/>.
+    /// Reads the current counters. The lists of busy times are in the order of <see cref="StationKind"/>: cell uplinks,
+    /// backbone ports, processors (with the workers that check block entries), block stores, chains.
     /// </summary>
     private Reading Read() => new(
         world.Simulator.Now,

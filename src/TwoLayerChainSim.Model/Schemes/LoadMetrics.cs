@@ -20,7 +20,8 @@ public static class LoadMetrics
             report.DelaySeconds(0.95));
 
     /// <summary>
-    /// The delay percentiles requested so far. Metrics are compared by identity, so each is created only once.
+    /// The percentile metrics that have been requested so far, by percentile. Each is created only once, because two
+    /// metrics with separately created functions would not compare as equal.
     /// </summary>
     private static readonly ConcurrentDictionary<string, Metric<LoadReport>> DelayPercentiles =
         new() { ["50"] = DelayOfHalf, ["95"] = DelayOfMost };
@@ -30,7 +31,9 @@ public static class LoadMetrics
         "chain_wait", "s", "Time that a task waits for its turn on a chain.",
         report => report.Chains.Waited.TotalSeconds / report.Chains.Parts);
 
-    /// <summary>The mean number of chain decisions that an episode needs.</summary>
+    /// <summary>
+    /// The mean number of chain decisions that an episode needs: one for each shard that its task uses.
+    /// </summary>
     public static readonly Metric<LoadReport> PartsPerEpisode = new(
         "parts_per_episode", "1", "Shards that must decide for one task.",
         report => (double)report.Parts / report.Delays.Length);
@@ -43,7 +46,7 @@ public static class LoadMetrics
     public static readonly Metric<LoadReport> ChainsAtWork = new(
         "chains_at_work", "1", "Mean number of busy chains.", report => report.ChainsAtWork);
 
-    /// <summary>The utilisation of the busiest resource of each <see cref="StationKind"/>.</summary>
+    /// <summary>The utilisation of the busiest resource of each kind, such as uplink, processor or chain.</summary>
     public static ImmutableArray<Metric<LoadReport>> Busy { get; } =
     [
         .. Enum.GetValues<StationKind>().Select(kind => new Metric<LoadReport>(
@@ -51,7 +54,11 @@ public static class LoadMetrics
             report => report.Busy[(int)kind])),
     ];
 
-    /// <summary>The probability that a chain is captured by 1, 2, 3 and 4 Byzantine MEC nodes.</summary>
+    /// <summary>
+    /// The probability that a chain is captured, that is, has more Byzantine members than it tolerates, if 1, 2, 3 or 4
+    /// of all MEC nodes are Byzantine. If shards are disjoint, it is the probability that any of them is captured; if
+    /// chains share nodes, that the smallest one is.
+    /// </summary>
     public static ImmutableArray<Metric<LoadReport>> Captures { get; } =
     [
         .. Enumerable.Range(1, 4).Select(byzantine => new Metric<LoadReport>(
@@ -64,9 +71,9 @@ public static class LoadMetrics
 
     /// <summary>Returns the metric for a percentile of the episodes' duration.</summary>
     /// <param name="percent">The percentile, such as <c>90</c> or <c>97.5</c>.</param>
-    public static Metric<LoadReport> DelayOf(string percent) => DelayPercentiles.GetOrAdd(percent, share => new(
-        PercentilePrefix + share.Replace('.', '_'), "s", $"Time within which {share} % of episodes finish.",
-        report => report.DelaySeconds(double.Parse(share, CultureInfo.InvariantCulture) / 100)));
+    public static Metric<LoadReport> DelayOf(string percent) => DelayPercentiles.GetOrAdd(percent, _ => new(
+        PercentilePrefix + percent.Replace('.', '_'), "s", $"Time within which {percent} % of episodes finish.",
+        report => report.DelaySeconds(double.Parse(percent, CultureInfo.InvariantCulture) / 100)));
 
     /// <summary>
     /// Returns the percentile metric for a name such as <c>load_delay_p97_5</c>; null for other names.
@@ -86,6 +93,7 @@ public static class LoadMetrics
 
     private static string GetName(StationKind kind) => kind.ToString().ToLowerInvariant();
 
+    /// <summary>Lists the kinds of resource (stations) with their codes: "0 cell, 1 port, ...".</summary>
     private static string ListStationCodes() =>
         string.Join(", ", Enum.GetValues<StationKind>().Select(kind => $"{(int)kind} {GetName(kind)}"));
 

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// A kind of resource (a station, in queueing terms) that tasks share. The numeric values are the codes of the metric
-/// <c>binding_station</c>.
+/// A kind of resource (a station, in queueing terms) that tasks share. The metric <c>binding_station</c> reports the
+/// bottleneck as the numeric value of its kind.
 /// </summary>
 public enum StationKind
 {
@@ -34,13 +34,13 @@ public sealed record LoadReport
     /// <summary>Number of updates that those episodes aggregated.</summary>
     public required long Updates { get; init; }
 
-    /// <summary>Number of chain decisions that those episodes waited for.</summary>
+    /// <summary>Number of models that those episodes submitted to chains; each is one part of a block.</summary>
     public required long Parts { get; init; }
 
     /// <summary>Bits that those episodes sent from one shard to another.</summary>
     public required long CrossingBits { get; init; }
 
-    /// <summary>The usage counters of all chains together.</summary>
+    /// <summary>The numbers of blocks and parts, and the parts' waiting time, summed over all chains.</summary>
     public required ChainUse Chains { get; init; }
 
     /// <summary>The utilisation of the busiest resource of each <see cref="StationKind"/>, in [0, 1].</summary>

@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed record SchemeContext(SimulatedWorld World, ImmutableArray<FederatedTask> Tasks, SchemeOptions Options);
 
 /// <summary>
-/// The catalogue entry of a scheme. The list of choices, the plot style, warnings and effort estimates derive from it.
+/// The catalogue entry of a scheme. The choices of the key <c>scheme</c>, the plot style, warnings and estimates of a
+/// study's computing time derive from it.
 /// </summary>
 /// <param name="Name">The name in scenario files, tables and figures.</param>
 /// <param name="Description">A description in one sentence.</param>
@@ -18,7 +19,7 @@ public sealed record SchemeEntry(
     string Name, string Description, string Source, Func<SchemeContext, IEnumerable<IScheme>> Create) : ICatalogueEntry
 {
     /// <summary>The label, colour, dash pattern and marker in figures.</summary>
-    public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, "3 2", Marker.Diamond, IsOpen: true);
+    public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, Dash: "3 2", Marker.Diamond, IsOpen: true);
 
     /// <summary>The former name of <see cref="Style"/>.</summary>
     [Obsolete("Use Style.")]
@@ -37,12 +38,14 @@ public sealed record SchemeEntry(
     public ImmutableArray<CommitteeOf> Committees { get; init; } = [];
 
     /// <summary>
-    /// True if the scheme has a set-up before its first episode, which is so if MEC nodes form a committee.
+    /// True if the scheme has a set-up before its first episode. Exactly the schemes with MEC nodes in a committee have
+    /// one: they publish the task and register its devices on a chain.
     /// </summary>
     public bool HasSetUp => Committees.Any(committee => committee.Members.Contains(FaultTarget.MecNodes));
 
     /// <summary>
-    /// Returns the quality check that the scheme applies to updates; by default <c>aggregation.check</c>.
+    /// Returns the quality check that the scheme applies to updates; by default the one that the scenario key
+    /// <c>aggregation.check</c> names.
     /// </summary>
     public Func<WorldOptions, SchemeOptions, QualityCheck> Check { get; init; } = (world, _) => world.Aggregation.Check;
 
@@ -56,7 +59,10 @@ public sealed record SchemeEntry(
     public SchemeMetrics? Metrics { get; init; }
 }
 
-/// <summary>The description of one kind of committee in a scheme, for fault warnings and effort estimates.</summary>
+/// <summary>
+/// One kind of committee in a scheme. It is used to warn of faults that would hit no node, and to estimate a study's
+/// computing time.
+/// </summary>
 /// <param name="Layer">The layer on which it decides. A scheme's only chain counts as global.</param>
 /// <param name="Consensus">The scenario key that names its protocol.</param>
 /// <param name="Members">The kinds of node that are members.</param>
@@ -65,7 +71,9 @@ public sealed record CommitteeOf(ChainLayers Layer, string Consensus, params Imm
     /// <summary>Returns the number of such committees in an episode and the number of members of each.</summary>
     public required Func<EpisodePlan, (int Committees, int Members)> Sizes { get; init; }
 
-    /// <summary>True when messages go through base stations and MEC nodes. Default false.</summary>
+    /// <summary>
+    /// True if the members are devices whose messages base stations and MEC nodes relay. Default false.
+    /// </summary>
     public bool IsRelayed { get; init; }
 
     /// <summary>Describes the usual case of one committee per task, formed by the MEC nodes of its shard.</summary>

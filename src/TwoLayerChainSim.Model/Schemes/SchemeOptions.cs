@@ -18,6 +18,10 @@ public sealed record SchemeOptions
     [Section("blockfl")]
     public BlockFlOptions BlockFl { get; init; } = new();
 
+    /// <summary>
+    /// The protocol of blockfl-bft, the form of BlockFL in which all devices vote instead of miners mining. Its key,
+    /// <c>blockfl.consensus</c>, shares a section with the settings above.
+    /// </summary>
     [Section("blockfl")]
     [ConsensusSetting(
         "Consensus protocol among all devices in blockfl-bft", "[P] not given by Feng 2022", Name = "consensus")]
@@ -36,7 +40,8 @@ public sealed record SchemeOptions
     public CrowdsensingOptions Crowdsensing { get; init; } = new();
 
     /// <summary>
-    /// Maximum number of voting devices per cell in the scheme two-layer-capped, at least 1. Default 10.
+    /// Maximum number of voting devices per cell in the scheme two-layer-capped, at least 1. Default 10. It has no
+    /// setting here; the scenario reader copies it from <c>compare.capped-committee</c>.
     /// </summary>
     public int CappedCommittee { get; init; } = 10;
 }
