@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The heading of a column, split into name and unit: <c>time (ms)</c>, <c>x [km]</c>, <c>rtt_us</c>, <c>RTT in s</c>.
+/// The heading of a column in a CSV table, split into name and unit: <c>time (ms)</c>, <c>x [km]</c>, <c>rtt_us</c>,
+/// <c>RTT in s</c>.
 /// </summary>
 /// <param name="Unit">In lower case; empty for none.</param>
 internal sealed partial record ColumnHeading(string Name, string Unit)
@@ -12,6 +13,7 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     public double? Seconds => Unit switch
     {
         "ns" or "nanoseconds" => 1e-9,
+        // The two µ are different characters: the micro sign and the Greek letter.
         "us" or "µs" or "μs" or "usec" or "microseconds" => 1e-6,
         "ms" or "msec" or "milliseconds" => 1e-3,
         "s" or "sec" or "seconds" => 1,
@@ -35,7 +37,8 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     public bool IsDegrees => Unit is "°" or "deg" or "degrees";
 
     /// <summary>
-    /// Parses a heading. Bracketed text at its end is always a unit; a last word only if it is a known unit.
+    /// Parses the text of a header cell. Bracketed text at its end is always taken as the unit. Without brackets, the
+    /// last word is taken as the unit only if it is a known one.
     /// </summary>
     public static ColumnHeading Parse(string cell)
     {
@@ -49,7 +52,8 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     }
 
     /// <summary>
-    /// Normalises non-breaking spaces and trims invisible characters, as in text pasted from a web page.
+    /// Replaces each run of whitespace, including non-breaking spaces, by one space. It also trims zero-width spaces
+    /// and byte order marks, which occur in text pasted from a web page.
     /// </summary>
     public static string NormaliseSpaces(string cell) => Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim();
 

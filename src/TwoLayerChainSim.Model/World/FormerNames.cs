@@ -12,5 +12,6 @@ public sealed class Whereabouts : DevicePositions
         MovementTrace? trace,
         RandomStreams streams) : base(simulator, topology, placement, options, areas, trace, streams) { }
 
-    internal Whereabouts(DevicePositions same) : base(same) { }
+    /// <summary>Presents existing positions under the former type name.</summary>
+    internal Whereabouts(DevicePositions original) : base(original) { }
 }

@@ -4,11 +4,14 @@ namespace TwoLayerChainSim.Model.World;
 public interface IReceiver
 {
     /// <summary>
-    /// Returns false if a device needs no notification of a D2D broadcast, which saves an event. Default true.
+    /// Returns whether a device wants to be told when a device-to-device broadcast reaches it. False saves the
+    /// simulator the arrival event. Default true.
     /// </summary>
+    /// <param name="receiver">The number of the device.</param>
     bool Listens(int receiver) => true;
 
     /// <summary>Handles the complete arrival of a message at a device.</summary>
-    /// <param name="token">The number given with the message.</param>
+    /// <param name="receiver">The number of the device.</param>
+    /// <param name="token">The value that the sender passed along with the message, to identify it here.</param>
     void Received(int receiver, long token);
 }

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// A pool of structs in numbered, reusable slots. A slot number can serve as an event's token, which avoids an
-/// allocation per event.
+/// A pool of structs in numbered, reusable slots. A scheduled event carries only one number, its token. Passing a slot
+/// number as the token gives the event data without allocating an object.
 /// </summary>
 /// <typeparam name="T">Type of the items.</typeparam>
 internal sealed class SlotPool<T>
@@ -10,7 +10,7 @@ internal sealed class SlotPool<T>
 {
     private readonly Stack<int> _free = new();
     private T[] _items = new T[16];
-    private int _used;
+    private int _slotsEverUsed;
 
     /// <summary>The item in a slot.</summary>
     public ref T this[int slot] => ref _items[slot];
@@ -20,7 +20,7 @@ internal sealed class SlotPool<T>
     {
         if (!_free.TryPop(out var slot))
         {
-            slot = _used++;
+            slot = _slotsEverUsed++;
             if (slot == _items.Length)
             {
                 Array.Resize(ref _items, 2 * slot);

@@ -3,8 +3,9 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// A reader that quotes a spreadsheet error, such as <c>#DIV/0!</c>, at the start of a line. The CSV parser then
-/// reports it as an invalid value instead of skipping the row as a <c>#</c> comment.
+/// A text reader that passes CSV text through, but puts quotation marks around a spreadsheet error value, such as
+/// <c>#DIV/0!</c>, at the start of a line. The CSV parser then reads it as a cell, which is reported as invalid,
+/// instead of silently skipping the row as a <c>#</c> comment.
 /// </summary>
 internal sealed partial class SpreadsheetText(TextReader text) : TextReader
 {

@@ -13,16 +13,22 @@ public sealed record BackboneNode(string Name, GeoLocation? Location = null)
     /// <summary>Display name, not necessarily unique; null if there is none.</summary>
     public string? Label { get; init; }
 
-    /// <summary>True if the node represents a line shared by several places and only forwards. Default false.</summary>
+    /// <summary>
+    /// True if the node is no real site but the junction of a line that connects several sites (a hyperedge in the
+    /// Internet Topology Zoo). It only forwards messages. Default false.
+    /// </summary>
     public bool IsSharedLine { get; init; }
 }
 
 /// <summary>A link of the backbone; it carries both directions independently.</summary>
-/// <param name="From">One end: a node number.</param>
+/// <param name="From">The index of the node at one end.</param>
+/// <param name="To">The index of the node at the other end.</param>
 /// <param name="RateBitsPerSecond">Rate of each direction in bit/s, positive.</param>
 public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, DelayDistribution Delay)
 {
-    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    /// <summary>
+    /// Accepts the former delay type, for users' programs that were compiled against the first release.
+    /// </summary>
     [Obsolete("Use the overload that takes a DelayDistribution.")]
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public BackboneLink(int From, int To, double RateBitsPerSecond, DelayLaw Delay)
@@ -30,7 +36,9 @@ public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, De
     {
     }
 
-    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    /// <summary>
+    /// Returns the former delay type, for users' programs that were compiled against the first release.
+    /// </summary>
     [Obsolete("Use the overload that takes a DelayDistribution.")]
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public void Deconstruct(out int From, out int To, out double RateBitsPerSecond, out DelayLaw Delay)
@@ -41,13 +49,15 @@ public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, De
         Delay = this.Delay;
     }
 
-    /// <summary>Length in metres; 0 when unknown. Only the delay enters the simulation.</summary>
+    /// <summary>
+    /// Length in metres; 0 when unknown. It does not affect timing, which follows from the delay and the rate.
+    /// </summary>
     public double LengthMetres { get; init; }
 
     /// <summary>Probability that a message is lost on this link, in [0, 1]. Default 0.</summary>
     public double LossProbability { get; init; }
 
-    /// <summary>Number of this link among the parallel links of its two nodes, from 0.</summary>
+    /// <summary>Tells apart several links between the same two nodes: they are numbered 0, 1, 2, ...</summary>
     public int Parallel { get; init; }
 
     /// <summary>Returns the end of the link opposite to <paramref name="node"/>.</summary>
@@ -81,7 +91,9 @@ public sealed class BackboneGraph
     /// <summary>The nodes.</summary>
     public ImmutableArray<BackboneNode> Nodes { get; }
 
-    /// <summary>The indices of the nodes that can host a MEC node: all except shared lines.</summary>
+    /// <summary>
+    /// The indices of the nodes that can host a MEC node: all for which <c>IsSharedLine</c> is false.
+    /// </summary>
     public IEnumerable<int> Places => Enumerable.Range(0, Nodes.Length).Where(node => !Nodes[node].IsSharedLine);
 
     /// <summary>The links.</summary>

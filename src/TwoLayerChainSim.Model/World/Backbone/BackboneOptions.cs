@@ -1,24 +1,31 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The queueing of messages that leave a backbone node.</summary>
+/// <summary>The choice of which earlier messages a message must wait for when it leaves a backbone node.</summary>
 public enum PortSharing
 {
+    // Each pair of linked nodes has its own queue per direction.
     [Choice("Earlier messages on the same link", "[P]")]
     Pair,
 
+    // All links of a node share one queue. A message that fits into one packet does not wait in it.
     [Choice("All earlier messages from the same node; single-packet messages slip in between",
         "[P] a server has one network card")]
     Shared,
 }
 
-/// <summary>Settings of the backbone, the wired links between MEC nodes, when no network file is given.</summary>
+/// <summary>Settings of the backbone, the wired links between MEC nodes.</summary>
 /// <remarks>
-/// Delays are multiples of the scenario's time unit t. The source "[P]" marks a choice of this project.
+/// The backbone is read from the graph in backbone.file, or built from measured round-trip times between places such as
+/// cloud regions, or else is a full mesh with normally distributed delays. Those delays are multiples of the scenario's
+/// time unit t. The source "[P]" marks a choice of this project.
 /// </remarks>
 public sealed record BackboneOptions
 {
+    /// <summary>The source of the default delay, a normal distribution with mean 2t and deviation 1.1t.</summary>
     private const string Feng = "Feng 2022, Simulation setting: N(2t, 1.1t)";
 
+    // In When, "or" binds more tightly than "and". The delay applies to the full mesh, and to links of backbone.file
+    // with an end of unknown position; it never applies with measured round trips.
     [Setting("Mean propagation delay between MEC nodes (before truncation at 0)", Feng, "0 t", "10000 t",
         When = "backbone.file=none or backbone.missing-position=delay-mean and backbone.regions=none and "
             + "backbone.round-trips=none")]
@@ -36,12 +43,14 @@ public sealed record BackboneOptions
         "[P] usual wired backhaul", "1 kbit/s", "10000 Gbit/s")]
     public double RateBitsPerSecond { get; init; } = 1e9;
 
+    // MEC node 0 is at the first place, node 1 at the second, and so on, starting over at the end of the list.
     [Setting(
         "Places from backbone.round-trips, assigned to the MEC nodes in turn and linked directly; [] uses all places "
             + "in that file",
         "[P]", Form = TextForm.Line)]
     public ImmutableArray<string> Regions { get; init; } = [];
 
+    // The source names the built-in matrix: cloudping's measurements, as copied in the repository libp2p/jvm-libp2p.
     [Setting(
         "CSV matrix of round-trip times in ms, with place names in its first row and column; none uses the AWS regions",
         "cloudping, by libp2p/jvm-libp2p", Form = TextForm.File, Name = "round-trips")]
@@ -53,7 +62,10 @@ public sealed record BackboneOptions
     [Setting("What a MEC node's message queues behind", "[P]")]
     public PortSharing Port { get; init; }
 
-    /// <summary>The propagation delay of a link. Default: the delay settings with the default time unit.</summary>
+    /// <summary>
+    /// The distribution of a link's propagation delay. Unless set, it follows from the mean and deviation above with
+    /// the default time unit of 0.1 s.
+    /// </summary>
     public DelayDistribution Delay
     {
         get => field ?? DelayIn(DelayDistribution.UsualUnit);

@@ -18,12 +18,15 @@ public enum RouteMetric
 
 /// <summary>Shortest routes over a backbone graph, computed on demand for each destination.</summary>
 /// <remarks>
-/// Ties in cost go to the route with fewer links, then to the route whose link indices, sorted in descending order,
-/// compare lower. A route is therefore the same in both directions, and every part of a route is itself a route.
+/// Among routes of equal cost, the one with fewer links wins. If they are still tied, each route's link indices are
+/// sorted in descending order, and the lexicographically smaller list wins. This rule ignores the direction of travel,
+/// so a route is the same in both directions, and every part of a route is the route between that part's ends.
 /// </remarks>
 public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = RouteMetric.Delay)
 {
     private const int None = -1;
+
+    /// <summary>Compares lists of link indices lexicographically; the lists are sorted highest first.</summary>
     private static readonly Comparer<int[]> ByHighestLink =
         Comparer<int[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
     private readonly long[] _costs = [.. graph.Links.Select(link => ComputeCost(link, metric))];
@@ -66,15 +69,17 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         Array.Fill(tree, None);
 
         // Shortcut for a uniform mesh: a direct link of minimum cost is always the best route. If every other node has
-        // one, no search is needed.
+        // one, no search is needed. An edge's Tag is its link index. The loop runs backwards, so that the lowest of
+        // several parallel links is written last and wins.
         _minimumCost ??= _costs.DefaultIfEmpty().Min();
-        foreach (var edge in graph.Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _minimumCost)
-            .Reverse())
+        var cheapestEdges = graph.Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _minimumCost);
+        foreach (var edge in cheapestEdges.Reverse())
         {
             tree[edge.GetOtherVertex(destination)] = edge.Tag;
         }
 
-        return tree.Count(link => link == None) == 1 ? tree : Search(destination);
+        var onlyDestinationLacksLink = tree.Count(link => link == None) == 1;
+        return onlyDestinationLacksLink ? tree : Search(destination);
     }
 
     /// <summary>Builds the tree with Dijkstra's algorithm and applies the tie-breaking rule.</summary>
@@ -85,7 +90,8 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         var search = new UndirectedDijkstraShortestPathAlgorithm<int, TaggedEdge<int, int>>(graph.Edges, Weight);
         search.FinishVertex += node =>
         {
-            // All nodes nearer to the destination already have their link.
+            // All nodes nearer to the destination already have their link. Of the edges that begin a shortest route
+            // through one of them, take the one that wins the tie.
             if (node != destination)
             {
                 tree[node] = graph.Edges.AdjacentEdges(node)
@@ -98,8 +104,8 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         return tree;
 
         bool IsShortest(TaggedEdge<int, int> edge, int node, int next) =>
-            (next == destination || tree[next] != None) && search.GetDistance(next)
-                + Weight(edge) == search.GetDistance(node);
+            (next == destination || tree[next] != None)
+            && search.GetDistance(next) + Weight(edge) == search.GetDistance(node);
     }
 
     /// <summary>Returns the link indices of the route that leaves a node by a given link, highest first.</summary>
@@ -116,8 +122,8 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
     }
 
     /// <summary>
-    /// Returns a weight that orders routes by cost, then by hops. Each hop adds 1, and a route has fewer hops than the
-    /// graph has nodes.
+    /// Returns a weight that orders routes by cost, then by hops: the cost times the number of nodes, plus 1 for the
+    /// hop. A route has fewer hops than the graph has nodes, so the hops never outweigh one unit of cost.
     /// </summary>
     private double Weight(TaggedEdge<int, int> edge) => ((double)_costs[edge.Tag] * graph.Nodes.Length) + 1;
 

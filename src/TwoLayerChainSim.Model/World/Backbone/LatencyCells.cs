@@ -2,10 +2,11 @@ using CsvHelper;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A row of a latency file, without the empty cells at its end.</summary>
+/// <summary>A row of a latency file, a CSV table of round-trip times between places such as cities.</summary>
 /// <param name="Line">Line in the file, from 1.</param>
 internal sealed record LatencyRow(int Line, string[] Cells)
 {
+    /// <summary>The number of cells, not counting empty ones at the end.</summary>
     public int Length { get; } = Array.FindLastIndex(Cells, cell => cell.Length > 0) + 1;
 
     /// <summary>The cell in a column; empty beyond the end of the row.</summary>
@@ -16,14 +17,18 @@ internal sealed record LatencyRow(int Line, string[] Cells)
 }
 
 /// <summary>
-/// The cells of a latency file before its layout is known. Titles and rows of units are set aside; empty rows and
-/// empty columns are dropped.
+/// The table cells of a latency file, cleaned up before its layout is known. Titles and rows of units are set aside;
+/// empty rows and empty columns are dropped.
 /// </summary>
+/// <remarks>
+/// The layout is either a list with one pair of places per row, or a square matrix with a row and a column per place. A
+/// matrix may lack the names of the places, and may have only its upper or lower triangle filled.
+/// </remarks>
 internal sealed class LatencyCells
 {
     private const int MaximumCells = 10_000_000;
 
-    /// <summary>Room beside the places of a square for row names and remarks.</summary>
+    /// <summary>One column per place of a matrix, and 20 more for row names and remarks.</summary>
     private const int MaximumColumns = LatencyTable.MaximumPlaces + 20;
 
     private static readonly HashSet<string> MissingValues =
@@ -36,10 +41,10 @@ internal sealed class LatencyCells
         Numbers = new CellNumbers([.. rows.SelectMany(row => row.Cells)], separator);
         if (rows.Count == 0)
         {
-            throw LatencyError.Expected(1, "names of places in the first row");
+            throw LatencyError.Expected(line: 1, "names of places in the first row");
         }
 
-        // A title is a single cell above the table, which keeps at least two rows.
+        // A title is a row with a single cell above the table. The last two rows are never taken for titles.
         Titles = [.. rows.TakeWhile((row, index) => IsTitle(row) && index + 2 < rows.Count)];
         rows.RemoveRange(0, Titles.Length);
         if (separator == ' ')
@@ -55,9 +60,9 @@ internal sealed class LatencyCells
             rows = rows.ConvertAll(row => new LatencyRow(row.Line, Array.ConvertAll(columns, column => row[column])));
         }
 
-        var isNote = rows.Skip(1).ToLookup(IsNote);
-        Notes = [.. isNote[true]];
-        Rows = [rows[0], .. isNote[false]];
+        var rowsByIsNote = rows.Skip(1).ToLookup(IsNote);
+        Notes = [.. rowsByIsNote[true]];
+        Rows = [rows[0], .. rowsByIsNote[false]];
         Width = Rows.Max(row => row.Length);
     }
 
@@ -75,6 +80,7 @@ internal sealed class LatencyCells
     /// <summary>Number of cells in the longest row.</summary>
     public int Width { get; }
 
+    /// <summary>The parser for this table's numbers, which knows its decimal separator.</summary>
     public CellNumbers Numbers { get; }
 
     /// <summary>Returns true for an empty cell and for the words that tools write instead of a value.</summary>
@@ -93,23 +99,32 @@ internal sealed class LatencyCells
 
     public static string ToLabel(int number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private bool IsNote(LatencyRow row) => row[0] is "" or "-" && !row.Cells.Any(IsNumber) && !row.Cells.All(IsDash);
+    private bool IsNote(LatencyRow row) =>
+        (row[0] is "" or "-") && !row.Cells.Any(IsNumber) && !row.Cells.All(IsDash);
 
-    /// <summary>A row of dashes is the last row of an upper triangle without names.</summary>
+    /// <summary>
+    /// A row of only dashes is data, not a note: it is the last row of a matrix that has no names and fills only its
+    /// upper triangle.
+    /// </summary>
     private static bool IsDash(string cell) => cell == "-";
 
-    /// <summary>A lone 0 is no title: it is the first row of a lower triangle without names.</summary>
+    /// <summary>
+    /// Returns true for a row with a single filled cell. A lone 0 is data, not a title: it is the first row of a matrix
+    /// that has no names and fills only its lower triangle.
+    /// </summary>
     private bool IsTitle(LatencyRow row) =>
         row.Cells.Count(cell => cell.Length > 0) == 1 && Numbers.Read(row[0]) != 0;
 
     private static (List<LatencyRow> Rows, char Separator) ReadRows(string text)
     {
+        // SpreadsheetText keeps a row that begins with an error such as #N/A from being skipped as a comment.
         using var table = new SpreadsheetText(new StringReader(text));
         using var csv = CsvReader.Create(table, new()
         {
             HasHeader = false,
             CommentPrefix = '#',
-            Separator = HasSeparator(text) ? null : ' ', // R and numpy separate cells by spaces.
+            // Null lets the parser detect the separator. R and numpy separate cells by spaces.
+            Separator = HasSeparator(text) ? null : ' ',
             TrackLineNumbers = true,
             TrimWhitespace = true,
             TrimInsideQuotes = true,
@@ -152,7 +167,10 @@ internal sealed class LatencyCells
         return false;
     }
 
-    /// <summary>Drops the empty cells between aligned columns, unless they stand for missing values.</summary>
+    /// <summary>
+    /// Drops the empty cells that arise when columns are aligned with several spaces. If the rows then differ in
+    /// length, the empty cells stood for missing values, and the rows are returned unchanged.
+    /// </summary>
     private static List<LatencyRow> RemoveAlignment(List<LatencyRow> rows)
     {
         var compact =

@@ -1,6 +1,12 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The columns that matter in a latency file with one pair of places per row.</summary>
+/// <summary>
+/// The columns of source, target and delay in a latency file, a CSV table of delays between places such as cities.
+/// </summary>
+/// <remarks>
+/// This type handles files that list one pair of places per row. The other layout, which it must not mistake for such a
+/// list, is a <em>square</em>: a matrix with a row and a column per place.
+/// </remarks>
 /// <param name="Header">The row of headings; null if the file has none.</param>
 /// <param name="From">Index of the column of places at which measurements start.</param>
 /// <param name="To">Index of the column of places at which they end.</param>
@@ -32,9 +38,12 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             return null;
         }
 
-        // Columns with wrong cells remain candidates, so that the wrong cell is reported and not the layout.
+        // A column with a few invalid cells remains a candidate for the delays, so that the user gets an error about
+        // those cells and not about the layout.
         Column[] others = [.. columns.Where(column => column != from && column != to)];
         Column[] candidates = others.Length == 1 ? others : [.. others.Where(column => column.HasNumbers)];
+
+        // The first row is a header if it has no number above a candidate, or if it is pandas's default 0, 1, 2, ...
         var hasDefaultLabels = from.IsText && LatencyCells.AreConsecutiveLabels(first.Cells[..first.Length]);
         var hasHeader = hasDefaultLabels || !candidates.Any(column => cells.IsNumber(column.FirstCell));
         var delay = ChooseDelay(candidates, hasHeader, first.Line);
@@ -42,23 +51,27 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
     }
 
     /// <summary>
-    /// Takes a source and a target column; of several, those with the most places (cities, not countries).
+    /// Returns the columns whose headings say source and target. Of several such pairs, it prefers one whose columns
+    /// share a place, and then the one with the most places (cities rather than countries).
     /// </summary>
     private static (Column From, Column To)? FindByHeadings(Column[] columns)
     {
-        // The places of a square may be called source and target, too.
+        // If both headings also occur in the first column, they are the names of two places in a square.
         var rowNames = columns[0].Values;
         var pairs =
             from source in columns.Where(column => column.Heading.IsSource && column.CanHoldPlaces)
             from target in columns.Where(column => column.Heading.IsTarget && column.CanHoldPlaces)
             where !rowNames.Contains(source.FirstCell) || !rowNames.Contains(target.FirstCell)
-            orderby source.Values.Overlaps(target.Values) descending, source.Values.Count
-                + target.Values.Count descending
+            let sharePlace = source.Values.Overlaps(target.Values)
+            orderby sharePlace descending, source.Values.Count + target.Values.Count descending
             select ((Column, Column)?)(source, target);
         return pairs.FirstOrDefault();
     }
 
-    /// <summary>Takes two columns of text that share a name, or else the only two among the first three.</summary>
+    /// <summary>
+    /// Returns two columns of text that have a value in common. Failing that, it returns the first two columns of text
+    /// if both are among the table's first three columns.
+    /// </summary>
     private static (Column From, Column To)? FindNamedPlaces(Column[] columns)
     {
         Column[] texts = [.. columns.Where(column => column.IsText && !column.HasDates)];
@@ -72,16 +85,20 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
     }
 
     /// <summary>
-    /// Takes the first two columns of whole numbers, unless the numbers are the row names of a square.
+    /// Returns the first two columns of whole numbers, for places that are numbered instead of named. Returns null if
+    /// the table may be a square.
     /// </summary>
     private static (Column From, Column To)? FindNumberedPlaces(Column[] columns, LatencyCells cells)
     {
         var isHeaderless = columns.All(column => cells.IsNumber(column.FirstCell));
         var hasWordsAsHeadings = columns.Skip(1).All(column => cells.IsText(column.FirstCell));
         var headings = columns.Select(column => column.FirstCell).Where(cells.IsText).ToHashSet();
+
+        // A square has its row names in the first column, or in a column of text that only repeats the headings.
         var hasRowNames = (columns[0].IsText && !columns[0].HasDates)
             || columns.Any(column => column.IsText && column.Values.IsSubsetOf(headings));
-        if (hasRowNames || !(hasWordsAsHeadings || (isHeaderless && columns.Length == 3)))
+        var looksLikeList = hasWordsAsHeadings || (isHeaderless && columns.Length == 3);
+        if (hasRowNames || !looksLikeList)
         {
             return null;
         }
@@ -91,6 +108,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         return numbered.ToArray() is [var from, var to, ..] ? (from, to) : null;
     }
 
+    /// <summary>Returns the only candidate, or else the one whose heading most clearly names the delay.</summary>
     private static Column ChooseDelay(Column[] candidates, bool hasHeader, int line)
     {
         if (candidates is [var only])
@@ -98,7 +116,8 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             return only;
         }
 
-        // pandas and R write the row numbers under an empty heading.
+        // Skip columns with an empty heading, under which pandas and R write row numbers, and columns whose heading
+        // names another quantity, such as distance or bandwidth.
         Column[] possible =
             [.. candidates.Where(column => column.FirstCell.Length > 0 && !column.Heading.IsOtherQuantity)];
         var best = possible
@@ -110,6 +129,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             return chosen;
         }
 
+        // For example: "expected one column of round trips, found numbers in the columns 'a', 'b'; give it ...".
         var names = candidates.Take(6)
             .Select(column => hasHeader ? $"'{LatencyError.Echo(column.FirstCell)}'" : $"{column.Index + 1}");
         var found =
@@ -119,11 +139,16 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             $"one column of round trips, found {found}; give it the heading rtt, or keep three columns: from, to, rtt");
     }
 
+    /// <summary>
+    /// Returns true for a heading that names a delay or a statistic, such as avg, median or max. A heading such as
+    /// "time (s)" does not count, because it may be the time of the measurement.
+    /// </summary>
     private static bool IsStatisticOrDelay(LatencyHeading heading) =>
         (heading.IsDelay && !heading.MayBeClock) || heading.IsMean || heading.IsMedian || heading.IsExtreme;
 
     /// <summary>
-    /// Orders headings from the best: typical before extreme values, round trips first, means before medians.
+    /// Returns a sort key that is lowest for the best heading; false sorts before true. Minima, maxima and percentiles
+    /// (extremes) come last. Then headings that name a delay are preferred, then round trips, means and medians.
     /// </summary>
     private static (bool, bool, bool, bool, bool) Rank(LatencyHeading heading) =>
         (heading.IsExtreme, !heading.IsDelay, !heading.IsRoundTrip, !heading.IsMean, !heading.IsMedian);
@@ -152,17 +177,22 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
 
         public LatencyHeading Heading { get; }
 
+        /// <summary>The distinct values that are not empty.</summary>
         public HashSet<string> Values { get; }
 
+        /// <summary>True if most values are text.</summary>
         public bool IsText { get; }
 
         public bool HasNumbers { get; }
 
+        /// <summary>True if most values are whole numbers.</summary>
         public bool HasWholeNumbers { get; }
 
         public bool HasDates { get; }
 
-        /// <summary>False for decimal numbers, such as coordinates.</summary>
+        /// <summary>
+        /// False for a column of fractional numbers, such as coordinates, which cannot identify places.
+        /// </summary>
         public bool CanHoldPlaces => !HasNumbers || HasWholeNumbers;
     }
 }

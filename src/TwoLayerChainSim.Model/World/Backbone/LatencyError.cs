@@ -1,7 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Errors in a latency file. Each message begins with the line number; the caller adds the file name.
+/// Errors in a latency file, a CSV table of round-trip times between places such as cities. Each message begins with
+/// the line number; the caller adds the file name.
 /// </summary>
 internal static class LatencyError
 {
@@ -13,7 +14,9 @@ internal static class LatencyError
     public static FormatException TooManyPlaces(int line) =>
         Expected(line, $"at most {LatencyTable.MaximumPlaces} places; keep only the places that you need");
 
-    /// <summary>Returns a cell as a message repeats it: shortened, and without control characters.</summary>
+    /// <summary>
+    /// Returns the text of a table cell for quoting in a message: shortened, and with "?" for each control character.
+    /// </summary>
     public static string Echo(string cell)
     {
         var characters = cell.EnumerateRunes().Take(MaximumEchoLength + 1).ToArray();

@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The meaning of a heading or title in a latency file, such as <c>avg_rtt</c> or <c>One-way delay (ms)</c>.
+/// The meaning of a column heading or title, such as <c>avg_rtt</c> or <c>One-way delay (ms)</c>, guessed from its
+/// words. It comes from a latency file, a CSV table of delays between places such as cities.
 /// </summary>
 internal sealed partial class LatencyHeading
 {
@@ -14,12 +15,15 @@ internal sealed partial class LatencyHeading
     public LatencyHeading(string text)
     {
         _words = WordBoundary().Replace(text, " ").Trim().ToLowerInvariant();
-        var heading = ColumnHeading.Parse(text);
+        var heading = ColumnHeading.Parse(text); // Splits off a unit at the end, as in "rtt (ms)".
         _hasLengthUnit = heading.Metres is not null;
 
-        // The min of rtt_min is a minimum, and a last word US is a country.
+        // A last word "US" in capitals is the country, not microseconds.
         var isCountry = text.TrimEnd(')', ']').Split(' ', '(', '[')[^1] == "US";
-        UnitMs = heading.Seconds is <= 1 and var seconds && !isCountry ? seconds * 1e3 : null;
+
+        // Units above a second are ignored, because the "min" of rtt_min means minimum, not minutes.
+        var unitSeconds = heading.Seconds;
+        UnitMs = unitSeconds <= 1 && !isCountry ? unitSeconds * 1e3 : null;
     }
 
     /// <summary>The time unit that the heading ends with, in ms; null if it has none.</summary>
@@ -42,7 +46,9 @@ internal sealed partial class LatencyHeading
     /// <summary>True for a distance, a bandwidth, a jitter, a timestamp or another quantity that is no delay.</summary>
     public bool IsOtherQuantity => _hasLengthUnit || OtherQuantityWords().IsMatch(_words);
 
-    /// <summary>True for a heading such as <c>time (s)</c>, which may say when a row was measured.</summary>
+    /// <summary>
+    /// True for a heading such as <c>time (s)</c>, which may be the time of a measurement and not a delay.
+    /// </summary>
     public bool MayBeClock => ClockWords().IsMatch(_words);
 
     public bool IsMean => MeanWords().IsMatch(_words);
@@ -55,12 +61,13 @@ internal sealed partial class LatencyHeading
     /// <summary>True for a column that gives the unit of each row.</summary>
     public bool IsUnitColumn => _words is "unit" or "units";
 
-    /// <summary>True for a column that says which quantity each row holds.</summary>
+    /// <summary>True for a column that says which quantity each row holds, in a table that mixes several.</summary>
     public bool IsQuantityColumn =>
         _words is "metric" or "measure" or "quantity" or "variable" or "statistic" or "stat" or "percentile";
 
     private bool CanNamePlaces => !IsDelay && !IsOtherQuantity;
 
+    /// <summary>Matches a run of punctuation and spaces, or the gap before a capital in camelCase.</summary>
     [GeneratedRegex(@"[^\p{L}\p{N}%]+|(?<=\p{Ll})(?=\p{Lu})")]
     private static partial Regex WordBoundary();
 
@@ -70,6 +77,7 @@ internal sealed partial class LatencyHeading
     [GeneratedRegex(@"\b(to|dst|dest|destination|target|receiver)\b")]
     private static partial Regex TargetWords();
 
+    /// <summary>Matches "one way", "owd" (one-way delay), "half the rtt", and "rtt 2", which was RTT/2.</summary>
     [GeneratedRegex(@"\b((one|1) ?way|owd|unidirectional|half (of )?(the |a )?(rtt|round ?trip))|\Artt 2\b")]
     private static partial Regex OneWayWords();
 

@@ -9,8 +9,8 @@ public sealed class LatencyMatrix
     private LatencyMatrix(LatencyTable table) => _table = table;
 
     /// <summary>
-    /// Round trips between 21 AWS regions: a cloudping sample from libp2p/jvm-libp2p (tools/simulator, AwsLatencies.kt,
-    /// 267a4d46).
+    /// Round trips between 21 AWS regions, measured by the service cloudping. They are copied from the repository
+    /// libp2p/jvm-libp2p (tools/simulator, AwsLatencies.kt, commit 267a4d46).
     /// </summary>
     public static LatencyMatrix Aws { get; } = ReadAws();
 
@@ -18,18 +18,21 @@ public sealed class LatencyMatrix
     public ImmutableArray<string> Places => _table.Places;
 
     /// <summary>Reads a plain or gzipped file in a format of <see cref="Parse(string)"/>.</summary>
-    /// <exception cref="FormatException">The file is no latency table; the message begins with the line.</exception>
+    /// <exception cref="FormatException">The file is invalid; the message begins with the line number.</exception>
     public static LatencyMatrix ReadFile(string path) => Parse(InputFile.ReadText(path));
 
     /// <summary>
-    /// Reads a table with commas, semicolons, tabs or spaces between its cells: either a square with a row and a column
-    /// for each place, or one pair per row (from, to, round trip). Values are round trips in ms unless a heading names
-    /// another unit or one-way delays. An empty or zero cell takes the value of the way back; on the diagonal it is 0.
+    /// Reads a table with commas, semicolons, tabs or spaces between its cells: either a square matrix with a row and a
+    /// column for each place, or one pair per row (from, to, round trip). Values are round trips in ms unless a heading
+    /// names another unit or one-way delays. An empty or zero table cell takes the value of the opposite direction; on
+    /// the diagonal it counts as 0.
     /// </summary>
-    /// <exception cref="FormatException">The text is no latency table; the message begins with the line.</exception>
+    /// <exception cref="FormatException">The text is invalid; the message begins with the line number.</exception>
     public static LatencyMatrix Parse(string text) => Parse(text, usedPlaces: []);
 
-    /// <summary>Reads a table that may have gaps between places that are not used.</summary>
+    /// <summary>
+    /// Reads a table in which round trips may be missing, except between two of the places that are used.
+    /// </summary>
     /// <param name="usedPlaces">The places that need round trips to each other; empty for all.</param>
     internal static LatencyMatrix Parse(string text, ImmutableArray<string> usedPlaces)
     {
@@ -38,17 +41,23 @@ public sealed class LatencyMatrix
         return new LatencyMatrix(table);
     }
 
-    /// <summary>Builds a network with a direct link between every two nodes. Nodes take the places in turns.</summary>
+    /// <summary>
+    /// Builds a network with a direct link between every two nodes. The nodes are assigned to the places round robin.
+    /// </summary>
     /// <param name="places">
     /// Places of the matrix, at least one. Each gets a node, even if <paramref name="nodes"/> is smaller.
     /// </param>
-    /// <param name="nodes">Number of nodes. The second one at a place is named <c>place#2</c>.</param>
+    /// <param name="nodes">
+    /// Number of nodes. The first node at a place has the place's name, the second <c>place#2</c>, and so on.
+    /// </param>
     /// <param name="rateBitsPerSecond">Rate of each link.</param>
     public BackboneGraph Between(ImmutableArray<string> places, int nodes, double rateBitsPerSecond)
     {
         var count = Math.Max(nodes, places.Length);
         int[] placeOfNode =
             [.. Enumerable.Range(0, count).Select(node => Places.IndexOf(places[node % places.Length]))];
+
+        // The delays are constant: normal distributions with a deviation of 0.
         var links =
             from a in Enumerable.Range(0, count)
             from b in Enumerable.Range(a + 1, count - a - 1)
@@ -56,18 +65,23 @@ public sealed class LatencyMatrix
             select new BackboneLink(a, b, rateBitsPerSecond, new DelayDistribution(delayMs, Millisecond));
         return new BackboneGraph([.. Enumerable.Range(0, count).Select(CreateNode)], [.. links])
         {
+            // Always take the direct link, even where a detour would be faster, so that the measured delays apply.
             Routing = RouteMetric.Hops,
         };
 
         BackboneNode CreateNode(int node)
         {
             var place = Places[placeOfNode[node]];
-            var turn = (node / places.Length) + 1;
-            return new BackboneNode(turn == 1 ? place : FormattableString.Invariant($"{place}#{turn}"));
+            var numberAtPlace = (node / places.Length) + 1;
+            var name = numberAtPlace == 1 ? place : FormattableString.Invariant($"{place}#{numberAtPlace}");
+            return new BackboneNode(name);
         }
     }
 
-    /// <summary>Returns half of the mean round trip of both directions.</summary>
+    /// <summary>
+    /// Returns half of the mean round trip of both directions. A direction that was not measured takes the value of the
+    /// other, and the result is 0 if neither was.
+    /// </summary>
     private double GetOneWayMs(int a, int b)
     {
         var there = _table.GetRoundTripMs(a, b);

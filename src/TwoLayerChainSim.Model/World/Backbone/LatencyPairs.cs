@@ -1,12 +1,21 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>Reads a latency file that has one pair of places per row. A pair may occur many times.</summary>
+/// <summary>
+/// The reader for latency files that list one pair of places, such as cities, and their delay per row. A pair may occur
+/// many times; the table averages its values.
+/// </summary>
 internal static class LatencyPairs
 {
+    /// <param name="columns">The columns of the two places and of the delay.</param>
+    /// <param name="cells">The rows of the file.</param>
+    /// <param name="scale">
+    /// The converter to round trips in ms. It learns the unit, and whether delays are one-way, from the headings and
+    /// titles that it is given.
+    /// </param>
     /// <exception cref="FormatException">A row lacks a place or has no valid delay.</exception>
     public static LatencyTable Read(LatencyColumns columns, LatencyCells cells, LatencyScale scale)
     {
-        // Files that were joined repeat their headings.
+        // Skip the header row wherever it occurs; a concatenation of several files has it several times.
         var header = columns.Header;
         LatencyRow[] rows = [.. cells.Rows.Where(row => header is null || !row.HasSameCells(header))];
         if (rows.Length == 0)
@@ -20,17 +29,19 @@ internal static class LatencyPairs
             RequireOneQuantity(header, rows);
         }
 
+        // Notes are rows without numbers inside the table, such as a row of units.
         foreach (var note in cells.Notes)
         {
             scale.AddTitle(note[columns.Delay], note.Line);
         }
 
         var indexOfPlace = NumberPlaces(rows, columns);
-        var table = new LatencyTable([.. indexOfPlace.Keys], rows[^1].Line);
+        var table = new LatencyTable([.. indexOfPlace.Keys], lastLine: rows[^1].Line);
         var unitColumn = FindColumn(header, heading => heading.IsUnitColumn);
         foreach (var row in rows)
         {
-            // A decimal comma in a file with commas splits a value, and its first half must not pass for the delay.
+            // In a comma-separated file, a value with a decimal comma such as 12,5 becomes two cells. Reject the extra
+            // cell instead of reading the delay as 12.
             if (header is not null && row.Length > header.Length && cells.IsNumber(row[header.Length]))
             {
                 throw LatencyError.Expected(
@@ -70,12 +81,16 @@ internal static class LatencyPairs
         return indexOfPlace;
     }
 
-    /// <summary>Rejects rows of several metrics, whose values must not be averaged as repeated measurements.</summary>
+    /// <summary>
+    /// Rejects a file in which a column such as "metric" changes between rows, for example from rtt to jitter. Values
+    /// of different quantities must not be averaged as repeated measurements.
+    /// </summary>
     private static void RequireOneQuantity(LatencyRow header, LatencyRow[] rows)
     {
         if (FindColumn(header, heading => heading.IsQuantityColumn) is { } column
             && Array.Find(rows, row => row[column] != rows[0][column]) is { } other)
         {
+            // For example: "expected one metric in all rows, found 'jitter' after 'rtt'; keep only ...".
             throw LatencyError.Expected(
                 other.Line,
                 $"one {header[column]} in all rows, found '{LatencyError.Echo(other[column])}' after "
@@ -84,7 +99,7 @@ internal static class LatencyPairs
         }
     }
 
-    /// <summary>Returns the unit that a row names for itself, in ms; null if it names none.</summary>
+    /// <summary>Returns the length in ms of the unit in a row's unit column; null if there is no such entry.</summary>
     private static double? ReadUnitMs(LatencyRow row, int? column)
     {
         if (column is null || row[column.Value] is not { Length: > 0 } unit)

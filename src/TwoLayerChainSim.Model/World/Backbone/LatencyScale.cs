@@ -1,41 +1,48 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Converts the values of a latency file to round trips in ms, according to its titles and headings. Values are round
-/// trips in ms unless one of these names another unit, or one-way delays.
+/// Converts the values of a latency file, a CSV table of delays between places, to round trips in ms. Values are taken
+/// as round trips in ms unless a title or a column heading names another unit or one-way delays.
 /// </summary>
+/// <param name="numbers">The parser for the numbers in the table's cells.</param>
 internal sealed class LatencyScale(CellNumbers numbers)
 {
     private const double MaximumMs = 1e6;
 
     private double? _unitMs;
     private bool? _isOneWay;
-    private bool _namesDelay;
+    private bool _anyTextNamesDelay;
 
-    /// <summary>The error for a title that names another quantity; thrown only if no heading names a delay.</summary>
+    /// <summary>
+    /// The error for a title that names a quantity other than delay, such as bandwidth. It is thrown only if no title
+    /// or heading names a delay.
+    /// </summary>
     private FormatException? _titleError;
 
-    /// <summary>Takes the unit and direction from the heading of the values.</summary>
-    /// <exception cref="FormatException">It names another quantity, or contradicts an earlier heading.</exception>
+    /// <summary>Takes the unit, and whether delays are one-way, from the heading of the values.</summary>
+    /// <exception cref="FormatException">The heading names no delay but another quantity, or conflicts.</exception>
     public void AddHeading(string text, int line)
     {
         var heading = new LatencyHeading(text);
         if (heading.IsOtherQuantity)
         {
-            throw OtherQuantity(text, line);
+            throw OtherQuantityError(text, line);
         }
 
         Add(heading, text, line);
     }
 
-    /// <summary>Takes the unit and direction from free text, which may also mention other quantities.</summary>
+    /// <summary>
+    /// Works like <see cref="AddHeading"/> for free text, such as a title, which may mention other quantities besides
+    /// the delay.
+    /// </summary>
     /// <exception cref="FormatException">It contradicts an earlier heading.</exception>
     public void AddTitle(string text, int line)
     {
         var heading = new LatencyHeading(text);
         if (heading.IsOtherQuantity)
         {
-            _titleError ??= OtherQuantity(text, line);
+            _titleError ??= OtherQuantityError(text, line);
         }
 
         Add(heading, text, line);
@@ -46,7 +53,7 @@ internal sealed class LatencyScale(CellNumbers numbers)
     /// <exception cref="FormatException">The cell holds no valid delay.</exception>
     public double? ToRoundTripMs(string cell, int line, double? unitMs = null)
     {
-        if (_titleError is not null && !_namesDelay)
+        if (_titleError is not null && !_anyTextNamesDelay)
         {
             throw _titleError;
         }
@@ -56,14 +63,17 @@ internal sealed class LatencyScale(CellNumbers numbers)
             return null;
         }
 
+        // The cell is like 1,234, and the table does not show whether the comma is a decimal separator.
         if (numbers.IsAmbiguous(cell))
         {
             throw LatencyError.Expected(
+                // Echo shortens a cell's text for the message, which reads "<line>: expected a number without ...".
                 line, $"a number without thousands separators, found '{LatencyError.Echo(cell)}'");
         }
 
-        var hasOwnUnit = cell.EndsWith("ms", StringComparison.OrdinalIgnoreCase);
-        var delayMs = numbers.Read(cell) * (hasOwnUnit ? 1 : unitMs ?? _unitMs ?? 1);
+        var endsWithMs = cell.EndsWith("ms", StringComparison.OrdinalIgnoreCase);
+        var msPerUnit = endsWithMs ? 1 : (unitMs ?? _unitMs ?? 1);
+        var delayMs = numbers.Read(cell) * msPerUnit;
         if (delayMs is not (>= 0 and <= MaximumMs))
         {
             throw LatencyError.Expected(
@@ -76,7 +86,7 @@ internal sealed class LatencyScale(CellNumbers numbers)
 
     private void Add(LatencyHeading heading, string text, int line)
     {
-        _namesDelay |= heading.IsDelay;
+        _anyTextNamesDelay |= heading.IsDelay;
         _unitMs ??= heading.UnitMs;
         if (heading.UnitMs is { } unitMs && unitMs != _unitMs)
         {
@@ -95,12 +105,12 @@ internal sealed class LatencyScale(CellNumbers numbers)
             throw LatencyError.Expected(
                 line,
                 $"either one-way delays or round trips, but the headings name both, here in "
-                    + $"'{LatencyError.Echo(text)}'; "
-                + "remove the wrong word");
+                    + $"'{LatencyError.Echo(text)}'; remove the wrong word");
         }
     }
 
-    private static FormatException OtherQuantity(string text, int line) => LatencyError.Expected(
+    // The message ends with a hint for users who gave positions or link speeds: these belong in backbone.file.
+    private static FormatException OtherQuantityError(string text, int line) => LatencyError.Expected(
         line,
         $"round trips or one-way delays, but '{LatencyError.Echo(text)}' names another quantity; if the values are "
         + "round trips, write 'rtt (ms)' there; backbone.file takes positions and link speeds");

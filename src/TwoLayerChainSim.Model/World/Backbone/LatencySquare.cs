@@ -1,30 +1,37 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The reader for latency files that are a square matrix, with one row and one column for each place.
+/// The reader for latency files that are a square matrix of round-trip times, with one row and one column for each
+/// place, such as a city.
 /// </summary>
+/// <remarks>
+/// The <em>corner</em> is the top left table cell. Errors read "&lt;line&gt;: expected &lt;text&gt;", and
+/// <c>LatencyError.Echo</c> shortens a cell for quoting in them.
+/// </remarks>
 internal static class LatencySquare
 {
     /// <summary>Reads a square with the names of the places in its first row and first column, in any order.</summary>
-    /// <exception cref="FormatException">The rows are no such square.</exception>
+    /// <param name="scale">The converter to round trips in ms, which learns the unit from headings and titles.</param>
+    /// <exception cref="FormatException">The rows do not form such a square.</exception>
     public static LatencyTable Read(ImmutableArray<LatencyRow> rows, LatencyCells cells, LatencyScale scale)
     {
         var header = rows[0];
         var body = rows[1..];
         if (header[0].Length > 0 && body.Any(row => row[0] == header[0]))
         {
-            // R writes no corner cell above the row names.
+            // The first heading is also a row name, so the corner cell is missing, as in files written by R.
             header = new LatencyRow(header.Line, ["", .. header.Cells]);
         }
         else if (cells.IsNumber(header[0]))
         {
+            // The table has no header, and AddMissingNames did not recognise it as a square.
             throw LatencyError.Expected(
                 header.Line,
-                $"a square with zeros on its diagonal, or three columns (from, to, round trip), found "
-                    + $"{rows.Length} rows "
-                + $"of up to {cells.Width} cells without names; add a row of headings");
+                $"a square with zeros on its diagonal, or three columns (from, to, round trip), found {rows.Length} "
+                    + $"rows of up to {cells.Width} cells without names; add a row of headings");
         }
 
+        // The corner, and rows without numbers (notes), may name the unit.
         scale.AddHeading(header[0], header.Line);
         foreach (var note in cells.Notes)
         {
@@ -41,7 +48,7 @@ internal static class LatencySquare
         ValidatePlaces(places, header.Line);
 
         // Read one row of round trips per place. Repeated headers and identical rows are allowed.
-        var table = new LatencyTable(places, rows[^1].Line);
+        var table = new LatencyTable(places, lastLine: rows[^1].Line);
         var rowOfPlace = new Dictionary<int, LatencyRow>();
         foreach (var row in body.Where(row => !row.HasSameCells(rows[0])))
         {
@@ -54,6 +61,7 @@ internal static class LatencySquare
                         + $"other values");
             }
 
+            // The row has a value in a column without a heading.
             if (columns.Skip(places.Length).Any(column => row[column].Length > 0))
             {
                 throw LatencyError.Expected(row.Line, $"{places.Length} round trips");
@@ -67,7 +75,8 @@ internal static class LatencySquare
 
         return table;
 
-        // The first two columns after the names are always places, so that a wrong cell in them is reported.
+        // A column of remarks holds text under a heading that is no row name. The first two columns after the names
+        // never count as remarks, so that text in them is reported as an invalid value.
         bool IsRemarks(int column) =>
             column > 2 && !rowNames.Contains(header[column]) && body.Any(row => cells.IsText(row[column]));
     }
@@ -76,7 +85,7 @@ internal static class LatencySquare
     /// Completes a square that has names only above its columns, only beside its rows, or nowhere. Places without a
     /// name are numbered from 1.
     /// </summary>
-    /// <returns>Null if the cells are no such square.</returns>
+    /// <returns>The rows with names above and beside them; null if the table is not such a square.</returns>
     /// <exception cref="FormatException">The first row and column could be names as well as round trips.</exception>
     public static ImmutableArray<LatencyRow>? AddMissingNames(LatencyCells cells)
     {
@@ -116,8 +125,9 @@ internal static class LatencySquare
     ];
 
     /// <summary>
-    /// Returns true if each diagonal cell is empty, 0, or the smallest value of a complete row. This tells a square
-    /// from a list of numbered pairs, and from a triangle that lacks its diagonal.
+    /// Returns true if each diagonal cell looks like the delay from a place to itself: it is empty, 0, or the smallest
+    /// value of a complete row. This fails for a list of numbered pairs that happens to be square, and for a triangular
+    /// matrix without its diagonal.
     /// </summary>
     private static bool IsSquareOfDelays(ImmutableArray<LatencyRow> rows, LatencyCells cells)
     {
@@ -126,33 +136,44 @@ internal static class LatencySquare
             return false;
         }
 
-        return rows.Index().All(row => IsDiagonal(row.Item, row.Index));
+        return rows.Index().All(row => HasPlausibleDiagonal(row.Item, row.Index));
 
-        bool IsDiagonal(LatencyRow row, int column) =>
-            LatencyCells.IsMissing(row[column])
-            || (cells.Numbers.Read(row[column]) is { } own
-                && (own == 0
-                    || (row.Length == rows.Length
-                        && row.Cells[..row.Length].All(cell => cells.Numbers.Read(cell) >= own))));
+        bool HasPlausibleDiagonal(LatencyRow row, int column)
+        {
+            if (LatencyCells.IsMissing(row[column]))
+            {
+                return true;
+            }
+
+            var diagonal = cells.Numbers.Read(row[column]);
+            var isComplete = row.Length == rows.Length;
+            return diagonal == 0
+                || (isComplete && row.Cells[..row.Length].All(cell => cells.Numbers.Read(cell) >= diagonal));
+        }
     }
 
     /// <summary>Returns true if the first row and column of a square of numbers are the ids of places.</summary>
-    /// <exception cref="FormatException">They could be round trips as well.</exception>
+    /// <exception cref="FormatException">They could be either ids or round trips.</exception>
     private static bool HasNumbersAsNames(ImmutableArray<LatencyRow> rows)
     {
         var corner = rows[0][0];
         var ids = rows[0].Cells[1..rows[0].Length];
+
+        // Ids are distinct whole numbers that occur in both the first row and the first column.
         var couldBeIds = ids.Length > 1
             && ids.All(id => id.Length > 0 && id.All(char.IsAsciiDigit))
             && ids.Distinct().Count() == ids.Length
             && ids.ToHashSet().SetEquals(rows.Skip(1).Select(row => row[0]));
         var areConsecutive = LatencyCells.AreConsecutiveLabels(ids);
+
+        // With a filled corner, only 0, 1, 2, ... or 1, 2, 3, ... raise the suspicion that the numbers are ids.
         if (!couldBeIds || (corner.Length > 0 && !areConsecutive))
         {
             return false;
         }
 
-        // An empty corner would be the only empty cell of the diagonal, unless the ids are round trips.
+        // An empty corner indicates ids if they are consecutive, or if the next diagonal cell is filled. In a square
+        // without names, the corner would be part of the diagonal, and the whole diagonal would be empty.
         if (corner.Length == 0 && (areConsecutive || rows[1][1].Length > 0))
         {
             return true;
@@ -164,10 +185,15 @@ internal static class LatencySquare
             + "without names; if they are names, write ms in the corner, otherwise add a row of names");
     }
 
-    /// <summary>Returns the place above a column, and passes a unit in the same cell on to the scale.</summary>
+    /// <summary>
+    /// Returns the place in a column's heading. If the heading ends with a unit, as in "Paris (ms)", the unit is
+    /// removed and passed to the scale.
+    /// </summary>
     private static string ReadPlace(string cell, int line, HashSet<string> rowNames, LatencyScale scale)
     {
         var heading = ColumnHeading.Parse(cell);
+
+        // Seconds is the length of the unit. Only units up to a second are plausible for a round trip.
         var endsWithUnit = heading.Seconds <= 1 && (rowNames.Contains(heading.Name) || heading.Unit == "ms");
         if (rowNames.Contains(cell) || !endsWithUnit)
         {

@@ -1,12 +1,13 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The round trips of a latency file, which holds a square (<see cref="LatencySquare"/>) or one pair of places per row
-/// (<see cref="LatencyPairs"/>).
+/// The round-trip times between places, such as cities, from a latency file. The file holds a square matrix
+/// (<see cref="LatencySquare"/>) or one pair of places per row (<see cref="LatencyPairs"/>).
 /// </summary>
 /// <remarks>
 /// Repeated measurements of one direction are averaged. A zero between two places means "not measured", because
-/// measuring scripts start from a table of zeros. Only a table without any positive value is a network without delay.
+/// measuring scripts start from a table of zeros. The exception is a table with no positive value between different
+/// places: its zeros are real and describe a network without delay.
 /// </remarks>
 internal sealed class LatencyTable
 {
@@ -27,16 +28,20 @@ internal sealed class LatencyTable
     public ImmutableArray<string> Places { get; }
 
     /// <summary>Reads a table of either layout.</summary>
-    /// <exception cref="FormatException">The text is no latency table; the message begins with the line.</exception>
+    /// <exception cref="FormatException">The text is invalid; the message begins with the line number.</exception>
     public static LatencyTable Read(string text)
     {
         var cells = new LatencyCells(text);
+
+        // The scale converts values to round trips in ms. Titles above the table may tell it the unit; a title's text
+        // is the last cell of its row.
         var scale = new LatencyScale(cells.Numbers);
         foreach (var title in cells.Titles)
         {
             scale.AddTitle(title[title.Length - 1], title.Line);
         }
 
+        // Try a matrix that lacks the names of its places, then a list of pairs, and last a matrix with names.
         if (LatencySquare.AddMissingNames(cells) is { } namedRows)
         {
             return LatencySquare.Read(namedRows, cells, scale);
@@ -89,21 +94,22 @@ internal sealed class LatencyTable
             return;
         }
 
+        // For example: "12: expected a round trip from Paris to Rome, or back; add it, or list only measured ...".
         var pair = $"a round trip from {LatencyError.Echo(Places[from])} to {LatencyError.Echo(Places[to])}, or back";
-        const string WayOut = "add it, or list only measured places in backbone.regions";
+        const string Advice = "add it, or list only measured places in backbone.regions";
         if (hasZero)
         {
             throw LatencyError.Expected(
                 there.HasZero ? there.Line : back.Line,
-                $"{pair}, found 0 ms, and a zero means not measured; {WayOut}; write 0.001 for places "
+                $"{pair}, found 0 ms, and a zero means not measured; {Advice}; write 0.001 for places "
                     + $"without distance");
         }
 
-        throw LatencyError.Expected(there.Line > 0 ? there.Line : _lastLine, $"{pair}; {WayOut}");
+        throw LatencyError.Expected(there.Line > 0 ? there.Line : _lastLine, $"{pair}; {Advice}");
     }
 
     /// <summary>The measurements of one direction.</summary>
     /// <param name="Count">Number of positive values.</param>
-    /// <param name="Line">Line of the last one; 0 if there is none.</param>
+    /// <param name="Line">The line of the last entry for this direction, even an empty one; 0 if it has none.</param>
     private readonly record struct Samples(double SumMs, int Count, int Line, bool HasZero);
 }

@@ -8,6 +8,7 @@ public enum SiteRule
     [Choice("The first nodes by id", "[P]")]
     First,
 
+    // Every backbone node hosts a MEC node, so network.mec-nodes must be at least the number of backbone nodes.
     [Choice("Every node; network.mec-nodes must be at least their number", "[P]")]
     All,
 
@@ -20,6 +21,7 @@ public enum SiteRule
     [Choice("Drawn uniformly in each replication", "[P]")]
     Random,
 
+    // Nearby sites get consecutive MEC node numbers, so that the members of a shard are geographically close.
     [Choice("Spread evenly over the network and numbered region by region, so that a shard is a region", "[P]")]
     Spread,
 }
@@ -36,12 +38,16 @@ public sealed record MecSites(
         "[P]", Name = "site-names")]
     public ImmutableArray<string> Names { get; init; } = [];
 
+    // If true, each base station stands at the geographic position of its site, so that radio distances and link delays
+    // come from one map. If false, or if devices follow a movement trace, the base stations form a hexagonal grid.
     [Setting(
         "Whether cells lie where backbone.file puts their sites; else, and with a movement trace, they lie on a "
             + "hexagonal grid",
         "[P] one map for radio and links", When = "backbone.file!=none", Before = "false")]
     public bool CellsAtSites { get; init; } = true;
 
+    // The range within which a device can use the base station of another site. It applies only if the base stations
+    // stand at their sites. From anywhere in a cell, 3 radii reach the station of an adjacent cell.
     [Setting("How far a device reaches the base station of another site, in cell radii, where cells lie at their sites",
         "[P] covers all of an adjacent cell", 1, 100, When = "backbone.file!=none", Before = "3")]
     public double ReachRadii { get; init; } = 3;
@@ -50,10 +56,10 @@ public sealed record MecSites(
     /// Returns the backbone node of each MEC node. With more MEC nodes than sites, consecutive MEC nodes share a site.
     /// </summary>
     /// <param name="graph">The backbone.</param>
-    /// <param name="streams">The streams of the replication; "mec-sites" is used.</param>
+    /// <param name="streams">The random streams of the replication, for the rule <see cref="SiteRule.Random"/>.</param>
     public ImmutableArray<int> In(BackboneGraph graph, int mecNodes, RandomStreams streams)
     {
-        int[] nodes = [.. graph.Places];
+        int[] nodes = [.. graph.Places]; // The candidates: all nodes that are able to host a MEC node.
         switch (Rule)
         {
             case SiteRule.ByDegree:
@@ -76,7 +82,7 @@ public sealed record MecSites(
 
         // Space the MEC nodes evenly over the candidates, or take the first candidates.
         return Rule == SiteRule.Spread || mecNodes > nodes.Length
-            ? [.. Enumerable.Range(0, mecNodes).Select(site => nodes[(long)site * nodes.Length / mecNodes])]
+            ? [.. Enumerable.Range(0, mecNodes).Select(mecNode => nodes[(long)mecNode * nodes.Length / mecNodes])]
             : [.. nodes.Take(mecNodes)];
     }
 }

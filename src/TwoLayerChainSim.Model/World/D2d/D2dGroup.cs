@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Model.World;
 /// in the order given. Immutable.
 /// </summary>
 /// <remarks>
-/// Two transmitters <em>conflict</em> when one of them, or a receiver of one of them, is in range of the other
-/// (protocol model of Gupta and Kumar 2000). On one channel conflicting transmitters take turns (a device listens
-/// before it talks); others send at the same time and interfere.
+/// Two members <em>conflict</em> if they are in range of each other, or if a third member is in range of both and would
+/// hear them collide (protocol model of Gupta and Kumar 2000). On one channel, conflicting members take turns, because
+/// a device listens before it talks. Other members send at the same time and interfere.
 /// </remarks>
 public sealed class D2dGroup
 {
@@ -15,7 +15,9 @@ public sealed class D2dGroup
     private readonly bool[,] _conflicts;
 
     /// <summary>Computes the links, ranges and conflicts among the given devices.</summary>
+    /// <param name="members">The device number of each member.</param>
     /// <param name="rangeMetres">Maximum length of a direct link in metres.</param>
+    /// <param name="budget">The link budget, which gives the distance and received power between two devices.</param>
     public D2dGroup(ImmutableArray<int> members, double rangeMetres, LinkBudget budget)
     {
         Members = members;
@@ -52,7 +54,7 @@ public sealed class D2dGroup
     /// <summary>Device numbers of the members.</summary>
     public ImmutableArray<int> Members { get; }
 
-    /// <summary>For each member, the members in its range, in order.</summary>
+    /// <summary>For each member, the other members in its range, in ascending order.</summary>
     public ImmutableArray<ImmutableArray<int>> Hearers { get; }
 
     /// <summary>Returns the link between two different members, without interference.</summary>

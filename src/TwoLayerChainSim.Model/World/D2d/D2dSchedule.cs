@@ -4,9 +4,10 @@ namespace TwoLayerChainSim.Model.World;
 /// An assignment of device-to-device channels to the members of a group, with the resulting interference. Immutable.
 /// </summary>
 /// <remarks>
-/// Conflicting members on one channel form a <em>turn set</em> and send one at a time. Other turn sets on that channel
-/// count as interferers that are always on, at their mean gains, which is conservative. A member with no other member
-/// in range does not transmit.
+/// A group is the devices of one cell's local chain. Two members conflict if they are in range of each other or of a
+/// common member. Members on one channel that conflict, directly or through others, form a <em>turn set</em> and send
+/// one at a time. Other turn sets on that channel count as interferers that are always on, at their mean gains, which
+/// is conservative. A member's <em>hearers</em> are the members in its range; without any, it does not transmit.
 /// </remarks>
 public sealed class D2dSchedule
 {
@@ -26,7 +27,8 @@ public sealed class D2dSchedule
             .Select(members => members.ToArray());
         foreach (var coChannel in transmittersByChannel)
         {
-            // labels[i] is the index in coChannel of the first member of i's turn set.
+            // coChannel holds the transmitters of one channel. labels[i] becomes the index in coChannel of the first
+            // member of the turn set that coChannel[i] belongs to.
             var labels = new int[coChannel.Length];
             D2dChannelLoad.AssignTurnSets(group, coChannel, labels);
             SlowestSecondsPerBit = Math.Max(SlowestSecondsPerBit, load.SlowestSecondsPerBit(coChannel));
@@ -52,10 +54,14 @@ public sealed class D2dSchedule
     /// <summary>The channel of each member, from 0.</summary>
     public ImmutableArray<int> Channels { get; }
 
-    /// <summary>For each transmitting member, the lowest member of its turn set.</summary>
+    /// <summary>
+    /// For each transmitting member, the identifier of its turn set: the lowest member number in that set.
+    /// </summary>
     public ImmutableArray<int> Turns { get; }
 
-    /// <summary>The path from each member to all members in its range, in order; null when there is none.</summary>
+    /// <summary>
+    /// For each member, its radio links to its hearers, in ascending order of the hearers; null if it has none.
+    /// </summary>
     public ImmutableArray<RadioPath?> BroadcastPaths { get; }
 
     /// <summary>

@@ -1,9 +1,13 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The scheduler that assigns device-to-device (D2D) channels to the members of a group (Feng et al. 2022, "D2D
-/// resource scheduling").
+/// The scheduler that assigns device-to-device (D2D) channels to the members of a group, the devices of one cell's
+/// local chain (Feng et al. 2022, "D2D resource scheduling").
 /// </summary>
+/// <remarks>
+/// A channel's <em>time</em> is the seconds it needs to carry one bit from each of its transmitters. A member transmits
+/// only if it has <em>hearers</em>, that is other members in its range.
+/// </remarks>
 public sealed class D2dScheduler(D2dOptions options)
 {
     /// <summary>
@@ -26,8 +30,8 @@ public sealed class D2dScheduler(D2dOptions options)
 
     /// <summary>
     /// Minimises the time of the slowest channel by local search from two starts, greedy and round robin, and returns
-    /// the better result. The greedy start places the slowest transmitter first, each on the channel that stays
-    /// fastest.
+    /// the better result. The greedy start takes the transmitters from slowest to fastest and puts each on the channel
+    /// whose time is then lowest.
     /// </summary>
     private int[] AssignMinMax(D2dGroup group)
     {
@@ -48,7 +52,7 @@ public sealed class D2dScheduler(D2dOptions options)
         }
 
         roundRobin.Improve();
-        return (greedy.Slowest <= roundRobin.Slowest ? greedy : roundRobin).Channels();
+        return (greedy.SlowestTime <= roundRobin.SlowestTime ? greedy : roundRobin).GetChannelOfEachMember();
     }
 
     /// <summary>
@@ -62,15 +66,17 @@ public sealed class D2dScheduler(D2dOptions options)
         private const double MinimumRelativeGain = 1e-12;
         private readonly List<int>[] _members = [.. Enumerable.Range(0, channels).Select(_ => new List<int>())];
         private readonly double[] _seconds = new double[channels];
+
+        /// <summary>A buffer for the transmitters that a channel would have after a change.</summary>
         private readonly int[] _candidate = new int[members];
 
-        public double Slowest => _seconds.Max();
+        public double SlowestTime => _seconds.Max();
 
-        public void Add(int member, int channel) => Replace(channel, NoMember, member);
+        public void Add(int member, int channel) => Replace(channel, leaving: NoMember, joining: member);
 
         /// <summary>Returns the channel that is fastest after adding a member; ties go to the lowest channel.</summary>
         public int FindBestChannel(int member) =>
-            Enumerable.Range(0, channels).MinBy(channel => SecondsAfter(channel, NoMember, member));
+            Enumerable.Range(0, channels).MinBy(channel => SecondsAfter(channel, leaving: NoMember, joining: member));
 
         /// <summary>
         /// Repeatedly moves or swaps a transmitter of the slowest channel, as long as both affected channels end up
@@ -78,11 +84,15 @@ public sealed class D2dScheduler(D2dOptions options)
         /// </summary>
         public void Improve()
         {
-            // Every step makes the sorted list of channel times smaller; the limit only guards against rounding.
+            // The search ends by itself, because each step replaces the largest channel time by two smaller ones. The
+            // step limit only guards against rounding errors.
             for (var step = 0; step < MaximumSteps; step++)
             {
                 var slowest = Array.IndexOf(_seconds, _seconds.Max());
                 var threshold = _seconds[slowest] * (1 - MinimumRelativeGain);
+
+                // The best change so far: Leaving goes from the slowest channel to Channel, and Joining comes back in
+                // exchange. Seconds is the larger of the two channels' times afterwards.
                 var best = (Seconds: threshold, Leaving: NoMember, Joining: NoMember, Channel: slowest);
                 foreach (var leaving in _members[slowest])
                 {
@@ -104,7 +114,7 @@ public sealed class D2dScheduler(D2dOptions options)
 
                 if (best.Channel == slowest)
                 {
-                    return;
+                    return; // No change helps.
                 }
 
                 Replace(slowest, best.Leaving, best.Joining);
@@ -112,7 +122,7 @@ public sealed class D2dScheduler(D2dOptions options)
             }
         }
 
-        public int[] Channels()
+        public int[] GetChannelOfEachMember()
         {
             var result = new int[members];
             for (var channel = 0; channel < channels; channel++)

@@ -1,16 +1,19 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The bookkeeping that takes the bandwidth of busy device-to-device (D2D) channels from the cell's uplink.
+/// The sharing of a cell's uplink spectrum with its device-to-device (D2D) channels. While a D2D channel is busy, the
+/// uplink lends it bandwidth and is narrower by that amount.
 /// </summary>
 /// <param name="channels">Number of D2D channels.</param>
-/// <param name="channelShare">Bandwidth of one D2D channel over that of the uplink.</param>
+/// <param name="channelShare">The bandwidth of one D2D channel, as a fraction of the uplink's.</param>
 internal sealed class D2dSpectrum(int channels, double channelShare, RadioChannel uplink)
 {
+    /// <summary>For each D2D channel, the number of users that are transmitting on it.</summary>
     private readonly int[] _users = new int[channels];
 
     /// <summary>
-    /// Creates the listener for one user of a D2D channel. Distant users may occupy a channel simultaneously.
+    /// Creates the listener through which one user of a D2D channel, a set of nearby devices that take turns, reports
+    /// that it starts or stops transmitting. Distant users may occupy a channel simultaneously.
     /// </summary>
     /// <param name="channel">Number of the D2D channel.</param>
     public IOccupancyListener CreateListener(int channel) => new Listener(this, channel);
@@ -21,6 +24,7 @@ internal sealed class D2dSpectrum(int channels, double channelShare, RadioChanne
         var isFirstOrLastUser = _users[channel] == (busy ? 1 : 0);
         if (isFirstOrLastUser)
         {
+            // A negative share gives the bandwidth back to the uplink.
             uplink.Lend(busy ? channelShare : -channelShare);
         }
     }

@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 public static class HexagonalGrid
 {
-    // The six directions in axial coordinates, counter-clockwise from east.
+    // The six steps to a neighbouring cell, counter-clockwise from east. They are in axial coordinates: Q counts cells
+    // towards the east, and R towards the north-east.
     private static readonly (int Q, int R)[] Directions = [(1, 0), (0, 1), (-1, 1), (-1, 0), (0, -1), (1, -1)];
 
     /// <summary>Returns the centre of a cell.</summary>
@@ -14,7 +15,7 @@ public static class HexagonalGrid
     /// <param name="cellRadiusMetres">Centre to corner, in metres; positive.</param>
     public static Position Centre(int cell, double cellRadiusMetres)
     {
-        // Ring k holds 6k cells; it starts k steps east of the origin and walks k steps along each of its six sides.
+        // Find the cell's ring and its index in that ring. Ring 0 is the centre cell, and ring k holds 6k cells.
         var ring = 0;
         var index = cell;
         while (index >= Math.Max(1, 6 * ring))
@@ -23,6 +24,8 @@ public static class HexagonalGrid
             ring++;
         }
 
+        // Ring k starts k steps east of the origin and has six sides of k steps each. The first side runs north-west,
+        // which is direction 2.
         var (q, r) = (ring, 0);
         for (var step = 0; step < index; step++)
         {
@@ -30,6 +33,7 @@ public static class HexagonalGrid
             (q, r) = (q + direction.Q, r + direction.R);
         }
 
+        // A step in R goes half a spacing east and sin 60° = √0.75 spacings north.
         var spacing = Math.Sqrt(3) * cellRadiusMetres;
         return new(spacing * (q + (0.5 * r)), spacing * Math.Sqrt(0.75) * r);
     }

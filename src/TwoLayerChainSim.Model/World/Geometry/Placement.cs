@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The random placement of devices in a cell. Each device has its own random stream, so adding a device or cell moves
-/// no other. A position too close to the base station or to an earlier device is redrawn.
+/// The random placement of devices in a cell, either over the whole cell or in a <em>hot spot</em>, a small disc at a
+/// random position. Each device has its own random stream, so adding a device or cell moves no other. A position too
+/// close to the base station or to an earlier device is redrawn.
 /// </summary>
 public static class Placement
 {
@@ -11,7 +12,7 @@ public static class Placement
     /// <summary>Draws the positions of the devices of one cell, in index order.</summary>
     /// <param name="devices">Number of devices, at least 0.</param>
     /// <param name="streams">
-    /// The streams of the replication; "hot-spot" by cell and "placement" by (cell, index) are used.
+    /// The random streams of the replication. Each cell has one for its hot spot, and each device one for its position.
     /// </param>
     /// <exception cref="ArgumentException">The devices do not fit at the minimum spacing.</exception>
     public static ImmutableArray<Position> Draw(
@@ -19,6 +20,8 @@ public static class Placement
     {
         var hotSpot = DrawHotSpotCentre(options, baseStation, streams.Stream("hot-spot", cell));
         var positions = ImmutableArray.CreateBuilder<Position>(devices);
+
+        // The positions so far, by the square of a fine grid in which they lie, so that close ones are found quickly.
         var squares = new Dictionary<long, Position>(devices);
         for (var index = 0; index < devices; index++)
         {
@@ -38,7 +41,7 @@ public static class Placement
                 }
 
                 position = options.Kind == PlacementKind.HotSpot
-                    ? DrawInRing(hotSpot, 0, options.HotSpotRadiusMetres, stream)
+                    ? DrawInRing(hotSpot, innerMetres: 0, options.HotSpotRadiusMetres, stream)
                     : DrawInRing(baseStation, options.MinDistanceMetres, options.CellRadiusMetres, stream);
             }
             while (position.DistanceMetres(baseStation) < options.MinDistanceMetres
@@ -51,11 +54,12 @@ public static class Placement
     }
 
     /// <summary>
-    /// Returns true if the exclusion zones around the devices and the base station leave at least half of the area
-    /// free. A device then needs at most two draws on average.
+    /// Returns true if the exclusion zones around the devices cover less than half of the area that the base station's
+    /// own zone leaves free. A device then needs at most about two draws on average.
     /// </summary>
     public static bool HasRoom(PlacementOptions options, int devices)
     {
+        // Compare the areas of discs; the factor π cancels.
         var radius = options.Kind == PlacementKind.HotSpot ? options.HotSpotRadiusMetres : options.CellRadiusMetres;
         return (radius * radius) - (options.MinDistanceMetres * options.MinDistanceMetres)
             > 2 * devices * options.DeviceSpacingMetres * options.DeviceSpacingMetres;
@@ -79,8 +83,9 @@ public static class Placement
     }
 
     /// <summary>
-    /// Returns the key of the grid square that contains a position: column × 2³² + row. A square's diagonal is shorter
-    /// than the device spacing (taken as at least 1 mm), so it holds at most one device.
+    /// Returns the key of the grid square that contains a position: column × 2³² + row. A square's side is the device
+    /// spacing (at least 1 mm) divided by 1.5. That exceeds √2, so the diagonal is shorter than the spacing, and a
+    /// square holds at most one device.
     /// </summary>
     private static long GetSquareKey(PlacementOptions options, Position position)
     {
@@ -88,7 +93,10 @@ public static class Placement
         return ((long)Math.Floor(position.XMetres / side) << 32) + (long)Math.Floor(position.YMetres / side);
     }
 
-    /// <summary>Returns true if a device in the surrounding 5 × 5 squares is closer than the minimum spacing.</summary>
+    /// <summary>
+    /// Returns true if an earlier device is closer than the minimum spacing. The spacing is 1.5 sides of a square, so
+    /// such a device lies at most two squares away in each direction.
+    /// </summary>
     private static bool IsTooClose(PlacementOptions options, Position position, Dictionary<long, Position> squares)
     {
         var square = GetSquareKey(options, position);

@@ -3,6 +3,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>The spatial distribution of the devices of a cell.</summary>
 public enum PlacementKind
 {
+    // The disc is the hot spot. The ring is bounded by the hot spot's minimum and maximum distance below.
     [Choice("Uniform in a disc whose centre lies anywhere in a ring around the base station", "[P]")]
     HotSpot,
 
@@ -20,6 +21,7 @@ public sealed record PlacementOptions
     [Setting("Minimum distance between a device and its base station", "[P] usual macro cell", "1 m", "1 km")]
     public double MinDistanceMetres { get; init; } = 35;
 
+    // WINNER+ B1 is a path-loss model for D2D links, which is valid only for distances of 3 m or more.
     [Setting("Minimum distance between two devices", "[P] the WINNER+ B1 model holds from 3 m", "0.1 m", "100 m")]
     public double DeviceSpacingMetres { get; init; } = 3;
 

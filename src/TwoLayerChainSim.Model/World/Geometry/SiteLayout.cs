@@ -1,8 +1,10 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The projection of backbone nodes onto a plane, so that radio distances and link delays come from one map.
+/// The projection of the backbone nodes' geographic positions onto a plane, so that radio distances and link delays
+/// come from one map.
 /// </summary>
+/// <remarks><c>graph.Places</c> are the nodes that can host a MEC node.</remarks>
 public static class SiteLayout
 {
     /// <summary>Returns true if every node that can host a MEC node has a geographic position.</summary>
@@ -17,14 +19,17 @@ public static class SiteLayout
     {
         GeoLocation[] known = [.. graph.Nodes.Select(node => node.Location).OfType<GeoLocation>()];
 
-        // The centre is the medoid of a sample of at most 100 nodes.
-        GeoLocation[] sample = [.. known.Where((_, i) => i % (1 + (known.Length / 100)) == 0)];
-        var centre = sample.MinBy(one => sample.Sum(one.DistanceMetres));
+        // The centre is the medoid of an evenly spaced sample of at most 100 nodes: the one with the smallest sum of
+        // distances to the others.
+        var stride = 1 + (known.Length / 100);
+        GeoLocation[] sample = [.. known.Where((_, i) => i % stride == 0)];
+        var centre = sample.MinBy(candidate => sample.Sum(other => candidate.DistanceMetres(other)));
         return [.. graph.Nodes.Select(node => node.Location is { } at ? ProjectLocation(centre, at) : (Position?)null)];
     }
 
     /// <summary>
-    /// Creates a cell at each given node. Cells that share a position form a hexagonal grid around it.
+    /// Creates a radio cell at each given backbone node. Cells that would have the same position are spread over a
+    /// hexagonal grid around it.
     /// </summary>
     internal static ImmutableArray<Cell> CreateCells(
         BackboneGraph graph, ImmutableArray<int> nodes, double cellRadiusMetres)
@@ -43,7 +48,8 @@ public static class SiteLayout
     }
 
     /// <summary>
-    /// Orders the nodes so that regions stay together, by recursively halving each region across its longer side.
+    /// Orders the nodes so that geographically close ones are close in the list. It splits them into two halves along
+    /// the longer side of their bounding box, and then splits each half in the same way.
     /// </summary>
     internal static int[] OrderByRegion(BackboneGraph graph)
     {
@@ -72,9 +78,12 @@ public static class SiteLayout
         var fromLatitude = double.DegreesToRadians(centre.LatitudeDegrees);
         var toLatitude = double.DegreesToRadians(at.LatitudeDegrees);
         var longitudeDifference = double.DegreesToRadians(at.LongitudeDegrees - centre.LongitudeDegrees);
+
+        // The components of the direction in which the great circle leaves the centre.
         var north = (Math.Cos(fromLatitude) * Math.Sin(toLatitude))
             - (Math.Sin(fromLatitude) * Math.Cos(toLatitude) * Math.Cos(longitudeDifference));
         var east = Math.Sin(longitudeDifference) * Math.Cos(toLatitude);
-        return default(Position).Towards(centre.DistanceMetres(at), Math.Atan2(north, east));
+        var origin = default(Position);
+        return origin.Towards(centre.DistanceMetres(at), angleRadians: Math.Atan2(north, east));
     }
 }

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="BackboneNode">The backbone node that hosts the MEC node.</param>
 public sealed record Cell(int Id, Position BaseStation, int BackboneNode);
 
-/// <summary>A device ("local node" of Feng et al.) with its home cell.</summary>
-/// <param name="Id">Number of the device in the topology, from 0, in order of cells.</param>
+/// <summary>A device with its home cell. Feng et al. 2022 call it a "local node".</summary>
+/// <param name="Id">Number of the device in the topology: from 0, first the devices of cell 0, then cell 1, ...</param>
 /// <param name="IndexInCell">Its number among the devices of the cell, from 0.</param>
 public sealed record Device(int Id, int Cell, int IndexInCell, Position Position)
 {
@@ -36,6 +36,8 @@ public sealed class Topology
         Cells = cells;
         Devices = devices;
         Backbone = backbone;
+
+        // Each cell and device must have its index ("place") in the array as its Id.
         for (var id = 0; id < cells.Length; id++)
         {
             Require.That(cells[id].Id == id, $"cell {cells[id].Id} is at place {id}");
@@ -56,7 +58,7 @@ public sealed class Topology
     /// <summary>The cells, numbered from 0.</summary>
     public ImmutableArray<Cell> Cells { get; }
 
-    /// <summary>The devices, numbered from 0 in order of cells.</summary>
+    /// <summary>The devices, numbered from 0: first those of cell 0, then those of cell 1, and so on.</summary>
     public ImmutableArray<Device> Devices { get; }
 
     /// <summary>The network between the MEC nodes.</summary>
@@ -66,14 +68,14 @@ public sealed class Topology
     /// <param name="devicesPerCell">Number of devices of each cell.</param>
     /// <param name="backbone">The network between the MEC nodes; at least one node per cell.</param>
     /// <param name="sites">
-    /// The rule that selects the backbone node of each cell; null for node <c>i</c> in cell <c>i</c>.
+    /// The rule that selects the backbone node of each cell; with null, cell <c>i</c> is at node <c>i</c>.
     /// </param>
     public static Topology OnHexagonalGrid(
         PlacementOptions placement, IReadOnlyList<int> devicesPerCell, BackboneGraph backbone, RandomStreams streams,
         MecSites? sites = null)
     {
-        var nodes = (sites ?? new MecSites()).In(backbone, devicesPerCell.Count, streams);
-        var cells = nodes.Select(
+        var backboneNodeOfCell = (sites ?? new MecSites()).In(backbone, mecNodes: devicesPerCell.Count, streams);
+        var cells = backboneNodeOfCell.Select(
             (node, cell) => new Cell(cell, HexagonalGrid.Centre(cell, placement.CellRadiusMetres), node));
         return Create(placement, [.. cells], devicesPerCell, backbone, streams);
     }
@@ -91,6 +93,8 @@ public sealed class Topology
     {
         Require.That(cells.Length == devicesPerCell.Count, "the number of devices is needed for every cell");
         var devices = ImmutableArray.CreateBuilder<Device>(devicesPerCell.Sum());
+
+        // Draw the cells' devices in parallel, unless there are at most 100 cells.
         var positions = ParallelLoop.Array(
             cells.Length,
             cell => Placement.Draw(placement, cell, cells[cell].BaseStation, devicesPerCell[cell], streams),

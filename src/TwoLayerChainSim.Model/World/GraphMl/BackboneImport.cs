@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="DefaultedRates">Links that got the default rate.</param>
 /// <param name="EstimatedPositions">Nodes that got their position from their neighbours.</param>
 /// <param name="FlooredLatencies">Links whose latency was raised to the minimum.</param>
+/// <param name="DroppedNodes">Nodes that were left out because they are outside the largest component.</param>
 public sealed record BackboneImportNotes(
     int DefaultedRates, int EstimatedPositions, int FlooredLatencies, int DroppedNodes)
 {
@@ -32,19 +33,17 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             errors.ThrowIfAny();
         }
 
-        // Number the nodes of the connected network and read its links.
+        // Number the nodes of the connected network and read its links. Two opposite directed edges become one link.
         var connected = KeepLargestComponent(document, options, errors);
         errors.ThrowIfAny();
         var nodes = connected.Nodes.Sort((a, b) => CompareIds(a.Id, b.Id));
         var numberOf = NumberNodes(nodes);
         var attributes = new GraphMlAttributes(connected, errors);
-        FileLink[] edges =
-            [
-                .. DirectedEdges.MergeOpposites(
-                    [.. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes))], errors),
-            ];
+        FileLink[] unmerged = [.. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes))];
+        FileLink[] edges = [.. DirectedEdges.MergeOpposites(unmerged, errors)];
 
-        // Read the node positions, then estimate or reject the missing ones.
+        // Read the node positions, then estimate or reject the missing ones. With DelayMean they may stay unknown, and
+        // the links of such nodes get the default delay.
         var locations = nodes.Select(attributes.ReadLocation).ToArray();
         var estimated = options.MissingPosition == MissingPosition.MedianOfNeighbours
             ? NeighbourPositions.Fill(locations, [.. edges.Select(edge => (edge.From, edge.To))])
@@ -62,9 +61,9 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             [.. nodes.Select((node, number) => new BackboneNode(node.Id, locations[number])
             {
                 Label = attributes.ReadLabel(node),
-                IsSharedLine = attributes.IsSharedLine(node),
+                IsSharedLine = attributes.IsSharedLine(node), // A junction that only forwards.
             })],
-            Links(edges, locations, latencies, options));
+            CreateLinks(edges, locations, latencies, options));
         var flooredLatencies = edges
             .Where((edge, i) => edge.Latency is null && latencies[i] == options.MinimumLatency.TotalSeconds)
             .Count();
@@ -89,12 +88,14 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         var numberOf = NumberNodes(document.Nodes);
 
         // Only connectivity matters here, so rates and delays are placeholders.
-        var links = document.Edges.Select(
-            edge => new BackboneLink(numberOf[edge.Source], numberOf[edge.Target], 1, DelayDistribution.None));
+        var links = document.Edges.Select(edge => new BackboneLink(
+            numberOf[edge.Source], numberOf[edge.Target], RateBitsPerSecond: 1, DelayDistribution.None));
         var graph = new BackboneGraph([.. document.Nodes.Select(node => new BackboneNode(node.Id))], [.. links]);
         var components = graph.Components();
         if (components.Length > 1 && !options.LargestComponent)
         {
+            // For example: "the network is disconnected: 2 components, largest 7 (sizes 7, 2), node 12 is outside the
+            // largest; connect them, or ...".
             var sizes = components.Take(10).Select(members => members.Length.ToString(CultureInfo.InvariantCulture));
             var summary =
                 $"{components.Length} components, largest {components[0].Length} (sizes {string.Join(", ", sizes)}"
@@ -118,6 +119,8 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
     {
         var source = numberOf[edge.Source];
         var target = numberOf[edge.Target];
+
+        // A link lists its lower node first. The direction is 1 from lower to higher, -1 the other way, 0 for both.
         var direction = edge.IsDirected ? Math.Sign(target - source) : 0;
         return new FileLink(Math.Min(source, target), Math.Max(source, target), direction, edge.Line)
         {
@@ -141,8 +144,9 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         const string Attributes = "the attributes Latitude and Longitude, or lat and lon";
         if (missing.Length > 0 && locations.All(place => place is null))
         {
-            const string WayOut = "set backbone.missing-position to delay-mean for links with backbone.delay-mean";
-            errors.Add(document.Line, $"no node has a position ({Attributes}); {WayOut}");
+            // The advice: with this setting, links get the delay of backbone.delay-mean and need no positions.
+            const string Advice = "set backbone.missing-position to delay-mean for links with backbone.delay-mean";
+            errors.Add(document.Line, $"no node has a position ({Attributes}); {Advice}");
             return;
         }
 
@@ -161,6 +165,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             return edge.Latency;
         }
 
+        // RouteFactor is the ratio of the cable's length to the great-circle distance.
         var seconds = options.RouteFactor * LengthMetres(edge, locations) / options.PropagationMetresPerSecond;
         return Math.Max(options.MinimumLatency.TotalSeconds, seconds);
     }
@@ -169,9 +174,10 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         locations[edge.From] is { } from && locations[edge.To] is { } to ? from.DistanceMetres(to) : 0;
 
     /// <summary>Creates the links in a canonical order and numbers parallel ones.</summary>
-    private static ImmutableArray<BackboneLink> Links(
+    private static ImmutableArray<BackboneLink> CreateLinks(
         FileLink[] edges, GeoLocation?[] locations, double?[] latencies, BackboneImportOptions options)
     {
+        // A known latency is constant: a normal distribution with a deviation of 0, in units of one second.
         var second = SimDuration.FromSeconds(1);
         var links = edges
             .Select((edge, i) => new BackboneLink(

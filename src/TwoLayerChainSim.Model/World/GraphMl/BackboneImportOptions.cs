@@ -9,6 +9,7 @@ public enum MissingPosition
     [Choice("They get the median position of their neighbours", "[P]")]
     MedianOfNeighbours,
 
+    // The nodes stay without a position. This suits synthetic graphs, which have no coordinates.
     [Choice(
         "Their links have the delays of backbone.delay-mean and backbone.delay-deviation",
         "[P] generated networks have no places")]
@@ -29,7 +30,9 @@ public sealed record BackboneImportOptions
     /// <summary>Rate of a link of unknown speed in bit/s, positive. Default 1 Gbit/s.</summary>
     public double DefaultRateBitsPerSecond { get; init; } = 1e9;
 
-    /// <summary>Delay of a link with an end of unknown position, for <see cref="MissingPosition.DelayMean"/>.</summary>
+    /// <summary>
+    /// The delay of a link with an end of unknown position, used with <see cref="MissingPosition.DelayMean"/>.
+    /// </summary>
     public DelayDistribution DefaultDelay { get; init; } = new BackboneOptions().Delay;
 
     /// <summary>Ratio of cable length to great-circle distance, at least 1. Default 1.</summary>
@@ -38,6 +41,9 @@ public sealed record BackboneImportOptions
     /// <summary>Speed of propagation in m/s, positive. Default 2·10⁸, light in fibre: 5 µs a kilometre.</summary>
     public double PropagationMetresPerSecond { get; init; } = 2e8;
 
-    /// <summary>Minimum latency of a link, for links of length zero. Default 5 µs, one kilometre of fibre.</summary>
+    /// <summary>
+    /// The lower limit of a latency computed from positions, so that nodes at the same position are not linked without
+    /// delay. Default 5 µs, one kilometre of fibre.
+    /// </summary>
     public SimDuration MinimumLatency { get; init; } = SimDuration.FromSeconds(5e-6);
 }

@@ -17,11 +17,12 @@ internal sealed record FileLink(int From, int To, int Direction, int Line)
 }
 
 /// <summary>
-/// The conversion of directed edges into two-way links. An edge and its reverse become one link; a single edge also
-/// becomes a link.
+/// The conversion of directed edges into two-way links. An edge and its reverse become one link, and an edge without a
+/// reverse becomes a two-way link by itself.
 /// </summary>
 /// <remarks>
-/// networkx, Neo4j and Cytoscape write two edges for a two-way link. yEd writes one, with or without arrows.
+/// The graph tools networkx, Neo4j and Cytoscape write two edges for a two-way link. The editor yEd writes only one,
+/// even if it is marked as directed.
 /// </remarks>
 internal static class DirectedEdges
 {
@@ -32,7 +33,8 @@ internal static class DirectedEdges
         var reverseEdges = new HashSet<FileLink>(ReferenceEqualityComparer.Instance);
         foreach (var sameEnds in edges.Where(edge => edge.Direction != 0).GroupBy(edge => (edge.From, edge.To)))
         {
-            // Among parallel edges, pair those with the same speed.
+            // Sort both directions by rate and latency, so that among parallel edges those with the same rate are
+            // paired.
             var byDirection =
                 sameEnds.OrderBy(edge => edge.Rate).ThenBy(edge => edge.Latency).ToLookup(edge => edge.Direction);
             foreach (var (there, back) in byDirection[1].Zip(byDirection[-1]))
@@ -64,5 +66,6 @@ internal static class DirectedEdges
     }
 
     /// <summary>Returns the mean of the non-null values; null if both are null.</summary>
-    private static double? Mean(double? one, double? other) => (one + other) / 2 ?? one ?? other;
+    private static double? Mean(double? one, double? other) =>
+        one is null || other is null ? one ?? other : (one + other) / 2;
 }

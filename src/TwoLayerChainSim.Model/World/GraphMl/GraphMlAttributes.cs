@@ -16,17 +16,20 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
     internal static readonly NetworkAttribute Longitude = new(
         "node", ["Longitude", "lon", "lng", "long"], "Degrees east, -180 to 180");
 
+    // The Internet Topology Zoo draws a line that connects more than two sites as an extra node, a junction.
     internal static readonly NetworkAttribute Hyperedge = new(
         "node", ["hyperedge"], "1 for a node that stands for a line shared by several places: it only forwards");
 
     internal static readonly NetworkAttribute SpeedRaw = new("edge", ["LinkSpeedRaw"], "Speed of the link in bit/s");
 
+    // The speed of the link as well, but in another unit.
     internal static readonly NetworkAttribute Speed = new(
         "edge", ["LinkSpeed"], "The same in the unit of LinkSpeedUnits; read where there is no LinkSpeedRaw");
 
     internal static readonly NetworkAttribute SpeedUnit = new(
         "edge", ["LinkSpeedUnits"], "K, M, G or T, also written as kbit/s, Mbps and so on");
 
+    // The prefix tlc marks attributes that this simulator, TwoLayerChainSim, defines.
     internal static readonly NetworkAttribute Latency = new(
         "edge", ["tlc_latency_s"], "Propagation delay in s; without it, it follows from the positions of both ends");
 
@@ -39,8 +42,9 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 
     /// <summary>Returns the GraphML keys that declare this attribute, best match first.</summary>
     /// <remarks>
-    /// networkx declares one key per value type. Cytoscape declares all keys for nodes, so keys of another domain are
-    /// accepted too, but without their default value.
+    /// A file may have several such keys, because networkx declares one per value type. Cytoscape declares even edge
+    /// attributes for nodes, so keys of the wrong domain are accepted too, but without their default value. The order
+    /// is by precedence of the name; then come keys of this domain, keys for "all", and keys of another domain.
     /// </remarks>
     internal GraphMlKey[] FindKeys(GraphMlDocument document) =>
     [
@@ -58,12 +62,18 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 /// </summary>
 internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors errors)
 {
+    private const double MinimumSpeed = 1e-3;
+    private const double MaximumSpeed = 1e18;
+
     private readonly Dictionary<NetworkAttribute, GraphMlKey[]> _keys = NetworkAttribute.All.ToDictionary(
         attribute => attribute, attribute => attribute.FindKeys(document));
 
     public string? ReadLabel(GraphMlNode node) => Value(NetworkAttribute.Label, node.Data);
 
-    /// <summary>True for a node that stands for a line which several places share.</summary>
+    /// <summary>
+    /// Returns true for a node that is no real site but the junction of a line between several sites. Any value of the
+    /// attribute except blank, 0 and false marks such a node.
+    /// </summary>
     public bool IsSharedLine(GraphMlNode node) =>
         Value(NetworkAttribute.Hyperedge, node.Data)?.Trim() is { Length: > 0 } text
         && !(text is "0" || text.Equals("false", StringComparison.OrdinalIgnoreCase));
@@ -71,8 +81,8 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
     /// <summary>Returns the position of a node; null if not given.</summary>
     public GeoLocation? ReadLocation(GraphMlNode node)
     {
-        var latitude = ReadNumber(NetworkAttribute.Latitude, node.Data, node.Line, -90, 90);
-        var longitude = ReadNumber(NetworkAttribute.Longitude, node.Data, node.Line, -180, 180);
+        var latitude = ReadNumber(NetworkAttribute.Latitude, node.Data, node.Line, minimum: -90, maximum: 90);
+        var longitude = ReadNumber(NetworkAttribute.Longitude, node.Data, node.Line, minimum: -180, maximum: 180);
         return latitude is { } north && longitude is { } east ? new GeoLocation(north, east) : null;
     }
 
@@ -81,12 +91,12 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
     /// </summary>
     public double? ReadRate(GraphMlEdge edge)
     {
-        if (ReadNumber(NetworkAttribute.SpeedRaw, edge.Data, edge.Line, 1e-3, 1e18) is { } raw)
+        if (ReadNumber(NetworkAttribute.SpeedRaw, edge.Data, edge.Line, MinimumSpeed, MaximumSpeed) is { } raw)
         {
             return raw;
         }
 
-        if (ReadNumber(NetworkAttribute.Speed, edge.Data, edge.Line, 1e-3, 1e18) is not { } number)
+        if (ReadNumber(NetworkAttribute.Speed, edge.Data, edge.Line, MinimumSpeed, MaximumSpeed) is not { } number)
         {
             return null;
         }
@@ -105,13 +115,16 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
     }
 
     /// <summary>Returns an edge's propagation delay in seconds; null if not given.</summary>
-    public double? ReadLatency(GraphMlEdge edge) => ReadNumber(NetworkAttribute.Latency, edge.Data, edge.Line, 0, 1e6);
+    public double? ReadLatency(GraphMlEdge edge) =>
+        ReadNumber(NetworkAttribute.Latency, edge.Data, edge.Line, minimum: 0, maximum: 1e6);
 
     /// <summary>Returns an edge's loss probability; null if not given.</summary>
-    public double? ReadLoss(GraphMlEdge edge) => ReadNumber(NetworkAttribute.Loss, edge.Data, edge.Line, 0, 1);
+    public double? ReadLoss(GraphMlEdge edge) =>
+        ReadNumber(NetworkAttribute.Loss, edge.Data, edge.Line, minimum: 0, maximum: 1);
 
     /// <summary>
-    /// Returns a unit's value in bit/s; null for an unknown unit, including byte units with a capital B.
+    /// Returns the bit/s of a unit such as "G" or "Mbps"; null for an unknown unit. Byte units such as "MB/s" count as
+    /// unknown.
     /// </summary>
     private static double? ParseUnit(string text)
     {
@@ -128,7 +141,10 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         };
     }
 
-    /// <summary>Returns the first non-blank value among the attribute's keys, or else a blank one or null.</summary>
+    /// <summary>
+    /// Returns an element's value of an attribute. Of several matching keys, the first with a non-blank value counts.
+    /// The result is blank or null if there is no such key.
+    /// </summary>
     private string? Value(NetworkAttribute attribute, IReadOnlyDictionary<string, string> data)
     {
         var values = _keys[attribute].Select(key => GraphMlDocument.Value(key, data)).Where(value => value is not null)

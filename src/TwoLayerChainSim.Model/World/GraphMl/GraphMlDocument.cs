@@ -1,7 +1,11 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The declaration of an attribute. Its id differs from file to file: find it by domain and name.</summary>
-/// <param name="Type">boolean, int, integer (not in the standard, but in use), long, float, double or string.</param>
+/// <summary>
+/// The declaration of an attribute, which GraphML calls a key. Its id differs from file to file, so it is looked up by
+/// domain and name.
+/// </summary>
+/// <param name="Domain">The kind of element that has the attribute: "node", "edge", "graph" or "all".</param>
+/// <param name="Type">boolean, int, long, float, double or string; some tools write the non-standard integer.</param>
 /// <param name="Default">Value where an element has none; null when there is no default.</param>
 public sealed record GraphMlKey(string Id, string Domain, string Name, string Type, string? Default);
 
@@ -18,11 +22,12 @@ public sealed record GraphMlEdge(string Source, string Target, IReadOnlyDictiona
 }
 
 /// <summary>
-/// A parsed GraphML file with one graph. It keeps the file order and all node and edge attributes, supported or not.
+/// A parsed GraphML file with one graph. It keeps the file's order and all node and edge attributes, including those
+/// that the simulator does not use. Each <c>Line</c> is the element's line number in the file.
 /// </summary>
 public sealed record GraphMlDocument
 {
-    /// <summary>Name for messages. Default "graph".</summary>
+    /// <summary>The file's name, for error messages. Default "graph".</summary>
     public string FileName { get; init; } = "graph";
 
     /// <summary>Line of the graph element; 0 if the document was not read from a file.</summary>
@@ -45,6 +50,7 @@ public sealed record GraphMlDocument
 
     /// <summary>Returns an element's value for a key, or else the key's default; null if there is neither.</summary>
     /// <param name="key">The key, null when it is not declared.</param>
+    /// <param name="data">The <c>Data</c> of a node or an edge.</param>
     public static string? Value(GraphMlKey? key, IReadOnlyDictionary<string, string> data) =>
         key is null ? null : data.GetValueOrDefault(key.Id) ?? key.Default;
 }

@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>The error for an invalid network file. The message lists the problems, one per line.</summary>
+/// <summary>
+/// The error for an invalid GraphML file of the backbone network. The message lists the problems, one per line.
+/// </summary>
 /// <param name="errors">The problems, each with file name and line.</param>
 public sealed class GraphMlException(ImmutableArray<string> errors) : Exception(string.Join('\n', errors))
 {
@@ -19,8 +21,8 @@ internal sealed class GraphMlErrors(string fileName)
     {
         if (_errors.Count < MaximumErrors)
         {
-            var place = line > 0 ? FormattableString.Invariant($"{fileName}:{line}") : fileName;
-            _errors.Add(place + ": " + FormattableString.Invariant(message));
+            var location = line > 0 ? FormattableString.Invariant($"{fileName}:{line}") : fileName;
+            _errors.Add(location + ": " + FormattableString.Invariant(message));
         }
     }
 

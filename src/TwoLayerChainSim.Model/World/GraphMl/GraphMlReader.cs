@@ -6,8 +6,9 @@ namespace TwoLayerChainSim.Model.World;
 /// The GraphML parser for files from the Internet Topology Zoo, yEd, networkx, Gephi, Cytoscape and Neo4j.
 /// </summary>
 /// <remarks>
-/// A file has one graph; graphs nested in group nodes are flattened into it. Descriptions, drawings, foreign XML
-/// elements and self-loops are ignored. All errors are reported together, with their lines.
+/// A file has one graph. A node that contains a nested graph is a <em>group node</em>; its content is flattened into
+/// the top graph. A <em>key</em> declares an attribute, and a <c>data</c> element gives its value. Descriptions,
+/// drawings, foreign XML elements and self-loops are ignored. All errors are reported together, with their lines.
 /// </remarks>
 public sealed class GraphMlReader
 {
@@ -16,8 +17,10 @@ public sealed class GraphMlReader
     private readonly List<GraphMlNode> _nodes = [];
     private readonly List<GraphMlEdge> _edges = [];
     private readonly Dictionary<string, int> _nodeLines = [];
-    private readonly HashSet<string> _groups = [];
+    private readonly HashSet<string> _groupNodeIds = [];
     private readonly HashSet<string> _keyIds = [];
+
+    /// <summary>The line of the top graph element; 0 until one is found.</summary>
     private int _graphLine;
 
     private GraphMlReader(GraphMlErrors errors) => _errors = errors;
@@ -69,8 +72,8 @@ public sealed class GraphMlReader
         }
 
         // A group node is only a frame around other nodes. Drop it unless an edge ends at it.
-        _groups.ExceptWith(_edges.SelectMany(edge => (string[])[edge.Source, edge.Target]));
-        _nodes.RemoveAll(node => _groups.Contains(node.Id));
+        _groupNodeIds.ExceptWith(_edges.SelectMany(edge => (string[])[edge.Source, edge.Target]));
+        _nodes.RemoveAll(node => _groupNodeIds.Contains(node.Id));
     }
 
     private void ReadKey(XElement element)
@@ -78,15 +81,16 @@ public sealed class GraphMlReader
         var id = RequireAttribute(element, "id");
         var domain = (string?)element.Attribute("for") ?? "all";
 
-        // yEd stores a node's label inside its drawing.
+        // The editor yEd stores a node's label inside the node's graphics, so the key for graphics stands for the
+        // label.
         var isDrawing = element.Attributes()
             .Any(attribute => attribute is { Name.LocalName: "yfiles.type", Value: "nodegraphics" });
         _keyIds.Add(id);
-        string? value = null;
-        Visit(element, ("default", inner => value = ReadText(inner)));
+        string? defaultValue = null;
+        Visit(element, ("default", inner => defaultValue = ReadText(inner)));
         var name = (string?)element.Attribute("attr.name") ?? (isDrawing ? "label" : id);
         var type = (string?)element.Attribute("attr.type") ?? "string";
-        _keys.Add(new GraphMlKey(id, domain, name, type, value));
+        _keys.Add(new GraphMlKey(id, domain, name, type, defaultValue));
     }
 
     private void ReadTopLevelGraph(XElement graph)
@@ -117,11 +121,12 @@ public sealed class GraphMlReader
             _errors.Add(line, $"node {id} is already in line {_nodeLines[id]}");
         }
 
-        _nodes.Add(new GraphMlNode(id, ReadData(node, ("port", Ignore), ("graph", ReadGroup)), line));
+        var data = ReadData(node, ("port", Ignore), ("graph", ReadGroup));
+        _nodes.Add(new GraphMlNode(id, data, line));
 
         void ReadGroup(XElement graph)
         {
-            _groups.Add(id);
+            _groupNodeIds.Add(id);
             ReadGraph(graph);
         }
     }
@@ -155,7 +160,7 @@ public sealed class GraphMlReader
             if (_keyIds.Add(id))
             {
                 // Neo4j and hand-written files omit key declarations; use the id as the name.
-                _keys.Add(new GraphMlKey(id, element.Name.LocalName, id, "string", null));
+                _keys.Add(new GraphMlKey(id, Domain: element.Name.LocalName, Name: id, Type: "string", Default: null));
             }
 
             if (!values.TryAdd(id, ReadText(data)))
@@ -165,7 +170,10 @@ public sealed class GraphMlReader
         }
     }
 
-    /// <summary>Calls the handler of each child element. Unknown GraphML children and stray text are errors.</summary>
+    /// <summary>
+    /// Calls the handler of each child element, chosen by the child's name. Descriptions (<c>desc</c>) and elements of
+    /// other XML namespaces are skipped. Any other child without a handler, and stray text, are errors.
+    /// </summary>
     private void Visit(XElement parent, params (string Name, Action<XElement> Read)[] known)
     {
         foreach (var text in parent.Nodes().OfType<XText>().Where(text => !string.IsNullOrWhiteSpace(text.Value)))

@@ -15,9 +15,13 @@ internal static class GraphMlXml
     private const int MaximumDepth = 64;
     private const int MaximumElements = 500_000;
     private const int MaximumCharacters = 16_000_000;
+    private const long MaximumBytesPerCharacter = 4;
     private const string DoctypeError = "a document type definition (<!DOCTYPE ...>) is not read here; delete it";
 
-    /// <summary>Returns a seekable stream with the content. A copy stops once it exceeds the size limit.</summary>
+    /// <summary>
+    /// Returns the stream if it is seekable, or else a copy in memory. Copying stops once the content is certain to
+    /// exceed the character limit; <see cref="Load"/> then reports the error.
+    /// </summary>
     public static Stream MakeSeekable(Stream content)
     {
         if (content.CanSeek)
@@ -27,7 +31,8 @@ internal static class GraphMlXml
 
         var copy = new MemoryStream();
         var buffer = new byte[1 << 16];
-        for (int read; copy.Length <= MaximumCharacters * 4L && (read = content.Read(buffer)) > 0;)
+        int read;
+        while (copy.Length <= MaximumCharacters * MaximumBytesPerCharacter && (read = content.Read(buffer)) > 0)
         {
             copy.Write(buffer, 0, read);
         }
@@ -68,7 +73,8 @@ internal static class GraphMlXml
 
     private static XmlReader Open(Stream stream) => XmlReader.Create(stream, new()
     {
-        // "Prohibit" would not report the line. The settings below prevent external reads and entity expansion.
+        // DtdProcessing.Prohibit would throw without a line number, so a definition is parsed and then rejected by
+        // ValidateLimits. The next two settings prevent external reads and entity expansion meanwhile.
         DtdProcessing = DtdProcessing.Parse,
         XmlResolver = null,
         MaxCharactersFromEntities = 1,
@@ -98,7 +104,8 @@ internal static class GraphMlXml
     }
 
     /// <summary>
-    /// Returns a user-facing message for an XML error, without its position or advice for programmers.
+    /// Returns a message for the user about an XML error. .NET's messages about limits name a reader setting and are
+    /// replaced. The others lose their ending "Line 3, position 7.", because the caller adds the line.
     /// </summary>
     private static string Explain(XmlException exception) => exception.Message switch
     {

@@ -4,11 +4,11 @@ namespace TwoLayerChainSim.Model.World;
 internal static class NeighbourPositions
 {
     /// <summary>
-    /// Gives each node without a position the median latitude and longitude of its located neighbours. Repeats in
-    /// rounds until nothing changes; a round uses only positions from earlier rounds. Longitudes do not wrap at the
-    /// date line.
+    /// Gives each node without a position the median latitude and longitude of those neighbours that have one. It
+    /// repeats this in rounds until nothing changes; a round uses only positions from earlier rounds. Longitudes are
+    /// treated as plain numbers, so neighbours on both sides of the date line can give a poor estimate.
     /// </summary>
-    /// <param name="located">The positions; filled in place.</param>
+    /// <param name="located">The position of each node, or null; filled in place.</param>
     /// <returns>The number of positions filled in.</returns>
     public static int Fill(GeoLocation?[] located, (int From, int To)[] edges)
     {

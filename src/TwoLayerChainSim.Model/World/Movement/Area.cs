@@ -8,8 +8,7 @@ public readonly record struct Area(Position Corner, double WidthMetres, double H
     public Position Centre => new(Corner.XMetres + (WidthMetres / 2), Corner.YMetres + (HeightMetres / 2));
 
     /// <summary>
-    /// Returns the bounding box of the base stations, with a margin of half a cell radius. It is about as large as
-    /// their cells together.
+    /// Returns the bounding box of the base stations, with a margin of half a cell radius on each side.
     /// </summary>
     /// <param name="stations">The positions of the base stations, at least one.</param>
     public static Area Around(IReadOnlyCollection<Position> stations, double cellRadiusMetres)
@@ -31,5 +30,9 @@ public readonly record struct Area(Position Corner, double WidthMetres, double H
         Corner.XMetres + Reflect(position.XMetres - Corner.XMetres, WidthMetres),
         Corner.YMetres + Reflect(position.YMetres - Corner.YMetres, HeightMetres));
 
+    /// <summary>
+    /// Folds a coordinate into [0, length]. Reflection at both walls repeats every 2 · length, and the IEEE remainder
+    /// lies in [-length, length], so its magnitude is the reflected coordinate.
+    /// </summary>
     private static double Reflect(double metres, double length) => Math.Abs(Math.IEEERemainder(metres, 2 * length));
 }

@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The reader for the native trace format of the mobility generator BonnMotion: one line of waypoints per node, <c>t x
-/// y t x y ...</c>. After a <c>#3D</c> comment, each waypoint also has a height, which is ignored.
+/// The reader for the native trace format of the mobility generator BonnMotion. Each line is the path of one moving
+/// node, such as a person: <c>time x y time x y ...</c>. In a file with a <c>#3D</c> comment, each waypoint also has a
+/// height, which is ignored.
 /// </summary>
 internal static class BonnMotion
 {
@@ -14,7 +15,7 @@ internal static class BonnMotion
         var hasHeights = false;
         for (var line = 1; text.ReadLine() is { } content; line++)
         {
-            var numbers = content.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+            var numbers = content.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries); // at any whitespace
             if (numbers.Length > 0 && numbers[0].StartsWith('#'))
             {
                 hasHeights |= content.Replace(" ", "", StringComparison.Ordinal)
@@ -36,24 +37,29 @@ internal static class BonnMotion
         var node = new TraceNode();
         foreach (var waypoint in numbers.Chunk(numbersPerWaypoint))
         {
-            node.Add(fileAndLine, waypoint[0], waypoint.ElementAtOrDefault(1), waypoint.ElementAtOrDefault(2));
+            // An incomplete last waypoint passes null, for which Add reports the missing coordinate.
+            node.Add(
+                fileAndLine, time: waypoint[0], x: waypoint.ElementAtOrDefault(1), y: waypoint.ElementAtOrDefault(2));
         }
 
         return node;
     }
 
-    /// <summary>Rejects a log with one record per line, which would be misread as many stationary nodes.</summary>
+    /// <summary>
+    /// Rejects a position log without a header, which has one position per line and would be misread as many nodes that
+    /// never move. Its lines have 3 to 5 numbers (time, x, y, perhaps id and height), and their times differ.
+    /// </summary>
     private static void RejectLog(List<(string FileAndLine, string[] Numbers)> lines)
     {
-        if (lines.Count > 1
-            && lines.TrueForAll(line => line.Numbers.Length is 3 or 4 or 5)
-            && lines.DistinctBy(line => line.Numbers[0]).Skip(1).Any())
+        var hasOnePositionPerLine = lines.TrueForAll(line => line.Numbers.Length is 3 or 4 or 5);
+        var timesDiffer = lines.DistinctBy(line => line.Numbers[0]).Skip(1).Any();
+        if (hasOnePositionPerLine && timesDiffer)
         {
+            // The message explains the BonnMotion format, and asks for a header row so that a log is read as a table.
             throw new TraceException(
-                $"{lines[1].FileAndLine}: each line has one record, and their times differ; in a file of "
-                    + $"BonnMotion a line "
-                    + "is all that a node does (time x y time x y ...). Write the names of the columns above a log: "
-                    + "time,id,x,y");
+                $"{lines[1].FileAndLine}: each line has one record, and their times differ; in a file of BonnMotion a "
+                    + "line is all that a node does (time x y time x y ...). "
+                    + "Write the names of the columns above a log: time,id,x,y");
         }
     }
 }

@@ -9,6 +9,8 @@ public class DevicePositions
     private readonly Topology _topology;
     private readonly PlacementOptions _placement;
     private readonly Simulator? _simulator;
+
+    /// <summary>The path of each device; empty if devices do not move.</summary>
     private readonly ImmutableArray<Track> _tracks;
 
     /// <summary>Creates stationary devices at their positions in the topology.</summary>
@@ -21,11 +23,11 @@ public class DevicePositions
 
     /// <summary>Creates devices that move according to the options.</summary>
     /// <param name="simulator">The source of the current time.</param>
-    /// <param name="areas">The area of each device.</param>
+    /// <param name="areas">For each device, the rectangle in which it moves.</param>
     /// <param name="trace">
-    /// The recorded movement for <see cref="MovementModel.Trace"/>, one node per device; otherwise null.
+    /// The recorded paths for <see cref="MovementModel.Trace"/>, at least one per device; otherwise null.
     /// </param>
-    /// <param name="streams">The streams of the replication; "movement" by device is used.</param>
+    /// <param name="streams">The random streams of the replication; each device has its own for movement.</param>
     public DevicePositions(
         Simulator simulator,
         Topology topology,
@@ -40,6 +42,7 @@ public class DevicePositions
         _placement = placement;
         _tracks = options.Moves ? [.. topology.Devices.Select(device => new Track(Walk(device)))] : [];
 
+        // A device's StableId, unlike its Id, does not change when devices are added to other cells.
         IEnumerable<Waypoint> Walk(Device device) => options.Model switch
         {
             MovementModel.Trace => trace!.Walk(device.Id, areas[device.Id], options.TraceOffset.TotalSeconds),
@@ -49,6 +52,7 @@ public class DevicePositions
         };
     }
 
+    /// <summary>Shares the paths of another instance, for the subclass that keeps this type's former name.</summary>
     private protected DevicePositions(DevicePositions original)
     {
         _simulator = original._simulator;

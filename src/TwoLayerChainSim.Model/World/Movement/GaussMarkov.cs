@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Gauss-Markov movement (Liang and Haas 1999). Each velocity component is a normal AR(1) process with one step per
-/// second, and the walls reflect. The walk starts in the stationary distribution.
+/// Gauss-Markov movement (Liang and Haas 1999). Each velocity component is a first-order autoregressive normal process
+/// with one step per second; <c>options.Memory</c> is the correlation between consecutive steps. The walls of the area
+/// reflect the device. The walk starts in the stationary distribution.
 /// </summary>
 internal static class GaussMarkov
 {
@@ -11,12 +12,15 @@ internal static class GaussMarkov
     {
         // The speed has a Rayleigh distribution, whose mean is √(π/2) times the deviation of a component.
         var deviation = options.SpeedMetresPerSecond / Math.Sqrt(Math.PI / 2);
+
+        // This much fresh noise per step keeps the deviation of a component constant.
         var noiseDeviation = deviation * Math.Sqrt(1 - (options.Memory * options.Memory));
         var eastVelocity = deviation * stream.NextNormal();
         var northVelocity = deviation * stream.NextNormal();
         var position = area.Draw(stream);
         for (var second = 0; ; second++)
         {
+            // The position itself moves without bounds; Reflect folds it into the area.
             yield return new Waypoint(second, area.Reflect(position));
             position = new Position(position.XMetres + eastVelocity, position.YMetres + northVelocity);
             eastVelocity = (options.Memory * eastVelocity) + (noiseDeviation * stream.NextNormal());

@@ -40,7 +40,8 @@ public sealed record MovementOptions
         When = "movement.model=random-waypoint|gauss-markov")]
     public double SpeedMetresPerSecond { get; init; } = 1.4;
 
-    // A minimum speed of 0 has no stationary distribution: the mean speed decays forever (Yoon et al. 2003).
+    // Each straight leg draws its speed uniformly from mean · (1 ± spread). The spread must stay below 1: with speeds
+    // near 0, the walk has no stationary distribution and its mean speed decays forever (Yoon et al. 2003).
     [Setting(
         "Relative spread of random-waypoint speeds around the mean, drawn uniformly per leg",
         "Yoon 2003: none may be near 0", 0, 0.95,
@@ -55,10 +56,12 @@ public sealed record MovementOptions
         When = "movement.model=gauss-markov")]
     public double Memory { get; init; } = 0.9;
 
+    // SUMO and BonnMotion are programs that generate movement; a table is a CSV file with time, id, x and y.
     [Setting("Device positions over time: SUMO FCD, BonnMotion or a table, plain or .gz, in metres or degrees",
         "[P]", Form = TextForm.File, When = "movement.model=trace")]
     public string? TraceFile { get; init; }
 
+    // A trace of a whole day may have little movement before the morning.
     [Setting("Time to skip at the start of movement.trace-file", "[P] many traces begin at 7 o'clock", "0 s", "1000 h",
         When = "movement.model=trace")]
     public SimDuration TraceOffset { get; init; }

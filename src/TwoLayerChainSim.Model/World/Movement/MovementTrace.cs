@@ -9,17 +9,19 @@ public sealed class TraceException(string message) : Exception(message);
 public sealed class MovementTrace
 {
     private readonly ImmutableArray<ImmutableArray<Waypoint>> _nodes;
+
+    /// <summary>The centre of the bounding box of all waypoints.</summary>
     private readonly Position _centre;
     private readonly double _startSeconds;
 
     /// <summary>
-    /// Creates a trace whose clock starts at its first record. Nodes are sorted by recorded duration, longest first,
-    /// and devices follow them in that order.
+    /// Creates a trace whose clock starts at its earliest waypoint. Nodes are sorted by recorded duration, longest
+    /// first, and device i follows node i of that order.
     /// </summary>
     /// <param name="nodes">The waypoints of each node in order of time, at least one.</param>
     internal MovementTrace(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
     {
-        IsInDegrees = TraceUnits.AreDegrees(nodes);
+        IsInDegrees = TraceUnits.AreDegrees(nodes); // A guess from the range of the coordinates and the speeds.
         nodes = IsInDegrees ? TraceUnits.ToMetres(nodes) : nodes;
         _startSeconds = nodes.Min(node => node[0].Seconds);
         _nodes =
@@ -27,11 +29,11 @@ public sealed class MovementTrace
             .. nodes.OrderByDescending(node => node[^1].Seconds - node[0].Seconds)
                 .Select(node => node.ToImmutableArray()),
         ];
-        Position[] places = [.. _nodes.SelectMany(node => node).Select(waypoint => waypoint.Position)];
-        var west = places.Min(place => place.XMetres);
-        var south = places.Min(place => place.YMetres);
-        WidthMetres = places.Max(place => place.XMetres) - west;
-        HeightMetres = places.Max(place => place.YMetres) - south;
+        Position[] positions = [.. _nodes.SelectMany(node => node).Select(waypoint => waypoint.Position)];
+        var west = positions.Min(position => position.XMetres);
+        var south = positions.Min(position => position.YMetres);
+        WidthMetres = positions.Max(position => position.XMetres) - west;
+        HeightMetres = positions.Max(position => position.YMetres) - south;
         _centre = new Position(west + (WidthMetres / 2), south + (HeightMetres / 2));
     }
 
@@ -48,7 +50,8 @@ public sealed class MovementTrace
     public double HeightMetres { get; }
 
     /// <summary>
-    /// Reads a plain or gzipped trace: SUMO floating car data (XML), a table, or BonnMotion's native format.
+    /// Reads a plain or gzipped trace: the XML floating car data (FCD) of the traffic simulator SUMO, a CSV table, or
+    /// the native format of the mobility generator BonnMotion. The first line with content tells the format.
     /// </summary>
     /// <exception cref="TraceException">The file has another format or is invalid.</exception>
     public static MovementTrace ReadFile(string path)
@@ -67,6 +70,7 @@ public sealed class MovementTrace
                 return TraceTable.Read(text, path, first);
             }
 
+            // BonnMotion files begin with a number. An empty file ends below with the error that it has no nodes.
             if (first.Length == 0 || first[0] is '-' or '.' || char.IsAsciiDigit(first[0]))
             {
                 return BonnMotion.Read(text, path);
@@ -80,19 +84,25 @@ public sealed class MovementTrace
         return nodes.Count > 0 ? new(nodes) : throw new TraceException($"{path}: the trace contains no nodes");
     }
 
-    /// <summary>Returns the time at which the first device starts to move.</summary>
+    /// <summary>Returns the earliest time in the run at which any device moves.</summary>
     /// <param name="devices">Number of devices, at most <see cref="Nodes"/>.</param>
-    /// <param name="offsetSeconds">Time after the first record at which the run begins.</param>
-    /// <returns>Seconds since the run began; null if no device moves after that.</returns>
-    public double? FirstMovementSeconds(int devices, double offsetSeconds) => _nodes.Take(devices)
-        .SelectMany(node => node.Zip(node.Skip(1)))
-        .Where(leg => leg.First.Position != leg.Second.Position && leg.Second.Seconds - _startSeconds > offsetSeconds)
-        .Select(leg => (double?)Math.Max(0, leg.First.Seconds - _startSeconds - offsetSeconds))
-        .Min();
+    /// <param name="offsetSeconds">The run begins this long after the trace's earliest waypoint.</param>
+    /// <returns>Seconds since the run began; null if no device moves during the run.</returns>
+    public double? FirstMovementSeconds(int devices, double offsetSeconds)
+    {
+        // A leg joins two consecutive waypoints of a node.
+        var legs = _nodes.Take(devices).SelectMany(node => node.Zip(node.Skip(1), (from, to) => (From: from, To: to)));
+        return legs
+            .Where(leg => leg.From.Position != leg.To.Position && leg.To.Seconds - _startSeconds > offsetSeconds)
+            .Min(leg => (double?)Math.Max(0, leg.From.Seconds - _startSeconds - offsetSeconds));
+    }
 
-    /// <summary>Returns a node's waypoints in run time, shifted so that the trace is centred in the area.</summary>
+    /// <summary>
+    /// Returns a node's waypoints with times counted from the start of the run, and with positions shifted so that the
+    /// whole trace is centred in the area.
+    /// </summary>
     /// <param name="node">Index of the node, from 0.</param>
-    /// <param name="offsetSeconds">Time after the first record of the trace at which the run begins.</param>
+    /// <param name="offsetSeconds">The run begins this long after the trace's earliest waypoint.</param>
     internal IEnumerable<Waypoint> Walk(int node, Area area, double offsetSeconds = 0) =>
         _nodes[node].Select(waypoint => waypoint with
         {

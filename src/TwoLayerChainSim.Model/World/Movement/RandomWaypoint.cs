@@ -1,17 +1,18 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Random waypoint (Johnson and Maltz 1996): a device goes straight to a uniform point at a speed drawn for the leg,
-/// pauses there, and continues.
+/// Random waypoint movement (Johnson and Maltz 1996). In each <em>leg</em>, a device goes straight to a uniformly drawn
+/// point of the area at a speed drawn for that leg, and pauses there.
 /// </summary>
 /// <remarks>
-/// The first leg is drawn in proportion to its duration, and time 0 is uniform within it (Le Boudec and Vojnovic 2005).
-/// The walk therefore starts in the stationary distribution and needs no warm-up.
+/// The first leg is drawn with a probability proportional to its duration, and time 0 is uniform within it (Le Boudec
+/// and Vojnovic 2005). The walk therefore starts in the stationary distribution and needs no warm-up.
 /// </remarks>
 internal static class RandomWaypoint
 {
     /// <summary>
-    /// Generates the endless path of a device. The first waypoint starts the leg that contains time 0.
+    /// Generates the endless path of a device. The first waypoint has a time of at most 0, because the run begins in
+    /// the middle of the first leg.
     /// </summary>
     public static IEnumerable<Waypoint> Walk(Area area, MovementOptions options, RandomStream stream)
     {

@@ -3,14 +3,15 @@ using System.Xml;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The reader for floating car data (FCD) of the traffic simulator SUMO: <c>&lt;timestep time="0"&gt;&lt;vehicle id="a"
-/// x="1" y="2"/&gt;...</c>. Vehicles, persons and containers become nodes; everything else is ignored.
+/// The reader for floating car data (FCD), the positions over time that the traffic simulator SUMO writes:
+/// <c>&lt;timestep time="0"&gt;&lt;vehicle id="a" x="1" y="2"/&gt;...</c>. Each vehicle, person and container becomes
+/// a <em>node</em>, a moving object that a simulated device can follow. Everything else is ignored.
 /// </summary>
 internal static class SumoFcd
 {
     private static readonly string[] NodeElements = ["vehicle", "person", "container"];
 
-    /// <summary>Returns the waypoints of each node, in order of first appearance.</summary>
+    /// <summary>Returns the waypoints of each node. The nodes are in the order of their first appearance.</summary>
     /// <exception cref="TraceException">The file is not valid FCD.</exception>
     public static List<IReadOnlyList<Waypoint>> Read(TextReader text, string fileName)
     {
@@ -42,6 +43,7 @@ internal static class SumoFcd
         }
         catch (XmlException exception)
         {
+            // Cut off .NET's ending "Line 3, position 7.", because the message already begins with the line.
             throw new TraceException(FormattableString.Invariant(
                 $"{fileName}:{Math.Max(1, exception.LineNumber)}: not XML: {exception.Message.Split(" Line ")[0]}"));
         }
@@ -54,6 +56,8 @@ internal static class SumoFcd
     {
         var elementId = element.GetAttribute("id")
             ?? throw new TraceException($"{fileAndLine}: <{element.LocalName}> has no id; it needs id, x and y");
+
+        // A vehicle and a person may have the same id, so the key includes the kind.
         var id = $"{element.LocalName} {elementId}";
         if (!nodes.TryGetValue(id, out var node))
         {
@@ -61,6 +65,7 @@ internal static class SumoFcd
             nodes.Add(id, node);
         }
 
+        // TraceNode parses the three values and reports missing or invalid ones.
         node.Add(fileAndLine, time, element.GetAttribute("x"), element.GetAttribute("y"));
     }
 }

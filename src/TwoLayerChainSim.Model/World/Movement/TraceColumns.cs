@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The column indices of time, id and position for one kind of node in a movement table. A table may have several
-/// kinds: SUMO writes <c>vehicle_x</c> and <c>person_x</c> side by side.
+/// The column indices of time, id and position for one kind of node (moving object) in a CSV table of positions over
+/// time. A table may have several kinds: the traffic simulator SUMO writes <c>vehicle_x</c> and <c>person_x</c> side by
+/// side.
 /// </summary>
 internal sealed record TraceColumns(int Time, int Id, int X, int Y)
 {
@@ -13,14 +14,15 @@ internal sealed record TraceColumns(int Time, int Id, int X, int Y)
     private static readonly string[] FixedObjects = ["lane", "edge", "road", "link", "cell", "frame", "row", "record"];
 
     /// <summary>Returns the columns of each kind of node; empty if the row is not a header.</summary>
-    /// <param name="fileAndLine">File and line.</param>
+    /// <param name="fileAndLine">The row's location, with which error messages begin.</param>
     /// <exception cref="TraceException">Several columns could be the node id.</exception>
     public static TraceColumns[] Find(ColumnHeading[] headings, string fileAndLine)
     {
         string[] names = [.. headings.Select(heading => heading.Name.ToLowerInvariant().Replace(' ', '_'))];
-        var time = FindColumn("", "time", "timestep_time", "timestamp", "t");
+        var time = FindColumn(prefix: "", "time", "timestep_time", "timestamp", "t");
 
-        // Each prefix, such as "vehicle_" or none, with an x and a y column is a candidate. Index -1 means missing.
+        // Each prefix, such as "vehicle_" or none, with an x and a y column is a candidate. Index -1 means missing. The
+        // empty prefix gets no id here, because a plain "id" is not always the best choice; see FindIdColumn.
         TraceColumns[] candidates =
         [
             .. from prefix in names.Select(name => name[..(name.LastIndexOf('_') + 1)]).Distinct()
@@ -30,15 +32,17 @@ internal sealed record TraceColumns(int Time, int Id, int X, int Y)
                select new TraceColumns(time, prefix.Length == 0 ? -1 : FindColumn(prefix, "id"), x, y),
         ];
         TraceColumns[] kinds = [.. candidates.Where(kind => kind.Id >= 0)];
-        if (kinds.Length == 0 && candidates.Length > 0 && FindIdColumn(names, fileAndLine) is >= 0 and var id)
+        if (kinds.Length > 0 || candidates.Length == 0)
         {
-            // No candidate has its own id column. Use the best id of the table, preferably with unprefixed coordinates.
-            var plainest = candidates.MinBy(kind => names[kind.X].Contains('_', StringComparison.Ordinal))!;
-            return [plainest with { Id = id }];
+            return kinds;
         }
 
-        return kinds;
+        // No candidate has its own id column. Use the best id of the table, preferably with unprefixed coordinates.
+        var id = FindIdColumn(names, fileAndLine);
+        var preferred = candidates.MinBy(kind => names[kind.X].Contains('_', StringComparison.Ordinal))!;
+        return id >= 0 ? [preferred with { Id = id }] : [];
 
+        // Returns the index of the first of the known names that occurs with the prefix; -1 if none does.
         int FindColumn(string prefix, params string[] known) =>
             known.Select(name => Array.IndexOf(names, prefix + name)).FirstOrDefault(index => index >= 0, -1);
     }
@@ -46,16 +50,17 @@ internal sealed record TraceColumns(int Time, int Id, int X, int Y)
     /// <summary>Returns the index of the column most likely to identify the node; -1 if there is none.</summary>
     private static int FindIdColumn(string[] names, string fileAndLine)
     {
-        string[] best =
-        [
-            .. names.GroupBy(Rank).Where(rank => rank.Key > 0).MaxBy(rank => rank.Key) ?? Enumerable.Empty<string>(),
-        ];
+        var bestRankGroup = names.GroupBy(Rank).Where(group => group.Key > 0).MaxBy(group => group.Key);
+        string[] best = bestRankGroup?.ToArray() ?? [];
+
+        // Two equally good columns are an error: either could identify the moving object.
         return best.Length > 1
             ? throw new TraceException(
                 $"{fileAndLine}: each of the columns {string.Join(", ", best)} could say who moves; keep one of them")
             : Array.IndexOf(names, best.FirstOrDefault());
 
-        // Higher is better, and 0 is no id. Beside vehicle_id, a plain id only numbers the rows.
+        // From best to worst: vehicle_id (4), id (3), vehicle (2), any other name that ends in id (1). A rank of 0, as
+        // for lane_id, rules a column out. A plain id ranks second because beside vehicle_id it only numbers the rows.
         static int Rank(string name)
         {
             if (!name.EndsWith("id", StringComparison.Ordinal))

@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A builder that parses and validates the waypoints of one node of a movement trace.</summary>
+/// <summary>
+/// A builder that parses and validates the waypoints of one node of a movement trace. A node is a moving object, such
+/// as a vehicle, and a waypoint is its position at one time.
+/// </summary>
 internal sealed class TraceNode
 {
     private const double MaximumMetres = 1e7;
@@ -11,11 +14,11 @@ internal sealed class TraceNode
     /// <summary>The waypoints so far.</summary>
     public List<Waypoint> Waypoints { get; } = [];
 
-    /// <summary>The factors that convert each column to seconds or metres.</summary>
+    /// <summary>The factors that convert the file's time, x and y values to seconds and metres.</summary>
     public (double Seconds, double XMetres, double YMetres) Units { get; init; } = (1, 1, 1);
 
     /// <summary>Adds a waypoint.</summary>
-    /// <param name="fileAndLine">File and line.</param>
+    /// <param name="fileAndLine">The waypoint's location in the file, with which error messages begin.</param>
     /// <exception cref="TraceException">A number is missing or invalid, or the time does not increase.</exception>
     public void Add(string fileAndLine, string? time, string? x, string? y)
     {
@@ -36,7 +39,8 @@ internal sealed class TraceNode
     }
 
     /// <summary>
-    /// Parses [days:]hours:minutes:seconds, as SUMO writes with --human-readable-time; null for other text.
+    /// Parses [days:]hours:minutes:seconds to seconds, as the traffic simulator SUMO writes times with
+    /// --human-readable-time. Returns null for other text.
     /// </summary>
     private static double? ParseClockTime(string? text)
     {
@@ -45,7 +49,8 @@ internal sealed class TraceNode
             return null;
         }
 
-        // Each radix converts the total so far to the unit of the next part.
+        // Each radix converts the total so far to the unit of the next part: days to hours, hours to minutes, and so
+        // on.
         int[] radices = parts.Length == 4 ? [1, 24, 60, 60] : [1, 60, 60];
         var seconds = 0.0;
         foreach (var (part, radix) in parts.Zip(radices))
@@ -62,7 +67,8 @@ internal sealed class TraceNode
     }
 
     /// <summary>
-    /// Parses a date that begins with the year to Unix seconds; null otherwise, since 01/02/2024 is ambiguous.
+    /// Parses a date that begins with the year, such as 2024-01-31 or 2024/01/31, to Unix seconds. Returns null for any
+    /// other text, because the order of day and month in 01/02/2024 is ambiguous.
     /// </summary>
     private static double? ParseDate(string? text) => text is [_, _, _, _, '-' or '/', _, _, '-' or '/', ..]
         && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
@@ -78,6 +84,8 @@ internal sealed class TraceNode
             return number * factor;
         }
 
+        // For example: "a.csv:7: time is 'noon'; allowed is a number from <min> to <max> s, 07:30:00 or 2024-01-31
+        // 07:30:00; a table may ...". For x and y, the range is followed by ", without thousands separators".
         var found = text is null ? "missing" : $"'{text}'";
         var hint = name == "time"
             ? ", 07:30:00 or 2024-01-31 07:30:00; a table may name another unit, as in 'time (ms)'"

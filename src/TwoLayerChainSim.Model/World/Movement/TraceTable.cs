@@ -3,48 +3,57 @@ using CsvHelper;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The reader for movement traces in CSV-like tables: a header, then one record per line with time, id, x and y.
-/// Headings may have a prefix, like SUMO's <c>vehicle_x</c>. Other columns are ignored.
+/// The reader for movement traces in CSV-like tables: a header, then one position per line with time, id, x and y.
+/// Other columns are ignored.
 /// </summary>
+/// <remarks>
+/// A <em>node</em> is a moving object with an id. Headings may have a prefix, like <c>vehicle_x</c> and <c>person_x</c>
+/// of the traffic simulator SUMO. Each prefix is a <em>kind</em> of node with its own id, x and y columns.
+/// </remarks>
 internal static class TraceTable
 {
     private const int MaximumTitleRows = 10;
 
-    /// <summary>Returns true if a line looks like a table row: it has a separator, or is a list of names.</summary>
+    /// <summary>
+    /// Returns true if a line looks like a table row: it has a separator, or it begins with a letter and contains
+    /// whitespace, as a header like "time id x y" does.
+    /// </summary>
     public static bool IsRow(string line) =>
         line.AsSpan().IndexOfAny(",;|") >= 0
             || (char.IsLetter(line.Trim('"').FirstOrDefault()) && line.Any(char.IsWhiteSpace));
 
-    /// <summary>Returns the waypoints of each node, in order of first appearance.</summary>
+    /// <summary>Returns the waypoints of each node. The nodes are in the order of their first appearance.</summary>
     /// <param name="first">The first line with content, from which the separator is inferred.</param>
     /// <exception cref="TraceException">The table is invalid.</exception>
     public static List<IReadOnlyList<Waypoint>> Read(TextReader text, string fileName, string first)
     {
+        // SpreadsheetText keeps a row that begins with an error such as #N/A from being skipped as a comment.
         using var table = new SpreadsheetText(text);
         using var csv = CsvReader.Create(table, new CsvReaderOptions
         {
             CommentPrefix = '#',
             HasHeader = false,
-            Separator = first.AsSpan().IndexOfAny(",;\t|") < 0 ? ' ' : null,
+            Separator = first.AsSpan().IndexOfAny(",;\t|") < 0 ? ' ' : null, // Null lets the parser detect it.
             TrackLineNumbers = true,
             TrimWhitespace = true,
         });
         var (headings, kinds) = FindColumns(csv, fileName);
         var headerLocation = FormatLocation(csv, fileName);
-        var nodes = new OrderedDictionary<(int, string), TraceNode>();
+        var nodes = new OrderedDictionary<(int IdColumn, string Id), TraceNode>();
         while (csv.Read())
         {
-            if (nodes.Count == 0 && ReadCell(kinds[0].Id) is null && ReadCell(kinds[0].X)?.Any(char.IsDigit) == false)
+            // A row of units below the header has no id, and text without digits in the x column.
+            var isUnitRow =
+                nodes.Count == 0 && ReadCell(kinds[0].Id) is null && ReadCell(kinds[0].X)?.Any(char.IsDigit) == false;
+            if (isUnitRow)
             {
-                // A row of units below the names.
-                headings = [.. headings.Select(
-                    (one, i) =>
-                        one with { Unit = ReadCell(i)?.Trim('(', ')', '[', ']').ToLowerInvariant() ?? one.Unit })];
+                headings = [.. headings.Select((heading, i) => heading with { Unit = ReadUnit(i) ?? heading.Unit })];
                 continue;
             }
 
-            // A row may hold a record for each kind of node, such as vehicles and persons.
-            foreach (var (time, id, x, y) in kinds.Where(kind => (ReadCell(kind.Id) ?? ReadCell(kind.X)) is not null))
+            // A row may hold a position for each kind of node. The four variables are column indices.
+            var kindsInRow = kinds.Where(kind => ReadCell(kind.Id) is not null || ReadCell(kind.X) is not null);
+            foreach (var (time, id, x, y) in kindsInRow)
             {
                 var location = FormatLocation(csv, fileName);
                 var key = (id, ReadCell(id)
@@ -64,10 +73,18 @@ internal static class TraceTable
         }
 
         List<IReadOnlyList<Waypoint>> paths = [.. nodes.Values.Select(node => node.Waypoints)];
-        return headings[kinds[0].Time] is { Unit: "", Name: var name } && TraceUnits.MayBeDays(paths)
-            ? throw new TraceException($"{headerLocation}: {name} looks like days, as spreadsheets count them; "
-                + $"call the column '{name} (d)' if so, or '{name} (s)' for seconds")
-            : paths;
+        var timeHeading = headings[kinds[0].Time];
+        if (timeHeading.Unit.Length == 0 && TraceUnits.MayBeDays(paths))
+        {
+            // Spreadsheets store times as days. Read as seconds, these give implausibly short steps or high speeds.
+            var name = timeHeading.Name;
+            throw new TraceException($"{headerLocation}: {name} looks like days, as spreadsheets count them; "
+                + $"call the column '{name} (d)' if so, or '{name} (s)' for seconds");
+        }
+
+        return paths;
+
+        string? ReadUnit(int index) => ReadCell(index)?.Trim('(', ')', '[', ']').ToLowerInvariant();
 
         string? ReadCell(int index) =>
             !csv.IsEmpty(index) && ColumnHeading.NormaliseSpaces(csv.GetString(index)) is { Length: > 0 } cell
@@ -78,6 +95,7 @@ internal static class TraceTable
         string? ReadNumberText(int index) =>
             (csv.Separator == ',' ? ReadCell(index) : ReadCell(index)?.Replace(',', '.'))?.Replace('\u2212', '-');
 
+        // These two return the factor from a column's unit to seconds or metres. Degrees are converted later.
         double Seconds(ColumnHeading heading) => heading.Unit is "" or "utc" ? 1
             : heading.Seconds ?? throw UnknownUnitError(heading, "ns, us, ms, s, min, h, d");
 

@@ -1,10 +1,15 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>Heuristics that detect the units of a movement trace, and the conversion from degrees to metres.</summary>
+/// <remarks>
+/// A trace is a list of waypoints for each node (moving object). Until they are converted, <c>XMetres</c> and
+/// <c>YMetres</c> hold the file's numbers, which may be longitudes and latitudes.
+/// </remarks>
 internal static class TraceUnits
 {
     /// <summary>
-    /// The speed that separates the units: 0.005 m/s is too slow for any traffic, 0.005 degrees/s (550 m/s) too fast.
+    /// The speed, in the file's units per second, below which the units are taken as degrees. 0.005 m/s is too slow for
+    /// any traffic, while 0.005 degrees/s (550 m/s) is too fast.
     /// </summary>
     private const double SpeedThreshold = 0.005;
 
@@ -12,28 +17,34 @@ internal static class TraceUnits
     private const double MaximumMetresPerSecond = 1000;
 
     /// <summary>
-    /// Returns true if the coordinates appear to be degrees, as SUMO writes with --fcd-output.geo. They must be valid
-    /// longitudes and latitudes, and the median speed must be implausibly low in metres. Without movement, distinct
-    /// positions must lie within one unit.
+    /// Returns true if the coordinates appear to be degrees, as the traffic simulator SUMO writes with
+    /// --fcd-output.geo. They must be valid longitudes and latitudes, and the median speed must be too low to be in
+    /// m/s. If no node moves, there must instead be several distinct positions that all lie within one degree of each
+    /// other.
     /// </summary>
     public static bool AreDegrees(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
     {
-        Position[] places = [.. nodes.SelectMany(node => node).Select(waypoint => waypoint.Position)];
-        if (places.Any(place => Math.Abs(place.XMetres) > 180 || Math.Abs(place.YMetres) > 90))
+        Position[] positions = [.. nodes.SelectMany(node => node).Select(waypoint => waypoint.Position)];
+        if (positions.Any(position => Math.Abs(position.XMetres) > 180 || Math.Abs(position.YMetres) > 90))
         {
             return false;
         }
 
         double[] speeds = [.. nodes.SelectMany(ComputeSpeeds).Where(speed => speed > 0).Order()];
-        return speeds.Length > 0
-            ? speeds[speeds.Length / 2] < SpeedThreshold
-            : places.Distinct().Skip(1).Any() && Extent(places, place => place.XMetres) < 1
-                && Extent(places, place => place.YMetres) < 1;
+        if (speeds.Length > 0)
+        {
+            return speeds[speeds.Length / 2] < SpeedThreshold;
+        }
+
+        var hasDistinctPositions = positions.Distinct().Skip(1).Any();
+        return hasDistinctPositions
+            && Extent(positions, position => position.XMetres) < 1
+            && Extent(positions, position => position.YMetres) < 1;
     }
 
     /// <summary>
-    /// Returns true if the times are implausible as seconds: the median record rate exceeds 200 per second, or the
-    /// median speed 1 km/s.
+    /// Returns true if the times may be days, as spreadsheets store them, because they are implausible as seconds: the
+    /// median step between waypoints is below 5 ms, or the median speed is above 1 km/s.
     /// </summary>
     public static bool MayBeDays(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
     {
@@ -60,6 +71,6 @@ internal static class TraceUnits
     private static IEnumerable<double> ComputeSpeeds(IReadOnlyList<Waypoint> node) => node.Zip(
         node.Skip(1), (from, to) => from.Position.DistanceMetres(to.Position) / (to.Seconds - from.Seconds));
 
-    private static double Extent(Position[] places, Func<Position, double> coordinate) =>
-        places.Max(coordinate) - places.Min(coordinate);
+    private static double Extent(Position[] positions, Func<Position, double> coordinate) =>
+        positions.Max(coordinate) - positions.Min(coordinate);
 }

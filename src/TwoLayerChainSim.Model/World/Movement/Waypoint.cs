@@ -23,6 +23,8 @@ internal sealed class Track(IEnumerable<Waypoint> waypoints)
     public Position GetPosition(SimTime time)
     {
         var seconds = time.TotalSeconds;
+
+        // Move _next back or forward to the first waypoint after this time, reading more waypoints as needed.
         while (_next > 0 && _known[_next - 1].Seconds > seconds)
         {
             _next--;

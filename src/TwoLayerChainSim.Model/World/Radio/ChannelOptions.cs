@@ -15,7 +15,8 @@ public enum Contention
 
 /// <summary>The bandwidth, contention and fading of a radio channel, and the rates that follow from them.</summary>
 /// <remarks>
-/// Time is divided into <em>coherence blocks</em>, during each of which the fading gain of a link is constant.
+/// Time is divided into <em>coherence blocks</em>, during each of which the fading gain of a link is constant. A
+/// <see cref="RadioPath"/> holds the links from a sender to its receivers; the worst link sets the rate.
 /// </remarks>
 public sealed record ChannelOptions
 {
@@ -34,8 +35,8 @@ public sealed record ChannelOptions
     public SimDuration CoherenceTime { get; init; } = SimDuration.FromMilliseconds(10);
 
     /// <summary>
-    /// Minimum power gain at which a transmission starts under per-transfer fading. Default 0.01 (−20 dB). Without this
-    /// outage rule, the mean transfer time is infinite.
+    /// With one gain per transfer (<see cref="FadingMode.PerTransfer"/>), a transfer waits until the power gain is at
+    /// least this high. Default 0.01 (−20 dB). Without this rule, gains near 0 make the mean transfer time infinite.
     /// </summary>
     public double OutageGain { get; init; } = 0.01;
 
@@ -46,23 +47,30 @@ public sealed record ChannelOptions
     public SimTime BlockStart(long block) => new(block * CoherenceTime.Nanoseconds);
 
     /// <summary>Returns the rate of a sender in bit/s.</summary>
-    /// <param name="shareHz">Its share of the bandwidth in Hz.</param>
+    /// <param name="shareHz">The sender's share of the bandwidth in Hz.</param>
     /// <param name="block">The coherence block whose gain counts.</param>
     public double BitsPerSecond(RadioPath path, double shareHz, long block) => Fading switch
     {
+        // The mean signal-to-noise ratio (SNR) of the receiver that is worst on average.
         FadingMode.None => ShannonRate.BitsPerSecond(shareHz, path.WorstMeanSnr(shareHz)),
+
+        // The rate averaged over the fading. It needs the mean of the SNR of whichever receiver is worst at each time.
         FadingMode.Ergodic => ShannonRate.RayleighMeanBitsPerSecond(shareHz, path.MeanWorstSnr(shareHz)),
+
+        // The SNR of the receiver that is worst during this block.
         _ => ShannonRate.BitsPerSecond(shareHz, path.WorstSnr(shareHz, block)),
     };
 
-    /// <summary>Returns the bits sent during a run of whole coherence blocks under block fading.</summary>
-    /// <param name="shareHz">Its share of the bandwidth in Hz.</param>
+    /// <summary>Returns the bits sent during consecutive whole coherence blocks under block fading.</summary>
+    /// <param name="shareHz">The sender's share of the bandwidth in Hz.</param>
     /// <param name="first">The first block.</param>
+    /// <param name="count">The number of blocks.</param>
     public double Bits(RadioPath path, double shareHz, long first, long count)
     {
         if (count >= FadingSum.MinimumBlocks)
         {
-            // Draw the sum of a long run at once, from a stream keyed by the link and the run.
+            // For many blocks, draw the sum of their bit/s per Hz at once from its approximate distribution. The random
+            // stream is derived from the link and the range of blocks, so the same question gets the same answer.
             var key = StableHash.Combine(StableHash.Combine(path.Links[0].Key, (ulong)first), (ulong)count);
             var spectralEfficiencySum = FadingSum.Draw(new RandomStream(key), path.MeanWorstSnr(shareHz), count);
             return shareHz * spectralEfficiencySum * CoherenceTime.TotalSeconds;

@@ -5,12 +5,13 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// The link budget: computes each radio link's mean received power over noise density (C/N₀) from transmit power,
-/// current distance, shadowing and line of sight. Random terms are keyed by the two ends, so links are independent.
+/// current distance, shadowing and line of sight. Random values derive from a link's two ends, so links are
+/// independent.
 /// </summary>
 /// <remarks>Where an end may be a device or a base station, the base station of cell c has the number -1 - c.</remarks>
 /// <param name="streams">
-/// The streams of the replication; "shadowing" and "line-of-sight" and the keys "fading-uplink", "fading-downlink" and
-/// "fading-d2d" are used by (device, other end).
+/// The random streams of the replication. A link's shadowing, line of sight and fading each derive from a name and the
+/// two ends. A device is identified by its <c>StableId</c>, which does not change when other cells get more devices.
 /// </param>
 /// <param name="whereabouts">The device positions over time; null for the fixed positions of the topology.</param>
 public sealed class LinkBudget(
@@ -29,7 +30,9 @@ public sealed class LinkBudget(
     private readonly PathLoss _cellular = PathLoss.Of(options.PathLoss);
     private readonly PathLoss _d2d = PathLoss.Of(d2dPathLoss);
 
-    /// <summary>Keeps programs running that were compiled against the first release.</summary>
+    /// <summary>
+    /// Accepts the former type of the positions, for users' programs that were compiled against the first release.
+    /// </summary>
     [Obsolete("Use the overload that takes DevicePositions.")]
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public LinkBudget(
@@ -45,7 +48,7 @@ public sealed class LinkBudget(
     /// <summary>Returns the link from a device to a base station.</summary>
     /// <param name="cell">Any cell, not necessarily the device's own.</param>
     public RadioLink Uplink(int device, int cell) => new(
-        streams.Key("fading-uplink", topology.Devices[device].StableId, cell),
+        Key: streams.Key("fading-uplink", topology.Devices[device].StableId, cell), // The seed of the link's fading.
         CarrierToNoiseHz(options.DevicePowerDbm - CellularLossDb(device, cell), options.BsNoiseFigureDb))
     {
         From = device,
@@ -79,8 +82,11 @@ public sealed class LinkBudget(
     /// <summary>Returns the current distance between two devices.</summary>
     public double DistanceMetres(int device, int other) => _positions.Between(device, other);
 
-    private double CarrierToNoiseHz(double receivedDbm, double noiseFigureDb) =>
-        Decibel.ToRatio(receivedDbm - ShannonRate.NoiseDbm(1, noiseFigureDb, options.NoiseDensityDbmPerHertz));
+    /// <summary>
+    /// Returns the received power divided by the noise power in 1 Hz, so that the ratio has the unit Hz.
+    /// </summary>
+    private double CarrierToNoiseHz(double receivedDbm, double noiseFigureDb) => Decibel.ToRatio(
+        receivedDbm - ShannonRate.NoiseDbm(bandwidthHz: 1, noiseFigureDb, options.NoiseDensityDbmPerHertz));
 
     private double CellularLossDb(int device, int cell) =>
         device < _homeLossDb.Length && topology.Devices[device].Cell == cell

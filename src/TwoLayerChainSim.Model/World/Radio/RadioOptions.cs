@@ -25,8 +25,9 @@ public enum CellularPathLoss
 /// interfere.
 /// </summary>
 /// <remarks>
-/// D2D means device-to-device. Delays are multiples of the scenario's time unit t. The source "[P]" marks a choice of
-/// this project.
+/// D2D means device-to-device, and Bs base station. The <em>access delay</em> is a random delay that each cellular
+/// transfer has in addition to its transmission time; it is given in multiples of the scenario's time unit t. The
+/// source "[P]" marks a choice of this project.
 /// </remarks>
 public sealed record RadioOptions
 {
@@ -64,22 +65,25 @@ public sealed record RadioOptions
     [Setting("Small-scale fading: exponential power gain (Rayleigh)", Feng + ": exponential channel gain")]
     public FadingMode Fading { get; init; } = FadingMode.Block;
 
+    // The coherence time is how long a fading gain stays constant. An outage is a gain too low to start a transfer.
     [Setting("Time until the gain is redrawn; also the wait after an outage", "[P] pedestrian at 2 GHz",
         "10 us", "100 s", When = "radio.fading!=none")]
     public SimDuration CoherenceTime { get; init; } = SimDuration.FromMilliseconds(10);
 
+    // This applies with one gain per transfer, where a gain near 0 would make a transfer last almost forever.
     [Setting("Gain below which nothing is sent in a coherence time",
         "[P] without an outage rule the mean transfer time is infinite", "-100 dB", "0 dB",
         When = "radio.fading!=none")]
     public double OutageGainDb { get; init; } = -20;
 
-    // A downlink has one sender, so it is first in first out.
+    // There is no such setting for the downlink: its only sender is the base station, which sends first in, first out.
     [Setting("How simultaneous senders share a cell's uplink", "[P]")]
     public Contention Contention { get; init; } = Contention.EqualShare;
 
     [Setting("How the global model reaches the devices of a cell", "[P]")]
     public DownlinkMode Downlink { get; init; } = DownlinkMode.Multicast;
 
+    // The defaults equal those of the D2D propagation delay, so that neither kind of link has an advantage.
     [Setting("Mean access delay of each cellular transfer (before truncation at 0)",
         "[P] as the propagation delay of D2D, so that neither is favoured", "0 t", "10000 t", Name = "access-mean")]
     public double AccessMeanUnits { get; init; } = 0.5;
@@ -89,7 +93,8 @@ public sealed record RadioOptions
     public double AccessDeviationUnits { get; init; } = 0.25;
 
     /// <summary>
-    /// The access delay added to each cellular transfer (see <see cref="AccessIn"/>); null for none, the default.
+    /// The distribution of the access delay; null for none, the default. It is not derived automatically: the caller
+    /// sets it to the result of <see cref="AccessIn"/> once the time unit is known.
     /// </summary>
     public DelayDistribution? Access { get; init; }
 
@@ -97,6 +102,7 @@ public sealed record RadioOptions
     /// Returns the access-delay distribution that the settings describe; null if the delay is always 0.
     /// </summary>
     /// <param name="timeUnit">The unit t.</param>
+    /// <param name="truncation">The treatment of negative draws.</param>
     public DelayDistribution? AccessIn(SimDuration timeUnit, Truncation truncation) =>
         AccessMeanUnits == 0 && AccessDeviationUnits == 0
             ? null

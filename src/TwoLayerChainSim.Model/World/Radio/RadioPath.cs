@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A radio link from one transmitter to one receiver.</summary>
-/// <param name="Key">Key of its fading, from <see cref="Engine.RandomStreams.Key"/>.</param>
+/// <param name="Key">The seed from which the link's fading gains are derived.</param>
 /// <param name="CarrierToNoiseHz">
 /// Mean received power over noise density C/N₀ in Hz; over a bandwidth W the mean signal-to-noise ratio is C/(N₀·W).
 /// </param>
@@ -14,9 +14,13 @@ public readonly record struct RadioLink(ulong Key, double CarrierToNoiseHz, doub
     /// <summary>The receiver: a device number, or -1 - c for the base station of cell c.</summary>
     public int To { get; init; }
 
-    /// <summary>The description of a transfer on this link, for explanations of delays.</summary>
+    /// <summary>
+    /// The label of a transfer on this link in reports that explain delays. A <see cref="Cause"/> holds a text
+    /// template, the numbers for {0} and {1}, and a template that names the resource used.
+    /// </summary>
     public Cause Name => (From, To) switch
     {
+        // Downlink, uplink, and device to device. A base station has the number of its MEC node.
         ( < 0, _) => new Cause("MEC node {1} sent to device {0}", To, -1 - From, CellularLink),
         (_, < 0) => new Cause("device {0} sent to MEC node {1}", From, -1 - To, CellularLink),
         _ => new Cause("device {0} sent over D2D", From, With: "the D2D radio of device {0}"),
@@ -47,7 +51,8 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
     public ImmutableArray<RadioLink> Links { get; } = links;
 
     /// <summary>
-    /// The description of a transfer, for explanations of delays. It names the worst receiver, which sets the rate.
+    /// The label of a transfer in reports that explain delays. For a base station's multicast, it names the receiver
+    /// with the weakest link, which sets the rate.
     /// </summary>
     public Cause Name
     {
@@ -59,7 +64,8 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
             }
 
             var worst = Links.MinBy(link => link.CarrierToNoiseHz);
-            return worst.From < 0
+            var isFromBaseStation = worst.From < 0;
+            return isFromBaseStation
                 ? worst.Name with { What = "MEC node {1} sent to its devices, the worst of them device {0}" }
                 : worst.Name;
         }
@@ -79,19 +85,20 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
     }
 
     /// <summary>
-    /// Returns the mean, over the fading, of the minimum signal-to-noise ratio among the receivers. The minimum of
-    /// exponential variables is exponential with the sum of their rates.
+    /// Returns the mean, over the fading, of the minimum signal-to-noise ratio among the receivers. Under Rayleigh
+    /// fading each ratio is exponentially distributed, and so is their minimum: its inverse mean is the sum of their
+    /// inverse means.
     /// </summary>
     /// <param name="bandwidthHz">Bandwidth in Hz, positive.</param>
     public double MeanWorstSnr(double bandwidthHz)
     {
-        var rate = 0.0;
+        var inverseMeanSum = 0.0;
         foreach (var link in Links)
         {
-            rate += 1 / link.MeanSnr(bandwidthHz);
+            inverseMeanSum += 1 / link.MeanSnr(bandwidthHz);
         }
 
-        return 1 / rate;
+        return 1 / inverseMeanSum;
     }
 
     /// <summary>
@@ -103,7 +110,7 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
     {
         if (Links.Length == 1)
         {
-            // Cache the gain: the bandwidth share often changes within a block.
+            // Cache the gain, because this is called again whenever the sender's bandwidth changes within the block.
             _cachedGain =
                 block == _cachedGain.Block ? _cachedGain : (block, BlockFading.PowerGain(Links[0].Key, block));
             return Links[0].MeanSnr(bandwidthHz) * _cachedGain.Gain;

@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.World;
 /// The awaitable returned by <see cref="RadioChannel.Transfer"/>. Awaiting it queues the transfer and resumes at its
 /// end.
 /// </summary>
-/// <param name="sender">Number of the sender on the channel.</param>
+/// <param name="sender">The number that identifies the sender among those that share the channel.</param>
+/// <param name="path">The radio links to the receivers.</param>
 /// <param name="sizeBits">Size in bit, at least 0.</param>
 public readonly struct TransferAwaitable(RadioChannel channel, int sender, RadioPath path, long sizeBits)
     : INotifyCompletion
@@ -23,5 +24,6 @@ public readonly struct TransferAwaitable(RadioChannel channel, int sender, Radio
     }
 
     /// <summary>Called by the compiler: queues the transfer.</summary>
-    public void OnCompleted(Action continuation) => channel.Enqueue(new(sender, path, sizeBits, continuation, 0));
+    public void OnCompleted(Action continuation) =>
+        channel.Enqueue(new Transfer(sender, path, sizeBits, Done: continuation, Token: 0));
 }

@@ -3,27 +3,34 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A transfer over a radio channel.</summary>
-/// <param name="Sender">Number of the sender on the channel.</param>
+/// <param name="Sender">The number that identifies the sender among those that share the channel.</param>
+/// <param name="Path">The radio links to the receivers.</param>
 /// <param name="SizeBits">Size in bit.</param>
 /// <param name="Done">
 /// The callback at the end: an <see cref="Action"/> that resumes an await, or an <see cref="Engine.IEventHandler"/>.
 /// </param>
+/// <param name="Token">The value passed to an event handler in <paramref name="Done"/>; unused for an action.</param>
 internal readonly record struct Transfer(int Sender, RadioPath Path, long SizeBits, object Done, long Token)
 {
-    /// <summary>The event that requested the transfer; null unless causes are recorded.</summary>
+    /// <summary>
+    /// The event that requested the transfer; null unless the run records which event caused which, to explain delays.
+    /// </summary>
     public CausalStep? RequestedBy { get; init; }
 }
 
 /// <summary>
-/// First-in-first-out queues of transfers, stored as linked lists in one pool to avoid allocation. A queue exists (is
-/// <em>open</em>) only while its sender is active, so idle devices cost nothing.
+/// Numbered first-in-first-out queues of transfers, stored as linked lists in one pool to avoid allocation. A queue is
+/// <em>open</em> from its first transfer until <see cref="TryClose"/> succeeds; it may be empty meanwhile, while its
+/// last transfer is being sent. Only open queues take memory, so idle devices cost nothing.
 /// </summary>
 internal sealed class TransferQueues
 {
     private const int None = -1;
+
+    /// <summary>The pool. Next links a slot to the next one of its queue or, if it is free, of the free list.</summary>
     private (Transfer Transfer, int Next)[] _slots = new (Transfer, int)[16];
     private readonly Dictionary<int, (int Head, int Tail)> _queues = [];
-    private int _used;
+    private int _slotsEverUsed;
     private int _firstFreeSlot = None;
 
     /// <summary>Appends a transfer to a queue, opening the queue if necessary.</summary>
@@ -33,7 +40,7 @@ internal sealed class TransferQueues
         var slot = _firstFreeSlot;
         if (slot == None)
         {
-            slot = _used++;
+            slot = _slotsEverUsed++;
             if (slot == _slots.Length)
             {
                 Array.Resize(ref _slots, 2 * slot);

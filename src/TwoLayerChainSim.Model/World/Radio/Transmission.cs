@@ -5,18 +5,23 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 /// <remarks>
 /// A <em>coherence block</em> is a period of constant fading gain. The <em>share</em> is the sender's current part of
-/// the channel bandwidth.
+/// the channel bandwidth. <em>Causes are recorded</em> in runs that trace which event led to which, to explain delays.
 /// </remarks>
 internal struct Transmission
 {
+    /// <summary>A transfer that needs longer than this, about three years, is treated as never ending.</summary>
     private const double LongestTransferSeconds = 1e8;
 
     private readonly ChannelOptions _options;
     private double _remainingBits;
     private double _bitsPerSecond;
     private double _shareHz;
+
+    /// <summary>The coherence block whose gain gave the current rate.</summary>
     private long _gainBlock;
     private SimTime _updatedAt;
+
+    /// <summary>True if <see cref="EventAt"/> is the end of the transfer.</summary>
     private bool _endsAtEvent;
 
     /// <summary>
@@ -24,8 +29,8 @@ internal struct Transmission
     /// </summary>
     private double _secondsAlone;
 
-    /// <summary>Starts a transfer taken from <paramref name="queue"/>.</summary>
-    /// <param name="slowness">Factor on the transfer's size; 1 except in what-if experiments.</param>
+    /// <summary>Starts a transfer taken from the channel's queue with the number <paramref name="queue"/>.</summary>
+    /// <param name="slowness">Factor on the transfer's size; 1 unless a what-if run changes this link's speed.</param>
     public Transmission(int queue, in Transfer transfer, ChannelOptions options, SimTime now, double slowness)
     {
         Queue = queue;
@@ -36,7 +41,8 @@ internal struct Transmission
     }
 
     /// <summary>
-    /// The event that allowed the transfer to start, later replaced by its end; null unless causes are recorded.
+    /// The event that allowed the transfer to start or, once the transfer has ended, the event of its end. Null unless
+    /// causes are recorded.
     /// </summary>
     public CausalStep? CausedBy { get; set; }
 
@@ -44,7 +50,9 @@ internal struct Transmission
 
     public Transfer Transfer { get; }
 
-    /// <summary>The time of the next event: the end of the transfer, a gain change, or the end of the outage.</summary>
+    /// <summary>
+    /// The time at which this transmission next needs attention: its end, a change of gain, or a retry after an outage.
+    /// </summary>
     public SimTime EventAt { get; private set; }
 
     /// <summary>The time at which transmission started, after any outage.</summary>
@@ -91,17 +99,20 @@ internal struct Transmission
         if (!_endsAtEvent)
         {
             var bitsAfterBlock = _remainingBits - (_bitsPerSecond * (GainEnds - now).TotalSeconds);
-            EventAt = NextRateChange(bitsAfterBlock);
+            EventAt = NextUpdateTime(bitsAfterBlock);
         }
     }
 
     /// <summary>
-    /// Returns the time of the next update: the end of the current block, plus any long run of blocks that almost
-    /// certainly cannot carry <paramref name="bits"/>.
+    /// Returns the time of the next update, normally the end of the current block. If the remaining
+    /// <paramref name="bits"/> almost certainly need many more blocks, those blocks are skipped to save events.
     /// </summary>
-    private readonly SimTime NextRateChange(double bits)
+    private readonly SimTime NextUpdateTime(double bits)
     {
         var coherence = _options.CoherenceTime;
+
+        // A safe lower bound on the number of blocks needed, given the sum of bit/s per Hz that they must reach. It is
+        // 0 if only a few blocks are needed.
         var blocks = FadingSum.BlocksBelow(
             Transfer.Path.MeanWorstSnr(_shareHz), bits / (_shareHz * coherence.TotalSeconds));
         return blocks * coherence.TotalSeconds < LongestTransferSeconds

@@ -5,9 +5,11 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>The model of how the small-scale (Rayleigh) power gain of a radio link varies over time.</summary>
 public enum FadingMode
 {
+    // The coherence time is the period during which the gain stays constant.
     [Choice("A new gain every coherence time", "[P] a long transfer sees many gains")]
     Block,
 
+    // The source says that this is the literal reading of the model in Feng et al. 2022.
     [Choice("One gain per transfer", "Feng 2022 read literally")]
     PerTransfer,
 
@@ -19,13 +21,14 @@ public enum FadingMode
 }
 
 /// <summary>
-/// Block fading whose gain is a pure function of (link, block): exponential with mean 1 from a hash. Nothing is stored,
-/// and every scheme of a comparison sees the same channel whatever it sends and when.
+/// Block fading without state. A link's power gain in a block is exponentially distributed with mean 1 and is computed
+/// from a hash of the link and the block. All compared schemes therefore see the same gains, whatever and whenever they
+/// send.
 /// </summary>
 public static class BlockFading
 {
     /// <summary>Returns the power gain of a link during a coherence block (a period of constant gain).</summary>
-    /// <param name="linkKey">Key of the link, from <see cref="RandomStreams.Key"/>.</param>
+    /// <param name="linkKey">The link's random seed, from <see cref="RandomStreams.Key"/>.</param>
     /// <param name="block">Number of the block: time divided by the coherence time.</param>
     public static double PowerGain(ulong linkKey, long block)
     {

@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// An approximation of the sum of log2(1 + γ̄·g) over many coherence blocks, where γ̄ is the mean signal-to-noise ratio
-/// and each block has an independent gain g ~ Exp(1). It makes a long transfer as cheap to simulate as a short one.
+/// An approximation of the sum of log2(1 + γ̄·g), the bit/s per Hz of a radio link, over many coherence blocks (periods
+/// of constant fading). Here γ̄ is the mean signal-to-noise ratio, and each block has an independent gain g that is
+/// exponentially distributed with mean 1. It makes a long transfer as cheap to simulate as a short one.
 /// </summary>
 internal static class FadingSum
 {
@@ -17,11 +18,13 @@ internal static class FadingSum
     /// </summary>
     private const double LargestMeanGain = 1.5;
 
+    /// <summary>The distance between quadrature nodes, in ln g.</summary>
     private const double LogGainStep = 0.25;
 
     /// <summary>
-    /// Quadrature nodes for an expectation over Exp(1): the trapezoidal rule in ln g from −36 to 4, which converges
-    /// exponentially. The omitted tails are below double precision.
+    /// Quadrature nodes for an expectation over g: the trapezoidal rule in ln g from −36 to 4, which is 161 nodes from
+    /// index −144. A weight is the step times the density of ln g, g·e^(−g). The omitted tails are below double
+    /// precision.
     /// </summary>
     private static readonly ImmutableArray<(double Gain, double Weight)> Nodes =
     [
@@ -31,17 +34,20 @@ internal static class FadingSum
     ];
 
     /// <summary>
-    /// Returns a number of blocks that almost certainly does not reach <paramref name="sum"/>; 0 if that number is
-    /// below <see cref="MinimumBlocks"/>.
+    /// Returns a number of blocks whose sum almost certainly stays below <paramref name="sum"/>; 0 if that number is
+    /// less than <see cref="MinimumBlocks"/>.
     /// </summary>
     public static double BlocksBelow(double meanSnr, double sum)
     {
-        // The logarithm is concave: no sum exceeds that of equal gains with the same mean.
+        // The logarithm is concave, so the sum is largest if every block has the mean gain (Jensen's inequality). That
+        // mean is almost certainly below LargestMeanGain.
         var blocks = Math.Floor(sum / Math.Log2(1 + (LargestMeanGain * meanSnr)));
         return blocks < MinimumBlocks ? 0 : blocks;
     }
 
-    /// <summary>Draws the sum by the Cornish-Fisher expansion of its quantiles up to the skewness.</summary>
+    /// <summary>
+    /// Draws the sum from a normal distribution with a correction for skewness (Cornish-Fisher expansion).
+    /// </summary>
     /// <param name="stream">One normal number is drawn from it.</param>
     /// <param name="blocks">Number of blocks, at least <see cref="MinimumBlocks"/>.</param>
     public static double Draw(RandomStream stream, double meanSnr, long blocks)
@@ -56,7 +62,8 @@ internal static class FadingSum
             thirdMoment += weight * deviation * deviation * deviation;
         }
 
-        // On an extremely weak link, all rates and the variance round to 0.
+        // The sum's skewness times its deviation; the number of blocks cancels. On an extremely weak link, all rates
+        // and the variance round to 0.
         var skew = variance > 0 ? thirdMoment / variance : 0;
         var normal = stream.NextNormal();
         return (blocks * mean) + (Math.Sqrt(blocks * variance) * normal) + (skew * ((normal * normal) - 1) / 6);

@@ -3,13 +3,15 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>
 /// A model of a radio link's mean loss by distance. Some models distinguish links with and without line of sight.
 /// </summary>
+/// <remarks>The numeric coefficients are those of the cited specifications. D2D means device-to-device.</remarks>
 public abstract class PathLoss
 {
     /// <summary>Macro cell at 2 GHz: 128.1 + 37.6·log10(d/km) dB (3GPP TR 36.814).</summary>
-    public static PathLoss MacroCell { get; } = new LogDistancePathLoss(128.1, 37.6) { RangeMetres = (35, 5000) };
+    public static PathLoss MacroCell { get; } =
+        new LogDistancePathLoss(interceptDb: 128.1, slopeDb: 37.6) { RangeMetres = (35, 5000) };
 
     /// <summary>Device to device at 2 GHz: 148 + 40·log10(d/km) dB.</summary>
-    public static PathLoss DeviceToDevice { get; } = new LogDistancePathLoss(148, 40);
+    public static PathLoss DeviceToDevice { get; } = new LogDistancePathLoss(interceptDb: 148, slopeDb: 40);
 
     /// <summary>The distances for which the model's source declares it valid. Default: all.</summary>
     public (double Least, double Most) RangeMetres { get; init; } = (0, double.PositiveInfinity);
@@ -24,17 +26,18 @@ public abstract class PathLoss
 
     /// <summary>Returns the loss in dB.</summary>
     /// <param name="distanceMetres">Distance on the ground in metres, positive.</param>
-    /// <param name="lineOfSight">State of the link; without effect where the model has one state.</param>
+    /// <param name="lineOfSight">True if the link has line of sight; some models ignore it.</param>
     public abstract double LossDb(double distanceMetres, bool lineOfSight);
 
     /// <summary>
-    /// Returns the probability that a link of this length has line of sight; 1 for single-state models.
+    /// Returns the probability that a link of this length has line of sight; 1 for models that ignore line of sight.
     /// </summary>
     /// <param name="distanceMetres">Distance on the ground in metres, positive.</param>
     public virtual double LineOfSightProbability(double distanceMetres) => 1;
 
     /// <summary>
-    /// min(18/d, 1)·(1 − e^(−d/36)) + e^(−d/36), for urban micro cells and outdoor D2D links (3GPP TR 38.901, 36.843).
+    /// Returns the probability of line of sight at distance d for urban micro cells and outdoor D2D links: min(18/d,
+    /// 1)·(1 − e^(−d/36)) + e^(−d/36) (3GPP TR 38.901, 36.843).
     /// </summary>
     private protected static double UrbanMicroLineOfSightProbability(double distanceMetres)
     {
@@ -65,14 +68,16 @@ public sealed class UrbanMicroPathLoss(
 
     private readonly double _heightDifferenceMetres = baseStationHeightMetres - deviceHeightMetres;
 
-    // Breakpoint distance: 4 × (base station height − 1) × (device height − 1) × carrier frequency / speed of light.
+    // The breakpoint is the distance beyond which the line-of-sight loss grows faster: 4 × (base station height − 1 m)
+    // × (device height − 1 m) × carrier frequency / speed of light.
     private readonly double _breakpointMetres =
         4 * (baseStationHeightMetres - 1) * (deviceHeightMetres - 1) * carrierGigahertz / LightMetresPerNanosecond;
 
     /// <inheritdoc/>
     public override double LossDb(double distanceMetres, bool lineOfSight)
     {
-        // The breakpoint is a distance on the ground; the loss grows with the distance between the antennas, d_3D.
+        // The breakpoint is compared with the distance on the ground, but the loss depends on the distance between the
+        // antennas.
         var logDistance = Math.Log10(double.Hypot(distanceMetres, _heightDifferenceMetres));
         var logCarrier = Math.Log10(carrierGigahertz);
         var lineOfSightDb = distanceMetres <= _breakpointMetres
@@ -80,8 +85,8 @@ public sealed class UrbanMicroPathLoss(
             : 32.4 + (40 * logDistance) + (20 * logCarrier)
                 - (9.5 * Math.Log10(
                     (_breakpointMetres * _breakpointMetres) + (_heightDifferenceMetres * _heightDifferenceMetres)));
-        var blocked = 22.4 + (35.3 * logDistance) + (21.3 * logCarrier) - (0.3 * (deviceHeightMetres - 1.5));
-        return lineOfSight ? lineOfSightDb : Math.Max(lineOfSightDb, blocked);
+        var blockedDb = 22.4 + (35.3 * logDistance) + (21.3 * logCarrier) - (0.3 * (deviceHeightMetres - 1.5));
+        return lineOfSight ? lineOfSightDb : Math.Max(lineOfSightDb, blockedDb);
     }
 
     /// <inheritdoc/>
@@ -90,7 +95,8 @@ public sealed class UrbanMicroPathLoss(
 }
 
 /// <summary>
-/// Outdoor D2D link: WINNER+ B1 with the changes of 3GPP TR 36.843, distances in <b>metres</b>, at least 3.
+/// An outdoor D2D link: the urban model B1 of the WINNER+ project, with the changes of 3GPP TR 36.843. Distances are in
+/// <b>metres</b>, at least 3. The loss is never below that of free space.
 /// </summary>
 /// <param name="carrierGigahertz">Carrier in GHz. Default 2.</param>
 /// <param name="antennaHeightMetres">Height of both antennas in metres. Default 1.5.</param>

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Rate R = W·log2(1 + γ̄·g) of a channel of bandwidth W at mean signal-to-noise ratio γ̄ and power gain g, and closed
-/// forms for Rayleigh fading, g ~ Exp(1).
+/// The Shannon rate W·log2(1 + γ̄·g) of a channel with bandwidth W, mean signal-to-noise ratio γ̄ and power gain g, and
+/// its mean under Rayleigh fading, where g is exponentially distributed with mean 1.
 /// </summary>
 public static class ShannonRate
 {
@@ -34,7 +34,7 @@ public static class ShannonRate
     {
         if (x <= 1)
         {
-            // Power series.
+            // Power series: E₁(x) = −EulerGamma − ln x − Σ (−x)ⁿ / (n · n!). The variable power holds (−x)ⁿ / n!.
             var sum = -EulerGamma - Math.Log(x);
             var power = 1.0;
             for (var n = 1; n <= 40 && Math.Abs(power) > 1e-18; n++)
@@ -46,7 +46,9 @@ public static class ShannonRate
             return Math.Exp(x) * sum;
         }
 
-        // Continued fraction 1/(x+1 − 1/(x+3 − 4/(x+5 − ...))) by the modified Lentz method.
+        // Evaluate the continued fraction 1/(x+1 − 1/(x+3 − 4/(x+5 − ...))) by the modified Lentz method. Each term
+        // multiplies the result by c · d, where c is the ratio of successive numerators of the convergents and d the
+        // inverse ratio of their denominators. The initial c stands for infinity.
         var denominator = x + 1;
         var c = 1e300;
         var d = 1 / denominator;
