@@ -12,7 +12,7 @@ internal sealed record Unit(string Symbol, int PowerOfTen = 0, int Factor = 1)
 {
     /// <summary>Converts <paramref name="number"/> from this unit to the SI unit.</summary>
     /// <param name="number">A decimal number that <see cref="NumberText"/> accepts.</param>
-    /// <param name="timeUnitSeconds">Seconds in one <c>t</c>.</param>
+    /// <param name="timeUnitSeconds">The length in seconds of the scenario's time unit, the symbol <c>t</c>.</param>
     public double ToSi(string number, double timeUnitSeconds)
     {
         var shifted = PowerOfTen == 0 ? number : NumberText.ShiftExponent(number, PowerOfTen);
@@ -31,12 +31,13 @@ internal sealed class Dimension
         Units = [.. units];
     }
 
+    // Each dimension lists its name, its SI unit and its units as (symbol, power of ten, factor).
     public static Dimension Time { get; } = new("time", "s",
         new("ns", -9), new("us", -6), new("ms", -3), new("s"), new("min", 0, 60), new("h", 0, 3600));
 
     /// <summary>
-    /// Protocol delay, in seconds; also in <c>t</c>, the unified time unit of Feng et al. 2022, which the key
-    /// <c>time-unit</c> converts to seconds.
+    /// A time that may also be written in <c>t</c>, the time unit of Feng et al. 2022. The key <c>time-unit</c> gives
+    /// the length of <c>t</c>.
     /// </summary>
     public static Dimension Delay { get; } = new("delay", "s", [new("t"), .. Time.Units]);
 
@@ -79,10 +80,12 @@ internal sealed class Dimension
     /// Formats the default of a setting in the setting's unit, or else in the unit that gives the shortest text.
     /// </summary>
     /// <param name="value">The value in the SI unit.</param>
-    /// <param name="setting">The setting. If its range is in <c>t</c>, so is the result.</param>
+    /// <param name="setting">The setting. If its minimum is written in <c>t</c>, the result is in <c>t</c> too.</param>
     public string Write(double value, SettingAttribute setting)
     {
         var symbol = setting.Unit ?? (setting.Minimum.EndsWith(" t", StringComparison.Ordinal) ? "t" : null);
+
+        // UsualUnit is the default length of t. Decimal arithmetic keeps binary rounding errors out of the text.
         return (
             from unit in Units
             where symbol is null || unit.Symbol == symbol

@@ -9,26 +9,36 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>
 /// Warnings about injected faults that have no effect on a scheme, or that exceed its protocol's fault model.
 /// </summary>
-/// <remarks>These are separate from the scenario's rules, because the command decides which schemes run.</remarks>
+/// <remarks>
+/// They are not part of the validation of a scenario, because only the command knows which schemes will run.
+/// </remarks>
 internal static class FaultWarnings
 {
     /// <summary>Returns the warnings for all faults of a scenario.</summary>
     /// <param name="schemes">The names of the schemes that are run.</param>
     public static IEnumerable<ScenarioDiagnostic> Collect(ResolvedScenario scenario, IEnumerable<string> schemes)
     {
-        SchemeEntry[] run = [.. schemes.Distinct().Select(SchemeCatalog.Find).Where(scheme => !scheme.IgnoresAttacks)];
+        // An ideal baseline runs without attacks by design, so it gets no warning.
+        SchemeEntry[] attackedSchemes =
+            [.. schemes.Distinct().Select(SchemeCatalog.Find).Where(scheme => !scheme.IgnoresAttacks)];
         foreach (var fault in scenario.Settings.Faults)
         {
             string[] unaffected =
-                [.. run.Where(scheme => !HasEffect(scenario, fault.Spec, scheme)).Select(scheme => scheme.Name)];
+            [
+                .. attackedSchemes.Where(scheme => !HasEffect(scenario, fault.Spec, scheme))
+                    .Select(scheme => scheme.Name),
+            ];
             if (unaffected.Length > 0)
             {
+                // Prints "'<fault>' has no effect on <schemes>, where no such <target group> are in a committee".
                 yield return Warning(
                     fault, $"'{fault.Spec.Name}' has no effect on {string.Join(", ", unaffected)}, where no such "
                         + $"{FaultKeys.Word(fault.Spec.On)} are in a committee");
             }
 
-            foreach (var committee in run.SelectMany(scheme => scheme.Committees)
+            // committee.Consensus is the scenario key that names the committee's protocol. A fault that Lies sends
+            // false messages, which a crash-fault-tolerant protocol does not tolerate.
+            foreach (var committee in attackedSchemes.SelectMany(scheme => scheme.Committees)
                 .DistinctBy(committee => committee.Consensus))
             {
                 var protocol = ConsensusCatalog.Find(scenario[committee.Consensus].Value.Yaml);
@@ -49,11 +59,14 @@ internal static class FaultWarnings
     /// <summary>Returns whether a scheme contains any node or link that a fault targets.</summary>
     private static bool HasEffect(ResolvedScenario scenario, FaultSpec fault, SchemeEntry scheme)
     {
+        // A fault that lasts for whole episodes does not act through a committee, so it affects every scheme.
         if (fault.Kind.LastsEpisodes)
         {
             return true;
         }
 
+        // The population is the group from which the victims are drawn, such as all devices. A protocol without a
+        // Committee is proof of work.
         var population = FaultRules.GetPopulation(fault.On);
         var isInEveryCommittee = population is FaultTarget.Validators or FaultTarget.Links;
         return scheme.Committees.Any(committee =>

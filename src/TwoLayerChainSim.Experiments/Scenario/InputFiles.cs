@@ -11,23 +11,27 @@ internal static class InputFiles
 {
     public const string Key = "input-files";
 
-    /// <summary>The subfolder in which a result folder keeps copies of input files, as <c>KEY/FILE</c>.</summary>
+    /// <summary>
+    /// The subfolder in which a result folder keeps copies of input files. Each copy is in a further subfolder, named
+    /// after the scenario key that refers to the file.
+    /// </summary>
     public const string CopyFolder = "inputs";
 
     /// <summary>The number of folders to search, from the result folder upwards.</summary>
     private const int MaxLevels = 8;
 
+    /// <summary>The number of characters, from the end of a file's name, that an item keeps.</summary>
     private const int MaxNameLength = 130;
 
     /// <summary>Hashes the file at a path and returns its list item.</summary>
     public static string CreateItem(string name, string path) => $"{HashFile(path)} {Truncate(name)}";
 
-    /// <summary>Returns the hash that the items record for a name; null if there is none.</summary>
+    /// <summary>Returns the hash of the item with this file name; null if there is no such item.</summary>
     public static string? FindHash(string name, IEnumerable<string> items) =>
-        items.Select(item => item.Split(' ', 2)).FirstOrDefault(item => item[^1] == Truncate(name))?[0];
+        items.Select(item => item.Split(' ', 2)).FirstOrDefault(parts => parts[^1] == Truncate(name))?[0];
 
     /// <summary>Returns the path of a file with the recorded content; null if there is none.</summary>
-    /// <remarks>It looks in the folder, in the folders above it, and among the folder's own copies.</remarks>
+    /// <remarks>It looks in the folder, in the folders above it, and in its <see cref="CopyFolder"/>.</remarks>
     public static string? Find(string folder, string name, string sha256) =>
         ListCandidates(folder, name).Concat(ListCopies(folder, name)).FirstOrDefault(path => HashFile(path) == sha256);
 
@@ -47,6 +51,7 @@ internal static class InputFiles
             .Where(File.Exists);
     }
 
+    /// <summary>Lists the existing files with this name in the folder and in the folders above it.</summary>
     private static IEnumerable<string> ListCandidates(string folder, string name)
     {
         var above = Path.GetFullPath(folder);

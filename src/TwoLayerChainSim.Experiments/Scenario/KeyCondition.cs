@@ -12,7 +12,10 @@ internal sealed class KeyCondition(string text)
     /// <summary>The empty condition, for a key that always has an effect.</summary>
     public static KeyCondition Always { get; } = new("");
 
-    /// <summary>The clauses that must all hold, including the conditions of the keys that they name.</summary>
+    /// <summary>
+    /// The clauses that must all hold, parsed on first use. They include the inherited ones; see
+    /// <see cref="AddInheritedClauses"/>.
+    /// </summary>
     public ImmutableArray<KeyClause> Clauses => field.IsDefault
         ? field = [.. Parse(text).SelectMany(AddInheritedClauses).DistinctBy(clause => clause.Text)]
         : field;
@@ -25,6 +28,10 @@ internal sealed class KeyCondition(string text)
     private static IEnumerable<KeyClause> Parse(string text) =>
         text.Length == 0 ? [] : text.Split(" and ").Select(clause => new KeyClause(clause));
 
+    /// <summary>
+    /// Returns a clause and, if it tests a single key, that key's own condition: a key that has no effect cannot
+    /// enable another key.
+    /// </summary>
     private static IEnumerable<KeyClause> AddInheritedClauses(KeyClause clause) => clause.Terms is [var only]
         ? [clause, .. ScenarioKeys.Get(only.Key).When.Clauses]
         : [clause];
@@ -45,7 +52,10 @@ internal sealed class KeyClause(string text)
 }
 
 /// <summary>A test that a key has one of the listed values or, with <paramref name="IsNot"/>, none of them.</summary>
-/// <param name="Values">Values as in a scenario. <c>0</c> and <c>none</c> also match an empty text or list.</param>
+/// <param name="Values">
+/// The values in the syntax of a scenario file. Both <c>0</c> and <c>none</c> match the number 0, the word
+/// <c>none</c>, an empty text and an empty list.
+/// </param>
 internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Values)
 {
     public static KeyTerm Parse(string text)
@@ -73,6 +83,7 @@ internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Va
             return isEmpty || value.Text == "none";
         }
 
+        // A boolean value is stored as the number 1 or 0.
         return key.Kind == KeyKind.Boolean ? (value.Number != 0) == (word == "true") : value.Text == word;
     }
 

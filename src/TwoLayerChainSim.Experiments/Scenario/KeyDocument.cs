@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>The generator of <c>topologies/README.md</c>, the reference of all scenario keys.</summary>
 internal static class KeyDocument
 {
+    /// <summary>The text before the tables. It calls a command of the program a "verb".</summary>
     private const string Introduction = """
         # Scenarios
 
@@ -64,6 +65,8 @@ internal static class KeyDocument
     {
         var text = new StringBuilder(Introduction);
         string? section = null;
+
+        // One table for each section of keys. The fields of a fault are listed as if they were a section.
         foreach (var key in ScenarioKeys.WithFaultFields)
         {
             if (key.Section != section)
@@ -77,6 +80,7 @@ internal static class KeyDocument
             text.Append(FormatRow($"`{key.Path}`", defaultValue, key.Allowed, key.Description, key.Source));
         }
 
+        // One table of the words that keys accept.
         text.Append("\n## Choices\n\n| key | word | meaning | source |\n|---|---|---|---|\n");
         foreach (var key in ScenarioKeys.WithFaultFields.Where(key => key is { IsList: false, Choices.IsEmpty: false }))
         {
@@ -86,6 +90,7 @@ internal static class KeyDocument
             }
         }
 
+        // One table of the GraphML attributes. The Domain is the kind of element that has the attribute.
         text.Append(NetworkFiles);
         foreach (var attribute in NetworkAttribute.All)
         {
@@ -97,7 +102,7 @@ internal static class KeyDocument
         text.Append("\n## Environments\n\n| environment | key | value | source |\n|---|---|---|---|\n");
         foreach (var environment in EnvironmentCatalog.Entries)
         {
-            // The other environments list only the values in which they differ from metro-5g.
+            // Metro-5g lists all its values. The other environments list only those in which they differ from it.
             var metro = EnvironmentCatalog.Metro;
             var listed = environment.Values.Where(value => environment == metro || metro.Find(value.Key) != value);
             foreach (var value in listed)

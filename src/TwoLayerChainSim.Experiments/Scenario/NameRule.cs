@@ -3,8 +3,9 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// The validation of text cells in result files. It keeps separators, quotes, line ends and spreadsheet formulas
-/// (<c>=cmd</c>) out of the CSV files, so no cell ever needs quoting.
+/// The validation of the names that appear in the table cells of result files, such as those of scenarios and schemes.
+/// It keeps separators, quotes, line ends and spreadsheet formulas (<c>=cmd</c>) out of these CSV cells, so they never
+/// need quoting.
 /// </summary>
 internal static partial class NameRule
 {
@@ -21,6 +22,8 @@ internal static partial class NameRule
         IsName(text)
             || (NumberPattern().IsMatch(text) && double.IsFinite(double.Parse(text, CultureInfo.InvariantCulture)));
 
+    /// <summary>Throws unless the text is a name.</summary>
+    /// <param name="what">The role of the text in the error message, such as "scheme".</param>
     internal static void RequireName(string text, string what) =>
         Require.That(IsName(text), $"{what} '{text}' is not 1 to 64 letters, digits, '_', '.' or '-'");
 

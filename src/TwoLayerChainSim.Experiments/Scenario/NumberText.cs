@@ -25,10 +25,12 @@ internal static partial class NumberText
                 return "too large for a number";
             }
 
+            // A number with a non-zero digit that parses to 0 is too small for a double.
             var hasUnderflowed = value == 0 && Mantissa(text).IndexOfAnyInRange('1', '9') >= 0;
             return hasUnderflowed ? "too small for a number" : null;
         }
 
+        // The text is not a decimal number. Name the most likely mistake.
         var lower = text.TrimStart('+', '-').ToLowerInvariant();
         return lower switch
         {

@@ -1,15 +1,20 @@
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>A word that has another name now.</summary>
+/// <summary>A key, choice, metric or field that has been renamed.</summary>
 /// <param name="Old">The old name; one that ends with a dot is a section, whose keys all moved.</param>
 /// <param name="Name">The new name.</param>
-/// <param name="Adds">An extra field that the old name implied, such as <c>pause: true</c>; empty for none.</param>
+/// <param name="Adds">
+/// A field of a fault that the old name implied and that must now be written, such as <c>pause: true</c>; empty for
+/// none.
+/// </param>
 internal sealed record RenamedWord(string Old, string Name, string Adds = "");
 
-/// <summary>
-/// A value whose meaning has changed: <paramref name="Value"/> now means what <paramref name="Old"/> did.
-/// </summary>
-/// <param name="Before">A key added with the change. A config.yaml that lacks it has the old meaning.</param>
+/// <summary>A value of a key whose meaning has narrowed, with the value that has its former meaning.</summary>
+/// <param name="Old">The value as an earlier version wrote it.</param>
+/// <param name="Value">The value that has the same meaning today.</param>
+/// <param name="Before">
+/// Another key, which was added together with the change. A config.yaml without that key is from before the change.
+/// </param>
 internal sealed record RefinedValue(string Key, string Old, string Value, string Before);
 
 /// <summary>
@@ -20,7 +25,8 @@ internal sealed record RefinedValue(string Key, string Old, string Value, string
 /// new("gmuc.", "global-chain.")                                    all keys of a section
 /// new("equivocate", "equivocating-leader")                         a choice, a metric or a field of a record
 /// </code>
-/// A line applies only where the old word is unknown and the new one is known, so other keys may keep the old word.
+/// A line applies only in a context that rejects the old word and accepts the new one. For example, renaming a choice
+/// of one key does not affect another key that still has a choice with the old name.
 /// A word that is renamed again gets a second line; the first one stays.
 /// </summary>
 internal static class RenamedWords
@@ -35,22 +41,25 @@ internal static class RenamedWords
         new("pause", "crash", Adds: "pause: true"),
     ];
 
-    /// <summary>Values that had a wider meaning in configurations that a run wrote.</summary>
+    /// <summary>The values that must be translated when an old result's config.yaml is read.</summary>
     internal static ImmutableArray<RefinedValue> Refined { get; } =
     [
-        // This verdict used to include stalls caused by malicious devices.
+        // The verdict safe-and-live used to include stalls caused by malicious devices, now called outvoted.
         new("expect.verdicts", "[safe-and-live]", "[safe-and-live, outvoted]", Before: "sweep.axes"),
     ];
 
     /// <summary>Returns the renaming of an outdated word; null if the word is current or never existed.</summary>
     /// <param name="isKnown">The test for whether a word is valid in the caller's context.</param>
     public static RenamedWord? Find(string word, Func<string, bool> isKnown) =>
-        isKnown(word) ? null : Find(word, isKnown, 0);
+        isKnown(word) ? null : Find(word, isKnown, from: 0);
 
     /// <summary>Returns the current name of a word, or the word itself if it was not renamed.</summary>
     public static string GetCurrentName(string word, Func<string, bool> isKnown) => Find(word, isKnown)?.Name ?? word;
 
-    /// <summary>Returns the old names of the known words, for options that accept listed words only.</summary>
+    /// <summary>
+    /// Returns the former names of the given words, so that a command-line option with a fixed list of words can accept
+    /// them too.
+    /// </summary>
     public static IEnumerable<string> OldNames(IReadOnlyCollection<string> known) =>
         All.Select(word => word.Old).Where(old => Find(old, known.Contains) is not null);
 
@@ -58,7 +67,10 @@ internal static class RenamedWords
     public static bool WasSection(string name) =>
         All.Any(word => word.Old.StartsWith(name + ".", StringComparison.Ordinal));
 
-    /// <summary>Follows a chain of renamings. Each step searches only later lines, so the chain always ends.</summary>
+    /// <summary>
+    /// Follows a chain of renamings, starting at index <paramref name="from"/> of <see cref="All"/>. Each step searches
+    /// only later entries, so the chain always ends.
+    /// </summary>
     private static RenamedWord? Find(string word, Func<string, bool> isKnown, int from)
     {
         for (var i = from; i < All.Length; i++)
@@ -70,6 +82,7 @@ internal static class RenamedWords
                 continue;
             }
 
+            // For a moved section, the rest of the word is the key's name in the section; otherwise it is empty.
             var newWord = name + word[old.Length..];
             var found = isKnown(newWord) ? new RenamedWord(word, newWord, adds) : Find(newWord, isKnown, i + 1);
             if (found is not null)

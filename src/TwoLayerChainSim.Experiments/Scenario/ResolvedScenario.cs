@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// A complete, valid, immutable configuration: every key of the table with a checked value in SI units.
+/// A complete, valid, immutable configuration: every scenario key with a validated value in SI units.
 /// </summary>
 internal sealed class ResolvedScenario
 {
@@ -24,7 +24,7 @@ internal sealed class ResolvedScenario
     /// <summary>The scenario in which every key has its default.</summary>
     public static ResolvedScenario Default => field ??= ScenarioReader.ReadText("{}", "scenario.yaml").Scenario!;
 
-    /// <summary>All keys in the order of the table.</summary>
+    /// <summary>The values of all keys, in the order of <see cref="ScenarioKeys.All"/>.</summary>
     public ImmutableArray<ResolvedValue> Values { get; }
 
     public ScenarioSettings Settings => field ??= ScenarioSettings.FromValues(Values, _program);
@@ -38,8 +38,8 @@ internal sealed class ResolvedScenario
     public bool Trains => Settings.World.Learning.Mode == LearningMode.Real;
 
     /// <summary>
-    /// SHA-256 over the keys of <see cref="ToYaml"/> and their values in SI units, in lower-case hexadecimal; where
-    /// values came from does not matter.
+    /// The SHA-256 of the keys that <see cref="ToYaml"/> writes and of their values in SI units, in lower-case
+    /// hexadecimal. It does not depend on whether a value came from a file, an option or a default.
     /// </summary>
     public string ConfigHash => field ??= Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
         string.Concat(Portable.Select(value => $"{value.Key.Path}={value.Value.SiText(value.Key)}\n")))));
@@ -48,7 +48,8 @@ internal sealed class ResolvedScenario
     public string Configuration => ConfigHash[..12];
 
     /// <summary>
-    /// All values except folders, whose paths differ between machines. Other keys identify the data in them.
+    /// All values except those of keys that name a folder, because such paths differ between machines. Other keys hold
+    /// the name and hash of the data in those folders.
     /// </summary>
     private IEnumerable<ResolvedValue> Portable => Values.Where(value => value.Key.Kind != KeyKind.Folder);
 
@@ -70,6 +71,7 @@ internal sealed class ResolvedScenario
     /// <summary>Applies the changes of a variant, then overrides, and validates the resulting scenario.</summary>
     public ScenarioReadResult WithChanges(IEnumerable<ResolvedValue> changes, IEnumerable<ScenarioOverride> overrides)
     {
+        // Treat the values as if the user had written them, and read the scenario again.
         var diagnostics = new DiagnosticList();
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
         binder.BindResolved(Values.Concat(changes));
@@ -90,7 +92,10 @@ internal sealed class ResolvedScenario
     {
         var yaml = new StringBuilder($"{FirstLine}\n{ModelRevision.Comment}\n");
         var section = "";
-        var hasVariants = Settings.Compare is not { Variants.IsEmpty: true, WhatIf.IsEmpty: true, HasEdge: false };
+
+        // Variants, what-ifs and compare.edge (another environment) all derive other scenarios from this one.
+        var compare = Settings.Compare;
+        var hasVariants = !compare.Variants.IsEmpty || !compare.WhatIf.IsEmpty || compare.HasEdge;
         foreach (var (key, value, origin) in Portable)
         {
             if (key.Section != section)
@@ -99,7 +104,8 @@ internal sealed class ResolvedScenario
                 yaml.Append(section).Append(":\n");
             }
 
-            // Comment out a dependent default. As a written value, it would no longer follow a variant's changes.
+            // Comment out a default that depends on other keys. If it were written as a value, it would stay fixed when
+            // a variant changes those keys.
             var isCommentedOut =
                 hasVariants && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path);
             yaml.Append(section.Length == 0 ? "" : "  ").Append(isCommentedOut ? "# " : "")

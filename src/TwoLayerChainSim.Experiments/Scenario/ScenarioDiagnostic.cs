@@ -2,8 +2,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The source location of a scenario value.</summary>
 /// <param name="Source">A file as the user named it, an option such as <c>--set</c>, or <c>default</c>.</param>
-/// <param name="Line">Line in the file from 1; 0 when the source is no file.</param>
-/// <param name="Column">Column in the file from 1; 0 when the source is no file.</param>
+/// <param name="Line">The line in the file, counted from 1; 0 if the source is not a file.</param>
+/// <param name="Column">The column in the file, counted from 1; 0 if the source is not a file.</param>
 public readonly record struct ValueOrigin(string Source, int Line = 0, int Column = 0)
 {
     /// <summary>The origin of a value that the user did not set.</summary>
@@ -19,7 +19,7 @@ public enum Severity
     /// <summary>The scenario cannot be run.</summary>
     Error,
 
-    /// <summary>Read this before trusting the numbers.</summary>
+    /// <summary>The scenario can be run, but the results may not be what the user intends.</summary>
     Warning,
 }
 
@@ -31,7 +31,7 @@ public sealed record ScenarioDiagnostic(
     Severity Severity, ValueOrigin Origin, string Key, string Problem, string? Allowed = null,
     string? Suggestion = null)
 {
-    /// <summary>The only scheme that is concerned; null for all.</summary>
+    /// <summary>The scheme to which the diagnostic applies; null if it applies to all schemes.</summary>
     internal string? Scheme { get; init; }
 
     /// <summary>Problem, allowed values and suggestion in one line.</summary>
@@ -72,9 +72,11 @@ internal sealed class DiagnosticList
     {
         if (_renamed.Add(word.Old))
         {
-            var now = word.Adds.Length > 0 ? $"{word.Name} with {word.Adds}" : word.Name;
-            var old = KeyPrefix + key == word.Old ? "" : $"'{word.Old}' ";
-            Add(new(Severity.Warning, origin, KeyPrefix + key, $"{old}is called {now} now"));
+            // Prints "'<old>' is called <new> now". The old name is left out if it is the key, which every message
+            // already begins with.
+            var newName = word.Adds.Length > 0 ? $"{word.Name} with {word.Adds}" : word.Name;
+            var oldName = KeyPrefix + key == word.Old ? "" : $"'{word.Old}' ";
+            Add(new(Severity.Warning, origin, KeyPrefix + key, $"{oldName}is called {newName} now"));
         }
     }
 
@@ -96,7 +98,7 @@ internal sealed class DiagnosticList
         var severity = HasErrors ? Severity.Error : Severity.Warning;
         var sorted = _items
             .Where(item => item.Severity == severity)
-            .OrderBy(item => item.Origin.Line == 0)
+            .OrderBy(item => item.Origin.Line == 0) // Diagnostics without a line come last.
             .ThenBy(item => item.Origin.Line)
             .ThenBy(item => item.Origin.Column)
             .ThenBy(item => item.Key, StringComparer.Ordinal)
@@ -104,7 +106,8 @@ internal sealed class DiagnosticList
             .ToList();
         if (_dropped > 0)
         {
-            sorted.Add(new(Severity.Error, sorted[^1].Origin, "", FormattableString.Invariant($"and {_dropped} more")));
+            var problem = FormattableString.Invariant($"and {_dropped} more");
+            sorted.Add(new(Severity.Error, sorted[^1].Origin, Key: "", problem));
         }
 
         return sorted;

@@ -39,11 +39,15 @@ internal sealed record ScenarioKey
     public required string Default { get; init; }
 
     /// <summary>
-    /// The value that gives the results of the releases before this key was added; null for a key of the first release.
+    /// The value that reproduces the results of the releases before this key was added; null for a key that the first
+    /// release had.
     /// </summary>
     public string? Before { get; init; }
 
-    /// <summary>The first <see cref="ModelRevision"/> that had a key with <see cref="Before"/>.</summary>
+    /// <summary>
+    /// The <see cref="ModelRevision"/> in which this key was added. A stored config.yaml of an older revision gets the
+    /// value <see cref="Before"/>.
+    /// </summary>
     public int SinceRevision { get; init; }
 
     public required string Description { get; init; }
@@ -64,12 +68,14 @@ internal sealed record ScenarioKey
     public ImmutableArray<KeyChoice> Choices { get; init; } = [];
 
     /// <summary>
-    /// The word that a <see cref="KeyKind.WholeOrWord"/> key accepts in place of a number. It stands for null.
+    /// The word that a <see cref="KeyKind.WholeOrWord"/> key accepts in place of a number. It sets the key's property
+    /// to null.
     /// </summary>
     public string Unset { get; init; } = "all";
 
     /// <summary>
-    /// A function that returns why a value is not allowed for this key; null if it has no specific reason.
+    /// A function that returns this key's own reason for rejecting a word or text, for the error message. It returns
+    /// null if it has no such reason.
     /// </summary>
     public Func<string, string?> Objection { get; init; } = _ => null;
 
@@ -123,7 +129,9 @@ internal static class ScenarioKeys
     /// <summary>All keys in the order in which they are documented, shown and written.</summary>
     public static ImmutableArray<ScenarioKey> All { get; } = [.. ScenarioSettings.All.Select(setting => setting.Key)];
 
-    /// <summary>All keys, and the fields of the items of the list <c>faults</c> as if these were a section.</summary>
+    /// <summary>
+    /// All keys, followed by the fields of a fault, which are named like the keys of a section: <c>faults.kind</c>.
+    /// </summary>
     public static ImmutableArray<ScenarioKey> WithFaultFields { get; } = [.. All, .. FaultKeys.All];
 
     /// <summary>The keys of <see cref="All"/> with an index by name.</summary>

@@ -4,11 +4,14 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>A value from the command line that replaces what the scenario file says.</summary>
 /// <param name="Value">Value as in a file, such as <c>20 ms</c> or <c>[1, 2]</c>.</param>
+/// <param name="Option">The command-line option that gave the value, for messages.</param>
 internal readonly record struct ScenarioOverride(string Key, string Value, string Option = "--set");
 
 /// <summary>A resolved scenario, or everything that is wrong with it.</summary>
 /// <param name="Scenario">Null when there are errors.</param>
-/// <param name="Diagnostics">All errors, or the warnings of a scenario without errors, sorted by place.</param>
+/// <param name="Diagnostics">
+/// All errors, or the warnings of a scenario without errors, sorted by source location.
+/// </param>
 internal sealed record ScenarioReadResult(ResolvedScenario? Scenario, ImmutableArray<ScenarioDiagnostic> Diagnostics);
 
 /// <summary>
@@ -42,6 +45,7 @@ internal static class ScenarioReader
     private static ScenarioReadResult Read(
         string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics)
     {
+        // The binder assigns YAML nodes to keys. The resolver then parses and validates them.
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
         var root = YamlTree.Parse(text, file, isFile: true, diagnostics);
         if (root is SectionNode section)
@@ -57,7 +61,9 @@ internal static class ScenarioReader
                 allowed: "keys such as 'name: my-study' (an empty scenario is written {})");
         }
 
-        // Revision 0 had no environments, so ScenarioDefaults supplies its former values in place of an environment's.
+        // A result's config.yaml names the revision of the simulation model that wrote it; a handwritten file has none.
+        // Keys that were added since then get the values that reproduce that revision. For revision 0, the first
+        // release, ScenarioDefaults supplies those values instead.
         var storedRevision = ModelRevision.Find(text);
         if (storedRevision > 0)
         {
@@ -65,8 +71,10 @@ internal static class ScenarioReader
         }
 
         binder.BindOverrides(overrides);
-        binder.BindName(file);
+        binder.BindName(file); // An unnamed study takes the file's name.
         var result = ScenarioResolver.Resolve(binder.Written, diagnostics);
+
+        // Warn if the model has been corrected since that revision in a way that affects this scenario.
         if (storedRevision is { } revision && result.Scenario is { } scenario
             && ModelRevision.DescribeCorrections(revision, scenario, text) is { } corrections)
         {

@@ -5,12 +5,12 @@ using System.Text.Json.Nodes;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// The table of keys as a JSON schema (draft-07), with which editors complete, explain and check a scenario while it is
-/// written. Ranges of values with a unit and rules between keys are left to <c>twolayerchain validate</c>.
+/// The scenario keys as a JSON schema (draft-07). Editors use it to complete, explain and check a scenario as the user
+/// types. It does not check the ranges of values with a unit, or rules across keys; <c>twolayerchain validate</c> does.
 /// </summary>
 internal static class ScenarioSchema
 {
-    /// <summary>Name of the schema beside scenarios; <see cref="Modeline"/> refers to it.</summary>
+    /// <summary>The name of the schema file, which lies in the same folder as the scenarios.</summary>
     public const string FileName = "scenario.schema.json";
 
     /// <summary>The first line of a scenario, by which editors find the schema.</summary>
@@ -62,6 +62,8 @@ internal static class ScenarioSchema
         },
         KeyKind.Number => DescribeRange("number", key),
         KeyKind.Whole => DescribeRange("integer", key),
+
+        // Unset is the word that the key accepts in place of a number, such as "all".
         KeyKind.WholeOrWord => new()
         {
             ["anyOf"] = new JsonArray(DescribeRange("integer", key), new JsonObject { ["const"] = key.Unset }),
@@ -75,7 +77,9 @@ internal static class ScenarioSchema
         KeyKind.Variants =>
             new() { ["type"] = "object", ["additionalProperties"] = new JsonObject { ["type"] = "object" } },
         KeyKind.FaultList => DescribeList(DescribeSection(Keys.FaultKeys.All)),
-        _ => new() { ["type"] = new JsonArray("string", "number") }, // A name may consist of digits.
+
+        // Names, texts and paths. YAML reads a name that consists of digits as a number.
+        _ => new() { ["type"] = new JsonArray("string", "number") },
     };
 
     private static JsonObject DescribeList(JsonObject item) => new() { ["type"] = "array", ["items"] = item };

@@ -20,11 +20,12 @@ internal static class ScenarioTemplate
     /// <summary>Returns the YAML of a starter scenario.</summary>
     /// <param name="name">Name of the study.</param>
     /// <param name="command">The command name to show in the usage comments.</param>
-    /// <param name="program">The program that trains; null for the built-in model.</param>
-    /// <param name="scheme">A scheme that is compared too; null for none.</param>
+    /// <param name="program">The user's training command as a YAML list; null for the built-in model.</param>
+    /// <param name="scheme">A scheme to add to the default lists of compared schemes; null for none.</param>
     public static string Write(
         string name, string command = "twolayerchain", string? program = null, string? scheme = null)
     {
+        // The header has the line by which editors find the JSON schema, and comments that show the usage.
         var text = new StringBuilder($"""
             {ScenarioSchema.Modeline}
             # {command} compare {name}.yaml      draws accuracy and delay of the schemes
@@ -40,6 +41,8 @@ internal static class ScenarioTemplate
             {
                 section = key.Section;
                 text.Append(CultureInfo.InvariantCulture, $"\n{section}:\n");
+
+                // A user's program, which trains and evaluates the model, is the first key of the section learning.
                 text.Append(section == "learning" && program is not null
                     ? $"  # What trains and scores\n  program: {program}\n"
                     : "");
@@ -49,8 +52,11 @@ internal static class ScenarioTemplate
             text.Append(CultureInfo.InvariantCulture, $"{indent}# {key.Description}: {key.Allowed}\n");
             var value = key.Path switch
             {
+                // Append the scheme to the default list "[a, b]".
                 "compare.accuracy-schemes" or "compare.delay-schemes" when scheme is not null =>
                     key.Default.Replace("]", $", {scheme}]", StringComparison.Ordinal),
+
+                // A new study starts with the measured values of a city with 5G, not with the default environment.
                 "environment" => EnvironmentCatalog.Metro.Name,
                 _ => key.Default,
             };

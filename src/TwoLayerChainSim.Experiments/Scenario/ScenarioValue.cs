@@ -2,27 +2,30 @@ using TwoLayerChainSim.Experiments.Scenario.Environments;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>A checked value of a key.</summary>
+/// <summary>A validated value of a scenario key.</summary>
 /// <param name="Yaml">The value as it is written into a scenario file; reading it gives the same value.</param>
-/// <param name="Text">Word, name, path or text; the number as written for numbers.</param>
+/// <param name="Text">The word, name, path or text without quotes. For a number, its digits without the unit.</param>
 /// <param name="Number">
-/// Value of numbers in SI units (seconds, hertz, metres, bits, bit/s, dB, dBm), 1 or 0 of a boolean, else 0.
+/// A number in its base unit (seconds, hertz, metres, bits, bit/s, dB, dBm). It is 1 or 0 for a boolean, and 0 for
+/// all other values.
 /// </param>
-/// <param name="Items">Items of a list, else empty.</param>
+/// <param name="Items">The items of a list; empty for other values.</param>
 internal sealed record ScenarioValue(string Yaml, string Text, double Number, ImmutableArray<string> Items)
 {
-    /// <summary>The faults of a list of faults, else empty.</summary>
+    /// <summary>The faults, if the value is a list of faults; otherwise empty.</summary>
     public ImmutableArray<ScenarioFault> Faults { get; init; } = [];
 
-    /// <summary>The variants of a key that names some, else empty.</summary>
+    /// <summary>The variants, if the value is a mapping of variants; otherwise empty.</summary>
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
-    /// <summary>The folder to which paths in a command are relative, else empty.</summary>
+    /// <summary>
+    /// The folder to which paths are relative, if the value is the command line of a user's program; otherwise empty.
+    /// </summary>
     public string Folder { get; init; } = "";
 
     /// <summary>
-    /// The portable name of a file: relative to the scenario if written so, otherwise without folders. Empty for other
-    /// values.
+    /// The name of a file in a form that does not depend on the machine: its path if that was written relative to the
+    /// scenario, and otherwise its bare name. Empty for values that are not files.
     /// </summary>
     public string FileName { get; init; } = "";
 
@@ -39,13 +42,13 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
     public string SiText(ScenarioKey key) => key.Kind switch
     {
         KeyKind.Quantity => $"{NumberText.FormatShortest(Number)} {key.Dimension!.SiUnit}",
-        KeyKind.FaultList => string.Join("; ", Items),
+        KeyKind.FaultList => string.Join("; ", Items), // These items are already in SI units.
         _ => Yaml,
     };
 }
 
-/// <summary>A key with its value and where that came from.</summary>
-/// <param name="Origin">Default, place in a file, or option.</param>
+/// <summary>A key with its value and the origin of that value.</summary>
+/// <param name="Origin">A location in a file, a command-line option, or the default.</param>
 internal sealed record ResolvedValue(ScenarioKey Key, ScenarioValue Value, ValueOrigin Origin)
 {
     /// <summary>The environment's entry that supplied the value; null if the value has another source.</summary>

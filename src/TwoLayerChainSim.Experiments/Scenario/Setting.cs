@@ -10,7 +10,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// </summary>
 /// <remarks>
 /// Reflection derives the key from the property's attribute, name, type and initial value. The unit <c>t</c> is the
-/// scenario's time unit; a number whose range is given in <c>t</c> is stored in that unit.
+/// scenario's time unit. If a numeric property's range is given in <c>t</c>, the property holds multiples of <c>t</c>
+/// instead of seconds.
 /// </remarks>
 /// <param name="Property">The property that holds the value.</param>
 /// <param name="Owner">A function that leads from the root of a tree to the record with this property.</param>
@@ -32,6 +33,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
             KeyKind.Choice or KeyKind.Name or KeyKind.Text => value.Text,
             KeyKind.File or KeyKind.Folder => value.Text == "none" ? null : value.Text,
             KeyKind.Boolean => value.Number != 0,
+            // Unset is the word that the key accepts in place of a number, such as "all".
             KeyKind.WholeOrWord => value.Text == Key.Unset ? null : (int)value.Number,
             KeyKind.FaultList => value.Faults,
             KeyKind.Variants => value.Variants,
@@ -40,10 +42,14 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
                 value.Items.Select(item => int.Parse(item, CultureInfo.InvariantCulture)).ToImmutableArray(),
             KeyKind.NumberList =>
                 value.Items.Select(item => double.Parse(item, CultureInfo.InvariantCulture)).ToImmutableArray(),
+
+            // Call ParseEnums<T> by reflection, because the enum type is known only at run time.
             KeyKind.ChoiceList when ItemType(Property) is { IsEnum: true } type => typeof(Setting)
                 .GetMethod(nameof(ParseEnums), BindingFlags.NonPublic | BindingFlags.Static)!.MakeGenericMethod(type)
                 .Invoke(null, [value.Items]),
             KeyKind.ChoiceList or KeyKind.TextList => value.Items,
+
+            // The remaining kinds are numbers.
             _ when Property.PropertyType == typeof(SimDuration) => SimDuration.FromSeconds(value.Number),
             _ when Property.PropertyType == typeof(SimTime) => SimTime.Zero + SimDuration.FromSeconds(value.Number),
             _ when Property.PropertyType == typeof(long) => (long)value.Number,
@@ -51,10 +57,14 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
             _ => Convert.ChangeType(value.Number, Property.PropertyType, CultureInfo.InvariantCulture),
         });
 
+    /// <summary>Returns the settings of a record and, recursively, those of its nested records.</summary>
+    /// <param name="outerSection">The section of the keys, unless a property names its own.</param>
+    /// <param name="outerCondition">The <c>When</c> condition that the enclosing sections impose on all keys.</param>
+    /// <param name="findRecord">A function that leads from the root of a tree to this record.</param>
     private static IEnumerable<Setting> Collect(
         object record, string outerSection, string outerCondition, Func<object, object> findRecord)
     {
-        // The properties of a base class come first.
+        // The properties of a base class come first. Metadata tokens give the declaration order.
         foreach (var property in record.GetType().GetProperties()
             .OrderBy(property => property.DeclaringType == record.GetType()).ThenBy(property => property.MetadataToken))
         {
@@ -87,12 +97,16 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
     {
         var type = ItemType(property);
         var choices = type.IsEnum ? KeyChoice.Of(type) : setting.Choices;
+
+        // The unit of the minimum, such as "1 ms", gives the dimension. By default, the key's name in its section (the
+        // leaf) is the property's name in kebab case, without a unit suffix.
         var dimension = type == typeof(SimTime) ? Dimension.Delay : Dimension.FindByQuantity(setting.Minimum);
         var leaf =
             setting.Name ?? KeyChoice.Word(dimension is null ? property.Name : UnitSuffix().Replace(property.Name, ""));
         return new ScenarioKey
         {
             Path = section.Length == 0 ? leaf : $"{section}.{leaf}",
+            // The item type differs from the property's type only for a list.
             Kind = type != property.PropertyType
                 ? GetListKind(type, hasChoices: !choices.IsEmpty)
                 : GetScalarKind(type, setting, hasChoices: !choices.IsEmpty, hasUnit: dimension is not null),
@@ -144,6 +158,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
     /// <summary>Formats the initial value of a property in the syntax of a scenario file.</summary>
     private static string FormatDefault(object? value, Dimension? dimension, SettingAttribute setting) => value switch
     {
+        // A null is an unset number, shown as its word (Name is the default form), or a missing file or folder.
         null => setting.Form == TextForm.Name ? setting.Unset : "none",
         bool flag => flag ? "true" : "false",
         Enum member => KeyChoice.Word(member.ToString()),
@@ -155,6 +170,8 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         SimDuration time => dimension!.Write(time.TotalSeconds, setting),
         SimTime time => dimension!.Write(time.TotalSeconds, setting),
         _ when dimension is null => Convert.ToString(value, CultureInfo.InvariantCulture)!,
+
+        // Write expects SI units, so multiples of t are converted with the default length of t (UsualUnit).
         _ => dimension.Write(
             Convert.ToDouble(value, CultureInfo.InvariantCulture)
                 * (IsInTimeUnits(setting.Minimum) ? DelayDistribution.UsualUnit.TotalSeconds : 1),
@@ -177,6 +194,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
     private static ImmutableArray<T> ParseEnums<T>(ImmutableArray<string> words) =>
         [.. words.Select(word => (T)ParseEnum(typeof(T), word))];
 
+    /// <summary>Matches the unit at the end of a property's name, as in <c>RadiusMetres</c>.</summary>
     [GeneratedRegex(
         "(DbmPerHertz|BitsPerSecond|MetresPerSecond|Hz|Metres|Dbm|Db|Bits|Seconds|Units)$",
         RegexOptions.CultureInvariant)]

@@ -3,18 +3,21 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// A scenario or game of the folder topologies, built into the program so that its name works in any folder.
+/// A YAML file from the repository's folder <c>topologies</c>: a scenario, or an incentive game for the command
+/// <c>game</c>. It is embedded in the program, so that users can name it in any working directory.
 /// </summary>
-/// <param name="FileName">Its path in a clone, such as <c>topologies/feng2022.yaml</c>.</param>
+/// <param name="FileName">Its path in the repository, such as <c>topologies/feng2022.yaml</c>.</param>
 internal sealed record ShippedScenario(string FileName)
 {
     private const string Folder = "topologies/";
     private const string GameFolder = "games/";
 
-    /// <summary>The commands that have their own section in a scenario.</summary>
+    /// <summary>
+    /// The commands that have their own section in a scenario. If a file has several, the first in this list counts.
+    /// </summary>
     private static readonly string[] Sections = ["plan", "map", "sweep", "stress", "compare"];
 
-    /// <summary>The scenarios by name, then the games.</summary>
+    /// <summary>All built-in files: first the scenarios and then the games, each sorted by name.</summary>
     public static ImmutableArray<ShippedScenario> All { get; } =
     [
         .. typeof(ShippedScenario).Assembly.GetManifestResourceNames()
@@ -48,8 +51,9 @@ internal sealed record ShippedScenario(string FileName)
 
     /// <summary>Returns the built-in file that a command-line argument names; null for a file of the user's.</summary>
     /// <remarks>
-    /// A path such as <c>topologies/feng2022.yaml</c> matches if that folder does not exist. <c>feng2022.yaml</c> never
-    /// matches: it names a changed copy, which the original must not silently replace.
+    /// An existing file always wins. The path <c>topologies/feng2022.yaml</c> names the built-in file only if the
+    /// working directory has no folder <c>topologies</c>. <c>feng2022.yaml</c> never names it: the user means a copy,
+    /// which may have been changed and must not be silently replaced by the original.
     /// </remarks>
     /// <param name="isGame">Whether to look for a game, whose name may then omit <c>games/</c>.</param>
     public static ShippedScenario? Find(string word, bool isGame)
@@ -74,6 +78,7 @@ internal sealed record ShippedScenario(string FileName)
             $"twolayerchain {Command} {Name}\n", $"twolayerchain {Command} {name}.yaml\n", StringComparison.Ordinal)
         .Replace("README.md in this folder", "`twolayerchain list --keys`", StringComparison.Ordinal);
 
+    /// <summary>Returns the rest of the first line that begins with this text; null if no line does.</summary>
     private string? FindRestOfLine(string start) =>
         Array.Find(Text.Split('\n'), line => line.StartsWith(start, StringComparison.Ordinal))?[start.Length..];
 }

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// The source of suggestions for misspelt units, such as <c>ms</c> for <c>msec</c>. It never suggests a unit of another
-/// size.
+/// The source of suggestions for misspelt units, such as <c>ms</c> for <c>msec</c>. It never suggests a similar
+/// spelling that means another amount, such as <c>MB</c> (megabytes) for <c>Mb</c> (megabits).
 /// </summary>
 internal static partial class UnitHint
 {
@@ -59,12 +59,15 @@ internal static partial class UnitHint
         return prefix + (match.Groups[2].Value is "b" or "bit" or "bits" ? "bit" : "bit/s");
     }
 
-    /// <summary>Compares two symbols, ignoring case except where it matters: m and M, b and B.</summary>
+    /// <summary>
+    /// Compares two symbols, ignoring case except where it matters: m (milli) and M (mega), b (bit) and B (byte).
+    /// </summary>
     private static bool IsSame(string written, string symbol) =>
         written.Equals(symbol, StringComparison.OrdinalIgnoreCase)
         && (symbol[0] is not ('m' or 'M') || written[0] == symbol[0])
         && symbol.EndsWith('B') == written.EndsWith('B');
 
+    /// <summary>Matches a unit of bits or bits per second. Group 1 is the prefix and group 2 the rest.</summary>
     [GeneratedRegex(@"\A([kKMGT]?)(b|bits?|bps|b/s|bits?/s|bits?/sec)\z", RegexOptions.CultureInvariant)]
     private static partial Regex Bits();
 }

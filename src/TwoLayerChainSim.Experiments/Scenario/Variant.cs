@@ -11,7 +11,10 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     /// <summary>The key that lists the compared variants.</summary>
     public const string Key = "compare.variants";
 
-    /// <summary>The maximum number of variants: the number of distinct pairs of a colour and a marker.</summary>
+    /// <summary>
+    /// The maximum number of variants. Figures have only this many combinations of colour and marker to tell curves
+    /// apart.
+    /// </summary>
     public const int MaxCount = 25;
 
     public const int MaxNameLength = 48;
@@ -30,6 +33,8 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     {
         var stem = NonAlphanumeric().Replace(name.ToLowerInvariant(), "-").Trim('-');
         stem = NonTextValue().IsMatch(stem) ? $"variant-{stem}".TrimEnd('-') : stem;
+
+        // Take the first of "stem", "stem-2", "stem-3" and so on that no earlier variant has.
         return Enumerable.Range(2, MaxCount).Select(number => $"{stem}-{number}").Prepend(stem)
             .First(id => earlier.All(other => other.Id != id));
     }

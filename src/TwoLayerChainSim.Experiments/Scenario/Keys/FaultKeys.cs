@@ -7,12 +7,17 @@ namespace TwoLayerChainSim.Experiments.Scenario.Keys;
 /// </summary>
 internal static class FaultKeys
 {
-    /// <summary>The fields that have no default. The default of <c>on</c> depends on the kind of fault.</summary>
+    /// <summary>
+    /// The fields that are documented without a default. The default of <c>on</c> depends on the kind of fault.
+    /// </summary>
     private static readonly ImmutableArray<string> WithoutDefault = ["kind", "on", "nodes"];
 
+    /// <summary>The link between each field and its property of <see cref="FaultSpec"/>.</summary>
+    /// <remarks>Reflection reads the defaults from a sample fault, whose kind is only a placeholder.</remarks>
     public static ImmutableArray<Setting> Settings { get; } =
         Setting.Discover(new FaultSpec { Kind = CrashedReplica.Entry, Select = new() });
 
+    /// <summary>The fields as scenario keys, such as <c>faults.kind</c>.</summary>
     public static ImmutableArray<ScenarioKey> All { get; } =
     [
         .. Settings.Select(setting => setting.Key).Select(key => key with

@@ -10,9 +10,10 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// solution, or with which no data is traded.
 /// </summary>
 /// <remarks>
-/// In the submission game, a device sells one data item to a server. In the payment game, the leader may play a
-/// zero-determinant strategy, which enforces a linear relation between both payoffs; chi is the slope of that relation
-/// and phi its scale.
+/// In the submission game, a device sells one data item (a datum) to a server, which may leak it. The device names a
+/// value for the item and the server offers a payment. In the payment game, the player called the leader may use a
+/// zero-determinant strategy. It enforces a linear relation between both players' payoffs; chi is the slope of that
+/// relation and phi its scale.
 /// </remarks>
 internal sealed class CrowdsensingRules(
     ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
@@ -28,14 +29,19 @@ internal sealed class CrowdsensingRules(
 
     private CrowdsensingOptions Market => Settings.Schemes.Crowdsensing;
 
+    /// <summary>Whether the scenario runs or compares the crowdsensing scheme.</summary>
     private bool IsUsed => Settings.NamedSchemes.Contains(CrowdsensingFl.Entry.Name);
 
     public override void Check()
     {
+        // Objection returns the parameter (chi or phi) that is invalid for the default payoffs, or null.
+        // Demand reports an error for the key unless the condition holds; its last arguments are the related keys.
         if (Market.Settlement.Leader == LeaderPolicy.ZeroDeterminant
-            && Market.Settlement.ZeroDeterminant.Objection(new()) is var (name, allowed))
+            && Market.Settlement.ZeroDeterminant.Objection(game: new()) is var (parameter, allowed))
         {
-            Demand(false, $"payment-game.{name}", "no zero-determinant strategy", allowed, Chi, Phi, Leader);
+            Demand(
+                holds: false, key: $"payment-game.{parameter}", problem: "no zero-determinant strategy", allowed,
+                Chi, Phi, Leader);
         }
 
         CheckSubmissionGame(Market.Submission);
@@ -44,6 +50,7 @@ internal sealed class CrowdsensingRules(
             WarnIfAllOffersAreDeclined();
         }
 
+        // HaveFailed is true if the key's value is invalid and has been reported already.
         if (IsUsed && !HaveFailed("incentive") && Settings.Incentive != NoIncentive.Entry.Name)
         {
             WarnForCrowdsensing(
@@ -56,7 +63,7 @@ internal sealed class CrowdsensingRules(
 
     private void CheckSubmissionGame(DataSubmissionOptions datum)
     {
-        // The paper's closed-form solution exists only for these parameters.
+        // The closed-form solution that Hu et al. 2021 published exists only for these parameters.
         var isDefined = datum.LossPerValue > 1 && datum.ValueWeight > 0;
         Demand(
             isDefined || Market.Solution != SubmissionSolution.Published,
@@ -65,7 +72,8 @@ internal sealed class CrowdsensingRules(
             allowed: $"{Loss} above 1 and {Weight} above 0, or {Solution}: exact",
             Solution, Loss, Weight, MaxValue);
 
-        // An item is worth most at full privacy leakage. Devices may ask for more than even that.
+        // An item is worth most to a server that leaks it fully. If a device's loss from leakage is at most 1 per unit
+        // of value, it asks for the maximum value. If that is no less than the item's worth, no server makes an offer.
         var worth = (datum with { PrivacyLeakage = 1 }).Worth;
         var asksForMaximum = datum.LossPerValue <= 1 && Market.Solution == SubmissionSolution.Exact;
         if (IsUsed && asksForMaximum && worth <= datum.MaxValue && !HaveFailed(Solution, Loss, Weight, MaxValue))

@@ -20,6 +20,7 @@ internal sealed class DependentDefaults
     private const string HotSpotDistanceMin = "network.hot-spot-distance-min";
     private const string HotSpotDistanceMax = "network.hot-spot-distance-max";
 
+    /// <summary>The adjusted values by key, in SI units.</summary>
     private readonly Dictionary<string, double> _changed = [];
     private readonly ResolvedScenario _scenario;
 
@@ -31,6 +32,8 @@ internal sealed class DependentDefaults
         FitDeviation("backbone");
         FitDeviation("d2d");
         FitHotSpot(scenario.Settings.World.Placement.Kind == PlacementKind.HotSpot);
+
+        // Generate enough training samples for all devices and validation sets, unless that exceeds the limit.
         var learning = scenario.Settings.World.Learning;
         if (learning.Data == ImageOrigin.Generated && learning.Mode == LearningMode.Real
             && ScenarioWork.SamplesNeeded(scenario.Settings.World) is var needed
@@ -41,8 +44,8 @@ internal sealed class DependentDefaults
     }
 
     /// <summary>
-    /// The keys whose defaults depend on other keys or on the environment, and the keys that disable a value of an
-    /// environment.
+    /// The keys that take part in such dependencies: those that this class adjusts, those that an environment sets, and
+    /// those that switch off an environment's value when a scenario sets them (<c>Unless</c>).
     /// </summary>
     public static ImmutableHashSet<string> Keys { get; } =
     [
@@ -63,11 +66,14 @@ internal sealed class DependentDefaults
             : value;
     }
 
-    /// <summary>Moves a default limit to the other limit if the minimum exceeds the maximum.</summary>
+    /// <summary>
+    /// Repairs a minimum that exceeds its maximum: the limit that the user did not set takes the other's value.
+    /// </summary>
     private void FitLimits(string smaller, string larger)
     {
         if (Number(smaller) > Number(larger))
         {
+            // Set ignores a key that the user set, so it is safe to try both.
             Set(smaller, Number(larger));
             Set(larger, Number(smaller));
         }
@@ -85,31 +91,38 @@ internal sealed class DependentDefaults
             Set(deviation, Number(mean) / 2);
         }
 
+        // The deviation is still too large only if the user set it, so that Set left it unchanged.
         if (Number(mean) > 0 && Number(deviation) > ScenarioRules.MaxDeviationRatio * Number(mean))
         {
             Set(mean, Number(deviation) * 2);
         }
     }
 
-    /// <summary>Shrinks the minimum distance and the hot spot until they fit into the cell.</summary>
+    /// <summary>
+    /// Shrinks the hot spot, and the minimum distance of a device from its base station, until they fit into the cell.
+    /// </summary>
+    /// <param name="isUsed">Whether devices are placed in a hot spot.</param>
     private void FitHotSpot(bool isUsed)
     {
-        var cell = Number(CellRadius);
+        // HotSpotDistanceMin and HotSpotDistanceMax limit the distance of the disc's centre from the base station.
+        var cellRadius = Number(CellRadius);
         var hotSpotIsInvalid = isUsed
-            && (Number(HotSpotDistanceMax) + Number(HotSpotRadius) > cell
+            && (Number(HotSpotDistanceMax) + Number(HotSpotRadius) > cellRadius
                 || Number(HotSpotDistanceMin) > Number(HotSpotDistanceMax));
-        if (Number(MinDistance) > cell || hotSpotIsInvalid)
+        if (Number(MinDistance) > cellRadius || hotSpotIsInvalid)
         {
-            Set(MinDistance, Math.Min(Number(MinDistance), cell / 2));
+            // The fractions 1/2 and 1/4 leave a margin, so that there is room to place the disc.
+            Set(MinDistance, Math.Min(Number(MinDistance), cellRadius / 2));
             if (isUsed)
             {
-                Set(HotSpotRadius, Math.Min(Number(HotSpotRadius), (cell - Number(MinDistance)) / 4));
-                Set(HotSpotDistanceMax, Math.Min(Number(HotSpotDistanceMax), cell - Number(HotSpotRadius)));
+                Set(HotSpotRadius, Math.Min(Number(HotSpotRadius), (cellRadius - Number(MinDistance)) / 4));
+                Set(HotSpotDistanceMax, Math.Min(Number(HotSpotDistanceMax), cellRadius - Number(HotSpotRadius)));
                 Set(HotSpotDistanceMin, Math.Min(Number(HotSpotDistanceMin), Number(HotSpotDistanceMax)));
             }
         }
     }
 
+    /// <summary>Returns the current value of a key, including any adjustment so far.</summary>
     private double Number(string key) =>
         _changed.TryGetValue(key, out var number) ? number : _scenario[key].Value.Number;
 

@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>The fields of one item of the list <c>faults</c>, as far as they could be read.</summary>
 /// <param name="path">The item's position in the list, such as <c>faults[0]</c>.</param>
+/// <param name="origin">The item's source location.</param>
 internal sealed class FaultFields(string path, ValueOrigin origin)
 {
     public string Path { get; } = path;
@@ -14,7 +15,7 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
 
     public ValueOrigin Origin { get; } = origin;
 
-    /// <summary>Values by field.</summary>
+    /// <summary>The values of the valid fields, by field name.</summary>
     public Dictionary<string, ScenarioValue> Values { get; } = [];
 
     /// <summary>The source locations of all written fields, including the invalid ones.</summary>
@@ -28,7 +29,8 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
         : null;
 
     /// <summary>
-    /// The group that the fault affects: the field <c>on</c>, or else the first target of the fault's kind.
+    /// The group that the fault affects, such as devices or links: the field <c>on</c>, or else the first group that
+    /// the fault's kind can affect.
     /// </summary>
     public FaultTarget Target => Values.TryGetValue("on", out var on)
         ? Enum.GetValues<FaultTarget>().First(target => FaultKeys.Word(target) == on.Text)
@@ -48,6 +50,8 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
     /// <summary>Creates the fault. All fields must be valid.</summary>
     public ScenarioFault ToFault()
     {
+        // Start from the defaults, with a new selection of victims, and assign each written field by reflection.
+        // UsualUnit is the default length of the time unit t.
         var spec = new FaultSpec { Kind = Entry!, On = Target, Select = new() };
         foreach (var setting in FaultKeys.Settings.Where(
             setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path)))
@@ -58,6 +62,7 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
         return new ScenarioFault(Path, spec, Yaml, Origin, Origins.ToImmutableDictionary());
     }
 
+    /// <summary>Formats the fields as <c>{kind: crash, count: 1}</c>. A field's Leaf is its plain name.</summary>
     private string Write(Func<ScenarioKey, ScenarioValue, string> format)
     {
         var pairs = FaultKeys.All

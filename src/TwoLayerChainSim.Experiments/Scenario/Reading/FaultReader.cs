@@ -10,10 +10,15 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser)
 {
     private const int MaxFaults = 1_000;
+
+    /// <summary>The fields that select a fault's victims. An item must have exactly one of them.</summary>
     private static readonly ImmutableArray<string> Selectors = ["count", "fraction", "nodes"];
+
+    // An item limits its duration by simulated times or by episodes, but not by both.
     private static readonly ImmutableArray<string> Times = ["start", "stop"];
     private static readonly ImmutableArray<string> Episodes = ["from-episode", "to-episode"];
 
+    /// <summary>The names of the faults read so far, with their source locations.</summary>
     private readonly Dictionary<string, ValueOrigin> _names = [];
 
     /// <summary>
@@ -42,7 +47,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         var fields = new FaultFields(path, item.Origin);
         if (item is not SectionNode section)
         {
-            ReportError(fields, item.Origin, "", $"found {item.Quoted}", allowed);
+            ReportError(fields, item.Origin, field: "", $"found {item.Quoted}", allowed);
             return fields;
         }
 
@@ -60,6 +65,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
 
     private void ReadField(FaultFields fields, TextNode name, ScenarioNode node)
     {
+        // Accept the former name of a renamed field, with a warning.
         if (RenamedWords.Find(name.Value, known => FaultKeys.Find(known) is not null) is { } renamed)
         {
             diagnostics.WarnRenamed(name.Origin, fields.Path, renamed);
@@ -70,11 +76,12 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         if (FaultKeys.Find(name.Value) is not { } field)
         {
             ReportError(
-                fields, name.Origin, fieldSuffix, "unknown key", null,
+                fields, name.Origin, fieldSuffix, "unknown key", allowed: null,
                 Suggestion.FindClosest(name.Value, FaultKeys.All.Select(known => known.Leaf)));
         }
         else if (fields.Origins.TryGetValue(field.Leaf, out var first))
         {
+            // A value from the command line has no line number.
             ReportError(fields, name.Origin, fieldSuffix, first.Line > 0
                 ? $"duplicate key, first at {first}"
                 : "duplicate key");
@@ -107,7 +114,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         if (!fields.Origins.ContainsKey("kind"))
         {
             ReportError(
-                fields, fields.Origin, "", "without kind",
+                fields, fields.Origin, field: "", "without kind",
                 string.Join(", ", MisbehaviourCatalog.Entries.Select(entry => entry.Name)));
         }
         else if (fields.Entry is { } entry)
@@ -128,6 +135,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
                 "times or episodes, not both");
         }
 
+        // A fault must not end before it begins. The message gives the allowed ends as "from <beginning> on".
         foreach (var (first, last) in ((string, string)[])[("start", "stop"), ("from-episode", "to-episode")])
         {
             if (fields.Values.TryGetValue(first, out var from) && fields.Values.TryGetValue(last, out var to)
@@ -145,6 +153,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
     /// </summary>
     private void CheckParameters(FaultFields fields, MisbehaviourEntry entry)
     {
+        // Go through the parameters of all kinds, in order to also find those that this kind does not accept.
         foreach (var parameter in MisbehaviourCatalog.Entries.SelectMany(other => other.Needs.Concat(other.Takes))
             .Distinct())
         {
@@ -159,7 +168,8 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
             else if (!isGiven && entry.Needs.Contains(parameter))
             {
                 ReportError(
-                    fields, fields.Origin, "", $"{entry.Name} needs {parameter}", FaultKeys.Find(parameter)!.Allowed);
+                    fields, fields.Origin, field: "", $"{entry.Name} needs {parameter}",
+                    FaultKeys.Find(parameter)!.Allowed);
             }
         }
 
@@ -173,6 +183,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         else if (fields.Target == FaultTarget.Links
             && Selectors.FirstOrDefault(name => name != "fraction" && fields.Origins.ContainsKey(name)) is { } selector)
         {
+            // Links are not numbered like nodes, so only a fraction can select them.
             ReportError(
                 fields, fields.Origins[selector], $".{selector}", "links have no numbers",
                 "fraction; or on: validators, mec-nodes, devices");
@@ -193,8 +204,8 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
                 name = FormattableString.Invariant($"{entry.Name}-{number}");
             }
 
-            fields.Values["name"] =
-                parser.Parse(FaultKeys.Find("name")!, new TextNode(name, true, fields.Origin), folder: null)!;
+            var nameNode = new TextNode(name, IsPlain: true, fields.Origin);
+            fields.Values["name"] = parser.Parse(FaultKeys.Find("name")!, nameNode, folder: null)!;
         }
 
         if (fields.Values.TryGetValue("name", out var named) && !_names.TryAdd(named.Text, fields.Origin))
@@ -206,6 +217,9 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         }
     }
 
+    /// <summary>Reports an error and marks the item as invalid.</summary>
+    /// <param name="field">The faulty field with a leading dot, such as <c>.on</c>; empty for the whole item.</param>
+    /// <param name="allowed">A description of the valid values.</param>
     private void ReportError(
         FaultFields fields, ValueOrigin origin, string field, string problem, string? allowed = null,
         string? suggestion = null)

@@ -9,12 +9,13 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
     : Rules(scenario, failed, diagnostics)
 {
     /// <summary>
-    /// Reports faults that name missing nodes, and warns of faults that begin after the last episode.
+    /// Reports faults that name nodes that do not exist, and warns of faults that begin after the last episode.
     /// </summary>
     public override void Check()
     {
         foreach (var fault in Settings.Faults)
         {
+            // The node counts are known only if none of these keys has an invalid value.
             if (!HaveFailed("network.mec-nodes", "network.devices-per-mec", "gmuc.shards", "gmuc.shard-mec-nodes"))
             {
                 CheckCandidates(fault);
@@ -24,19 +25,22 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
         }
     }
 
+    /// <summary>Checks the count and the node numbers of a fault against the nodes that could be its victims.</summary>
     private void CheckCandidates(ScenarioFault fault)
     {
         var (candidates, population) = CountCandidates(fault.Spec.On);
-        var select = fault.Spec.Select;
-        if (select.Count > candidates)
+        var selection = fault.Spec.Select;
+
+        // Each error gives the problem, such as "found 9 of 4 MEC nodes", and then the allowed values.
+        if (selection.Count > candidates)
         {
             Diagnostics.Error(
                 fault.GetOrigin("count"), $"{fault.Path}.count",
-                FormattableString.Invariant($"found {select.Count} of {candidates} {population}"),
+                FormattableString.Invariant($"found {selection.Count} of {candidates} {population}"),
                 FormattableString.Invariant($"a whole number from 0 to {candidates}"));
         }
 
-        foreach (var node in select.Nodes.Where(node => node >= candidates))
+        foreach (var node in selection.Nodes.Where(node => node >= candidates))
         {
             Diagnostics.Error(
                 fault.GetOrigin("nodes"), $"{fault.Path}.nodes",
@@ -46,13 +50,15 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
     }
 
     /// <summary>
-    /// Returns the size of a target's population and its name for messages. For validators, this is the largest
-    /// committee of any scheme.
+    /// Returns the size of a target's population and its name for messages. For validators, the size is that of the
+    /// largest committee of any scheme.
     /// </summary>
     private (int Count, string Population) CountCandidates(FaultTarget target)
     {
         var world = Settings.World;
         var devices = world.Tasks * world.CellsPerTask * world.DevicesPerMec;
+
+        // A committee consists of MEC nodes, of one cell's devices and their MEC node, or of all devices.
         var largestCommittee = Math.Max(Math.Max(world.MecNodes, world.DevicesPerMec + 1), devices);
         return GetPopulation(target) switch
         {
@@ -65,6 +71,7 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
 
     private void CheckEpisodes(ScenarioFault fault)
     {
+        // The command compare measures delays in runs with their own number of episodes.
         var episodes = Math.Max(Settings.Episodes, Settings.Compare.DelayEpisodes);
         if (fault.Spec.FirstEpisode > episodes)
         {
@@ -76,7 +83,8 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
     }
 
     /// <summary>
-    /// Returns the population that a fault target draws from, such as all devices for the malicious ones.
+    /// Returns the population to which a fault's target belongs. For example, malicious devices belong to the devices,
+    /// and leaders to the validators.
     /// </summary>
     internal static FaultTarget GetPopulation(FaultTarget target) => target switch
     {

@@ -29,9 +29,11 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     {
         foreach (var (key, value, origin) in values.Where(value => value.Origin != ValueOrigin.Default))
         {
+            // Turn the value back into a node. Only Parse, the full YAML parser, removes the quotes of a text.
             var node = value.Yaml.StartsWith('"')
                 ? YamlTree.Parse(value.Yaml, origin.Source, isFile: false, diagnostics)
                 : YamlTree.ParseValue(value.Yaml, origin.Source, diagnostics, key.Path);
+
             // Paths and variants depend on the folder of their file, so they are not parsed again.
             var known = key.Kind is KeyKind.File or KeyKind.Folder or KeyKind.Variants ? value : null;
             var folder = value.Folder.Length > 0 ? value.Folder : null;
@@ -51,7 +53,11 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
     }
 
-    /// <summary>Gives the keys that came after a stored config.yaml the values with which its revision ran.</summary>
+    /// <summary>
+    /// Binds the keys that a stored config.yaml lacks because they were added later. Each gets its <c>Before</c> value,
+    /// which reproduces the behaviour from before the key existed.
+    /// </summary>
+    /// <param name="revision">The revision of the simulation model that wrote the file.</param>
     public void BindFormerValues(int revision, string file)
     {
         foreach (var (index, key) in table.Keys.Index())
@@ -64,6 +70,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
     }
 
+    /// <summary>Binds all keys of a YAML document.</summary>
+    /// <param name="folder">The folder to which paths in the document are relative.</param>
     public void BindDocument(SectionNode root, string folder)
     {
         var seen = new Dictionary<string, ValueOrigin>();
@@ -74,6 +82,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
                 return;
             }
 
+            // An entry is a section under its current or former name, or else a single key.
             if (table.Sections.Contains(key.Value) || (value is SectionNode && RenamedWords.WasSection(key.Value)))
             {
                 CheckUnique(key.Value, key, seen);
@@ -94,7 +103,9 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// <summary>Translates values of an old config.yaml whose meaning has changed since, with a warning.</summary>
     private void TranslateOldValues()
     {
-        foreach (var (key, old, now, newerKey) in RenamedWords.Refined)
+        // The list oldValue once meant what newValue means now. newerKey was added together with that change, so a
+        // file without it has the old meaning.
+        foreach (var (key, oldValue, newValue, newerKey) in RenamedWords.Refined)
         {
             var index = table.IndexOf(key);
             if (index < 0 || _written[index] is not { Node: ListNode list } written)
@@ -104,12 +115,12 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 
             var isOldFile = _written[table.IndexOf(newerKey)] is null;
             var text = $"[{string.Join(", ", list.Items.OfType<TextNode>().Select(item => item.Value))}]";
-            if (isOldFile && text == old)
+            if (isOldFile && text == oldValue)
             {
                 diagnostics.Add(
-                    new(Severity.Warning, written.Origin, key, $"{old} of an earlier version is {now} now"));
+                    new(Severity.Warning, written.Origin, key, $"{oldValue} of an earlier version is {newValue} now"));
                 _written[index] =
-                    written with { Node = YamlTree.ParseValue(now, written.Origin.Source, diagnostics, key)! };
+                    written with { Node = YamlTree.ParseValue(newValue, written.Origin.Source, diagnostics, key)! };
             }
         }
     }
@@ -123,7 +134,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         {
             if (YamlTree.ParseValue(value, option, diagnostics, path) is { } node)
             {
-                Bind(path, new TextNode(path, true, new(option)), node, seen, folder: null);
+                Bind(path, new TextNode(path, IsPlain: true, new ValueOrigin(option)), node, seen, folder: null);
             }
         }
     }
@@ -162,7 +173,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         var index = table.IndexOf(path);
         if (index < 0)
         {
-            diagnostics.Error(key.Origin, TextNode.Printable(path), "unknown key", null, SuggestKey(path));
+            diagnostics.Error(key.Origin, TextNode.Printable(path), "unknown key", allowed: null, SuggestKey(path));
         }
         else if (CheckUnique(path, key, seen))
         {

@@ -21,6 +21,8 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
             || MissingValues.Contains(name))
         {
             var misreading = MissingValues.Contains(name) ? "a missing value" : "a number";
+
+            // "scenario" is the name of the CSV column that holds the study's name.
             Warn("name", $"found '{name}', which pandas, R and spreadsheets take for {misreading} "
                 + "in the column scenario of the tables; write another name");
         }
@@ -31,11 +33,13 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
     /// </summary>
     private void WarnOfOldNames()
     {
+        // This key is still accepted for old files. Its default is "auto".
         if (GetYaml("consensus.fidelity") != "auto")
         {
             Warn("consensus.fidelity", "has no effect: every message is simulated");
         }
 
+        // The values of these keys name other keys. The Holder is the key whose value is the Text.
         IEnumerable<(string Holder, string Text)> texts =
         [
             .. Settings.Sweep.Axes.Select(text => ("sweep.axes", text)),
@@ -45,6 +49,7 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
         ];
         foreach (var (holder, text) in texts)
         {
+            // A text has the form "key=values", or "key1+key2=values" for keys that change together.
             foreach (var key in text.Split('=')[0].Split('+', StringSplitOptions.TrimEntries))
             {
                 if (RenamedWords.Find(key, ScenarioKeys.IsKey) is { } renamed)

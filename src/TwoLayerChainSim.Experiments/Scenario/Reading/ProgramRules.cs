@@ -2,7 +2,9 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>Rules of a program that trains in place of the built-in model.</summary>
+/// <summary>
+/// The validation rules for a scenario in which a user's program trains in place of the built-in model.
+/// </summary>
 internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
@@ -12,11 +14,10 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
     private static readonly string[] WithoutEffect =
     [
         "learning.model", "learning.hidden-units", "learning.learning-rate", "learning.batch-size",
-        "learning.local-epochs",
-        "learning.proximal",
+        "learning.local-epochs", "learning.proximal",
     ];
 
-    private readonly ScenarioDiagnostic[] _ignoredKeys = [.. WarnOfIgnoredKeys(scenario)];
+    private readonly ScenarioDiagnostic[] _ignoredKeyWarnings = [.. WarnOfIgnoredKeys(scenario)];
 
     /// <summary>Returns a warning for each training key that a user set although a program does the training.</summary>
     public static IEnumerable<ScenarioDiagnostic> WarnOfIgnoredKeys(ResolvedScenario scenario)
@@ -26,7 +27,8 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
             return [];
         }
 
-        // In a result's config.yaml, the tool wrote every key.
+        // A result's config.yaml lists every key, so a key in it is no sign that the user set it. Only values from a
+        // file have a line number, so keys from the command line still get a warning.
         var listsEveryKey = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.MaxHandwrittenKeys;
         return
             from key in WithoutEffect
@@ -39,9 +41,11 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
     public override void Check()
     {
         var learning = Settings.World.Learning;
+
+        // If the data is to come from a program, the scenario must name a program.
         Demand(
-            learning.Data != ImageOrigin.Program || !learning.Program.IsNone, Program,
-            "learning.data is program", "the program that has the data", "learning.data");
-        Array.ForEach(_ignoredKeys, Diagnostics.Add);
+            holds: learning.Data != ImageOrigin.Program || !learning.Program.IsNone, key: Program,
+            problem: "learning.data is program", allowed: "the program that has the data", others: "learning.data");
+        Array.ForEach(_ignoredKeyWarnings, Diagnostics.Add);
     }
 }

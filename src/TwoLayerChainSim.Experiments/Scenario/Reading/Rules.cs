@@ -34,6 +34,7 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
     protected ScenarioDiagnostic CreateWarning(string key, string problem) =>
         new(Severity.Warning, Origin(key), key, problem);
 
+    /// <summary>Returns the source location of a key's value.</summary>
     protected ValueOrigin Origin(string key) => scenario[key].Origin;
 
     protected void Warn(string key, string problem, ValueOrigin origin) =>
@@ -42,6 +43,7 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
     /// <summary>Returns whether any of the keys has an invalid value.</summary>
     protected bool HaveFailed(params IEnumerable<string> keys) => failed.Overlaps(keys);
 
+    /// <summary>Returns whether the user set the key, in a file or on the command line.</summary>
     protected bool IsWritten(string key) => scenario[key].Origin != ValueOrigin.Default;
 
     /// <summary>Returns the numeric value of a key in SI units.</summary>

@@ -11,8 +11,9 @@ internal sealed class ScenarioDefaults
     private const string EnvironmentKey = "environment";
 
     /// <summary>
-    /// The maximum number of keys expected in a handwritten file. A file with more keys and no environment is a
-    /// config.yaml of the first release, which needs that release's values for newer keys.
+    /// The maximum number of keys expected in a handwritten file. A file with more keys and without the key
+    /// <c>environment</c> is taken to be a config.yaml that the first release wrote. The keys that it lacks were added
+    /// later, and get the values that reproduce that release's results.
     /// </summary>
     private const int MaxHandwrittenKeys = 200;
 
@@ -27,6 +28,7 @@ internal sealed class ScenarioDefaults
         _table = table;
         _written = written;
 
+        // The default environment is that of the paper, Feng et al. 2022.
         _isOfFirstRelease =
             GetWrittenText(EnvironmentKey) is null && written.Count(value => value is not null) > MaxHandwrittenKeys;
         _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == GetWrittenText(EnvironmentKey))
@@ -34,7 +36,8 @@ internal sealed class ScenarioDefaults
     }
 
     /// <summary>
-    /// Returns the environment's value for a key; null if it has none, or if a written key disables it.
+    /// Returns the environment's value for a key. It is null if the environment has none, or if the scenario sets one
+    /// of the keys that describe the same property in another way (<c>Unless</c>).
     /// </summary>
     public EnvironmentValue? FindEnvironmentValue(ScenarioKey key)
     {
@@ -50,11 +53,15 @@ internal sealed class ScenarioDefaults
             return _environment.Name;
         }
 
+        // key.Before is the value that gives the behaviour from before the key was added.
         var replacement = _isOfFirstRelease ? key.Before : FindEnvironmentValue(key)?.Value;
         return replacement ?? key.Default;
     }
 
-    /// <summary>Returns the written text of a key: empty for a list or mapping, null if the key is not set.</summary>
+    /// <summary>
+    /// Returns the text that the scenario gives for a key; null if the key is not set. The text is empty if the value
+    /// is a list or a mapping.
+    /// </summary>
     private string? GetWrittenText(string key) => _written[_table.IndexOf(key)]?.Node switch
     {
         null => null,

@@ -9,18 +9,24 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 internal static class ScenarioResolver
 {
     /// <summary>
-    /// The cache of parsed defaults. It saves time, because a study resolves a scenario for each of its points.
+    /// The cache of parsed defaults. It saves time, because a study resolves a scenario for each of its points. The
+    /// cache key includes the length of the time unit <c>t</c>, in which a default may be written.
     /// </summary>
     private static readonly ConcurrentDictionary<(string Path, KeyKind Kind, string Text,
         double TimeUnit), ScenarioValue> Defaults = new();
 
     /// <summary>Returns the complete scenario with its warnings, or all errors.</summary>
-    /// <param name="written">The written value of each key, in table order; null for a key that is not set.</param>
+    /// <param name="written">
+    /// The value that the user wrote for each key, in the order of <see cref="ScenarioKeys.All"/>; null for a key that
+    /// is not set.
+    /// </param>
     public static ScenarioReadResult Resolve(IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics)
     {
         var failed = new HashSet<string>();
         var defaults = new ScenarioDefaults(ScenarioKeys.Table, written);
         var scenario = new ResolvedScenario(ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults));
+
+        // Adjust the defaults that conflict with the user's values, and then check the rules across keys.
         scenario = failed.Count == 0 ? DependentDefaults.Apply(scenario) : scenario;
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();
@@ -44,6 +50,7 @@ internal static class ScenarioResolver
         var values = ImmutableArray.CreateBuilder<ResolvedValue>(keys.Length);
         foreach (var (key, given) in keys.Zip(written))
         {
+            // Known is a value that an earlier pass has parsed already.
             var value = given is null ? null : given.Known ?? parser.Parse(key, given.Node, given.Folder);
             if (given is not null && value is null)
             {
@@ -56,7 +63,8 @@ internal static class ScenarioResolver
                 Environment = given is null ? defaults?.FindEnvironmentValue(key) : null,
             });
 
-            // Later keys need these two values in order to be parsed.
+            // The keys after these two need them: time-unit to convert delays in t, and input-files to check the hashes
+            // of files.
             if (key.Path == "time-unit")
             {
                 parser.TimeUnitSeconds = value.Number;

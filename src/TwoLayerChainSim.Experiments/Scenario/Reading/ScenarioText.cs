@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// </summary>
 internal static class ScenarioText
 {
-    /// <summary>Largest scenario file in bytes.</summary>
+    /// <summary>The size of the largest scenario file in bytes: 16 MiB.</summary>
     public const int SizeLimit = 16 << 20;
 
     private static readonly UTF8Encoding StrictUtf8 =
@@ -16,21 +16,24 @@ internal static class ScenarioText
     /// <summary>
     /// Returns the text of a file, or of the built-in scenario or game of this name; null after an error was reported.
     /// </summary>
+    /// <param name="isGame">Whether the file describes an incentive game, for the command <c>game</c>.</param>
     public static string? LoadOrShipped(string file, bool isGame, DiagnosticList diagnostics)
     {
         var localCopy = $"{file}.yaml";
         if (ShippedScenario.Find(file, isGame) is not { } shipped)
         {
+            // The name is not built in. If the file is missing too, suggest it with ".yaml" or a similar built-in name.
             return Load(
                 file, diagnostics, File.Exists(localCopy) ? localCopy : ShippedScenario.FindClosestName(file, isGame));
         }
 
-        // A changed local copy must not be silently replaced by the built-in scenario.
+        // A changed local copy must not be silently replaced by the built-in scenario. An unchanged copy has either the
+        // built-in text or that text adapted to the copy's name.
         if (File.Exists(localCopy) && Load(localCopy, new DiagnosticList()) is var text
             && text != shipped.Text && text != shipped.CopyNamed(file))
         {
             diagnostics.Error(
-                new(file), "", "is a built-in name, but this folder has a file that differs from it",
+                new ValueOrigin(file), key: "", "is a built-in name, but this folder has a file that differs from it",
                 suggestion: localCopy);
             return null;
         }
@@ -46,19 +49,19 @@ internal static class ScenarioText
         try
         {
             using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-            var buffer = new byte[SizeLimit + 1];
+            var buffer = new byte[SizeLimit + 1]; // The extra byte reveals a file that is too large.
             var length = stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
             return Decode(buffer.AsSpan(0, length), origin, diagnostics);
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            diagnostics.Error(origin, "", "no such file", suggestion: suggestion);
+            diagnostics.Error(origin, key: "", "no such file", suggestion: suggestion);
         }
         catch (Exception e)
             when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
             diagnostics.Error(
-                origin, "", Directory.Exists(file) ? "is a folder, not a file" : $"cannot be read: {e.Message}");
+                origin, key: "", Directory.Exists(file) ? "is a folder, not a file" : $"cannot be read: {e.Message}");
         }
 
         return null;
@@ -87,10 +90,11 @@ internal static class ScenarioText
             }
         }
 
-        diagnostics.Error(origin, "", problem);
+        diagnostics.Error(origin, key: "", problem);
         return null;
     }
 
+    /// <summary>Detects UTF-16 by its byte order mark, or by the zero byte of a first ASCII character.</summary>
     private static bool IsUtf16(ReadOnlySpan<byte> bytes) =>
         bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] or [0, not 0, ..] or [not 0, 0, ..];
 }

@@ -8,10 +8,10 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// </summary>
 internal static class ScenarioWork
 {
-    private const int PixelsPerSample = 784;
-    private const int BytesPerValue = 4;
+    private const int PixelsPerSample = 784; // An image of 28 × 28 pixels, as in MNIST.
+    private const int BytesPerValue = 4; // A pixel or a model parameter is a float.
 
-    /// <summary>The largest training set that is generated.</summary>
+    /// <summary>The largest number of samples in a generated training set.</summary>
     public const double MaxGeneratedSamples = 1e6;
 
     /// <summary>
@@ -19,10 +19,11 @@ internal static class ScenarioWork
     /// </summary>
     private const int ModelsPerDevice = 3;
 
-    /// <summary>
-    /// Returns the processor cycles that an average device trains per episode, at 6 operations for each multiply-add of
-    /// a sample.
-    /// </summary>
+    /// <summary>Returns the processor cycles that an average device spends on training in one episode.</summary>
+    /// <remarks>
+    /// <c>OperationCount</c> is the number of multiply-adds in a forward pass of one sample. Training takes 6
+    /// operations for each: 2 in the forward pass and 4 in the backward pass.
+    /// </remarks>
     public static double TrainingCycles(WorldOptions world) => 6.0 * world.Learning.SizeOfModel().OperationCount
         * world.Learning.SamplesPerDevice * world.Learning.Passes * world.Devices.CyclesPerOperation;
 
@@ -31,6 +32,7 @@ internal static class ScenarioWork
     /// </summary>
     public static double SamplesNeeded(WorldOptions world)
     {
+        // If several tasks share the MEC nodes, each task has its own devices in each of its cells.
         var devices =
             (double)world.DevicesPerMec * (world.Load.Tasks > 0 ? world.Tasks * world.CellsPerTask : world.MecNodes);
         return (devices * world.Learning.SamplesPerDevice)
@@ -45,7 +47,9 @@ internal static class ScenarioWork
         var samples = learning.Data == ImageOrigin.Generated
             ? (double)learning.TrainSamples + learning.TestSamples
             : 0;
-        var trained = learning.ProgramFacts?.ParameterCount ?? learning.CreateModel().ParameterCount;
-        return BytesPerValue * ((samples * PixelsPerSample) + ((double)ModelsPerDevice * devices * trained));
+
+        // A user's training program reports its own model size.
+        var parameters = learning.ProgramFacts?.ParameterCount ?? learning.CreateModel().ParameterCount;
+        return BytesPerValue * ((samples * PixelsPerSample) + ((double)ModelsPerDevice * devices * parameters));
     }
 }

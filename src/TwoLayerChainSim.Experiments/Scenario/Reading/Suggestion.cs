@@ -9,6 +9,7 @@ internal static class Suggestion
     /// <param name="known">Words that exist, in order of preference.</param>
     public static string? FindClosest(string word, IEnumerable<string> known)
     {
+        // The distance takes quadratic time, so very long texts get no hint.
         if (word.Length is 0 or > 100)
         {
             return null;
@@ -28,6 +29,7 @@ internal static class Suggestion
     /// </summary>
     public static int Distance(string a, string b)
     {
+        // cost[i, j] is the distance between the first i characters of a and the first j characters of b.
         var cost = new int[a.Length + 1, b.Length + 1];
         for (var i = 0; i <= a.Length; i++)
         {
@@ -41,6 +43,8 @@ internal static class Suggestion
                         Math.Min(cost[i - 1, j], cost[i, j - 1]) + 1,
                         cost[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1)),
                 };
+
+                // If the last two characters are swapped, one edit is enough for both.
                 if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
                 {
                     cost[i, j] = Math.Min(cost[i, j], cost[i - 2, j - 2] + 1);

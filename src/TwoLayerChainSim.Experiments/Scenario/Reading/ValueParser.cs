@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// <summary>
 /// The parser that converts the YAML node of a key to a validated value, or reports why it is invalid.
 /// </summary>
-/// <remarks>Adding 0.0 to a parsed number turns -0 into 0.</remarks>
+/// <remarks>The parser adds 0.0 to each parsed number, which turns -0 into 0.</remarks>
 internal sealed partial class ValueParser(DiagnosticList diagnostics)
 {
     private const int ListLimit = 1_000;
@@ -47,6 +47,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             KeyKind.Quantity => ParseQuantity(key, text),
             KeyKind.Number => ParseNumber(key, text, isWhole: false),
             KeyKind.Whole => ParseNumber(key, text, isWhole: true),
+            // Unset is the word that the key accepts in place of a number, such as "all".
             KeyKind.WholeOrWord =>
                 text.Value == key.Unset ? CreateWord(key.Unset) : ParseNumber(key, text, isWhole: true),
             KeyKind.Boolean => ParseBoolean(key, text),
@@ -82,7 +83,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
                 meant is null ? null : $"{number} {meant}");
         }
 
-        // Convert from the text that config.yaml will contain, so that reading that file gives the same bits.
+        // Normalise the number to the text that config.yaml will contain, and convert that text to SI units. Reading
+        // config.yaml then gives exactly the same double.
         var written = NumberText.FormatShortest(double.Parse(number, CultureInfo.InvariantCulture) + 0.0);
         var value = unit.ToSi(written, TimeUnitSeconds) + 0.0;
         if (value < ParseQuantityBound(key, key.Minimum) || value > ParseQuantityBound(key, key.Maximum))
@@ -126,9 +128,9 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseBoolean(ScenarioKey key, TextNode node) => node.Value switch
     {
-        "true" or "True" or "TRUE" => new("true", "true", 1, []),
-        "false" or "False" or "FALSE" => new("false", "false", 0, []),
-        _ => Reject(key, node, null, node.Value.ToUpperInvariant() switch
+        "true" or "True" or "TRUE" => new(Yaml: "true", Text: "true", Number: 1, Items: []),
+        "false" or "False" or "FALSE" => new(Yaml: "false", Text: "false", Number: 0, Items: []),
+        _ => Reject(key, node, reason: null, suggestion: node.Value.ToUpperInvariant() switch
         {
             "YES" or "ON" or "Y" or "1" or "TRUE" => "true",
             "NO" or "OFF" or "N" or "0" or "FALSE" => "false",
@@ -143,6 +145,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return CreateWord(node.Value);
         }
 
+        // Accept the former name of a choice, unless that name also implied another field (Adds). key.Objection gives
+        // the key's own reason against a word, if it has one.
         if (RenamedWords.Find(node.Value, key.IsChoice) is not { Adds: "" } renamed)
         {
             return Reject(
@@ -160,6 +164,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseList(ScenarioKey key, ListNode list)
     {
+        // A list may be empty only if its default is empty.
         if (list.Items.Length > ListLimit || (list.Items.IsEmpty && key.Default != "[]"))
         {
             return Reject(key, list, list.Items.Length == 0 ? "empty" : $"more than {ListLimit} items");
@@ -229,6 +234,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         }
 
         var full = Path.GetFullPath(node.Value, Path.GetFullPath(folder ?? "."));
+
+        // A relative path in a scenario file must stay inside that file's folder.
         if (folder is not null && !Path.IsPathRooted(node.Value) && IsOutside(folder, full))
         {
             return Reject(
@@ -244,11 +251,12 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     }
 
     /// <summary>
-    /// Resolves a file and the portable name that results record for it. A file with a recorded hash must match that
-    /// hash, and may also be in a parent folder.
+    /// Finds a file and chooses the name under which results record it. If <c>input-files</c> has a hash for that name,
+    /// the file's content must match it, and the file may also be in a parent folder.
     /// </summary>
     private ScenarioValue? ParseFile(ScenarioKey key, TextNode node, string path, string? folder)
     {
+        // The name must not depend on the machine: a path relative to the scenario, or else the bare file name.
         var name =
             folder is null || Path.IsPathRooted(node.Value) ? Path.GetFileName(path) : node.Value.Replace('\\', '/');
         if (InputFiles.FindHash(name, RecordedFiles) is { } sha256)
@@ -257,6 +265,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
                 ?? InputFiles.Find(folder ?? ".", node.Value, sha256);
             if (found is null && (File.Exists(path) || InputFiles.IsChanged(folder ?? ".", $"{sha256} {node.Value}")))
             {
+                // The file exists with other content. The message tells the user how to accept the changed file.
                 return Reject(
                     key, node, $"its content is not that of {InputFiles.Key}; --set {InputFiles.Key}=[] takes it");
             }
@@ -288,8 +297,9 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private static double ParseNumberBound(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 
-    private static ScenarioValue CreateWord(string text) => new(text, text, 0, []);
+    private static ScenarioValue CreateWord(string text) => new(Yaml: text, Text: text, Number: 0, Items: []);
 
+    /// <summary>Creates a text value whose YAML form is in double quotes.</summary>
     private static ScenarioValue Quoted(string text)
     {
         var escaped = text
@@ -316,6 +326,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     [GeneratedRegex(@"\A" + Character + @"+\z", RegexOptions.CultureInvariant)]
     private static partial Regex Printable();
 
+    /// <summary>Up to 200 printable characters that do not begin like a spreadsheet formula (= + @ -).</summary>
     [GeneratedRegex(@"\A(?![=+@-])" + Character + @"{0,200}\z", RegexOptions.CultureInvariant)]
     private static partial Regex FreeText();
 }

@@ -6,11 +6,14 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// The reader of variants, from a scenario or from <c>--variant</c>. A variant is a named set of key changes that forms
 /// one curve of a comparison.
 /// </summary>
+/// <param name="key">The key whose value is read: <c>compare.variants</c> or <c>compare.what-if</c>.</param>
 internal sealed partial class VariantReader(DiagnosticList diagnostics, ValueParser parser, ScenarioKey key)
 {
     public const string Option = "--variant";
 
     private readonly List<Variant> _variants = [];
+
+    /// <summary>The YAML text <c>"name": {changes}</c> of each variant.</summary>
     private readonly List<string> _yaml = [];
 
     /// <summary>The variants read so far, as the value of their key.</summary>
@@ -25,17 +28,19 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     {
         var diagnostics = new DiagnosticList();
         var origin = new ValueOrigin(Option);
-        var own = scenario[Variant.Key];
+        var existing = scenario[Variant.Key];
         var parser = new ValueParser(diagnostics) { TimeUnitSeconds = scenario["time-unit"].Value.Number };
-        var reader = new VariantReader(diagnostics, parser, own.Key);
+        var reader = new VariantReader(diagnostics, parser, existing.Key);
         foreach (var text in texts)
         {
-            if (own.Value.Variants.FirstOrDefault(variant => variant.Name == text || variant.Id == text) is { } known)
+            var known = existing.Value.Variants.FirstOrDefault(variant => variant.Name == text || variant.Id == text);
+            if (known is not null)
             {
                 reader.Add(new TextNode(known.Name, IsPlain: false, origin), known.Changes);
             }
             else if (NameAndChanges().Match(text) is { Success: true, Groups: var parts })
             {
+                // Split "key=value, key=value" into pairs and bind them like --set options.
                 var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
                 var overrides = ChangeSeparator().Split(parts["changes"].Value.TrimEnd(',', ' '))
                     .Where(pair => pair.Length > 0)
@@ -48,20 +53,21 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             else
             {
                 diagnostics.Error(
-                    origin, "", $"found '{TextNode.Printable(text)}'",
+                    origin, key: "", $"found '{TextNode.Printable(text)}'",
                     $"\"NAME: key=value, key=value\", \"NAME:\" for no change, or a name from {Variant.Key}",
-                    Suggestion.FindClosest(text, own.Value.Variants.Select(variant => variant.Name)));
+                    Suggestion.FindClosest(text, existing.Value.Variants.Select(variant => variant.Name)));
             }
         }
 
         return diagnostics.HasErrors
             ? new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()])
-            : scenario.WithChanges([new ResolvedValue(own.Key, reader.Value, origin)], overrides: []);
+            : scenario.WithChanges([new ResolvedValue(existing.Key, reader.Value, origin)], overrides: []);
     }
 
     /// <summary>Reads a mapping from variant names to key changes; returns null after an error was reported.</summary>
     public ScenarioValue? Read(ScenarioNode node, string? folder)
     {
+        // From the command line, the mapping arrives as a text "{...}", which still has to be parsed as YAML.
         var mapping = node is TextNode { Value: ['{', ..] yaml }
             ? YamlTree.Parse(yaml, node.Origin.Source, isFile: false, diagnostics, key.Path)
             : node;
@@ -94,6 +100,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
     private void Add(TextNode name, ImmutableArray<ResolvedValue> changes)
     {
+        // The problem completes the message "the name '<name>' ...".
         var problem = name.Value switch
         {
             var label when label.Trim().Length == 0 || label.Length > Variant.MaxNameLength =>
@@ -106,17 +113,23 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         if (problem is not null)
         {
             diagnostics.Error(name.Origin, key.Path, $"the name {name.Quoted} {problem}");
+            return;
         }
-        else if (parser.Parse(key with { Kind = KeyKind.Text }, name, null) is { } text)
+
+        // Validate the name like any free text.
+        if (parser.Parse(key with { Kind = KeyKind.Text }, name, folder: null) is { } text)
         {
-            _variants.Add(new(Variant.CreateId(text.Text, _variants), text.Text, changes));
-            _yaml.Add($"{text.Yaml}: {_variants[^1].Settings}");
+            var variant = new Variant(Variant.CreateId(text.Text, _variants), text.Text, changes);
+            _variants.Add(variant);
+            _yaml.Add($"{text.Yaml}: {variant.Settings}");
         }
     }
 
     private ImmutableArray<ResolvedValue> ParseChanges(KeyBinder binder)
     {
         var changes = new List<ResolvedValue>();
+
+        // binder.Written has one entry for each key; it is null if the variant does not set that key.
         foreach (var (changed, written) in ScenarioKeys.All.Zip(binder.Written).Where(pair => pair.Second is not null))
         {
             if (IsStudyWide(changed))
@@ -135,15 +148,16 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
     /// <summary>Returns whether a key applies to the whole study, so that a variant must not change it.</summary>
     /// <remarks>
-    /// Entries of <c>compare.variants</c> share the number and length of their runs. An entry of <c>compare.what-if</c>
-    /// is a comparison of its own: it may change those, but not the scheme.
+    /// All entries of <c>compare.variants</c> (<see cref="Variant.Key"/>) must have the same episodes, replications,
+    /// learning mode and defence. An entry of <c>compare.what-if</c> repeats the whole comparison, so it may change
+    /// these keys, but not the scheme.
     /// </remarks>
     private bool IsStudyWide(ScenarioKey changed) => changed.Path switch
     {
         "seed" or "name" or "description" or InputFiles.Key => true,
         "episodes" or "replications" or "learning.mode" or "compare.defence" => key.Path == Variant.Key,
         "scheme" => key.Path != Variant.Key,
-        "compare.capped-committee" => false,
+        "compare.capped-committee" => false, // A parameter of one scheme, although its section is compare.
         _ => changed.Kind == KeyKind.Folder
             || changed.Section is "compare" or "sweep" or "map" or "plan" or "stress" or "expect",
     };

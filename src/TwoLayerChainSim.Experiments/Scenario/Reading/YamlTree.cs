@@ -11,12 +11,13 @@ internal abstract record ScenarioNode(ValueOrigin Origin)
     public abstract string Quoted { get; }
 }
 
-/// <summary>A scalar; quoted and plain text are the same.</summary>
+/// <summary>A scalar. Quotes do not change its type: every scalar is a text.</summary>
+/// <param name="IsPlain">True if the scalar was written without quotes.</param>
 internal sealed record TextNode(string Value, bool IsPlain, ValueOrigin Origin) : ScenarioNode(Origin)
 {
     private const int QuotedLength = 60;
 
-    /// <summary>True for <c>key:</c> with nothing behind it.</summary>
+    /// <summary>True for <c>key:</c> with nothing after it.</summary>
     public bool IsEmpty => IsPlain && Value.Length == 0;
 
     public override string Quoted => IsEmpty ? "nothing" : $"'{Printable(Value)}'";
@@ -74,6 +75,7 @@ internal sealed class YamlTree
     /// Parses a value from outside a file: a list as YAML, anything else as literal text. Returns null after an error
     /// was reported.
     /// </summary>
+    /// <param name="source">The origin that error messages name, such as <c>--set</c>.</param>
     /// <param name="key">The key that error messages name.</param>
     public static ScenarioNode? ParseValue(string text, string source, DiagnosticList diagnostics, string key) =>
         text.StartsWith('[')
@@ -84,7 +86,7 @@ internal sealed class YamlTree
     /// Parses the single document in <paramref name="text"/>; returns null if it is empty or after an error was
     /// reported.
     /// </summary>
-    /// <param name="isFile">Whether line and column mean something to the user.</param>
+    /// <param name="isFile">Whether the text is a whole file, so that messages should give line and column.</param>
     /// <param name="key">Key whose value the text is; empty for a whole file.</param>
     public static ScenarioNode? Parse(
         string text, string source, bool isFile, DiagnosticList diagnostics, string key = "")
@@ -108,7 +110,8 @@ internal sealed class YamlTree
         catch (Exception e)
             when (e is ArgumentException or InvalidOperationException or FormatException or OverflowException)
         {
-            // YamlDotNet throws these without a place on some open brackets, malformed escapes and directives.
+            // For some unclosed brackets, malformed escapes and directives, YamlDotNet throws these exceptions, which
+            // have no source location. The end of the last parsed event is reported instead.
             var last = tree._parser.Current?.End ?? Mark.Empty;
             diagnostics.Error(tree.GetOrigin(last), key, "not YAML from here on; a bracket or a quote may be open");
         }
@@ -121,10 +124,14 @@ internal sealed class YamlTree
     /// </summary>
     private static string DescribeBadWhitespace(string text)
     {
-        var line = Array.FindIndex(
+        const char NonBreakingSpace = '\u00A0';
+        var index = Array.FindIndex(
             text.Split('\n'),
-            one => one.TrimStart(' ') is ['\t' or '\u00A0', ..] || one.Contains(":\u00A0", StringComparison.Ordinal));
-        return line < 0 ? "" : $" Line {line + 1} has a tab or a non-breaking space; replace it with ordinary spaces.";
+            line => line.TrimStart(' ') is ['\t' or NonBreakingSpace, ..]
+                || line.Contains(":" + NonBreakingSpace, StringComparison.Ordinal));
+        return index < 0
+            ? ""
+            : $" Line {index + 1} has a tab or a non-breaking space; replace it with ordinary spaces.";
     }
 
     private ScenarioNode? ReadDocument()
@@ -218,6 +225,7 @@ internal sealed class YamlTree
             ? new ValueOrigin(_source, (int)Math.Max(1, mark.Line), (int)Math.Max(1, mark.Column))
             : new ValueOrigin(_source);
 
+    /// <summary>Removes the prefix "(Line: ..., Col: ...): " from a message of YamlDotNet.</summary>
     private static string StripLocationPrefix(string message) =>
         message.Contains("): ", StringComparison.Ordinal)
             ? message[(message.LastIndexOf("): ", StringComparison.Ordinal) + 3)..]
