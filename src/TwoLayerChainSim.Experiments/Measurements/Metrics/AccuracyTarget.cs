@@ -20,6 +20,8 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
     public static AccuracyTarget Create(int position)
     {
         var suffix = position == 1 ? string.Empty : string.Create(CultureInfo.InvariantCulture, $"_{position}");
+
+        // Each metric has a name, a unit ("1" for a number without dimension) and a meaning for the data dictionary.
         var value = new Metric($"accuracy_target{suffix}", "1", "The accuracy that a run should reach.")
         {
             IsShare = true,
@@ -55,11 +57,13 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
     /// <summary>Returns a run's measurements for each task and target; none for a run without training.</summary>
     public static IEnumerable<Measurement> Measure(
         IEnumerable<EpisodeReport> reports, ImmutableArray<double> accuracies) =>
-            from task in reports.Where(report => report.Accuracy is not null).GroupBy(report => report.Task)
-            from target in accuracies.Index()
-            from number in Create(target.Index + 1).Measure([.. task.OrderBy(report => report.Episode)], target.Item)
-            select number with { Task = task.Key.ToString(CultureInfo.InvariantCulture) };
+            from taskReports in reports.Where(report => report.Accuracy is not null).GroupBy(report => report.Task)
+            from indexed in accuracies.Index()
+            let target = Create(position: indexed.Index + 1)
+            from measurement in target.Measure([.. taskReports.OrderBy(report => report.Episode)], indexed.Item)
+            select measurement with { Task = taskReports.Key.ToString(CultureInfo.InvariantCulture) };
 
+    /// <summary>Adds up the episodes' delays up to the first episode that reaches the accuracy, or of all.</summary>
     private IEnumerable<Measurement> Measure(EpisodeReport[] episodes, double accuracy)
     {
         var reached = Array.FindIndex(episodes, report => report.Accuracy >= accuracy);
@@ -73,6 +77,7 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
         ];
     }
 
+    /// <summary>Matches the three metric names, with an optional position from 2 to 9999.</summary>
     [GeneratedRegex(
         "^(accuracy_target|time_to_accuracy|time_to_accuracy_censored)(_(?<position>[2-9]|[1-9][0-9]{1,3}))?$")]
     private static partial Regex MetricName();
@@ -92,6 +97,7 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
     {
         get
         {
+            // The indices of the two middle runs, which are equal if the number of runs is odd.
             var low = (Runs - 1) / 2;
             var high = Runs / 2;
             return high < Reached.Length ? (Reached[low] + Reached[high]) / 2 : null;
@@ -102,6 +108,7 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
     /// <param name="rows">Rows of the metrics of a target.</param>
     public static TargetTimes FromRows(AccuracyTarget target, IEnumerable<MetricRow> rows)
     {
+        // Split the runs' times into two groups: censored (true) and reached (false). OfType drops missing times.
         var timesByCensored = rows.GroupBy(row => row.Run).ToLookup(
             run => run.Any(row => row.Measurement.Metric == target.Censored && row.Measurement.Value == 1),
             run => run.FirstOrDefault(row => row.Measurement.Metric == target.Time)?.Measurement.Value);

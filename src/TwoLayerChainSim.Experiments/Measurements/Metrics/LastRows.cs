@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// in files only, so a study may have more rows than fit in memory.
 /// </summary>
 /// <remarks>
-/// It keeps all rows without an episode. For each metric and task, it also keeps the row of the last episode and the
-/// last row that has a value.
+/// It keeps all rows that describe a whole run and so have no episode. The rows of one metric and task form a series
+/// over the episodes. Of each series it keeps the last row and, if that has no value, also the last row that has one.
 /// </remarks>
 internal sealed class LastRows<TRow>(Func<TRow, Measurement> getMeasurement)
 {
@@ -41,6 +41,7 @@ internal sealed class LastRows<TRow>(Func<TRow, Measurement> getMeasurement)
         return rows;
     }
 
+    /// <summary>The rows that are kept of one series.</summary>
     /// <param name="LastWithValue">The last row that has a value, or the first row if none has.</param>
     /// <param name="IsOneRow">Whether the two rows are the same.</param>
     private readonly record struct SeriesEnd(TRow Last, TRow LastWithValue, bool IsOneRow)

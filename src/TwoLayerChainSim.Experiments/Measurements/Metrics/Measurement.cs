@@ -3,9 +3,9 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>One number that a run measured.</summary>
-/// <param name="Value">The value, finite; null when it does not exist (an empty cell in files).</param>
-/// <param name="Episode">Episode, from 0; null for a number of the whole run.</param>
-/// <param name="Task">Name of the learning task; empty for a number of all tasks together.</param>
+/// <param name="Value">The finite value; null if it is undefined, which CSV files show as an empty table cell.</param>
+/// <param name="Episode">The episode, from 0; null for a value that describes the whole run.</param>
+/// <param name="Task">The name of the learning task; empty for a value that describes all tasks together.</param>
 internal readonly record struct Measurement(Metric Metric, double? Value, int? Episode = null, string Task = "")
 {
     /// <summary>
@@ -17,6 +17,8 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
             .SelectMany(report => CollectForTask(MetricCatalog.EpisodeMetrics, report)
                 .Select(number => number with { Episode = report.Episode }))
             .ToArray();
+
+        // Only the metrics marked HasMean get a mean, one for each task. Average skips null values.
         var means =
             from number in perEpisode
             where number.Metric is Metric<EpisodeReport> { HasMean: true }
@@ -32,7 +34,7 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
                 .Select(number => number with { Task = report.Task.ToString(CultureInfo.InvariantCulture) });
 
     /// <summary>Reads metrics from a report. NaN and infinite values become null.</summary>
-    /// <param name="metrics">The metrics to read. A metric that the report does not have is left out.</param>
+    /// <param name="metrics">The metrics to read. A metric that gives null for this report is left out.</param>
     public static IEnumerable<Measurement> Collect<TReport>(IEnumerable<Metric<TReport>> metrics, TReport report) =>
         from metric in metrics
         let value = metric.Of(report)

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
-/// The catalogue of all metrics that result files can contain, including those of user-defined parts.
+/// The catalogue of all metrics that result files can contain, including those that a user's C# program has added.
 /// </summary>
 internal static class MetricCatalog
 {
@@ -13,6 +13,8 @@ internal static class MetricCatalog
 
     static MetricCatalog()
     {
+        // Join the common metrics, each scheme's own metrics, and those that a user's program added (OwnEntries).
+        // The terminal's table of episodes has the Shown metrics; the Others appear only in result files.
         var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>();
         EpisodeMetrics =
         [
@@ -29,7 +31,8 @@ internal static class MetricCatalog
     public static ImmutableArray<Metric<EpisodeReport>> EpisodeMetrics { get; }
 
     /// <summary>
-    /// The metrics of scheme runs: per episode, of the set-up phase, and of MEC nodes that tasks share.
+    /// The metrics of a simulated scheme: those of each episode, those of the set-up before the first episode, and
+    /// those of the load when several tasks share the MEC nodes.
     /// </summary>
     public static IEnumerable<Metric> RunMetrics =>
         EpisodeMetrics.Concat<Metric>(Metrics.SetUp).Concat(LoadMetrics.All);
@@ -37,7 +40,10 @@ internal static class MetricCatalog
     /// <summary>Returns the current name of a metric that may have been renamed.</summary>
     public static string GetCurrentName(string name) => RenamedWords.GetCurrentName(name, ByName.ContainsKey);
 
-    /// <summary>Returns the metric with this current or former name.</summary>
+    /// <summary>
+    /// Returns the metric with this current or former name. The metrics of target accuracies and of delay percentiles
+    /// are created from their names.
+    /// </summary>
     /// <exception cref="FormatException">There is no such metric.</exception>
     public static Metric Find(string name) =>
         ByName.GetValueOrDefault(GetCurrentName(name))
@@ -47,12 +53,14 @@ internal static class MetricCatalog
 }
 
 /// <summary>
-/// The outcomes of a batch of trials. A trial simulates one consensus committee with Byzantine members.
+/// The outcomes of a batch of trials. A trial simulates one consensus committee with Byzantine members, or all
+/// the committees of one episode.
 /// </summary>
 internal record TrialReport
 {
     public required int Trials { get; init; }
 
+    /// <summary>Trials in which the correct members reached no decision.</summary>
     public required int NoProgress { get; init; }
 
     /// <summary>Trials in which the Byzantine members got their value decided.</summary>
@@ -61,19 +69,29 @@ internal record TrialReport
     /// <summary>Trials in which correct members decided different values.</summary>
     public required int Diverged { get; init; }
 
-    /// <summary>Hypergeometric probability of enough Byzantine members; null for several committees together.</summary>
+    /// <summary>
+    /// The hypergeometric probability that a randomly drawn committee has enough Byzantine members to fail; null if
+    /// each trial has several committees.
+    /// </summary>
     public double? ClosedForm { get; init; }
 
-    /// <summary>Members of the committee; null for several committees together.</summary>
+    /// <summary>
+    /// The number of members of the committee; null if each trial has several committees.
+    /// </summary>
     public int? Size { get; init; }
 
-    /// <summary>Byzantine members that the committee tolerates; null for several committees together.</summary>
+    /// <summary>
+    /// The number of Byzantine members that it tolerates; null if each trial has several committees.
+    /// </summary>
     public int? Tolerated { get; init; }
 
     public int Failures => NoProgress + Captured + Diverged;
 }
 
 /// <summary>The metrics of a <see cref="TrialReport"/>.</summary>
+/// <remarks>
+/// Each has a name, a unit ("1" for a number without dimension), a meaning and a function that reads it.
+/// </remarks>
 internal static class TrialMetrics
 {
     public static readonly Metric<TrialReport> Trials = new(

@@ -5,8 +5,10 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>The format of metrics.csv: one measurement per row, with the columns that identify its run.</summary>
 internal static class MetricCsv
 {
+    /// <summary>The number of columns before those of the swept keys: run_id, scenario and scheme.</summary>
     private const int ColumnsBeforeSwept = 3;
 
+    /// <summary>Returns the columns, with one for each key that the study varies (sweeps).</summary>
     public static IReadOnlyList<Column<MetricRow>> Columns(IReadOnlyList<string> sweptKeys) =>
     [
         RunColumns.RunId<MetricRow>(row => row.Run),
@@ -70,6 +72,8 @@ internal static class MetricCsv
         while (lines.MoveNext())
         {
             var cells = lines.Current;
+
+            // The rows of a run are consecutive, so they share one RunKey. The first table cell is the run id.
             run = run?.RunId == cells[0] ? run : ReadRun(cells, sweptKeys);
             take(new MetricRow(run, ReadMeasurement(cells.AsSpan(ColumnsBeforeSwept + sweptKeys.Length))));
         }
@@ -79,6 +83,7 @@ internal static class MetricCsv
 
     private static RunKey ReadRun(string[] cells, string[] sweptKeys)
     {
+        // The columns after the swept keys begin with task, replication and seed.
         var afterSwept = ColumnsBeforeSwept + sweptKeys.Length;
         var run = new RunKey(
             scenario: cells[1],
@@ -89,6 +94,8 @@ internal static class MetricCsv
         {
             Configuration = RunKey.GetConfiguration(cells[0]),
         };
+
+        // The id is a hash of the other columns, so a mismatch reveals a damaged row.
         return run.RunId == cells[0]
             ? run
             : throw new FormatException($"run_id {cells[0]} does not belong to its row (expected {run.RunId})");

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>A row of metrics.csv: one number and the run it belongs to.</summary>
 internal sealed record MetricRow
 {
-    /// <summary>Creates a row and checks that it can be written without loss.</summary>
+    /// <summary>Creates a row and checks that reading it back from the CSV file will give the same row.</summary>
     public MetricRow(RunKey run, Measurement measurement)
     {
         var (metric, value, episode, task) = measurement;
@@ -24,18 +24,23 @@ internal sealed record MetricRow
     public Measurement Measurement { get; }
 }
 
-/// <summary>The rows of metrics.csv in their total order; (run id, task, episode, metric) is unique.</summary>
+/// <summary>
+/// The rows of metrics.csv in the order of <see cref="RowOrder"/>. Run, task, episode and metric together identify a
+/// row.
+/// </summary>
 internal sealed class MetricTable
 {
     private ILookup<string, MetricRow>? _byMetric;
 
-    /// <summary>Sorts the rows and checks that no number is listed twice.</summary>
+    /// <summary>Sorts the rows and checks that no measurement is listed twice.</summary>
+    /// <param name="sweptKeys">The keys that the study varies; each has a column.</param>
     public MetricTable(IReadOnlyList<string> sweptKeys, IEnumerable<MetricRow> rows)
     {
         SweptKeys = [.. sweptKeys];
         var runs = rows.GroupBy(row => row.Run).ToArray();
         foreach (var run in runs)
         {
+            // Swept values are structs, so "not found" is a default value whose Key is null.
             var unknown = run.Key.Swept.FirstOrDefault(swept => !SweptKeys.Contains(swept.Key));
             Require.That(unknown.Key is null, $"swept key {unknown.Key} of run {run.Key.RunId} is not a column");
         }
@@ -73,7 +78,7 @@ internal sealed class MetricTable
 }
 
 /// <summary>
-/// The total orders of rows in files: they depend on the content only, never on which run finished first.
+/// The sort orders of the rows in result files. They depend only on the content, never on which run finished first.
 /// </summary>
 internal static class RowOrder
 {
@@ -99,7 +104,8 @@ internal static class RowOrder
     }
 
     /// <summary>
-    /// Compares cells: empty ones first, then numbers by value, then names. Ties are broken ordinally.
+    /// Compares the texts of two table cells: empty texts first, then numbers by value, then names. Ties are broken
+    /// ordinally.
     /// </summary>
     public static int CompareTexts(string a, string b)
     {

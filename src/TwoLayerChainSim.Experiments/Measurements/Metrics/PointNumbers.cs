@@ -11,11 +11,15 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// episode and task. Consecutive runs with equal labels share one list, so a value takes only 8 bytes. NaN stands for a
 /// missing value.
 /// </remarks>
-/// <param name="first">Any run at this point.</param>
+/// <param name="first">Any run at this point; it supplies the scheme and the swept values.</param>
 internal sealed class PointNumbers(RunKey first)
 {
     private readonly List<(IReadOnlyList<Measurement> Labels, double[] Values)> _runs = [];
+
+    /// <summary>The values of the run that is being added.</summary>
     private readonly List<double> _values = [];
+
+    /// <summary>The rows of all runs that record when a target accuracy was reached.</summary>
     private readonly List<MetricRow> _targets = [];
 
     /// <summary>The labels of the previous run.</summary>
@@ -39,6 +43,7 @@ internal sealed class PointNumbers(RunKey first)
             _targets.Add(row);
         }
 
+        // At the first label that differs from the previous run's, start a new list with the labels that matched.
         var label = row.Measurement with { Value = null };
         var matchesPrevious = _values.Count < _previousLabels.Count && _previousLabels[_values.Count] == label;
         if (_currentLabels is null && !matchesPrevious)
@@ -55,9 +60,11 @@ internal sealed class PointNumbers(RunKey first)
     {
         EndRun();
 
-        // Every planned run has a row of the metric "completed", even if it failed.
+        // Every planned run has one row of the metric "completed", even if it failed, so these rows count the runs.
+        // Each distinct list of labels is searched once; its count is multiplied by the runs that share it.
         var planned = _runs.CountBy(run => run.Labels)
-            .Sum(shared => shared.Value * shared.Key.Count(label => label.Metric == Metrics.Completed));
+            .Sum(runsPerList =>
+                runsPerList.Value * runsPerList.Key.Count(label => label.Metric == Metrics.Completed));
         foreach (var (label, values) in MergeRuns())
         {
             var (metric, _, episode, task) = label;
@@ -69,13 +76,16 @@ internal sealed class PointNumbers(RunKey first)
                 metric == Metrics.Completed ? EstimateShare(values) : Estimate.OfMean(values).ClipToRange(metric);
             var row = new SummaryRow(first.Scheme, first.Swept, task, metric, episode, estimate, planned)
             {
-                Median = values.Count == 0 ? null : new TargetTimes([.. values.Order()], []).Median,
+                // Without censored runs, TargetTimes gives the ordinary median.
+                Median = values.Count == 0 ? null : new TargetTimes([.. values.Order()], CensoredDurations: []).Median,
             };
-            yield return episode is null && AccuracyTarget.FindByMetric(metric.Name) is { } target
-                && metric == target.Time
-                ? SummariseTimes(
-                    row, TargetTimes.FromRows(target, _targets.Where(other => other.Measurement.Task == task)))
-                : row;
+            if (episode is null && AccuracyTarget.FindByMetric(metric.Name) is { } target && metric == target.Time)
+            {
+                var targetRows = _targets.Where(other => other.Measurement.Task == task);
+                row = SummariseTimes(row, TargetTimes.FromRows(target, targetRows));
+            }
+
+            yield return row;
         }
     }
 
@@ -90,24 +100,25 @@ internal sealed class PointNumbers(RunKey first)
     };
 
     /// <summary>
-    /// Merges the runs' sorted labels. Yields each label with its values in run order, without missing values.
+    /// Merges the runs' sorted lists of labels, with one cursor per run (a k-way merge). Yields each label with its
+    /// values in run order, without missing values.
     /// </summary>
     private IEnumerable<(Measurement Label, List<double> Values)> MergeRuns()
     {
-        var at = new int[_runs.Count];
+        var cursors = new int[_runs.Count];
         while (true)
         {
             // Find the smallest label at any cursor.
             Measurement? next = null;
-            for (var run = 0; run < at.Length; run++)
+            for (var run = 0; run < cursors.Length; run++)
             {
                 // A run with the same list and cursor as the one before it needs no comparison.
                 var (labels, _) = _runs[run];
-                var repeatsPrevious = run > 0 && labels == _runs[run - 1].Labels && at[run] == at[run - 1];
-                if (at[run] < labels.Count && !repeatsPrevious
-                    && (next is null || RowOrder.CompareMeasurements(labels[at[run]], next.Value) < 0))
+                var repeatsPrevious = run > 0 && labels == _runs[run - 1].Labels && cursors[run] == cursors[run - 1];
+                if (cursors[run] < labels.Count && !repeatsPrevious
+                    && (next is null || RowOrder.CompareMeasurements(labels[cursors[run]], next.Value) < 0))
                 {
-                    next = labels[at[run]];
+                    next = labels[cursors[run]];
                 }
             }
 
@@ -117,13 +128,13 @@ internal sealed class PointNumbers(RunKey first)
             }
 
             // Collect the label's values and advance the cursors.
-            var values = new List<double>(at.Length);
-            for (var run = 0; run < at.Length; run++)
+            var values = new List<double>(cursors.Length);
+            for (var run = 0; run < cursors.Length; run++)
             {
                 var (labels, numbers) = _runs[run];
-                if (at[run] < labels.Count && labels[at[run]] == label)
+                if (cursors[run] < labels.Count && labels[cursors[run]] == label)
                 {
-                    var value = numbers[at[run]++];
+                    var value = numbers[cursors[run]++];
                     if (!double.IsNaN(value))
                     {
                         values.Add(value);
@@ -142,6 +153,7 @@ internal sealed class PointNumbers(RunKey first)
             return;
         }
 
+        // The run needs its own list if one of its labels differed, or if it has fewer labels than the previous run.
         if (_currentLabels is not null || _values.Count < _previousLabels.Count)
         {
             _previousLabels = _currentLabels ?? [.. _previousLabels.Take(_values.Count)];

@@ -5,10 +5,14 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>Counts of the attacks and defences that acted in one finished run. The journal stores them.</summary>
 /// <param name="Devices">The number of all devices.</param>
 /// <param name="MaliciousDevices">The number of devices drawn as malicious, whether or not they acted.</param>
-/// <param name="Attackers">The number of malicious devices that took part without pretending to be honest.</param>
+/// <param name="Attackers">
+/// The number of malicious devices that took part in an episode while attacking, as opposed to posing as honest.
+/// </param>
 /// <param name="LabelTamperers">The number of devices whose changed labels were trained on.</param>
 /// <param name="UpdateFalsifiers">The number of devices that changed or withheld an update.</param>
-/// <param name="MalfunctioningNodes">Malfunctioning MEC nodes per episode; 0 if the scheme never relied on one.</param>
+/// <param name="MalfunctioningNodes">
+/// The number of MEC nodes that malfunction in each episode; 0 if the scheme never relied on such a node.
+/// </param>
 /// <param name="Checks">The names of the quality checks that validated at least one update.</param>
 /// <param name="Aggregations">The number of global models that the aggregation rule computed.</param>
 internal sealed record RunActivity(
@@ -24,16 +28,20 @@ internal sealed record RunActivity(
     /// <summary>Adds up the counts of all learning tasks of a run that has ended.</summary>
     public static RunActivity Count(SchemeRun run)
     {
-        // Tasks may share one counter.
+        // Tasks may share one counter, and Distinct keeps it from being counted twice.
         var learningTasks = run.Tasks.Select(entry => entry.Task.Learning).OfType<ICountsActivity>();
         ActivityCounter[] counters = [.. learningTasks.Select(task => task.Activity).Distinct()];
+
+        // A counter holds sets of device ids. A device that acted in several tasks counts once.
         int CountDevices(Func<ActivityCounter, IEnumerable<int>> select) =>
             counters.SelectMany(select).Distinct().Count();
         var checks = counters.SelectMany(counter => counter.Checks).Distinct().Order();
 
-        // A program that loads its own data never reads the labels that it is sent.
+        // A user's training program that loads its own data ignores the labels that the simulator sends it, so changing
+        // these labels has no effect.
         var readsLabels = run.World.Options.Learning.ProgramFacts is not { LoadsOwnData: true };
         return new RunActivity(
+            // IsMalicious has one flag for each device.
             Devices: run.World.IsMalicious.Length,
             MaliciousDevices: run.World.IsMalicious.Count(isMalicious => isMalicious),
             Attackers: CountDevices(counter => counter.Attackers),

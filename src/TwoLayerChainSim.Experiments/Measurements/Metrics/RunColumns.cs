@@ -4,8 +4,15 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// The columns that several CSV files of a result folder share. Each factory takes a function that reads the value from
 /// a row.
 /// </summary>
+/// <remarks>
+/// A column has a name, a type and a description for the data dictionary. A swept key is one that the study varies.
+/// </remarks>
 internal static class RunColumns
 {
+    /// <summary>
+    /// Returns the column of run ids. Runs with the same configuration, scheme, swept values and replication have the
+    /// same id.
+    /// </summary>
     public static Column<TRow> RunId<TRow>(Func<TRow, RunKey> run) => new(
         "run_id", "string", "id of the run: same configuration, scheme, swept values and replication, same id",
         row => run(row).RunId);
@@ -16,6 +23,10 @@ internal static class RunColumns
         row => run(row).Replication);
 
     /// <summary>Returns the columns that identify a point of a study: the scheme, then the swept keys.</summary>
+    /// <remarks>
+    /// A swept column holds a key's value without its unit, or a label for the part of the study that the run belongs
+    /// to. It is empty for a run to which it does not apply.
+    /// </remarks>
     public static IEnumerable<Column<TRow>> Point<TRow>(
         IEnumerable<string> sweptKeys, Func<TRow, string> scheme, Func<TRow, string, string> valueOf) =>
         sweptKeys
@@ -38,10 +49,11 @@ internal static class RunColumns
         new("unit", "string", "unit of the value; 1 for a number without dimension", row => metric(row).Unit),
     ];
 
-    /// <summary>Extracts the swept keys from a file's header.</summary>
+    /// <summary>Extracts the swept keys from a file's header. They lie between two groups of fixed columns.</summary>
+    /// <param name="names">The column names in the header.</param>
     /// <param name="before">The number of columns before the swept keys.</param>
     /// <param name="columns">A function that returns the file's columns for given swept keys.</param>
-    /// <exception cref="FormatException">The columns are not those of the file.</exception>
+    /// <exception cref="FormatException">The header does not have the expected columns.</exception>
     public static string[] SweptKeys<TRow>(
         string[] names, int before, Func<string[], IReadOnlyList<Column<TRow>>> columns)
     {
@@ -52,7 +64,9 @@ internal static class RunColumns
             : throw new FormatException($"'{string.Join(',', names)}' are not the columns of this file");
     }
 
-    /// <summary>Reads the swept values of a line. An empty cell means that the run does not sweep that key.</summary>
+    /// <summary>
+    /// Reads the swept values of a CSV line. An empty table cell means that the run does not sweep that key.
+    /// </summary>
     public static SweptValue[] Read(IEnumerable<string> sweptKeys, IEnumerable<string> cells) =>
         [.. sweptKeys.Zip(cells, (key, cell) => new SweptValue(key, cell)).Where(swept => swept.Value.Length > 0)];
 }

@@ -2,9 +2,9 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>One swept key of a run and its value, e.g. <c>devices-per-mec</c> = <c>10</c>.</summary>
-/// <param name="Key">Name of the scenario key; see <see cref="NameRule"/>.</param>
-/// <param name="Value">Its value without unit (the unit is the key's own); see <see cref="NameRule"/>.</param>
+/// <summary>A key that a study varies (sweeps) and its value in one run, such as <c>episodes = 10</c>.</summary>
+/// <param name="Key">The name of the key; it must satisfy <see cref="NameRule.IsName"/>.</param>
+/// <param name="Value">The value without its unit; it must satisfy <see cref="NameRule.IsValue"/>.</param>
 internal readonly record struct SweptValue(string Key, string Value)
 {
     public override string ToString() => $"{Key} = {Value}";
@@ -13,6 +13,8 @@ internal readonly record struct SweptValue(string Key, string Value)
     public static SweptValue WithCurrentNames(SweptValue old)
     {
         var key = ScenarioKeys.GetCurrentName(old.Key);
+
+        // Some swept columns are not scenario keys. These have no renamed choices either.
         var isUnknownKey = key == old.Key && !ScenarioKeys.IsKey(key);
         return isUnknownKey ? old : new SweptValue(key, ScenarioKeys.GetCurrentValue(key, old.Value));
     }
@@ -46,6 +48,7 @@ internal sealed record RunKey
         Replication = replication;
         Seed = seed;
 
+        // The id is a 64-bit hash of all members, as 16 hexadecimal digits.
         var hash = StableHash.Combine(StableHash.Of(scenario), StableHash.Of(scheme));
         foreach (var (key, value) in swept)
         {
@@ -63,7 +66,8 @@ internal sealed record RunKey
     public string RunId { get; private init; }
 
     /// <summary>
-    /// The first digits of the resolved scenario's hash; empty by default. Setting it updates the id.
+    /// The first digits of the hash of the scenario's settings; empty by default. Setting it replaces the prefix of
+    /// <see cref="RunId"/>.
     /// </summary>
     public string Configuration
     {
@@ -96,7 +100,7 @@ internal sealed record RunKey
     /// <summary>Returns the configuration prefix of a run id; empty if there is none.</summary>
     public static string GetConfiguration(string runId) => runId[..Math.Max(0, runId.Length - DigitsOfRun)];
 
-    /// <summary>Compares the run ids, which cover all members.</summary>
+    /// <summary>Compares the run ids. That is enough, because an id is derived from all other members.</summary>
     public bool Equals(RunKey? other) => other is not null && RunId == other.RunId;
 
     public override int GetHashCode() => RunId.GetHashCode(StringComparison.Ordinal);

@@ -4,16 +4,16 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>A row of summary.csv: one metric of one scheme at one point of the sweep, over the replications.</summary>
 /// <param name="Task">Name of the learning task; empty for all tasks together.</param>
-/// <param name="Episode">Episode, from 0; null for a number of the whole run.</param>
-/// <param name="Estimate">Mean and interval over the replications that were used.</param>
-/// <param name="Planned">Number of replications that were planned: used plus censored.</param>
+/// <param name="Episode">The episode, from 0; null for a value that describes a whole run.</param>
+/// <param name="Estimate">The mean and its confidence interval, over the replications that have a value.</param>
+/// <param name="Planned">The number of planned replications: those with a value plus the censored ones.</param>
 internal sealed record SummaryRow(
     string Scheme, IReadOnlyList<SweptValue> Swept, string Task, Metric Metric, int? Episode, Estimate Estimate,
     int Planned)
 {
     /// <summary>
-    /// Replications whose value is missing: failed, interrupted or without this number. When it is above 0 the mean is
-    /// over the survivors only and must be read with care.
+    /// The number of replications without a value, because they failed, were interrupted or did not measure this
+    /// metric. If it is above 0, the mean covers only the other replications and may be biased.
     /// </summary>
     public int Censored => Planned - Estimate.Count;
 
@@ -35,10 +35,11 @@ internal static class Summary
     /// <summary>Summarises rows that come in table order, with only one point in memory at a time.</summary>
     public static IEnumerable<SummaryRow> Compute(IEnumerable<MetricRow> rows)
     {
+        // The current point: its first run, and the collector of its measurements.
         (RunKey Run, PointNumbers Numbers)? point = null;
         foreach (var row in rows)
         {
-            if (point is not { } last || !AreAtOnePoint(last.Run, row.Run))
+            if (point is not { } current || !AreAtOnePoint(current.Run, row.Run))
             {
                 foreach (var summary in point?.Numbers.Summarise() ?? [])
                 {
@@ -61,9 +62,10 @@ internal static class Summary
         ReferenceEquals(one, other) || (one.Scheme == other.Scheme && one.Swept.SequenceEqual(other.Swept));
 }
 
-/// <summary>summary.csv: each metric over the replications; planned = n + censored in every row.</summary>
+/// <summary>The format of summary.csv, which has the statistics of each metric over the replications.</summary>
 internal static class SummaryCsv
 {
+    /// <summary>Returns the columns. Each has a name, a type and a description for the data dictionary.</summary>
     public static IReadOnlyList<Column<SummaryRow>> Columns(IReadOnlyList<string> sweptKeys) =>
     [
         .. RunColumns.Point<SummaryRow>(sweptKeys, row => row.Scheme, (row, key) => row.GetSweptValue(key)),
@@ -83,6 +85,9 @@ internal static class SummaryCsv
         new("planned", "integer", "replications planned: n + censored", row => row.Planned),
         new("censored", "integer", "replications without a value; above 0 the mean is over the survivors only", row =>
             row.Censored),
+
+        // For a time to a target accuracy, runs that never reach the target count as the longest. The median is empty
+        // if it falls on such a run.
         new("p50", "number",
             "median over the replications, in the unit of the same row; of a time to an accuracy censored ones count "
                 + "as the longest, and it is empty when they are the median", row => row.Median),
@@ -97,7 +102,7 @@ internal static class SummaryCsv
         {
             if (sweptKeys is null)
             {
-                sweptKeys = RunColumns.SweptKeys(cells, 1, Columns);
+                sweptKeys = RunColumns.SweptKeys(cells, before: 1, Columns); // Only the scheme precedes them.
             }
             else
             {
@@ -110,10 +115,14 @@ internal static class SummaryCsv
     /// Reads the rows that reports need: the last rows of each point (see <see cref="LastRows{TRow}"/>), the accuracy
     /// of every episode, and the first row that matches each of <paramref name="fewReplications"/>.
     /// </summary>
-    /// <param name="fewReplications">Tests for replication counts so small that the report warns of them.</param>
+    /// <param name="fewReplications">
+    /// Tests of a row's replication count. A report warns if any row has too few replications, so one such row must be
+    /// kept for each test.
+    /// </param>
     public static IReadOnlyList<SummaryRow> ReadForReport(
         Stream text, params IReadOnlyList<Func<int, bool>> fewReplications)
     {
+        // Each row keeps its index, so that the file's order can be restored at the end.
         var shown = new List<(int Index, SummaryRow Row)>();
         var last = new LastRows<(int Index, SummaryRow Row)>(entry => ToMeasurement(entry.Row));
         var unmatchedTests = fewReplications.ToList();
@@ -128,6 +137,9 @@ internal static class SummaryCsv
             }
 
             previous = row;
+
+            // RemoveAll drops the tests that this row satisfies, so each test keeps only its first row. The metric
+            // "completed" does not count, because even failed runs have it.
             var isFirstMatch = row.Metric != Metrics.Completed
                 && unmatchedTests.RemoveAll(test => test(row.Estimate.Count)) > 0;
             if (isFirstMatch || (row.Metric == Metrics.Accuracy && row.Episode is not null))

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>
 /// A mean with its uncertainty, from n independent replications. An undefined value is null, never NaN.
 /// </summary>
+/// <param name="Count">The number of values, n.</param>
 /// <param name="Mean">Mean; null when n = 0.</param>
 /// <param name="StandardDeviation">Sample standard deviation with n-1; null when n &lt; 2.</param>
 /// <param name="Low">Lower end of the confidence interval of the mean; null when n &lt; 2.</param>
@@ -71,6 +72,7 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
     /// </summary>
     internal Estimate ClipToRange(Metric metric)
     {
+        // "token" is the unit of money in the incentive mechanisms.
         var canBeNegative = metric.Unit == "token" || metric.Name.StartsWith("payoff", StringComparison.Ordinal);
         return this with
         {
@@ -87,19 +89,22 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
 
     /// <summary>Computes a t quantile, even far out in the tail.</summary>
     /// <remarks>
-    /// Math.NET's inverse searches only up to 800. Simultaneous intervals from two or three replications can exceed
-    /// that.
+    /// Math.NET's inverse distribution function finds only quantiles between -800 and 800. Larger ones occur with two
+    /// or three replications when a Bonferroni correction raises the confidence level.
     /// </remarks>
     private static double Quantile(int freedom, double probability)
     {
         const double libraryLimit = 800;
         var tail = Math.Min(probability, 1 - probability);
+
+        // The first two arguments are the location 0 and the scale 1 of the standard t distribution.
         if (StudentT.CDF(0, 1, freedom, -libraryLimit) < tail)
         {
             return StudentT.InvCDF(0, 1, freedom, probability);
         }
 
-        // The tail follows a power law, so the root is found on a log-log scale, where it is nearly linear.
+        // Solve CDF(-x) = tail for x. The tail follows a power law, so the equation is nearly linear on a log-log
+        // scale. The upper bound, about 3e38, is far beyond any quantile needed and keeps x squared from overflowing.
         var logQuantile = Brent.FindRoot(
             logDistance => Math.Log(StudentT.CDF(0, 1, freedom, -Math.Exp(logDistance)) / tail),
             lowerBound: Math.Log(libraryLimit) - 1,

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// the differences vary far less than the values (common random numbers).
 /// </summary>
 /// <param name="Difference">
-/// The mean of first minus second, with its confidence interval. The interval is null if all differences are equal and
-/// the pairs are too few for a sign test.
+/// The mean of the first scheme's value minus the second's, with its confidence interval. The interval is null if all
+/// differences are equal and the pairs are too few for a sign test to be significant.
 /// </param>
 /// <param name="Unpaired">
 /// Replications that only one of the two finished; they are left out and must be reported.
@@ -33,8 +33,9 @@ internal readonly record struct PairedComparison(Estimate Difference, int Unpair
         var alpha = (1 - Estimate.Level) / comparisons;
         var difference = Estimate.OfMean(differences, 1 - alpha);
 
-        // Equal differences give a t interval of zero width, which would make even two pairs significant.
-        // Keep that interval only if a sign test also rejects chance.
+        // Equal differences give a t interval of zero width, which would make even two pairs significant. Keep that
+        // interval only if a two-sided sign test is significant too. If n differences have the same sign, its p-value
+        // is 2 × (1/2)^n.
         var areAllEqual = difference.StandardDeviation <= Rounding * Math.Max(1, Math.Abs(difference.Mean ?? 0));
         var signTestPValue = Math.Pow(2, 1 - differences.Length);
         if (areAllEqual && signTestPValue > alpha)

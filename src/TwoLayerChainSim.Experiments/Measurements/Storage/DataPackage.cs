@@ -23,6 +23,8 @@ internal static partial class DataPackage
 {
     public const string FileName = "datapackage.json";
 
+    /// <summary>Returns the JSON text, with the schema of each table and the meaning of each metric.</summary>
+    /// <param name="scenario">The name of the scenario, after which the package is named.</param>
     public static string Write(string scenario, IReadOnlyList<TableDescription> tables, IEnumerable<Metric> metrics) =>
         ResultJson.Write(new
         {
@@ -33,6 +35,8 @@ internal static partial class DataPackage
             {
                 name = metric.Name,
                 unit = metric.Unit,
+
+                // A metric marked HasMean also has one row per run, with an empty episode column.
                 description = metric is Metric<EpisodeReport> { HasMean: true }
                     ? $"{metric.Meaning} Rows without episode have the mean over the episodes of a run."
                     : metric.Meaning,
@@ -52,7 +56,8 @@ internal static partial class DataPackage
     }
 
     /// <summary>
-    /// Converts a text to a valid package name: lower case, with hyphens in place of other characters.
+    /// Converts a text to a valid name in a data package: lower case, with a hyphen in place of any character other
+    /// than a letter, a digit, <c>.</c>, <c>_</c> or <c>-</c>.
     /// </summary>
     private static string ToPackageName(string text) => InvalidCharacter().Replace(text.ToLowerInvariant(), "-");
 

@@ -23,7 +23,8 @@ internal sealed class DiskStore : IResultStore
 
     public byte[] Read(string path)
     {
-        // Read no more than the length. It is 0 for device files, some of which never end.
+        // Read only as many bytes as the file's length. Special files such as /dev/zero never end, but their length is
+        // 0.
         using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         if (file.Length > SizeLimit)
         {
@@ -65,7 +66,9 @@ internal sealed class DiskStore : IResultStore
     public void Delete(string path) => File.Delete(path);
 
     public IDisposable Lock(string path) =>
-        new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1, FileOptions.DeleteOnClose);
+        new FileStream(
+            path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 1,
+            FileOptions.DeleteOnClose);
 
     private static void WriteTo(string path, FileMode mode, ReadOnlySpan<byte> content)
     {

@@ -5,9 +5,10 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The state in which an earlier command left a result folder: finished, or with a journal of runs.</summary>
-/// <param name="Basis">The settings of that command; see <see cref="ResultBasis"/>.</param>
+/// <remarks>"Run" in the type's name means that whole command; elsewhere, a run is one simulation.</remarks>
+/// <param name="Basis">The version and settings of that command as one text; see <see cref="ResultBasis"/>.</param>
 /// <param name="Finished">The manifest of a finished folder; null if the folder still has a journal.</param>
-/// <param name="Build">The build that made the journal's runs; null if it was not recorded.</param>
+/// <param name="Build">The build of the simulator that made the journal's runs; null if it was not recorded.</param>
 internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? Build = null)
 {
     private Func<IReadOnlyList<KeptRun>> _kept = () => [];
@@ -23,18 +24,18 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         {
             using var file = store.Open(journal);
             return ReplicationJournal.ReadHead(file) is { } head
-                ? new(head.Basis, null, head.Build) { _kept = () => ReadKeptRuns(journal, store) }
+                ? new(head.Basis, Finished: null, head.Build) { _kept = () => ReadKeptRuns(journal, store) }
                 : null;
         }
 
-        if (Content(Manifest.FileName) is not { } listed || Content(ResultFolder.ConfigName) is not { } config)
+        if (Content(Manifest.FileName) is not { } manifestJson || Content(ResultFolder.ConfigName) is not { } config)
         {
             return null;
         }
 
         try
         {
-            var manifest = ResultJson.Read<Manifest>(Encoding.UTF8.GetString(listed));
+            var manifest = ResultJson.Read<Manifest>(Encoding.UTF8.GetString(manifestJson));
             var basis = ResultBasis.Create(manifest.Version, manifest.SweptKeys, Encoding.UTF8.GetString(config));
             return new(basis, manifest);
         }
@@ -56,7 +57,8 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
                 .Select(run => run with { Result = OnDisk(run.Result, run.Start, run.Length) }),
         ];
 
-        // A separate function, so that the closure does not keep the run's measurements in memory.
+        // Returns a result that reads its measurements from the journal on demand. It is a separate function so that
+        // its closure captures only the position of the line, and the measurements can be freed.
         ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
         {
             using var again = store.Open(journal);
@@ -69,6 +71,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     /// </summary>
     public static bool IsOfAnEarlierVersion(string folder, IResultStore store)
     {
+        // Each mark is a text that this program has always written near the beginning of that file.
         (string File, string Mark)[] marks =
         [
             (Manifest.FileName, "\"TwoLayerChainSim\""),
@@ -87,9 +90,13 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         return begin[..file.ReadAtLeast(begin, prefixLength, throwOnEndOfStream: false)];
     }
 
-    /// <summary>Checks that this build may add runs, so that a result never mixes the numbers of two models.</summary>
+    /// <summary>
+    /// Checks that this build may add runs, so that a result never mixes runs of two versions of the simulation model.
+    /// </summary>
     /// <param name="errorPrefix">The beginning of the error message.</param>
-    /// <param name="objection">Checks a journal that names no build; returns the problem, or null.</param>
+    /// <param name="objection">
+    /// Called if the journal does not record its build. It returns the reason against adding runs, or null.
+    /// </param>
     /// <exception cref="ResultFolderException">Another build made the journal's runs.</exception>
     public void RequireSameBuild(ToolBuild build, string errorPrefix, Func<string?> objection)
     {
@@ -98,6 +105,8 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
             return;
         }
 
+        // The message names the journal's build, if known, and this one. DescribeAgainst gives a build's commit, and
+        // adds its model hash if the commit does not tell it from the other build.
         throw new ResultFolderException(
             Build is null
                 ? $"{errorPrefix}: its runs are of a version that did not record its commit, this is "

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The outcome of testing one claim against the results.</summary>
 /// <param name="Outcome">
-/// The finding in a word or two, e.g. <c>held</c>, <c>trend only</c>, <c>contradicted</c>.
+/// The result in a word or two, such as <c>held</c>, <c>trend only</c> or <c>contradicted</c>.
 /// </param>
 /// <param name="IsAsExpected">
 /// False when the scenario expects another outcome (exit code 3); null when it expects nothing.
@@ -14,7 +14,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal sealed record Verdict(string Claim, string Outcome, bool? IsAsExpected, string Evidence);
 
 /// <summary>
-/// The information that manifest.json and the report give besides the tables. It must be equal for identical runs.
+/// The information that manifest.json and the report give besides the tables. Repeating a command must give the same
+/// facts, so that its files are identical.
 /// </summary>
 internal sealed record ExperimentFacts
 {
@@ -23,7 +24,10 @@ internal sealed record ExperimentFacts
 
     public string ToolVersion { get; init; } = Measurements.ToolVersion.Text;
 
-    /// <summary>A sentence about the attackers and the data partition; empty without training.</summary>
+    /// <summary>
+    /// A sentence that describes the experimental set-up: the attackers and the data partition. Empty if no model is
+    /// trained.
+    /// </summary>
     public string Setting { get; init; } = string.Empty;
 
     /// <summary>Name of the data set, e.g. <c>generated digits</c>; empty when nothing is learned.</summary>
@@ -32,15 +36,16 @@ internal sealed record ExperimentFacts
     /// <summary>SHA-256 of the data set in hexadecimal; empty when nothing is learned.</summary>
     public string DataSetSha256 { get; init; } = string.Empty;
 
-    /// <summary>Findings about claims, the most important first.</summary>
+    /// <summary>The outcomes of the tested claims, the most important first.</summary>
     public IReadOnlyList<Verdict> Verdicts { get; init; } = [];
 
     /// <summary>The final state of each ledger of each finished run, in any order.</summary>
     public IReadOnlyList<LedgerRow> Ledgers { get; init; } = [];
 
-    /// <summary>Caveats for the reader of the numbers, e.g. that ergodic rates were used.</summary>
+    /// <summary>Caveats that apply to these results, such as a simplification that the scenario switched on.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>The limitations of the simulation model that apply to every study.</summary>
     public IReadOnlyList<string> Limitations { get; init; } = [];
 
     /// <summary>
@@ -52,6 +57,7 @@ internal sealed record ExperimentFacts
 /// <summary>The tool's version as result folders record it.</summary>
 internal static class ToolVersion
 {
+    /// <summary>The two parts of the assembly's version "VERSION+COMMIT". The commit may be missing.</summary>
     private static readonly string[] Parts = typeof(ToolVersion).Assembly
         .GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+');
 
@@ -62,10 +68,12 @@ internal static class ToolVersion
 }
 
 /// <summary>
-/// The identity of the build that produced a result. Builds of one version may have different models.
+/// The identity of the build that produced a result. Two builds with the same version number may simulate differently.
 /// </summary>
 /// <param name="Commit">The commit of the sources; empty if it was unknown at build time.</param>
-/// <param name="Model">SHA-256 of the sources of the model, which may have been changed since the commit.</param>
+/// <param name="Model">
+/// The SHA-256 of the simulation model's source files. It also reveals changes that were not committed.
+/// </param>
 internal sealed record ToolBuild(string Commit, string Model)
 {
     private const int ShownDigits = 7;

@@ -20,6 +20,8 @@ internal static class FolderCheck
         }
 
         files = manifest.Files.Count;
+
+        // An input item is a file's hash, a space and its name.
         var problems = ReadInputItems(folder, store)
             .Where(item => InputFiles.IsChanged(folder, item))
             .Select(item => $"{item.Split(' ', 2)[1]}, which the runs read, was changed")
@@ -44,12 +46,17 @@ internal static class FolderCheck
     private static IEnumerable<string> ReadInputItems(string folder, DiskStore store)
     {
         var config = Encoding.UTF8.GetString(store.Read(Path.Combine(folder, ResultFolder.ConfigName)));
-        return YamlTree.Parse(config, ResultFolder.ConfigName, isFile: true, new DiagnosticList()) is SectionNode root
-            ? root.Entries.Where(entry => entry.Key.Value == InputFiles.Key).Select(entry => entry.Value)
-                .OfType<ListNode>()
-                .SelectMany(list => list.Items).OfType<TextNode>().Select(item => item.Value)
-                .Where(item => item.Contains(' '))
-            : [];
+        var document = YamlTree.Parse(config, ResultFolder.ConfigName, isFile: true, new DiagnosticList());
+        if (document is not SectionNode root)
+        {
+            return [];
+        }
+
+        var lists = root.Entries.Where(entry => entry.Key.Value == InputFiles.Key)
+            .Select(entry => entry.Value)
+            .OfType<ListNode>();
+        var items = lists.SelectMany(list => list.Items).OfType<TextNode>().Select(item => item.Value);
+        return items.Where(item => item.Contains(' '));
     }
 
     private static string HashFile(string path, DiskStore store)

@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>
 /// A result folder cannot be used or written. The message is one sentence for the user; no stack trace is needed.
 /// </summary>
-/// <param name="message">The cause, with the path and any results that were kept.</param>
+/// <param name="message">The cause, which names the path and says whether finished results were kept.</param>
 internal sealed class ResultFolderException(string message, bool isBadInput, Exception? inner = null)
     : Exception(message, inner)
 {
@@ -13,9 +13,11 @@ internal sealed class ResultFolderException(string message, bool isBadInput, Exc
     public bool IsBadInput { get; } = isBadInput;
 }
 
-/// <summary>The selection and locking of a run's result folder, without destroying existing files.</summary>
+/// <summary>The selection and locking of a command's result folder, without destroying existing files.</summary>
+/// <remarks>In this file and its messages, a run is one execution of a command, not a single simulation.</remarks>
 internal static class FolderClaim
 {
+    /// <summary>The limit on the numbered names that are tried for a new folder or a backup.</summary>
     private const int MaxAttempts = 10_000;
 
     /// <summary>The only file, besides the lock, that a run leaves if it is killed before its journal exists.</summary>
@@ -82,6 +84,7 @@ internal static class FolderClaim
         e is IOException or UnauthorizedAccessException or System.Security.SecurityException
             or ArgumentException or NotSupportedException;
 
+    /// <summary>Throws unless the folder is empty, or holds results that the user asked to resume.</summary>
     private static void RequireUsable(string path, ResultLocation location, IResultStore store)
     {
         if (IsFree(path, store))
@@ -99,6 +102,8 @@ internal static class FolderClaim
 
         if (!location.Resume)
         {
+            // Prints "... holds an unfinished run; --resume continues it, --force moves the folder aside", or
+            // "... holds results; --force moves the folder aside".
             var found = earlier.Finished is null ? "an unfinished run; --resume continues it, " : "results; ";
             throw new ResultFolderException(
                 $"the output folder {path} holds {found}--force moves the folder aside", isBadInput: true);
@@ -139,6 +144,7 @@ internal static class FolderClaim
             : real;
     }
 
+    /// <summary>Returns whether the folder is empty, apart from the lock and a half-written first journal.</summary>
     private static bool IsFree(string path, IResultStore store) =>
         store.ListEntries(path).All(name => name is ResultFolder.LockName or TemporaryJournal);
 

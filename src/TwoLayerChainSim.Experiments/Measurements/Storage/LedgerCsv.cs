@@ -3,17 +3,19 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>The file verdicts.csv, with one row for each ledger of each finished run.</summary>
 internal static class LedgerCsv
 {
-    /// <summary>Writes the file and returns its entry in the data dictionary.</summary>
+    /// <summary>Writes the file and returns its description for the data dictionary, datapackage.json.</summary>
     public static TableDescription WriteTo(ResultFolder folder, IEnumerable<LedgerRow> ledgers)
     {
         var sweptKeys = folder.Plan.SweptKeys;
         var runOrder = Comparer<RunKey>.Create((a, b) => RowOrder.CompareRuns(a, b, sweptKeys));
         var rows = ledgers.OrderBy(row => row.Run, runOrder).ThenBy(row => row.Verdict.Chain, StringComparer.Ordinal);
         return TableDescription.Write(
-            folder, "verdicts.csv", "how each ledger of each run ended", ListColumns(sweptKeys), rows, "run_id",
-            "ledger");
+            folder, path: "verdicts.csv", title: "how each ledger of each run ended", ListColumns(sweptKeys), rows,
+            primaryKey: ["run_id", "ledger"]);
     }
 
+    /// <summary>Returns the columns. Each has a name, a type and a description for the data dictionary.</summary>
+    /// <param name="sweptKeys">The keys that the study varies; each has a column.</param>
     private static Column<LedgerRow>[] ListColumns(IReadOnlyList<string> sweptKeys) =>
     [
         RunColumns.RunId<LedgerRow>(row => row.Run),
@@ -22,11 +24,16 @@ internal static class LedgerCsv
         new("ledger", "string", "name of the ledger", row => row.Verdict.Chain),
         new("verdict", "string", "safe-and-live, no-progress or diverged",
             row => KeyChoice.Word(row.Verdict.Kind.ToString())),
+
+        // For a ledger that ended in a stall, the simulated time of its last progress; otherwise empty.
         new("no_progress_since_s", "number", "instant of the last progress in s; empty unless there was none since",
             row => row.Verdict.NoProgressSince?.TotalSeconds),
         new("diverged_at", "integer", "height at which safety failed; empty when it did not",
             row => row.Verdict.DivergedAt),
         new("blocks", "integer", "number of blocks", row => row.Verdict.Blocks),
+
+        // A stall is a series of consecutive blocks that were due but not decided. Lost entries were submitted for
+        // such blocks.
         new("stalls", "integer", "rows of decisions that were due and not reached", row => row.Verdict.Stalls),
         new("entries_lost", "integer", "entries relayed for decisions that were not reached",
             row => row.Verdict.EntriesLost),

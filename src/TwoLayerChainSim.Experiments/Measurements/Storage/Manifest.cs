@@ -2,8 +2,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The content of manifest.json: a description of the result folder and the hashes of its files.</summary>
 /// <remarks>
-/// It is written last, so a folder with a manifest is complete. It holds no time, path or machine name, so identical
-/// runs give identical bytes. PNG files are not hashed, because their bytes depend on the machine's fonts.
+/// It is written last, so a folder with a manifest has all its files. It holds no time, absolute path or machine name,
+/// so repeating a command gives identical bytes. PNG files are not hashed, because their bytes depend on the
+/// machine's fonts.
 /// </remarks>
 internal sealed record Manifest
 {
@@ -17,10 +18,12 @@ internal sealed record Manifest
 
     public required string Scenario { get; init; }
 
-    /// <summary><c>complete</c>, or <c>interrupted</c> when the user stopped the run.</summary>
+    /// <summary><c>complete</c>, or <c>interrupted</c> if the user stopped the study.</summary>
     public required string Status { get; init; }
 
-    /// <summary>Names of the tables' swept columns; absent from the oldest manifests.</summary>
+    /// <summary>
+    /// The keys that the study varies, each a column of the tables; absent from the oldest manifests.
+    /// </summary>
     public IReadOnlyList<string> SweptKeys { get; init; } = [];
 
     public required string ConfigSha256 { get; init; }
@@ -37,6 +40,7 @@ internal sealed record Manifest
     /// <summary>Number of runs whose numbers are in metrics.csv.</summary>
     public required int UsedRuns { get; init; }
 
+    /// <summary>The planned runs that have no measurements.</summary>
     public required IReadOnlyList<CensoredRun> CensoredRuns { get; init; }
 
     public required IReadOnlyList<Verdict> Verdicts { get; init; }
@@ -44,7 +48,7 @@ internal sealed record Manifest
     public required IReadOnlyList<string> Notes { get; init; }
 
     /// <summary>
-    /// Every file of the folder but this one, timing.json and the PNG pictures, in ordinal order of their paths.
+    /// The files of the folder in ordinal order of their paths, except for this file, timing.json and PNG pictures.
     /// </summary>
     public required IReadOnlyList<WrittenFile> Files { get; init; }
 
@@ -89,7 +93,7 @@ internal sealed record CensoredRun(string RunId, string Scheme, int Replication,
 /// <param name="Rows">Number of data rows of a table; null for other files.</param>
 internal sealed record WrittenFile(string Path, long Bytes, string Sha256, int? Rows);
 
-/// <summary>The content of timing.json, the only file with values that may differ between identical runs.</summary>
+/// <summary>The content of timing.json, the only file with values that may differ when a command is repeated.</summary>
 internal sealed record RunTiming
 {
     public const string FileName = "timing.json";

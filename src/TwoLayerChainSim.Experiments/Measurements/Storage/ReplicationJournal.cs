@@ -23,7 +23,9 @@ internal static class ReplicationJournal
     /// <summary>Name of the file in the result folder; it exists while runs are missing.</summary>
     public const string FileName = "journal.ndjson";
 
-    /// <summary>Encodes the first line, including its line feed.</summary>
+    /// <summary>
+    /// Encodes the first line, including its line feed. <see cref="JournalHead"/> explains the arguments.
+    /// </summary>
     public static byte[] EncodeHead(string basis, ToolBuild? build) => Encode(new JournalHead(basis, build));
 
     /// <summary>Encodes the line of one run, including its line feed.</summary>
@@ -48,7 +50,7 @@ internal static class ReplicationJournal
     {
         foreach (var (start, line) in FileLines.Read(journal).Skip(1))
         {
-            // A full disk or a power loss truncated the file here. Any later runs are repeated.
+            // A full disk or a power loss truncated the file here. The runs of any later lines are simulated again.
             if (TryDecode<JournalLine>(line.Span) is not { } run)
             {
                 yield break;
@@ -58,7 +60,7 @@ internal static class ReplicationJournal
         }
     }
 
-    /// <summary>Copies replications to another journal.</summary>
+    /// <summary>Copies the lines of some runs to another journal.</summary>
     /// <param name="from">The path of the source journal, which is opened only if there are runs.</param>
     /// <returns>The runs with their positions in the new journal.</returns>
     public static List<KeptRun> Copy(IReadOnlyCollection<KeptRun> runs, string from, IResultStore store, Stream to)
@@ -114,6 +116,7 @@ internal static class ReplicationJournal
 
     private static ReplicationResult ToResult(JournalLine line)
     {
+        // An earlier version may have written the line, so renamed keys and schemes get their current names.
         SweptValue[] swept = [.. line.Swept.Select(SweptValue.WithCurrentNames)];
         var run =
             new RunKey(
@@ -121,6 +124,8 @@ internal static class ReplicationJournal
             {
                 Configuration = line.Configuration,
             };
+
+        // A censored run has no measurements, only the reason for that.
         var result = line.CensoredBecause is { } reason
             ? ReplicationResult.Censored(run, reason)
             : ReplicationResult.Finished(run,
@@ -147,7 +152,12 @@ internal static class ReplicationJournal
 /// <param name="Build">The build that made the runs; null in journals of the first release.</param>
 internal sealed record JournalHead([property: JsonRequired] string Basis, ToolBuild? Build = null);
 
-/// <summary>The stored form of a <see cref="ReplicationResult"/>.</summary>
+/// <summary>
+/// The stored form of a <see cref="ReplicationResult"/> and its <see cref="RunKey"/>, which document the members.
+/// </summary>
+/// <param name="Configuration">The hash of the settings with which the run's id begins.</param>
+/// <param name="Captured">The number of blocks whose content a malicious coalition chose.</param>
+/// <param name="Delays">The duration of each episode in seconds, if the command keeps them.</param>
 internal sealed record JournalLine(
     string Configuration, string Scenario, string Scheme, IReadOnlyList<SweptValue> Swept, int Replication, ulong Seed,
     string? CensoredBecause, IReadOnlyList<JournalValue> Values,

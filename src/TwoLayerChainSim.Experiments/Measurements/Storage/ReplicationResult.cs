@@ -21,7 +21,10 @@ internal sealed record ReplicationResult
     /// <remarks>Each access may read them from the journal again.</remarks>
     public IReadOnlyList<Measurement> Measurements => _readMeasurements();
 
-    /// <summary>The measurements that <see cref="LastRows{TRow}"/> selects. They always stay in memory.</summary>
+    /// <summary>
+    /// The measurements that reports need: those of the whole run and of its last episodes (see
+    /// <see cref="LastRows{TRow}"/>). They always stay in memory.
+    /// </summary>
     public IReadOnlyList<Measurement> LastMeasurements
     {
         get => field ??= SelectLast(Measurements);
@@ -45,7 +48,10 @@ internal sealed record ReplicationResult
     /// <summary>The attacks and defences that acted; null if the run failed or an earlier release made it.</summary>
     public RunActivity? Activity { get; init; }
 
-    /// <summary>The first case in which an incentive did not win all devices at once; empty if there is none.</summary>
+    /// <summary>
+    /// A remark for the user; empty if there is none. It names the episode in which training diverged, and the first
+    /// episode in which an incentive mechanism did not recruit all devices at once.
+    /// </summary>
     public string Remark { get; init; } = string.Empty;
 
     /// <summary>Creates the result of a run that reached its end.</summary>
@@ -76,12 +82,18 @@ internal sealed record ReplicationResult
     public ReplicationResult WithConfiguration(string configuration) =>
         Run.Configuration == configuration ? this : this with { Run = Run with { Configuration = configuration } };
 
-    /// <summary>Returns a copy that keeps only <see cref="LastMeasurements"/> in memory.</summary>
+    /// <summary>
+    /// Returns a copy that keeps only <see cref="LastMeasurements"/> in memory, and reads all others on demand.
+    /// </summary>
     /// <param name="read">Reads all measurements from the journal.</param>
+    /// <remarks>Assigning <see cref="LastMeasurements"/> to itself computes it while all values are at hand.</remarks>
     public ReplicationResult OnDisk(Func<IReadOnlyList<Measurement>> read) =>
         this with { LastMeasurements = LastMeasurements, _readMeasurements = read };
 
-    /// <summary>Returns the run's rows of metrics.csv, including <see cref="Metrics.Completed"/>.</summary>
+    /// <summary>
+    /// Returns the run's rows of metrics.csv. They include <see cref="Metrics.Completed"/>, which is 1 for a finished
+    /// run and 0 for a censored one.
+    /// </summary>
     public IEnumerable<MetricRow> Rows() => CreateRows(Measurements);
 
     /// <summary>

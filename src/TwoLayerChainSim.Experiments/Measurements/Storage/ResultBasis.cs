@@ -4,12 +4,17 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
 /// The basis of a result: a text with everything that determines its numbers. It has one line with the tool's version,
-/// one with the swept keys, and then config.yaml.
+/// one with the keys that the command varies (sweeps), and then config.yaml. <c>--resume</c> compares the stored basis
+/// with the current one.
 /// </summary>
 internal static class ResultBasis
 {
     private const string VersionKey = "version";
+
+    /// <summary>The label of the second line. A "verb" is a command of the program.</summary>
     private const string SweptKeysKey = "keys that the verb sweeps";
+
+    /// <summary>The value shown in messages for an entry that one of the two texts lacks.</summary>
     private const string Absent = "absent";
 
     /// <summary>Keys that a study fills in when it starts, from the files and programs that it reads.</summary>
@@ -25,8 +30,9 @@ internal static class ResultBasis
 
     /// <summary>Describes each key that has another value now, such as "seed was 9, is 1".</summary>
     /// <remarks>
-    /// The version is not compared; <see cref="ToolBuild"/> is. A key that the earlier version did not have may keep
-    /// its former behaviour or have today's default; <see cref="HasChangedDefaults"/> tells the two apart.
+    /// The version number is ignored, because the caller compares the builds (<see cref="ToolBuild"/>). A key that the
+    /// earlier version lacked is no difference if it now has either its default or the value that reproduces that
+    /// version. If it has a default that behaves differently, <see cref="HasChangedDefaults"/> reports that.
     /// </remarks>
     public static IReadOnlyList<string> DescribeDifferences(string earlierBasis, string basis)
     {
@@ -37,6 +43,8 @@ internal static class ResultBasis
         {
             var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key);
             var value = current.GetValueOrDefault(key) ?? GetFormerValue(key);
+
+            // The list of input files is filled in automatically, so it is no difference that old results lack it.
             var isNewKeyAtDefault = !earlier.ContainsKey(key) && (key == InputFiles.Key || value == GetDefault(key));
             if (!isNewKeyAtDefault && !AreSameValue(key, earlierValue, value))
             {
@@ -47,7 +55,9 @@ internal static class ResultBasis
         return differences;
     }
 
-    /// <summary>Returns true if a key that the earlier version did not have now changes the runs.</summary>
+    /// <summary>
+    /// Returns true if a key that the earlier version lacked now has a value that does not reproduce that version.
+    /// </summary>
     public static bool HasChangedDefaults(string earlierBasis, string basis)
     {
         var earlier = ReadEntries(earlierBasis);
@@ -57,7 +67,8 @@ internal static class ResultBasis
     }
 
     /// <summary>
-    /// Returns true if a scenario that has not run yet has exactly the settings of a stored config.yaml.
+    /// Returns true if a scenario has exactly the settings of a stored config.yaml. The <see cref="RecordedKeys"/> are
+    /// ignored, because a scenario that has not run yet lacks their values.
     /// </summary>
     public static bool HasSameSettings(string storedYaml, ResolvedScenario scenario)
     {
@@ -89,6 +100,10 @@ internal static class ResultBasis
     /// <summary>
     /// Reads the dotted keys and their values, with renamed keys and words under their current names.
     /// </summary>
+    /// <remarks>
+    /// It needs only three forms of line: "section:", a list item "- ...", and "key: value", which is indented inside
+    /// a section.
+    /// </remarks>
     private static Dictionary<string, string> ReadEntries(string basis)
     {
         var entries = new Dictionary<string, string>();

@@ -17,39 +17,47 @@ internal sealed class ResultFolder : IDisposable
     public const string LockName = ".lock";
 
     private readonly IResultStore _store;
-    private readonly IDisposable _lock;
+    private readonly IDisposable _lock; // The lock file, which keeps other processes out.
     private readonly Lock _gate = new();
+
+    /// <summary>The result of each run; null for a planned run that has not ended.</summary>
     private readonly Dictionary<RunKey, ReplicationResult?> _results;
     private readonly SortedDictionary<string, WrittenFile> _files = new(StringComparer.Ordinal);
     private readonly TimeProvider _clock;
     private readonly DateTimeOffset _startedUtc;
+
+    /// <summary>True if the folder has the default name, because the user gave no <c>--output</c>.</summary>
     private readonly bool _hasDefaultLayout;
     private ResultFolderException? _journalFailure;
     private long _journalLength;
-    private int _numbersInMemory;
+    private int _measurementCount;
 
     private ResultFolder(
         string path, ResultLocation location, ResultPlan plan, IResultStore store,
-        TimeProvider clock, DateTimeOffset startedUtc, IDisposable held)
+        TimeProvider clock, DateTimeOffset startedUtc, IDisposable folderLock)
     {
-        (Path, Plan, _store, _clock, _startedUtc, _lock) = (path, plan, store, clock, startedUtc, held);
+        (Path, Plan, _store, _clock, _startedUtc, _lock) = (path, plan, store, clock, startedUtc, folderLock);
         _hasDefaultLayout = location.Output is null;
         _results = plan.Runs.ToDictionary(run => run, _ => (ReplicationResult?)null);
     }
 
     public string Path { get; }
 
-    /// <summary>The plan of the study. If another build made all its runs, the configuration is that build's.</summary>
+    /// <summary>
+    /// The plan of the study. If the folder is resumed and another build of the simulator made all its runs, the plan
+    /// has that build's config.yaml.
+    /// </summary>
     public ResultPlan Plan { get; private set; }
 
     /// <summary>
-    /// True if all runs were made by a build whose model may differ. Simulating one of them again, for the episode
-    /// player or to explain a delay, could then show a run that never happened.
+    /// True if all runs were made by a build whose simulation model may differ from this one's. Reports must then not
+    /// simulate a run again, for an animation or to explain a delay, because it could turn out differently.
     /// </summary>
     public bool HasRunsOfAnotherModel { get; private set; }
 
     /// <summary>
-    /// Maximum number of measurements in memory, by default about 40 MB. Those of later runs are read from the journal.
+    /// The maximum number of measurements to keep in memory; the default takes about 40 MB. Beyond it, the measurements
+    /// of further runs are read from the journal on demand.
     /// </summary>
     public int MaximumMeasurementsInMemory { get; set; } = 1_000_000;
 
@@ -58,7 +66,10 @@ internal sealed class ResultFolder : IDisposable
 
     /// <summary>Creates and locks the folder, or resumes the work that an earlier command left in it.</summary>
     /// <param name="clock">The wall clock, for the name of the folder and timing.json only.</param>
-    /// <param name="objection">Checks earlier runs that name no build; returns the problem, or null.</param>
+    /// <param name="objection">
+    /// Called with the runs of an old journal that does not record its build. It returns the reason against adding
+    /// runs, or null. By default, such a journal gets no further runs.
+    /// </param>
     /// <exception cref="ResultFolderException">The folder is in use, not empty, or cannot be created.</exception>
     public static ResultFolder Create(
         ResultLocation location, ResultPlan plan, IResultStore store, TimeProvider clock,
@@ -66,8 +77,8 @@ internal sealed class ResultFolder : IDisposable
     {
         var started = clock.GetUtcNow();
         var path = FolderClaim.Choose(location, plan, started, store);
-        var held = FolderClaim.Claim(path, location, store);
-        var folder = new ResultFolder(path, location, plan, store, clock, started, held);
+        var folderLock = FolderClaim.Claim(path, location, store);
+        var folder = new ResultFolder(path, location, plan, store, clock, started, folderLock);
         try
         {
             folder.Begin(objection ?? (_ => "their model is not known"));
@@ -101,21 +112,23 @@ internal sealed class ResultFolder : IDisposable
         var line = ReplicationJournal.EncodeLine(result);
         lock (_gate)
         {
+            // An open plan lists no runs in advance, so it accepts any run.
             Require.That(
                 _results.TryGetValue(result.Run, out var before) || Plan.IsOpen,
                 $"run {result.Run.RunId} was not planned");
             Require.That(before is null, $"run {result.Run.RunId} was appended twice");
             AppendToJournal(line);
-            _numbersInMemory += result.Measurements.Count;
-            _results[result.Run] = _numbersInMemory <= MaximumMeasurementsInMemory
+            _measurementCount += result.Measurements.Count;
+            _results[result.Run] = _measurementCount <= MaximumMeasurementsInMemory
                 ? result
-                : OnDisk(result, _journalLength, line.Length - 1);
+                : OnDisk(result, start: _journalLength, length: line.Length - 1); // Without the line feed.
             _journalLength += line.Length;
         }
     }
 
     /// <summary>
-    /// Returns one result per run, in the order of the tables. A run that was not appended counts as censored.
+    /// Returns one result per run, in the order of the tables. A run that was not appended counts as censored, that
+    /// is, as having no measurements.
     /// </summary>
     public IReadOnlyList<ReplicationResult> Results()
     {
@@ -192,9 +205,9 @@ internal sealed class ResultFolder : IDisposable
     {
         if (facts.IsInterrupted)
         {
-            AddToManifest(
-                new(ReplicationJournal.FileName, _journalLength, Read(ReplicationJournal.FileName, FileHash.Compute),
-                    null));
+            // The journal stays for --resume, so the manifest lists it too.
+            var journalHash = Read(ReplicationJournal.FileName, FileHash.Compute);
+            AddToManifest(new WrittenFile(ReplicationJournal.FileName, _journalLength, journalHash, Rows: null));
         }
 
         var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow() };
@@ -224,21 +237,26 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
+    /// <summary>Returns a result that reads its measurements from its line of the journal on demand.</summary>
     private ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
         Read(ReplicationJournal.FileName, journal => ReplicationJournal.ReadMeasurements(journal, start, length)));
 
     /// <summary>Starts the journal, with the finished runs of an earlier command if the folder has any.</summary>
     private void Begin(Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
+        // The basis is the text of all settings that determine the runs.
         var earlier = EarlierRun.Read(Path, _store);
         earlier?.RequireSame(Plan.Basis, $"--resume cannot continue {Path}");
+
+        // A finished folder is left unchanged, unless the plan has no runs at all.
         if (earlier?.Finished is not null && (Plan.IsOpen || Plan.Runs.Count > 0))
         {
             Finished = earlier.Finished;
             return;
         }
 
-        // An earlier version may have had fewer keys, and so another hash of the same configuration.
+        // Run ids begin with a hash of the configuration. An earlier version with fewer keys computed another hash for
+        // the same settings, so the kept runs get the current one.
         KeptRun[] kept =
             [
                 .. (earlier?.Kept ?? []).Select(
@@ -249,6 +267,8 @@ internal sealed class ResultFolder : IDisposable
         {
             ReplicationResult[] results = [.. kept.Select(run => run.Result)];
             var needsMoreRuns = Plan.IsOpen || Plan.Runs.Except(results.Select(result => result.Run)).Any();
+
+            // Require the same build if runs will be added, or if keys that are new since then change the results.
             if (needsMoreRuns || ResultBasis.HasChangedDefaults(earlier.Basis, Plan.Basis))
             {
                 earlier.RequireSameBuild(
@@ -256,7 +276,8 @@ internal sealed class ResultFolder : IDisposable
                     () => objection(results));
             }
 
-            // This build adds no run, so the folder goes on naming the settings and the build that made the numbers.
+            // If this build adds no run, keep the earlier build and its config.yaml on record, since it made the
+            // results.
             if (!needsMoreRuns && earlier.Build != ToolVersion.Build)
             {
                 Plan = Plan with { ConfigYaml = ResultBasis.GetConfigYaml(earlier.Basis) };
@@ -271,7 +292,9 @@ internal sealed class ResultFolder : IDisposable
     }
 
     /// <summary>Replaces the journal, whose last line may be incomplete, by one with the given runs.</summary>
-    /// <remarks>Call it before deleting the manifest: without both, the folder is not recognised as a result.</remarks>
+    /// <remarks>
+    /// Call it before deleting the manifest. A folder with neither journal nor manifest is not recognised as a result.
+    /// </remarks>
     private void RewriteJournal(KeptRun[] kept, ToolBuild? build)
     {
         var path = GetFullPath(ReplicationJournal.FileName);
@@ -289,7 +312,8 @@ internal sealed class ResultFolder : IDisposable
 
     private void AppendToJournal(byte[] line)
     {
-        // A full disk may leave half a line, and any line after it would be unreadable too.
+        // A failed write may leave half a line, which would make all later lines unreadable. So after one failure,
+        // nothing more is appended.
         if (_journalFailure is not null)
         {
             throw _journalFailure;

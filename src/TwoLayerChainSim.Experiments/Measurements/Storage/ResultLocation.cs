@@ -4,12 +4,14 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 public sealed record ResultLocation
 {
     /// <summary>
-    /// The exact folder; null (default) for <c>Root/scenario/UTC time-config hash</c>. A relative path starts at the
-    /// working directory.
+    /// The folder for the results, absolute or relative to the working directory. If null (the default), a new folder
+    /// <c>ROOT/SCENARIO/TIME-HASH</c> is created, named by the UTC start time and the hash of the configuration.
     /// </summary>
     public string? Output { get; init; }
 
-    /// <summary>The folder of all results, for the default layout. Default <c>output</c>.</summary>
+    /// <summary>
+    /// The folder under which result folders are created if <see cref="Output"/> is null. Default <c>output</c>.
+    /// </summary>
     public string Root { get; init; } = "output";
 
     /// <summary>

@@ -6,13 +6,17 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>The name, configuration and runs of a study, as far as they are known before the first run.</summary>
 internal sealed record ResultPlan
 {
-    /// <param name="configYaml">The resolved configuration; running it again gives the same bytes.</param>
+    /// <param name="scenario">The name of the scenario.</param>
+    /// <param name="configYaml">The text of config.yaml. Running it again gives identical result files.</param>
     /// <param name="sweptKeys">
-    /// Names of the swept columns in the order of the scenario; none is the name of another column.
+    /// The keys that the study varies (sweeps), in the scenario's order. Each becomes a column of the tables, so it
+    /// must not have the name of another column.
     /// </param>
     public ResultPlan(string scenario, string configYaml, IReadOnlyList<string> sweptKeys, IReadOnlyList<RunKey> runs)
     {
         NameRule.RequireName(scenario, "scenario");
+
+        // The list has the fixed columns of both tables and each swept key once, so a second match is a clash.
         Column[] columns = [.. MetricCsv.Columns(sweptKeys), .. SummaryCsv.Columns([])];
         foreach (var key in sweptKeys)
         {
@@ -39,7 +43,9 @@ internal sealed record ResultPlan
 
     public IReadOnlyList<string> SweptKeys { get; }
 
-    /// <summary>The text of <see cref="ResultBasis"/>. Two plans with the same basis give the same bytes.</summary>
+    /// <summary>
+    /// The version, the swept keys and config.yaml as one text. Plans with the same basis give identical result files.
+    /// </summary>
     public string Basis => ResultBasis.Create(ToolVersion.Text, SweptKeys, ConfigYaml);
 
     /// <summary>The runs that are known in advance; empty if <see cref="IsOpen"/>.</summary>
@@ -48,7 +54,9 @@ internal sealed record ResultPlan
     /// <summary>True for a search, which chooses each run from the results so far. Default false.</summary>
     public bool IsOpen { get; init; }
 
-    /// <summary>The configuration hash with which run ids begin. Default: the hash of the known runs.</summary>
+    /// <summary>
+    /// The hash of the settings with which all run ids begin. By default it is taken from the first planned run.
+    /// </summary>
     public string Configuration
     {
         get => field ?? (Runs.Count > 0 ? Runs[0].Configuration : string.Empty);

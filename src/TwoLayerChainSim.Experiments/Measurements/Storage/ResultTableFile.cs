@@ -3,7 +3,10 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>Stores a <see cref="ResultTable"/> in a result folder.</summary>
 internal static class ResultTableFile
 {
-    /// <summary>Writes the table as CSV, without rounding, and returns its entry in the data dictionary.</summary>
+    /// <summary>
+    /// Writes the table as CSV, without rounding, and returns its description for the data dictionary,
+    /// datapackage.json.
+    /// </summary>
     /// <param name="path">Path of the file, relative to the folder.</param>
     public static TableDescription WriteTo(this ResultTable table, ResultFolder folder, string path)
     {

@@ -3,8 +3,8 @@ using CsvHelper;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
-/// The CSV format of all result files: a header line, commas, LF, invariant culture, the same number of cells in every
-/// line, and an empty cell for a missing value.
+/// The CSV format of all result files: a header line, commas, LF, invariant culture, the same number of cells (fields)
+/// in every line, and an empty cell for a missing value.
 /// </summary>
 internal static class Csv
 {
@@ -43,7 +43,8 @@ internal static class Csv
     }
 
     /// <summary>
-    /// Yields the rows unchanged and writes each one as it passes. The text is complete after the last row.
+    /// Yields the rows unchanged and writes each one to the stream as it passes, so that one pass can both write and
+    /// process them. The CSV text is complete only after the caller has enumerated all rows.
     /// </summary>
     /// <param name="written">A callback that receives the number of rows at the end.</param>
     public static IEnumerable<TRow> Tee<TRow>(
@@ -74,7 +75,7 @@ internal static class Csv
 
     /// <summary>Reads UTF-8 lazily, line by line, starting with the header.</summary>
     /// <exception cref="FormatException">
-    /// A line has another number of cells or wrong quotes; the message names it.
+    /// A line has the wrong number of cells or malformed quotes. The message gives the line number.
     /// </exception>
     public static IEnumerable<string[]> Read(Stream text)
     {

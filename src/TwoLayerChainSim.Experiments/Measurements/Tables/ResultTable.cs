@@ -5,7 +5,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>A column of a table.</summary>
 /// <param name="Name">The name, with the unit last, such as <c>delay_s</c>.</param>
 /// <param name="Type">
-/// The Table Schema type: <c>string</c>, <c>integer</c> or <c>number</c>; empty for a column that is only displayed.
+/// The type in the data dictionary, datapackage.json: <c>string</c>, <c>integer</c> or <c>number</c>. It is empty for
+/// a column that is only displayed and never written to a file.
 /// </param>
 /// <param name="Description">The meaning and unit of the values; empty for a column that is only displayed.</param>
 public record Column(string Name, string Type = "", string Description = "")
@@ -17,7 +18,7 @@ public record Column(string Name, string Type = "", string Description = "")
 /// <summary>A column that computes its cell from the object behind each row.</summary>
 /// <typeparam name="TRow">The type of these objects.</typeparam>
 /// <param name="Name">The name, with the unit last, such as <c>delay_s</c>.</param>
-/// <param name="Type">The Table Schema type: <c>string</c>, <c>integer</c> or <c>number</c>.</param>
+/// <param name="Type">The type in the data dictionary: <c>string</c>, <c>integer</c> or <c>number</c>.</param>
 /// <param name="Description">The meaning and unit of the values.</param>
 public sealed record Column<TRow>(string Name, string Type, string Description, Func<TRow, ResultCell> Cell)
     : Column(Name, Type, Description)
@@ -29,7 +30,10 @@ public sealed record Column<TRow>(string Name, string Type, string Description, 
     }
 }
 
-/// <summary>A table of results: the source of terminal output, CSV, JSON, the report and the data dictionary.</summary>
+/// <summary>
+/// A table of results, from which terminal output, CSV, JSON, the report and the data dictionary are generated.
+/// </summary>
+/// <param name="Name">The identifier of the table, such as <c>plan</c>.</param>
 /// <param name="Title">A few words that describe the contents.</param>
 /// <param name="Rows">Rows with one cell for each column.</param>
 public sealed record ResultTable(
