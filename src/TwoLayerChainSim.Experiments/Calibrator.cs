@@ -8,7 +8,8 @@ using TwoLayerChainSim.Experiments.Studies.Calibration;
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>
-/// The command <c>calibrate</c>: fits constants of a scenario to some measured rows and tests them on the other rows.
+/// The command <c>calibrate</c>. It reads a file in which each row is a value measured on a real system. It fits
+/// constants of a scenario (the values of numeric keys) to some of the rows, and tests them on the other rows.
 /// </summary>
 /// <param name="file">The measurements.</param>
 /// <param name="keys">The scenario keys to fit. If empty, the fit chooses the keys that affect the rows.</param>
@@ -27,8 +28,11 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         var candidates = FitConstant.Candidates(scenario, file, keys);
         return new StudyPipeline(settings, clock, progress, cancellation).Execute(programs =>
         {
+            // Add the facts that the user's training program reports, if the scenario has one.
             var withPrograms = programs.Introduce(scenario);
             var simulator = new CalibrationRuns(withPrograms, file, settings, programs, progress, cancellation);
+
+            // Check that the simulation reports the metric of every row. This also yields the runs and data sets.
             var (runs, data) = simulator.Check();
             var plan = CreatePlan(StudyFacts.RecordInputs(withPrograms, runs, data));
             return new PreparedCalibration(plan, withPrograms, simulator, file, tolerance)
@@ -41,16 +45,22 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         });
     }
 
-    /// <summary>Creates a plan that includes the measurements, so <c>--resume</c> rejects runs for others.</summary>
+    /// <summary>
+    /// Creates the plan of the result folder. Its config.yaml includes the hash of the measurements, so that
+    /// <c>--resume</c> rejects runs that were made for other measurements.
+    /// </summary>
     private ResultPlan CreatePlan(ResolvedScenario scenario)
     {
         var fileHash = FileHash.Compute(File.ReadAllBytes(file.Path));
-        var question = FormattableString.Invariant(
+        var inputsComment = FormattableString.Invariant(
             $"# measurements: {fileHash}, keys [{string.Join(", ", keys)}], within {tolerance}\n");
-        var configYaml = OwnParts.ConfigComment + question + scenario.ToYaml();
 
-        // The plan is open: the fit decides which runs are needed.
-        return new ResultPlan(scenario.Name, configYaml, CalibrationRuns.Columns, [])
+        // ConfigComment names the schemes, metrics and other entries that a user's C# program has added.
+        var configYaml = OwnParts.ConfigComment + inputsComment + scenario.ToYaml();
+
+        // An open plan lists no runs in advance, because the fit decides which runs are needed. Run ids begin with
+        // the Configuration, a hash of config.yaml that is cut to the usual length.
+        return new ResultPlan(scenario.Name, configYaml, CalibrationRuns.Columns, runs: [])
         {
             IsOpen = true,
             Configuration = FileHash.Compute(Encoding.UTF8.GetBytes(configYaml))[..scenario.Configuration.Length],
@@ -81,6 +91,8 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         public void Run(ResultFolder folder)
         {
             MeasuredRow[] fittedRows = [.. file.Rows.Where(row => row.IsFitted)];
+
+            // The fit tries sets of constants (trials) and gets the prediction error of each fitted row for each.
             var fit = new ConstantFit(trial => [.. Predict(folder, fittedRows, trial).Select(row => row.Error)]);
             _constants = fit.Run(Candidates, areNamed: AreKeysGiven);
             _fitRemarks = [.. fit.Remarks];
@@ -91,6 +103,8 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         {
             var answer = new CalibrationAnswer(file, _constants, _predictions, tolerance);
             CalibratedScenario.Write(folder, scenario, _constants, answer.Headline);
+
+            // Summarise whether the ledgers stayed safe and live. The calibration expects no particular verdict.
             var ledgers = new LedgerVerdicts(folder.Results(), expected: null);
             var facts = Facts with { Verdicts = [answer.Verdict], Ledgers = ledgers.Rows };
             var finalTrial = simulator.GetTrialNumber(_constants);

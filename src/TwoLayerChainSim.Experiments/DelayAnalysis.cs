@@ -16,7 +16,7 @@ namespace TwoLayerChainSim.Experiments;
 /// <param name="threads">The maximum number of simulations at a time.</param>
 internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder folder, Legend legend, int threads)
 {
-    /// <summary>Explains the largest significant gap at the right end of the delay figures.</summary>
+    /// <summary>Explains the largest significant delay gap at the last x value of any delay figure.</summary>
     /// <returns>One finding; none if there is no such gap, or if repeating the episode would need training.</returns>
     public IEnumerable<StudyFinding> Explain(MetricTable table, IReadOnlyList<Figure> figures)
     {
@@ -25,7 +25,8 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             return [];
         }
 
-        // Choose the slower scheme's median run, and the faster scheme's run with the same random numbers.
+        // Choose the slower scheme's run with the median delay at that x value. A figure's Rows select the table rows
+        // that it plots.
         var slowRows = table.GetRows(Metrics.Delay)
             .Where(row => row.Run.Scheme == gap.SlowScheme && gap.Figure.Rows!.IsAt(gap.X, row));
         var medianRow = SelectMedian(slowRows, row => row.Measurement.Value);
@@ -35,12 +36,14 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             return [];
         }
 
+        // The faster scheme's run of the same replication has the same random numbers.
         var replication = slowRun.Key.Replication;
         var fastRun = runs.First(run => run.Key.Scheme == gap.FastScheme
             && run.Key.Replication == replication
             && run.Key.Swept.SequenceEqual(slowRun.Key.Swept));
 
-        // Simulate the median episode again in both runs.
+        // Simulate the median episode again in both runs. For the slow run, also measure the time that speeding up each
+        // kind of resource would save; areKindsEnough skips that test for single resources.
         var episode = FindMedianEpisode(medianRow);
         var task = int.Parse(medianRow.Measurement.Task, CultureInfo.InvariantCulture);
         var slow = new Explainer(slowRun.Scenario, replication)
@@ -52,6 +55,8 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             return [];
         }
 
+        // The text reads "[Task 1: ]A is slower than B <position>, mainly because of <reason>." Words.At is the
+        // figure's format for an x value, such as "after episode {0}".
         var position = string.Format(CultureInfo.InvariantCulture, gap.Figure.Words!.At, FigureText.FormatTick(gap.X));
         var text = $"{ReportAnswer.GetPanelPrefix(gap.Figure, figures)}{legend.Label(gap.SlowScheme)} is slower than "
             + $"{legend.Label(gap.FastScheme)} {position}, "
@@ -59,9 +64,12 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         return [new StudyFinding("delay-reason", Importance.Detail, text)];
     }
 
-    /// <summary>Returns the largest difference whose confidence interval excludes zero, or null.</summary>
+    /// <summary>
+    /// Returns the largest difference between two schemes whose confidence interval excludes zero, or null.
+    /// </summary>
     private Gap? FindLargestGap(MetricTable table, IReadOnlyList<Figure> figures)
     {
+        // A positive difference means that the pair's First scheme has the longer delay.
         var gaps =
             from figure in figures
             let x = figure.Positions[^1]
@@ -78,11 +86,11 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
     /// <summary>Returns the number of the episode with the median delay in a row's run and task.</summary>
     private int FindMedianEpisode(MetricRow row)
     {
-        // The table has only the last episodes, so the others come from the folder.
+        // The table in memory has only a run's last episode, so all its episodes are read from the folder.
         var delays = folder.Find(row.Run)!.Measurements
-            .Where(number => number.Metric == Metrics.Delay && number.Task == row.Measurement.Task)
-            .Where(number => number is { Episode: not null, Value: not null })
-            .OrderBy(number => number.Episode);
+            .Where(measurement => measurement.Metric == Metrics.Delay && measurement.Task == row.Measurement.Task)
+            .Where(measurement => measurement is { Episode: not null, Value: not null })
+            .OrderBy(measurement => measurement.Episode);
         return SelectMedian(delays, delay => delay.Value).Episode!.Value;
     }
 

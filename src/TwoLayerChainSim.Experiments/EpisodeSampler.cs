@@ -27,30 +27,39 @@ internal static class EpisodeSampler
             {
                 var explainer = new Explainer(timingOnly, run.Key.Replication);
                 var label = legend.Label(run.Key.Scheme);
-                recordings.Add(explainer.Record(label, 1, null, MaxEvents, CancellationToken.None));
+                recordings.Add(explainer.Record(label, number: 1, task: null, MaxEvents, CancellationToken.None));
             }
         }
 
         return recordings.Count == 0 ? null : new EpisodePlayer(recordings, DescribePoint(point));
     }
 
-    /// <summary>Returns the runs of the point that best represents the scenario; none if all are too large.</summary>
+    /// <summary>
+    /// Returns the runs of the point that best represents the scenario; none if all have too many devices.
+    /// </summary>
     private static PlannedRun[] ChoosePoint(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
     {
         var scenarioDevices = EpisodePlayer.CountDevices(scenario);
+
+        // Prefer the point with the most runs that train, then with the most schemes, then with the device count
+        // closest to the scenario's. In a tie, avoid a point with delays = stated, which counts only the delays that
+        // Feng et al. state in their paper.
         return runs
             .Where(run => EpisodePlayer.CountDevices(run.Scenario) <= MaxDevices)
             .GroupBy(run => string.Join(", ", run.Key.Swept), (_, point) => point.ToArray())
             .OrderByDescending(point => point.Count(run => run.Trains))
             .ThenByDescending(point => point.Length)
             .ThenBy(point => Math.Abs(EpisodePlayer.CountDevices(point[0].Scenario) - scenarioDevices))
-            .ThenBy(point => point[0].Key.GetSweptValue("delays") == "stated") // Prefer points that count all delays.
+            .ThenBy(point => point[0].Key.GetSweptValue("delays") == "stated")
             .FirstOrDefault([]);
     }
 
+    /// <summary>Returns a caption such as "environment metro-5g, network.mec-nodes = 4".</summary>
     private static string DescribePoint(PlannedRun[] point)
     {
         var environments = point.Select(run => run.Scenario["environment"].Value.Text).Distinct();
+
+        // The purpose column only names the part of the command that a run belongs to; it is not a setting.
         var sweptValues = point[0].Key.Swept.Where(swept => swept.Key != Study.PurposeColumn);
         var values = string.Concat(sweptValues.Select(value => $", {value}"));
         return $"environment {string.Join(" or ", environments)}{values}";

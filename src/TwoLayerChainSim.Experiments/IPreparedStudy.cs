@@ -17,8 +17,12 @@ internal interface IPreparedStudy
     /// <summary>The display names of the compared schemes or variants.</summary>
     Legend Legend => Legend.OfSchemes;
 
-    /// <summary>Checks whether <c>--resume</c> may continue runs whose journal does not name its build.</summary>
-    /// <returns>The reason against continuing, as part of a sentence; null if there is none.</returns>
+    /// <summary>
+    /// Checks whether <c>--resume</c> may add runs to an old journal, which does not record the build of the simulator
+    /// that wrote it. By default it may not, because that build may have simulated differently.
+    /// </summary>
+    /// <param name="keptRuns">The finished runs in that journal.</param>
+    /// <returns>The reason against resuming, as the end of an error message; null if there is none.</returns>
     string? FindResumeObjection(IReadOnlyList<ReplicationResult> keptRuns) => "their model is not known";
 
     /// <summary>Simulates the runs that the folder does not hold yet, and appends each to it.</summary>
@@ -34,11 +38,18 @@ internal interface IPreparedStudy
 }
 
 /// <summary>The conclusions from the runs of a study, ready to be published.</summary>
-/// <param name="Facts">The facts for the manifest and the page, such as the title and the verdicts.</param>
-/// <param name="BuildContent">Builds the figures and the answer from the written tables.</param>
+/// <remarks>
+/// The answer is the study's conclusion in sentences, which are called findings. Both the terminal and the page
+/// (report.html) show it.
+/// </remarks>
+/// <param name="Facts">The facts for manifest.json and the page, such as the title and the verdicts.</param>
+/// <param name="BuildContent">Builds the figures and the answer from metrics.csv and summary.csv.</param>
 internal sealed record StudyAnalysis(ExperimentFacts Facts, ContentBuilder BuildContent)
 {
-    /// <summary>An optional analysis that extends the answer. It runs while the files are written.</summary>
+    /// <summary>
+    /// An optional search for the causes of the results, which adds findings to the answer. It runs while the result
+    /// files are written.
+    /// </summary>
     public ReasonFinder? FindReasons { get; init; }
 
     /// <summary>A collector of means over the runs, filled while the files are written, or null.</summary>
@@ -56,6 +67,9 @@ internal sealed record StudyAnalysis(ExperimentFacts Facts, ContentBuilder Build
     /// <summary>Findings that the page shows first and the terminal last, such as failed runs.</summary>
     public IReadOnlyList<StudyFinding> Warnings { get; init; } = [];
 
-    /// <summary>The number of failed runs and the first error; null if no failure counts against the study.</summary>
+    /// <summary>
+    /// A message with the number of failed runs and the first error; null if no run failed, or if the study tolerates
+    /// its failures.
+    /// </summary>
     public string? Failure { get; init; }
 }

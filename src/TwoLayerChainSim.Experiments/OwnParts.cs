@@ -12,7 +12,9 @@ namespace TwoLayerChainSim.Experiments;
 /// </summary>
 internal static class OwnParts
 {
-    /// <summary>The <see cref="AppContext"/> key under which .NET gives a file-based app its source path.</summary>
+    /// <summary>
+    /// The <see cref="AppContext"/> key that holds the source path of a file-based app (<c>dotnet run app.cs</c>).
+    /// </summary>
     private const string SourceFileKey = "EntryPointFilePath";
 
     /// <summary>
@@ -28,6 +30,7 @@ internal static class OwnParts
                 return string.Empty;
             }
 
+            // The line reads "# With <entry names> of <program file>, SHA-256 <hash>".
             var names = string.Join(", ", OwnEntries.Added.Select(entry => entry.Name));
             var hash = Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(ProgramPath)));
             return $"# With {names} of {Path.GetFileName(ProgramPath)}, SHA-256 {hash}\n";
@@ -49,6 +52,7 @@ internal static class OwnParts
             return null;
         }
 
+        // Each catalogue lists its built-in entries and the added ones, so a clash appears as a repeated name.
         IEnumerable<ICatalogueEntry>[] catalogues =
         [
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,

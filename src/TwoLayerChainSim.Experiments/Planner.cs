@@ -10,7 +10,10 @@ namespace TwoLayerChainSim.Experiments;
 /// <param name="clock">The wall clock, for folder names, timing.json and progress. No result depends on it.</param>
 internal sealed class Planner(TimeProvider clock)
 {
-    /// <summary>The first runs are slow while code is being compiled, and would overstate the time left.</summary>
+    /// <summary>
+    /// The number of runs before the time left is forecast. The first runs are slow while code is being compiled, and
+    /// would overstate it.
+    /// </summary>
     private const int RunsBeforeForecast = 6;
 
     private static readonly TimeSpan ForecastInterval = TimeSpan.FromSeconds(0.5);
@@ -27,22 +30,28 @@ internal sealed class Planner(TimeProvider clock)
     /// <summary>The time after which the caller will cancel. It only caps the forecast of the time left.</summary>
     public TimeSpan TimeLimit { get; init; } = Timeout.InfiniteTimeSpan;
 
-    /// <summary>Returns the facts that need no search, and the work of a search. Writes and trains nothing.</summary>
+    /// <summary>Answers <c>--dry-run</c> by timing a few trial runs. It writes no file and trains no model.</summary>
+    /// <returns>
+    /// The sentences of the answer that need no search, and a table of each candidate's expected runs and seconds.
+    /// </returns>
     public (ImmutableArray<string> Known, ResultTable Work) Estimate(
         ResolvedScenario scenario, CancellationToken cancellation)
     {
         using var trial = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var study = new PlanStudy(scenario);
         var session = new PlanSession(study, clock, trial.Token);
-        var answer = new PlanAnswer(study, session.Beforehand);
+        var stateBeforeRuns = session.Beforehand;
+        var answer = new PlanAnswer(study, stateBeforeRuns);
         trial.CancelAfter(MaxTrialTime);
+
+        // A time of zero means no trial runs.
         var trialTime = study.Points.Any(point => point.Trains) ? TimeSpan.Zero : TrialTime;
         return (answer.Known, answer.Tables.Work(session.Estimate(trialTime)));
     }
 
-    /// <summary>Searches the candidates and writes the result folder.</summary>
+    /// <summary>Searches the candidate configurations and writes the result folder.</summary>
     /// <param name="cancellation">Ends the search with the best answer so far.</param>
-    /// <exception cref="InputException">The question is invalid; nothing was written.</exception>
+    /// <exception cref="InputException">The targets or candidates are invalid; nothing was written.</exception>
     public ExperimentOutcome Run(
         ResolvedScenario scenario,
         ExperimentSettings settings,
@@ -50,11 +59,14 @@ internal sealed class Planner(TimeProvider clock)
         CancellationToken cancellation) =>
         new StudyPipeline(settings, clock, progress, cancellation).Execute(programs =>
         {
+            // Add the facts that the user's training program reports, if the scenario has one.
             var withPrograms = programs.Introduce(scenario);
             var study = new PlanStudy(withPrograms, settings.Calendar, programs);
             return new PreparedPlan(withPrograms, study, folder =>
             {
                 var session = new PlanSession(study, clock, cancellation);
+
+                // Before the first run, show the sentences of the answer that need no search.
                 Show(new PlanAnswer(study, session.Beforehand).Known, null);
                 return session.Run(folder, settings.Threads, CreateProgressCallback(study, progress));
             });
@@ -67,7 +79,7 @@ internal sealed class Planner(TimeProvider clock)
         var start = clock.GetTimestamp();
         var nextForecast = ForecastInterval;
         var nextTable = FirstTableDelay;
-        progress.Report(new ExperimentProgress(0, 1, "first runs"));
+        progress.Report(new ExperimentProgress(0, 1, "first runs")); // 0 of 1 seconds done: no forecast yet.
         return (getState, getSecondsLeft) =>
         {
             var elapsed = clock.GetElapsedTime(start);
@@ -81,17 +93,20 @@ internal sealed class Planner(TimeProvider clock)
             var answer = new PlanAnswer(study, state);
             var limitSeconds = TimeLimit > elapsed ? TimeLimit.TotalSeconds : double.MaxValue;
             var totalSeconds = Math.Min(elapsed.TotalSeconds + getSecondsLeft(), limitSeconds);
+
+            // Reporting zero seconds done suppresses the forecast. SoFar reads "run 12, best so far: <candidate>".
             var doneSeconds = state.Runs < RunsBeforeForecast ? 0 : elapsed.TotalSeconds;
             progress.Report(new ExperimentProgress(doneSeconds, totalSeconds, answer.SoFar));
             if (elapsed >= nextTable)
             {
                 nextTable = elapsed + TableInterval;
-                Show([], answer.Tables.Digest with { Title = $"After {answer.SoFar}" });
+                var candidateTable = answer.Tables.Digest;
+                Show([], candidateTable with { Title = $"After {answer.SoFar}" });
             }
         };
     }
 
-    /// <summary>The pipeline steps of a plan.</summary>
+    /// <summary>The pipeline steps of the command <c>plan</c>.</summary>
     /// <param name="search">Runs candidates until the answer is certain, and returns the final state.</param>
     private sealed class PreparedPlan(ResolvedScenario scenario, PlanStudy study, Func<ResultFolder, PlanState> search)
         : IPreparedStudy
@@ -116,6 +131,8 @@ internal sealed class Planner(TimeProvider clock)
                 Ledgers = ledgers.Rows,
                 IsInterrupted = state.IsInterrupted,
             };
+
+            // An operator's question (plan --devices) gets its own title, unless the scenario has a description.
             if (OperatorQuestion.IsAsked(scenario) && facts.Title == scenario.Name)
             {
                 facts = facts with { Title = OperatorQuestion.Title(scenario) };
@@ -123,6 +140,8 @@ internal sealed class Planner(TimeProvider clock)
 
             var howToResume = "Interrupted: finished runs are saved; "
                 + $"the same command with --resume --output {folder.Path} continues.";
+
+            // A censored run has no measurements; CensoredBecause gives the reason.
             var errors = results.Select(run => run.CensoredBecause).OfType<string>();
             return new StudyAnalysis(facts, (table, _) => answer.BuildContent(table))
             {
@@ -131,17 +150,22 @@ internal sealed class Planner(TimeProvider clock)
             };
         }
 
-        /// <summary>Creates an open plan: the search decides which runs are needed.</summary>
+        /// <summary>
+        /// Creates the result folder's plan. It is open, that is, it lists no runs: the search decides which are
+        /// needed.
+        /// </summary>
         private static ResultPlan CreatePlan(ResolvedScenario scenario, PlanStudy study)
         {
             var recorded = StudyFacts.RecordInputs(scenario, study.Points, study.Data);
+
+            // ConfigComment names the schemes, metrics and other entries that a user's C# program has added.
             var configYaml = OwnParts.ConfigComment + "# Planned\n" + recorded.ToYaml();
             var firstKey = study.Points[0].Key;
 
-            // The question of plan --devices also varies its assumptions, which a further column names.
+            // plan --devices repeats the search under other assumptions. An extra column names each run's assumption.
             string[] variationColumn = OperatorQuestion.IsAsked(scenario) ? [PlanVariation.Column] : [];
             string[] columns = [.. firstKey.Swept.Select(swept => swept.Key), .. variationColumn];
-            return new ResultPlan(scenario.Name, configYaml, columns, [])
+            return new ResultPlan(scenario.Name, configYaml, columns, runs: [])
             {
                 IsOpen = true,
                 Configuration = firstKey.Configuration,

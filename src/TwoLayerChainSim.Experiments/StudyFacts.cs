@@ -22,6 +22,9 @@ internal static class StudyFacts
             + "messages pass.",
         "Faults of links hit consensus messages only; all other transfers between nodes are reliable.",
         "The latency model of FLchain is not in its paper; it follows the comparison of Feng et al. 2022.",
+
+        // The runs for the delay figure are timing-only. They have no real updates to check, so a random draw with
+        // the key attacks.detected decides whether a quality check finds a bad update.
         "Runs behind the figure of delay do not train: how often a check finds bad updates is drawn there "
             + "(attacks.detected).",
     ];
@@ -33,6 +36,8 @@ internal static class StudyFacts
         ResolvedScenario scenario, IEnumerable<PlannedRun> runs, IReadOnlyList<DataSource> data)
     {
         var withData = data is [var dataSet] ? dataSet.RecordIn(scenario) : scenario;
+
+        // Add the hashes of the files and of the users' training programs that any of the runs read.
         return InputFileRecord.In(withData, runs.Select(run => run.Scenario), ProgramRecord.FindItem);
     }
 
@@ -45,6 +50,8 @@ internal static class StudyFacts
             DataSetSha256 = string.Join(", ", data.Select(source => source.Sha256)),
             Notes =
                 [
+                    // The users' training programs, the scenario's simplifications, and a caveat if the compared
+                    // schemes have different quality checks.
                     .. LearningPrograms.Describe(runs), .. ListNotes(scenario.Settings),
                     .. ReportLimitations.DescribeUnequalChecks(runs),
                 ],
@@ -55,6 +62,7 @@ internal static class StudyFacts
     {
         if (settings.World.Radio.Fading == FadingMode.Ergodic)
         {
+            // The ergodic rate is the mean rate over the fading; no random channel gain is drawn for a transfer.
             yield return "Radio transfers use the ergodic rate of the fading channel instead of its gains.";
         }
 
