@@ -6,8 +6,8 @@ name: feng2022
 description: Two-layer blockchain against FLchain, BlockFL and vanilla FL
 environment: feng2022         # t = 0.1 s to store a block, N(2t, 1.1t) between MEC nodes, N(0.5t, 0.25t) over D2D
 seed: 1
-episodes: 30
-replications: 5
+episodes: 20
+replications: 4
 
 network:
   mec-nodes: 3                # f = 0: claims about Byzantine MEC nodes need at least 4
@@ -22,14 +22,16 @@ attacks:
   malfunctioning-mec-nodes: 1 # in each episode, drawn anew
 
 compare:
-  accuracy-schemes: [vanilla-ideal, two-layer, flchain, blockfl-pow]
-  delay-schemes: [two-layer, flchain, blockfl-bft, vanilla-ideal]
+  accuracy-schemes: [vanilla-ideal, two-layer, flchain, blockfl-pow, blockfl-bft]
+  delay-schemes: [two-layer, flchain, blockfl-pow, blockfl-bft, vanilla-ideal]
   delay-devices: [2, 5, 10, 20, 30, 50]
   delay-mec-nodes: 12         # the paper gives no number; a task needs 3 of them, so that sharding can act
   delay-replications: 6
   delay-episodes: 3           # the first episode is not typical: nobody has a reputation yet
-  stated-delays: true         # one figure of delay under the paper's conditions ...
-  edge: metro-5g              # ... and everything else with measured links, phones and model
+  paper-episodes: 10          # one figure of accuracy ...
+  stated-delays: true         # ... and one of delay under the paper's conditions ...
+  edge: metro-5g              # ... and everything else with measured links, phones and model,
+  partition: dirichlet        # and with non-IID data
   what-if:                    # each is tried alone; the answer says which change the winner
     200 Mbit/s between MEC nodes: {backbone.rate: 200 Mbit/s}
     200 ms between MEC nodes: {backbone.delay-mean: 200 ms}

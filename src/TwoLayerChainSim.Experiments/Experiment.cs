@@ -71,8 +71,9 @@ internal sealed record Experiment
     {
         var compare = scenario.Settings.Compare;
         var secondEnvironment = compare.HasEdge ? Comparison.MoveToEdge(scenario)["environment"].Value.Text : null;
-        var report = new ComparisonReport(compare, secondEnvironment);
-        return new Experiment(scenario, Comparison.PlanRuns(scenario))
+        var runs = Comparison.PlanRuns(scenario);
+        var report = new ComparisonReport(compare, secondEnvironment, runs);
+        return new Experiment(scenario, runs)
         {
             BuildContent = report.Build,
             DrawDelays = report.DrawDelays,

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
 using TwoLayerChainSim.Model.Schemes.FlChain;
@@ -58,7 +59,7 @@ internal sealed record CompareSettings
     [Setting("Size of the local (LMUC) committee in two-layer-capped", "[P]", 1, 10_000)]
     public int CappedCommittee { get; init; } = new SchemeOptions().CappedCommittee;
 
-    [Setting("Independent runs per point of the delay figure", "[P]", 1, 100_000)]
+    [Setting("Independent runs per point of the delay figure; 0 switches the delay study off", "[P]", 0, 100_000)]
     public int DelayReplications { get; init; } = 30;
 
     [Setting("Episodes per run of the delay figure", "[P]", 1, 10_000)]
@@ -84,6 +85,16 @@ internal sealed record CompareSettings
             + "paper's conditions", "[P]",
         Before = "feng2022")]
     public string Edge { get; init; } = EnvironmentCatalog.Feng2022.Name;
+
+    [Setting(
+        "Split of the training data that compare uses in place of iid; the paper's conditions keep learning.partition",
+        "[P]", Before = "iid", SinceRevision = 2)]
+    public PartitionKind Partition { get; init; } = PartitionKind.Iid;
+
+    [Setting(
+        "Maximum episodes of an extra accuracy figure under the paper's conditions, in which each design has only its "
+            + "own defence; 0 for no such figure", "Feng 2022, Fig. 5a", 0, 10_000, Before = "0", SinceRevision = 2)]
+    public int PaperEpisodes { get; init; }
 
     [Setting(
         "Named changes that compare tries one by one, to say which of them change the winner", "[P]", Before = "{}")]

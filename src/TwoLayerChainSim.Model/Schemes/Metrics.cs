@@ -77,7 +77,7 @@ public static class Metrics
         new("delay_lmuc", "s", "Delay due to consensus on the local chains.",
             report => report.Delay.LocalChain.TotalSeconds) { Stage = "Local chains" },
         new("delay_cross_chain", "s", "Delay due to transfers between edge servers.",
-            report => report.Delay.CrossChain.TotalSeconds) { Stage = "Between edge servers" },
+            report => report.Delay.CrossChain.TotalSeconds) { Stage = "Exchange of updates" },
         new("delay_recovery", "s", "Delay due to refetching what a malfunctioning MEC node corrupted.",
             report => report.Delay.Recovery.TotalSeconds) { Stage = "Recovery" },
         new("delay_gmuc", "s", "Delay due to consensus on the global chain, or the only chain.",

@@ -53,7 +53,7 @@ public class IncentiveTests(TinyStudy study)
         var folder = study.Compare("incentive", "--incentive", "stackelberg");
 
         Assert.Equal(
-            ["fig5a.csv", "fig5b-stages.csv", "fig5b.csv", "pareto.csv"],
+            ["accuracy-by-time.csv", "added-delay.csv", "fig5a.csv", "fig5b-stages.csv", "fig5b.csv", "pareto.csv"],
             Directory.GetFiles(Path.Combine(folder, "figures"), "*.csv").Select(Path.GetFileName)
                 .Order(StringComparer.Ordinal));
     }

@@ -14,7 +14,8 @@ public class ResultFolderContentTests(TinyStudy study)
     {
         string[] expected =
         [
-            "config.yaml", "datapackage.json", .. ResultFolderCheck.FilesOf("figures/fig5a"),
+            "config.yaml", "datapackage.json", .. ResultFolderCheck.FilesOf("figures/accuracy-by-time"),
+            .. ResultFolderCheck.FilesOf("figures/added-delay"), .. ResultFolderCheck.FilesOf("figures/fig5a"),
             .. ResultFolderCheck.FilesOf("figures/fig5b-stages"), .. ResultFolderCheck.FilesOf("figures/fig5b"),
             "manifest.json", "metrics.csv", "report.html", "scores.csv", "summary.csv", "verdicts.csv",
         ];

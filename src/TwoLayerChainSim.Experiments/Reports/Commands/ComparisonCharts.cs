@@ -1,34 +1,70 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The selection and order of the figures in a <see cref="ComparisonReport"/>.</summary>
+/// <remarks>A design is a scheme or a variant. The paper is Feng et al. 2022.</remarks>
 /// <param name="settings">The <c>compare</c> section of the scenario.</param>
 /// <param name="edge">The name of a second environment in which delays are compared; null if there is none.</param>
-internal sealed class ComparisonCharts(CompareSettings settings, string? edge)
+/// <param name="runs">The planned runs of the command <c>compare</c>; empty for other commands.</param>
+internal sealed class ComparisonCharts(CompareSettings settings, string? edge, IReadOnlyList<PlannedRun> runs)
 {
+    /// <summary>The dash patterns that distinguish the bars of several target accuracies.</summary>
+    private static readonly string[] TargetDashes = ["", "", "3 2", "1 1.5"];
+
     private readonly Legend _legend = new(settings.Variants);
+
+    /// <summary>The settings of a run of the accuracy study; null if there is none.</summary>
+    private readonly ScenarioSettings? _training = runs
+        .FirstOrDefault(
+            run => run.Key.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)?.Scenario.Settings;
 
     /// <summary>
     /// Draws the figures. A figure that fails is recorded in <paramref name="optional"/> and omitted.
     /// </summary>
-    public Drawn Draw(IReadOnlyList<SummaryRow> summary, OptionalSections optional)
+    /// <param name="table">The rows of the main runs, without what-ifs.</param>
+    /// <param name="summary">The summary of the main runs.</param>
+    /// <param name="fullSummary">The summary of all runs.</param>
+    public Drawn Draw(
+        MetricTable table, IReadOnlyList<SummaryRow> summary, IReadOnlyList<SummaryRow> fullSummary,
+        OptionalSections optional)
     {
         var pareto = optional.TryBuild("the comparison of incentives", () => ParetoFigures.From(summary, _legend), []);
         var curves = optional.TryBuild("the curves of the schemes", () => DrawCurves(summary), []);
+        Figure[] delays = [.. curves.Where(IsDelayFigure)];
         var stages = optional.TryBuild<Figure[]>(
-            "the stages of the delay", () => [.. StageFigures.Build([.. curves.Where(IsDelayFigure)], summary)], []);
-        return new Drawn(curves, stages, pareto);
+            "the stages of the delay", () => [.. StageFigures.Build(delays, summary)], []);
+        var byTime = optional.TryBuild("accuracy by time", () => DrawAccuracyByTime(curves.Except(delays), table), []);
+        var paper =
+            optional.TryBuild("accuracy under the paper's conditions", () => DrawPaperAccuracy(fullSummary), []);
+
+        // The last delay figures count all delays; any before them count only those that the paper states.
+        Figure[] allDelays = [.. delays.Where(figure => figure.Words == delays[^1].Words)];
+        var added = optional.TryBuild("the time that the chain adds", () => DrawAddedDelays(allDelays, table), []);
+
+        // The overview has room for one task.
+        Figure[] overview = edge is not null && (paper, byTime, delays) is ([_], [_], [_, _])
+            ? [OverviewFigure.Build(paper[0], delays[0], byTime[0], added.FirstOrDefault(delays[1]), _training!)]
+            : [];
+        return new Drawn(curves, stages, pareto)
+        {
+            Overview = [.. overview.Select(NoteStandIn)],
+            Further = [.. byTime.Select(NoteStandIn), .. added, .. paper],
+        };
     }
 
-    /// <summary>Returns all figures in page order. The delay figures of two environments go first.</summary>
+    /// <summary>Returns all figures in page order. The delays of two environments come before the accuracy.</summary>
     /// <param name="scores">The figures of the time to reach an accuracy.</param>
     public IReadOnlyList<Figure> Arrange(Drawn drawn, IEnumerable<Figure> scores)
     {
         var curves = drawn.Curves.OrderBy(figure => edge is not null && !IsDelayFigure(figure));
-        return [.. curves, .. scores, .. drawn.Stages, .. drawn.Pareto];
+        var bars = scores.Select(ColorByDesign).Select(NoteStandIn);
+        return [.. drawn.Overview, .. curves, .. drawn.Further, .. bars, .. drawn.Stages, .. drawn.Pareto];
     }
 
     /// <summary>Draws the figures of episode delay against devices per MEC node.</summary>
@@ -41,7 +77,92 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge)
         var hasIncentives = summary.Any(row => row.GetSweptValue(ParetoFigures.Incentive).Length > 0);
         return hasIncentives
             ? []
-            : [.. ComparisonFigures.BuildAccuracy(summary).Select(_legend.Apply), .. DrawDelays(summary)];
+            :
+            [
+                .. ComparisonFigures.BuildAccuracy(summary).Select(_legend.Apply).Select(NoteStandIn),
+                .. DrawDelays(summary),
+            ];
+    }
+
+    private Figure[] DrawAccuracyByTime(IEnumerable<Figure> accuracies, MetricTable table)
+    {
+        Figure[] byEpisode = [.. accuracies.Select(figure => figure with { Targets = settings.TargetAccuracy })];
+        return
+        [
+            .. byEpisode.Select(figure => TimeFigures.BuildAccuracyByTime(figure, table, byEpisode.Length))
+                .OfType<Figure>(),
+        ];
+    }
+
+    private Figure[] DrawAddedDelays(Figure[] delays, MetricTable table)
+    {
+        string[] plainSchemes = [VanillaFl.Ideal.Name, VanillaFl.Plain.Name];
+        var plainDesigns = runs.Where(run => plainSchemes.Contains(run.Scenario.Settings.Scheme))
+            .Select(run => run.Key.Scheme)
+            .ToHashSet();
+        return
+        [
+            .. delays.Select(figure => TimeFigures.BuildAddedDelay(figure, table, plainDesigns, delays.Length))
+                .OfType<Figure>(),
+        ];
+    }
+
+    private Figure[] DrawPaperAccuracy(IReadOnlyList<SummaryRow> fullSummary)
+    {
+        var figures = ComparisonFigures.BuildAccuracy(
+            [.. fullSummary.Where(row => row.GetSweptValue(Study.PurposeColumn) == Comparison.PaperAccuracyPurpose)]);
+        return
+        [
+            .. figures.Select(figure => _legend.Apply(figure) with
+            {
+                Id = figure.Rows!.FileName("fig5a-paper", figures.Count),
+                Title = figure.Rows.Title("Accuracy by episode, under the paper's conditions", figures.Count),
+                Description = $"{figure.Description} Each design uses only its own defence.",
+                Rows = null,
+                Words = null,
+            }),
+        ];
+    }
+
+    /// <summary>Extends the caption if times are computed for another model than the one that is trained.</summary>
+    private Figure NoteStandIn(Figure figure)
+    {
+        if (_training?.World.Learning is not { Parameters: > 0 } learning)
+        {
+            return figure;
+        }
+
+        var trained = (learning with { Parameters = 0, Operations = 0 }).SizeOfModel().ParameterCount;
+        var kind = trained < learning.Parameters && learning.Program.IsNone ? "smaller" : "different";
+        var size = learning.Parameters.ToString("N0", CultureInfo.InvariantCulture);
+        var note = $" Times in {_training.Environment} are for a model of {size} parameters; "
+            + $"a {kind} model stands in for it in training.";
+        return trained == learning.Parameters ? figure : figure with { Description = figure.Description + note };
+    }
+
+    /// <summary>Gives each bar the colour of its design. The bars of further targets are outlined.</summary>
+    private Figure ColorByDesign(Figure bars)
+    {
+        var styles = runs.Select(run => run.Key.Scheme).Distinct().Select(_legend.Style).ToArray();
+        if (styles.Length == 0)
+        {
+            return bars;
+        }
+
+        var curves = bars.Curves.Select((curve, i) => curve with
+        {
+            Style = curve.Style with
+            {
+                Color = PlotStyle.Black,
+                Dash = TargetDashes[i % TargetDashes.Length],
+                IsOpen = i > 0,
+            },
+        });
+        return bars with
+        {
+            Curves = [.. curves],
+            BarColors = [.. bars.X.Names.Select(name => styles.First(style => style.Label == name).Color)],
+        };
     }
 
     /// <summary>Tells a delay figure, whose x axis is a swept key, from an accuracy figure over episodes.</summary>
@@ -52,5 +173,14 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge)
     /// <param name="Stages">The stages of the delay.</param>
     /// <param name="Pareto">The trade-offs between incentives.</param>
     internal sealed record Drawn(
-        IReadOnlyList<Figure> Curves, IReadOnlyList<Figure> Stages, IReadOnlyList<Figure> Pareto);
+        IReadOnlyList<Figure> Curves, IReadOnlyList<Figure> Stages, IReadOnlyList<Figure> Pareto)
+    {
+        /// <summary>The figure with four panels; empty if a panel is missing.</summary>
+        public IReadOnlyList<Figure> Overview { get; init; } = [];
+
+        /// <summary>
+        /// Accuracy by time, the time that the chain adds, and accuracy under the paper's conditions.
+        /// </summary>
+        public IReadOnlyList<Figure> Further { get; init; } = [];
+    }
 }

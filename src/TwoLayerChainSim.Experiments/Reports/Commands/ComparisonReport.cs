@@ -9,10 +9,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>A what-if run repeats the comparison with one assumption changed, to test the ranking.</remarks>
 /// <param name="settings">The <c>compare</c> section of the scenario.</param>
 /// <param name="edge">The name of a second environment in which delays are compared; null if there is none.</param>
-internal sealed class ComparisonReport(CompareSettings settings, string? edge)
+/// <param name="runs">The planned runs of the command <c>compare</c>; null for other commands.</param>
+internal sealed class ComparisonReport(CompareSettings settings, string? edge, IReadOnlyList<PlannedRun>? runs = null)
 {
     private readonly Legend _legend = new(settings.Variants);
-    private readonly ComparisonCharts _charts = new(settings, edge);
+    private readonly ComparisonCharts _charts = new(settings, edge, runs ?? []);
 
     /// <summary>Builds the report for schemes without variants, what-if runs or a second environment.</summary>
     public static ReportContent BuildPlain(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
@@ -23,11 +24,12 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge)
     public ReportContent Build(MetricTable allRuns, IReadOnlyList<SummaryRow> summary)
     {
         var mainRows = allRuns.Rows.Where(row => IsMain(row.Run.GetSweptValue(Study.PurposeColumn)));
-        var table = settings.WhatIf.IsEmpty ? allRuns : new MetricTable(allRuns.SweptKeys, mainRows);
+        var table = new MetricTable(allRuns.SweptKeys, mainRows);
+        var fullSummary = summary;
         summary = [.. summary.Where(row => IsMain(row.GetSweptValue(Study.PurposeColumn)))];
         var optional = new OptionalSections();
 
-        var charts = _charts.Draw(summary, optional);
+        var charts = _charts.Draw(table, summary, fullSummary, optional);
         var curves = charts.Curves;
         var pareto = charts.Pareto;
 

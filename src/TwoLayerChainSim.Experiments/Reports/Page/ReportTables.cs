@@ -13,7 +13,7 @@ internal static class ReportTables
     /// </summary>
     public static void AddSection(Html html, ReportContent content, IReadOnlyList<SummaryRow> summary)
     {
-        var figures = content.Figures;
+        IReadOnlyList<Figure> figures = [.. content.Figures.Where(figure => figure.HasSummaryTable)];
         SummaryRow[] runRows = [.. summary.Where(row => row.Episode is null && row.Metric != Metrics.Completed)];
         if (figures.Count == 0 && runRows.Length == 0)
         {

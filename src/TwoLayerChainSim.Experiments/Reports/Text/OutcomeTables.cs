@@ -14,6 +14,8 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     /// </summary>
     public static OutcomeTables FromFigures(IReadOnlyList<Figure> figures)
     {
+        figures = [.. figures.Where(figure => figure.HasSummaryTable)];
+
         // Heat maps, winner maps and panels have their own columns.
         var others = figures.Where(figure => figure.Form > FigureForm.Bars).ToArray();
         Figure[] curves = [.. figures.Except(others)];

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -21,6 +22,15 @@ internal static class Comparison
     /// <summary>The prefix of the purpose of a what-if study, followed by the what-if's id.</summary>
     public const string WhatIfPrefix = "if-";
 
+    /// <summary>The purpose of the study of accuracy by episode.</summary>
+    public const string AccuracyPurpose = "accuracy";
+
+    /// <summary>
+    /// The purpose of the accuracy study under the paper's conditions. It counts as a what-if, because the verdict does
+    /// not rest on it. The id of a user's what-if has no dot, so the two cannot collide.
+    /// </summary>
+    public const string PaperAccuracyPurpose = WhatIfPrefix + "feng2022.fig5a";
+
     private const string EnvironmentKey = "environment";
     private const string PaperEnvironment = "feng2022";
 
@@ -38,18 +48,36 @@ internal static class Comparison
             return new Study(ApplyDefence(scenario), [schemes, incentives], scenario.Settings.Replications).PlanRuns();
         }
 
-        var edge = MoveToEdge(scenario);
+        if (compare.DelayReplications == 0 && !scenario.Trains)
+        {
+            const string Key = "compare.delay-replications";
+            throw new InputException([new ScenarioDiagnostic(
+                Severity.Error, scenario[Key].Origin, Key, "found 0, which leaves nothing to compare without training",
+                "at least 1, or learning.mode: real")]);
+        }
+
+        var edge = ApplyPartition(MoveToEdge(scenario));
         var defended = ApplyDefence(edge);
-        ImmutableArray<PlannedRun> delays = compare is { HasEdge: true, StatedDelays: true }
-            ? [.. PlanDelayPanel(ApplyPaperConditions(scenario), "stated"), .. PlanDelayPanel(defended, "all")]
-            : Delay(defended).PlanRuns();
         return
         [
             .. scenario.Trains ? Accuracy(defended, schemes).PlanRuns() : [],
-            .. delays,
+            .. PlanDelays(scenario, defended),
             .. scenario.Trains ? PlanMalfunctionCost(defended, schemes) : [],
+            .. scenario.Trains ? PlanPaperAccuracy(scenario, schemes) : [],
             .. compare.WhatIf.SelectMany(change => PlanWhatIf(edge, change)),
         ];
+    }
+
+    /// <summary>Applies <c>compare.partition</c> to a scenario that trains on IID data.</summary>
+    public static ResolvedScenario ApplyPartition(ResolvedScenario scenario)
+    {
+        const string Key = "compare.partition";
+        var settings = scenario.Settings;
+        var isReplaced = settings.Compare.Partition != PartitionKind.Iid
+            && settings.World.Learning.Partition == PartitionKind.Iid;
+        return isReplaced && scenario.Trains
+            ? scenario.Changed(new ScenarioOverride("learning.partition", scenario[Key].Value.Yaml, Key))
+            : scenario;
     }
 
     /// <summary>
@@ -65,7 +93,7 @@ internal static class Comparison
     /// <summary>Creates the study of accuracy by episode.</summary>
     /// <param name="axes">The schemes and any other axes.</param>
     public static Study Accuracy(ResolvedScenario scenario, params ImmutableArray<Axis> axes) =>
-        new(scenario, axes, scenario.Settings.Replications) { Purpose = "accuracy" };
+        new(scenario, axes, scenario.Settings.Replications) { Purpose = AccuracyPurpose };
 
     /// <summary>Creates the study of delay by devices per MEC node, without training or malfunctions.</summary>
     /// <exception cref="InputException">The MEC nodes are too few for the task.</exception>
@@ -92,6 +120,37 @@ internal static class Comparison
         {
             Purpose = "delay",
         };
+    }
+
+    /// <summary>
+    /// Plans the delay study, if it is switched on, under the paper's conditions too if these are asked for.
+    /// </summary>
+    /// <param name="defended">The scenario in the environment and with the defence of the comparison.</param>
+    private static ImmutableArray<PlannedRun> PlanDelays(ResolvedScenario scenario, ResolvedScenario defended) =>
+        scenario.Settings.Compare switch
+        {
+            { DelayReplications: 0 } => [],
+            { HasEdge: true, StatedDelays: true } =>
+                [.. PlanDelayPanel(ApplyPaperConditions(scenario), "stated"), .. PlanDelayPanel(defended, "all")],
+            _ => Delay(defended).PlanRuns(),
+        };
+
+    /// <summary>
+    /// Plans the paper's Fig. 5a: training in its environment, each design with only its own defence.
+    /// </summary>
+    private static ImmutableArray<PlannedRun> PlanPaperAccuracy(ResolvedScenario scenario, Axis schemes)
+    {
+        const string Key = "compare.paper-episodes";
+        var episodes = Math.Min(scenario.Settings.Compare.PaperEpisodes, scenario.Settings.Episodes);
+        if (episodes == 0)
+        {
+            return [];
+        }
+
+        var paper = scenario.Changed(
+            new ScenarioOverride(EnvironmentKey, PaperEnvironment, Key),
+            new ScenarioOverride("episodes", episodes.ToString(CultureInfo.InvariantCulture), Key));
+        return (Accuracy(paper, schemes) with { Purpose = PaperAccuracyPurpose }).PlanRuns();
     }
 
     /// <summary>Plans timing-only runs of the attacked schemes with and without malfunctioning MEC nodes.</summary>
@@ -142,6 +201,11 @@ internal static class Comparison
     private static ImmutableArray<PlannedRun> PlanWhatIf(ResolvedScenario scenario, Variant change)
     {
         var trains = change.Sets("learning.mode") && scenario.WithVariant(change).Trains;
+        if (!trains && scenario.Settings.Compare.DelayReplications == 0)
+        {
+            return [];
+        }
+
         var study =
             trains ? Accuracy(scenario, Axis.FromDesigns(scenario, "compare.accuracy-schemes")) : Delay(scenario);
         var lastValues =

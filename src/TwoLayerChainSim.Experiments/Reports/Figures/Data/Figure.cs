@@ -96,6 +96,21 @@ public sealed record Figure
     /// <summary>The phrases for sentences about the comparison; null if the figure compares no schemes.</summary>
     public FigureWords? Words { get; init; }
 
+    /// <summary>Line charts that are drawn in a grid. The figure's own curves then only form the legend.</summary>
+    internal ImmutableArray<Figure> Subplots { get; init; } = [];
+
+    /// <summary>The y values that a line chart marks with a labelled horizontal line. Default: none.</summary>
+    internal ImmutableArray<double> Targets { get; init; } = [];
+
+    /// <summary>The colour of the bars at x = 1, 2 and so on. Default: bars have the colour of their curve.</summary>
+    internal ImmutableArray<string> BarColors { get; init; } = [];
+
+    /// <summary>The same data in another unit. Its columns come first in the CSV file. Default: none.</summary>
+    internal Figure? Companion { get; init; }
+
+    /// <summary>Whether the tables of the page and the terminal include the figure. Default: true.</summary>
+    internal bool HasSummaryTable { get; init; } = true;
+
     /// <summary>
     /// Returns whether this is the only one of the given comparison figures with its metric and phrases.
     /// </summary>
@@ -143,12 +158,12 @@ public sealed record Figure
     public byte[]? ToPng() => PngCanvas.Paint(Draw);
 
     /// <summary>Returns the figure's points as a table.</summary>
-    public ResultTable ToTable() => FigureTable.Build(this);
+    public ResultTable ToTable() => Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this);
 
     /// <summary>
     /// Returns LaTeX (pgfplots) source that draws the figure from the table of <see cref="ToTable"/>.
     /// </summary>
-    public string ToTex() => Pgfplots.Write(this);
+    public string ToTex() => Subplots.IsEmpty ? Pgfplots.Write(this) : GridSource.WriteTex(this);
 
     /// <summary>Writes the SVG, LaTeX, CSV and, if possible, PNG files to <c>figures/</c>.</summary>
     /// <returns>The description of the CSV file.</returns>
@@ -173,6 +188,7 @@ public sealed record Figure
             FigureForm.Cells => HeatMapDrawing.Draw,
             FigureForm.Winners => WinnerDrawing.Draw,
             FigureForm.Panels => ParetoDrawing.Draw,
+            _ when !Subplots.IsEmpty => GridDrawing.Draw,
             _ => LineDrawing.Draw,
         };
         draw(this, canvas);

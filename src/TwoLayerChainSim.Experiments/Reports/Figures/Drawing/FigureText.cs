@@ -41,6 +41,10 @@ internal static class FigureText
         return mantissa == 1 ? $"10{exponent}" : $"{FormatTick(mantissa)}·10{exponent}";
     }
 
+    /// <summary>Returns the label of a line that marks a target value.</summary>
+    public static string FormatTarget(double value, FigureAxis axis) =>
+        axis.Unit == "1" ? $"target {FormatTick(value)}" : $"target {FormatTick(value)} {axis.Unit}";
+
     /// <summary>Returns an upper estimate of the width of a text in common fonts, in points.</summary>
     public static double Width(string text) =>
         Size / 1000 * text.Sum(

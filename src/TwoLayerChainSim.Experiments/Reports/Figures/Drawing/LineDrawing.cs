@@ -11,19 +11,21 @@ internal sealed class LineDrawing
     /// <summary>The share of the distance between two x positions that the bars of one position fill.</summary>
     public const double BarGroupWidth = 0.8;
 
+    /// <summary>The stroke width of a curve.</summary>
+    public const double LineWidth = 1.25;
+
     /// <summary>The length of the leader line from the plot's right edge to a label's marker.</summary>
     private const double LeaderLength = 12;
 
     /// <summary>Maximum share of the figure's width for labels beside the plot.</summary>
     private const double MaximumLabelShare = 0.32;
 
-    private const double LineWidth = 1.25;
     private const double LabelHeight = FigureText.Size + 2;
     private const int MaximumMarkers = 8;
 
     private readonly IFigureCanvas _canvas;
     private readonly IReadOnlyList<Curve> _curves;
-    private readonly FigureMark? _mark;
+    private readonly Figure _figure;
     private readonly PlotFrame _frame;
 
     /// <summary>The y coordinate of the legend below the plot; null if the labels are beside the plot.</summary>
@@ -33,7 +35,7 @@ internal sealed class LineDrawing
     {
         _canvas = canvas;
         _curves = figure.Curves;
-        _mark = figure.Mark;
+        _figure = figure;
         var width = figure.WidthPoints;
         var isNarrow = figure.WidthMillimetres == Figure.OneColumn;
         var height = isNarrow ? 0.66 * width : 0.48 * width;
@@ -50,6 +52,14 @@ internal sealed class LineDrawing
         canvas.Begin(width, height + (areLabelsBelow ? (_curves.Count * LabelHeight) + 4 : 0));
     }
 
+    private LineDrawing(IFigureCanvas canvas, Figure figure, PlotFrame frame)
+    {
+        _canvas = canvas;
+        _curves = figure.Curves;
+        _figure = figure;
+        _frame = frame;
+    }
+
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
         var drawing = new LineDrawing(canvas, figure);
@@ -60,19 +70,30 @@ internal sealed class LineDrawing
         }
         else
         {
-            drawing.DrawLines();
+            drawing.DrawLines(hasLabels: true);
         }
     }
 
-    private void DrawLines()
+    /// <summary>Draws a line chart without curve labels into a frame of a larger figure.</summary>
+    public static void DrawSubplot(Figure figure, IFigureCanvas canvas, PlotFrame frame)
     {
+        frame.Draw(canvas);
+        new LineDrawing(canvas, figure, frame).DrawLines(hasLabels: false);
+    }
+
+    private void DrawLines(bool hasLabels)
+    {
+        DrawTargets();
         foreach (var curve in _curves.Reverse())
         {
             DrawBands(curve);
         }
 
         DrawMark();
-        DrawCurveLabels();
+        if (hasLabels)
+        {
+            DrawCurveLabels();
+        }
 
         // The first curve is the most important and is drawn over the others.
         for (var i = _curves.Count - 1; i >= 0; i--)
@@ -100,8 +121,20 @@ internal sealed class LineDrawing
                 var end = _frame.Y(below + point.Y);
                 var left = _frame.X(start);
                 var right = _frame.X(start + width);
-                _canvas.Shape(
-                    [(left, foot), (left, end), (right, end), (right, foot)], style.Color, style.Fill, style.Dash);
+                var bar = _figure.BarColors.IsEmpty
+                    ? style
+                    : style with { Color = _figure.BarColors[(int)point.X - 1] };
+                if (areStacked)
+                {
+                    // An outline would make an empty segment visible.
+                    _canvas.Rectangle(left, end, right - left, foot - end, bar.Color);
+                }
+                else
+                {
+                    (double, double)[] outline = [(left, foot), (left, end), (right, end), (right, foot)];
+                    _canvas.Shape(outline, bar.Color, bar.Fill, bar.Dash);
+                }
+
                 if (point.Estimate is { Low: { } low, High: { } high })
                 {
                     DrawWhisker((left + right) / 2, Math.Min(3, (right - left) / 4), _frame.Y(low), _frame.Y(high));
@@ -156,9 +189,21 @@ internal sealed class LineDrawing
         }
     }
 
+    private void DrawTargets()
+    {
+        foreach (var target in _figure.Targets)
+        {
+            // The label is above the line, unless it would leave the plot.
+            var y = _frame.Y(target);
+            var baseline = y - _frame.Top > LabelHeight ? y - 2 : y + FigureText.Size;
+            _canvas.Curve([(_frame.Left, y), (_frame.Right, y)], SchemeStyle.Black, 0.75, "4 2");
+            _canvas.Text(_frame.Left + 3, baseline, FigureText.FormatTarget(target, _figure.Y), TextAnchor.Start);
+        }
+    }
+
     private void DrawMark()
     {
-        if (_mark is { } mark)
+        if (_figure.Mark is { } mark)
         {
             var x = _frame.X(mark.X);
             var isLeft = x < (_frame.Left + _frame.Right) / 2;

@@ -31,7 +31,7 @@ internal sealed class PlotFrame
 
     public double Right { get; }
 
-    public double Top { get; } = 0.75 * FigureText.Size;
+    public double Top { get; init; } = 0.75 * FigureText.Size;
 
     public double Bottom { get; }
 

@@ -117,7 +117,8 @@ internal static class FigureTicks
             _ => [],
         };
         return Enclose(
-            [.. points.Select(point => point.Y), .. ends, .. barEnds], axis.IsLogarithmic, IntervalsInOneColumn);
+            [.. points.Select(point => point.Y), .. ends, .. barEnds, .. figure.Targets], axis.IsLogarithmic,
+            IntervalsInOneColumn);
     }
 
     /// <summary>Extends the axis by half a step around the outer bars and drops the ticks beyond them.</summary>

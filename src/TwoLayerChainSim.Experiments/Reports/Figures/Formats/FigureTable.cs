@@ -60,11 +60,12 @@ internal static class FigureTable
                 ? new Column<double>(GetColumnName(axis), "number", axis.TitleWithUnit, x => x)
                 : new Column<double>(GetColumnName(axis), "string", axis.Title, x => MakeSafeForLatex(axis.TextOf(x))),
         ];
-        foreach (var curve in figure.Curves)
+        Figure[] sources = figure.Companion is { } companion ? [companion, figure] : [figure];
+        foreach (var (source, curve) in sources.SelectMany(source => source.Curves, (source, curve) => (source, curve)))
         {
             columns.AddRange(EstimateColumns<double>(
-                name: GetMeanColumn(figure, curve),
-                title: $"{figure.Y.TitleWithUnit}, {curve.Scheme}",
+                name: GetMeanColumn(source, curve),
+                title: $"{source.Y.TitleWithUnit}, {curve.Scheme}",
                 interval: "the 95 % confidence interval",
                 x => curve.At(x)?.Estimate ?? default));
         }

@@ -34,8 +34,18 @@ internal static class Pgfplots
         FigureForm.Panels => WritePanels(figure),
         _ => WritePicture(
             "\\usepgfplotslibrary{fillbetween}", "axis", GetAxisOptions(figure),
-            figure.Curves.Select((curve, i) => WriteBand(figure, curve, i) + WritePlot(figure, curve))),
+            figure.Curves.Select((curve, i) => WriteBand(figure, curve, i) + WritePlot(figure, curve))
+                .Append(WriteTargets(figure))),
     };
+
+    /// <summary>Writes a labelled horizontal line for each of the figure's targets.</summary>
+    internal static string WriteTargets(Figure figure) => string.Concat(figure.Targets.Select(target =>
+    {
+        var x = FigureTicks.ChooseX(figure);
+        var line = FormattableString.Invariant($"(axis cs:{x.High},{target}) -- (axis cs:{x.Low},{target})");
+        var label = Escape(FigureText.FormatTarget(target, figure.Y));
+        return $"\\draw[dashed] {line} node[anchor=south west,font=\\footnotesize]{{{label}}};\n";
+    }));
 
     /// <summary>Writes a heat map with a number in each cell.</summary>
     private static string WriteCells(Figure figure, FigureAxis vertical)
@@ -141,7 +151,7 @@ internal static class Pgfplots
     }
 
     /// <summary>Wraps plots in a tikzpicture. The first line is a comment with the required preamble.</summary>
-    private static string WritePicture(
+    internal static string WritePicture(
         string libraries, string axes, IEnumerable<string> options, IEnumerable<string> plots) =>
             $"% \\usepackage{{pgfplots}}\\pgfplotsset{{compat=1.18}}{libraries}\n\\begin{{tikzpicture}}\n"
             + $"\\begin{{{axes}}}[{string.Join(",\n ", options)}]\n"
@@ -254,7 +264,7 @@ internal static class Pgfplots
     /// <summary>
     /// Returns a TeX expression for the smaller of the figure's width and the line width, minus a margin.
     /// </summary>
-    private static string WriteWidth(Figure figure, int marginMillimetres) =>
+    internal static string WriteWidth(Figure figure, int marginMillimetres) =>
         $"min({figure.WidthMillimetres - marginMillimetres}mm,\\linewidth-{marginMillimetres}mm)";
 
     /// <summary>Returns the options of a bar chart. The bar width is in units of the x axis.</summary>
@@ -266,7 +276,7 @@ internal static class Pgfplots
             $"{form},bar width={Math.Round(LineDrawing.BarGroupWidth / barsPerPosition, 4)},area legend");
     }
 
-    private static string WriteAxisLabels(FigureAxis x, FigureAxis y) =>
+    internal static string WriteAxisLabels(FigureAxis x, FigureAxis y) =>
         $"xlabel={{{Escape(x.TitleWithUnit)}}},ylabel={{{Escape(y.TitleWithUnit)}}}";
 
     private static string WriteErrorBars(string axis, string column) =>
@@ -283,7 +293,7 @@ internal static class Pgfplots
     }
 
     /// <summary>Returns the number of points per marker, which gives a curve about ten markers.</summary>
-    private static string GetMarkerStep(Figure figure) =>
+    internal static string GetMarkerStep(Figure figure) =>
         Math.Max(1, figure.Curves.Max(curve => curve.Points.Count) / 10).ToString(CultureInfo.InvariantCulture);
 
     private static string WriteNumbers(IEnumerable<double> numbers) =>
@@ -294,7 +304,7 @@ internal static class Pgfplots
         ',',
         positions.Select(position => axis.Names.IsEmpty ? CsvNumbers.Text(position) : axis.Names[(int)position - 1]));
 
-    private static string WriteColor(string color)
+    internal static string WriteColor(string color)
     {
         var (red, green, blue) = (ParseHex(color[1..3]), ParseHex(color[3..5]), ParseHex(color[5..7]));
         return FormattableString.Invariant($"{{rgb,255:red,{red};green,{green};blue,{blue}}}");
@@ -303,7 +313,7 @@ internal static class Pgfplots
     private static int ParseHex(string hexadecimal) =>
         int.Parse(hexadecimal, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
 
-    private static string WriteDash(PlotStyle style)
+    internal static string WriteDash(PlotStyle style)
     {
         if (style.Dash.Length == 0)
         {
@@ -315,7 +325,7 @@ internal static class Pgfplots
         return $"dash pattern={string.Join(' ', pattern)},";
     }
 
-    private static string WriteMark(PlotStyle style)
+    internal static string WriteMark(PlotStyle style)
     {
         var filled = style.IsOpen ? string.Empty : "*";
         var mark = style.Marker switch
@@ -329,7 +339,7 @@ internal static class Pgfplots
             + $"options={{solid{(style.Marker == Marker.TriangleDown ? ",rotate=180" : string.Empty)}}}";
     }
 
-    private static string Escape(string text) => string.Concat(text.Select(character => character switch
+    internal static string Escape(string text) => string.Concat(text.Select(character => character switch
     {
         '#' or '$' or '%' or '&' or '_' or '{' or '}' => $"\\{character}",
         '\\' => "\\textbackslash{}",

@@ -18,6 +18,10 @@ internal static class StageFigures
     private static readonly Metric<EpisodeReport>[] AllStages =
         [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
 
+    /// <summary>The colours of the stages, which differ from those of the schemes (Paul Tol's muted palette).</summary>
+    public static ImmutableArray<string> Colors { get; } =
+        ["#BBBBBB", "#88CCEE", "#44AA99", "#DDCC77", "#882255", "#332288", "#999933", "#CC6677", "#AA4499", "#117733"];
+
     /// <summary>Builds a chart for the last x value of each delay figure, with one bar per scheme.</summary>
     /// <param name="delays">Figures of delay against a swept key.</param>
     public static IEnumerable<Figure> Build(IReadOnlyList<Figure> delays, IReadOnlyList<SummaryRow> summary) =>
@@ -26,21 +30,35 @@ internal static class StageFigures
         let schemes = delay.Curves.Where(scheme => scheme.At(x) is { Y: > 0 }).ToArray()
         let stages = BuildStages(delay.Rows!, x, schemes, summary)
         where stages.Length > 0
-        select new Figure
+        select BuildChart(delay, schemes, stages);
+
+    private static Figure BuildChart(Figure delay, Curve[] schemes, Curve[] stages)
+    {
+        var chart = new Figure
         {
             Id = $"{delay.Id}-stages",
             Title = $"Stages of the delay {delay.LastPlace}",
-            Description = "Share of each stage in the mean delay of an episode, one bar per scheme. "
+            Description = "Mean time of each stage of an episode, one bar per scheme. "
                 + "Each stage is counted from the end of the previous one.",
             WidthMillimetres = Figure.TwoColumns,
             Form = FigureForm.Stacks,
-            X = new("scheme", "Scheme", "1") { Names = [.. schemes.Select(scheme => scheme.Style.Label)] },
-            Y = new("share", "Share of the delay", "1") { Lowest = 0, Highest = 1 },
+            X = new FigureAxis("scheme", "Scheme", "1") { Names = [.. schemes.Select(scheme => scheme.Style.Label)] },
+            Y = new FigureAxis("time", "Time", "s") { Lowest = 0 },
             EstimateWords = "mean over the replications",
             Curves = stages,
         };
 
-    /// <summary>Builds one curve per stage, whose points are the stage's share in each scheme's delay.</summary>
+        // The CSV file also has each stage's share of the delay.
+        double[] totals = [.. schemes.Select(scheme => scheme.At(delay.Positions[^1])!.Value.Y)];
+        var shares = stages.Select(stage =>
+            stage with { Points = ToPoints(stage.Points.Zip(totals, (point, total) => point.Y / total)) });
+        return chart with
+        {
+            Companion = chart with { Y = new FigureAxis("share", "Share of the delay", "1"), Curves = [.. shares] },
+        };
+    }
+
+    /// <summary>Builds one curve per stage, whose points are the stage's seconds in each scheme.</summary>
     private static Curve[] BuildStages(FigureRows delay, double x, Curve[] schemes, IReadOnlyList<SummaryRow> summary)
     {
         var stages = new List<Curve>();
@@ -50,22 +68,19 @@ internal static class StageFigures
                 .Where(panel => panel.Rows == delay with { Metric = metric })
                 .SelectMany(panel => panel.Curves)
                 .ToDictionary(curve => curve.Scheme, curve => curve.At(x)?.Y ?? 0);
-            double[] shares =
-                [.. schemes.Select(scheme => durations.GetValueOrDefault(scheme.Scheme) / scheme.At(x)!.Value.Y)];
-            if (shares.Any(share => share >= MinimumShare))
+            double GetSeconds(Curve scheme) => durations.GetValueOrDefault(scheme.Scheme);
+            if (schemes.Any(scheme => GetSeconds(scheme) / scheme.At(x)!.Value.Y >= MinimumShare))
             {
-                var points =
-                    shares.Select((share, i) => new CurvePoint(i + 1, new Estimate(1, share, null, null, null), 0));
-                stages.Add(new Curve(metric.Name, [.. points]) { Style = GetStyle(metric.Stage, index) });
+                var style =
+                    new PlotStyle(metric.Stage, Colors[index % Colors.Length], "", Marker.Square, IsOpen: false);
+                stages.Add(new Curve(metric.Name, ToPoints(schemes.Select(GetSeconds))) { Style = style });
             }
         }
 
         return [.. stages];
     }
 
-    private static PlotStyle GetStyle(string label, int index)
-    {
-        var colors = SchemeStyle.Colors;
-        return new PlotStyle(label, colors[index % colors.Count], "", Marker.Square, IsOpen: index >= colors.Count);
-    }
+    /// <summary>Creates points without intervals at x = 1, 2 and so on.</summary>
+    private static CurvePoint[] ToPoints(IEnumerable<double> values) =>
+        [.. values.Select((value, i) => new CurvePoint(i + 1, new Estimate(1, value, null, null, null), Censored: 0))];
 }

@@ -1,0 +1,106 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>The CSV table and the LaTeX (pgfplots) source of a figure with <see cref="Figure.Subplots"/>.</summary>
+/// <remarks>
+/// The table has one row per point. A series is one curve of one subplot; the LaTeX source selects rows by its number.
+/// </remarks>
+internal static class GridSource
+{
+    public static ResultTable BuildTable(Figure figure) => ResultTable.Of(
+        figure.Id,
+        figure.Title,
+        [
+            new("panel", "string", "letter of the panel", row => $"{(char)('a' + row.Series.Panel)}"),
+            new("scheme", "string", "scheme or variant", row => row.Series.Curve.Scheme),
+            new("x", "number", "position on the horizontal axis", row => row.Point.X),
+            new("x_name", "string", "quantity on the horizontal axis", row => FigureTable.GetColumnName(row.Subplot.X)),
+            new("y_name", "string", "quantity on the vertical axis", row => FigureTable.GetColumnName(row.Subplot.Y)),
+            new("mean", "number", "mean over the replications", row => row.Point.Y),
+            new("ci95_low", "number", "lower end of the 95 % confidence interval", row => row.Point.Estimate.Low),
+            new("ci95_high", "number", "upper end of the 95 % confidence interval", row => row.Point.Estimate.High),
+            new("n", "integer", "replications", row => row.Point.Estimate.Count),
+            new("series", "integer", "number of the curve, counted over all panels", row => row.Series.Number),
+        ],
+        from series in ListSeries(figure)
+        from point in series.Curve.Points
+        select (Series: series, Subplot: figure.Subplots[series.Panel], Point: point)) with
+    {
+        KeyColumns = 3,
+    };
+
+    public static string WriteTex(Figure figure)
+    {
+        var rows = (figure.Subplots.Length + GridDrawing.Columns - 1) / GridDrawing.Columns;
+        string[] options =
+        [
+            $"group style={{group size={GridDrawing.Columns} by {rows},horizontal sep=16mm,vertical sep=20mm}}",
+            $"width={{{Pgfplots.WriteWidth(figure, marginMillimetres: 4)}/{GridDrawing.Columns}}},height=55mm",
+            Pgfplots.TableOptions,
+            "unbounded coords=discard,filter discard warning=false",
+            "title style={font=\\small},label style={font=\\small},tick label style={font=\\small}",
+            "every axis plot/.append style={line width=1pt}",
+            "legend style={font=\\small,draw=none,at={(0,1.25)},anchor=south west}",
+            "legend columns=3,legend cell align=left",
+        ];
+        var series = ListSeries(figure).ToLookup(one => one.Panel);
+        var panels = figure.Subplots.Select((subplot, index) =>
+            $"\\nextgroupplot[{string.Join(',', GetPanelOptions(subplot))}]\n"
+            + (index == 0 ? string.Concat(figure.Curves.Select(WriteLegendEntry)) : string.Empty)
+            + string.Concat(series[index].Select(one => WriteSeries(figure, one)))
+            + Pgfplots.WriteTargets(subplot));
+        return Pgfplots.WritePicture("\\usepgfplotslibrary{groupplots,fillbetween}", "groupplot", options, panels);
+    }
+
+    private static IEnumerable<Series> ListSeries(Figure figure) => figure.Subplots
+        .SelectMany((subplot, panel) => subplot.Curves.Select(curve => (Panel: panel, Curve: curve)))
+        .Select((one, index) => new Series(index + 1, one.Panel, one.Curve));
+
+    private static string[] GetPanelOptions(Figure subplot)
+    {
+        var x = FigureTicks.ChooseX(subplot);
+        var y = FigureTicks.ChooseY(subplot);
+        return
+        [
+            $"title={{{Pgfplots.Escape(subplot.Title)}}}",
+            Pgfplots.WriteAxisLabels(subplot.X, subplot.Y),
+            FormattableString.Invariant($"xmin={x.Low},xmax={x.High},ymin={y.Low},ymax={y.High}"),
+            subplot.X.IsLogarithmic ? "xmode=log" : "xmode=normal",
+            subplot.Y.IsLogarithmic ? "ymode=log" : "ymode=normal",
+            $"mark repeat={Pgfplots.GetMarkerStep(subplot)}",
+        ];
+    }
+
+    private static string WriteLegendEntry(Curve curve) =>
+        $"\\addlegendimage{{{WriteStyle(curve)}}} \\addlegendentry{{{Pgfplots.Escape(curve.Style.Label)}}}\n";
+
+    /// <summary>Writes a curve, and its confidence band if at least two points have an interval.</summary>
+    private static string WriteSeries(Figure figure, Series series)
+    {
+        var number = series.Number;
+        var line = WritePlot(WriteStyle(series.Curve), "mean");
+        if (series.Curve.Points.Count(point => point.Estimate.HalfWidth is not null) < 2)
+        {
+            return line;
+        }
+
+        return WritePlot($"name path=low{number},draw=none", "ci95_low")
+            + WritePlot($"name path=high{number},draw=none", "ci95_high")
+            + $"\\addplot[color={Pgfplots.WriteColor(series.Curve.Style.Color)},opacity=0.18,forget plot]"
+            + $" fill between[of=low{number} and high{number}];\n"
+            + line;
+
+        string WritePlot(string style, string column) =>
+            $"\\addplot[{style},forget plot,restrict expr to domain={{\\thisrow{{series}}}}{{{number}:{number}}}]"
+            + $" table[x=x,y={column}]{{{figure.Id}.csv}};\n";
+    }
+
+    private static string WriteStyle(Curve curve) =>
+        $"color={Pgfplots.WriteColor(curve.Style.Color)},{Pgfplots.WriteDash(curve.Style)}"
+        + Pgfplots.WriteMark(curve.Style);
+
+    /// <param name="Number">The number of the series in the figure, from 1.</param>
+    /// <param name="Panel">The index of its subplot.</param>
+    private sealed record Series(int Number, int Panel, Curve Curve);
+}

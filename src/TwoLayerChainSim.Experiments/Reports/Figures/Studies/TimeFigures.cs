@@ -1,0 +1,122 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>
+/// Figures that combine a comparison's curves with the delays of single runs: accuracy by simulated time, and the time
+/// that a blockchain adds to plain federated learning.
+/// </summary>
+internal static class TimeFigures
+{
+    /// <summary>Redraws a figure of accuracy by episode with the mean end time of each episode on the x axis.</summary>
+    /// <param name="panels">The number of such figures in the report, one per task.</param>
+    /// <returns>The figure; null if no episode took time.</returns>
+    public static Figure? BuildAccuracyByTime(Figure byEpisode, MetricTable table, int panels)
+    {
+        var rows = byEpisode.Rows!;
+        var delays = table.GetRows(Metrics.Delay)
+            .Where(row => row.Run.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
+            .Where(row => row.Measurement is { Episode: not null, Value: not null })
+            .Where(row => FigureRows.GetPanel(xKey: null, row.Run.Swept, row.Measurement.Task) == rows.Panel)
+            .ToLookup(row => row.Run.Scheme, row => row.Measurement);
+        Curve[] curves =
+        [
+            .. byEpisode.Curves.Select(curve => MoveToEndTimes(curve, delays[curve.Scheme]))
+                .Where(curve => curve.Points.Count > 0),
+        ];
+        if (curves.Length == 0)
+        {
+            return null;
+        }
+
+        var isLogarithmic = Ticks.AreWide(curves.SelectMany(curve => curve.Points).Select(point => point.X));
+        return new Figure
+        {
+            Id = rows.FileName("accuracy-by-time", panels),
+            Title = rows.Title("Accuracy by simulated time", panels),
+            Description = "Test accuracy after each episode, at the mean time at which the episode ends. Bands are "
+                + "95 % confidence intervals of the accuracy."
+                + (isLogarithmic ? " The time axis is logarithmic." : string.Empty),
+            X = new FigureAxis("time", "Simulated time", "s", isLogarithmic),
+            Y = byEpisode.Y,
+            Curves = curves,
+            Targets = byEpisode.Targets,
+            HasSummaryTable = false, // No two curves share an x value.
+        };
+    }
+
+    /// <summary>Subtracts the delay of a design without a chain from the others, replication by replication.</summary>
+    /// <param name="delay">A figure of episode delay by devices per MEC node.</param>
+    /// <param name="plainDesigns">The ids of the designs without a chain; the fastest is the baseline.</param>
+    /// <param name="panels">The number of such figures in the report, one per task.</param>
+    /// <returns>The figure; null unless there are designs both with and without a chain.</returns>
+    public static Figure? BuildAddedDelay(
+        Figure delay, MetricTable table, IReadOnlySet<string> plainDesigns, int panels)
+    {
+        var rows = delay.Rows!;
+        var baseline = delay.Curves.Where(curve => plainDesigns.Contains(curve.Scheme))
+            .MinBy(curve => curve.Points[^1].Y);
+        if (baseline is null || delay.Curves.All(curve => plainDesigns.Contains(curve.Scheme)))
+        {
+            return null;
+        }
+
+        var baselineRuns = delay.Positions.ToDictionary(
+            x => x, x => SchemeComparisons.Values(table, rows, x, baseline.Scheme));
+        Curve[] curves =
+        [
+            .. delay.Curves.Where(curve => curve.Scheme != baseline.Scheme).Select(curve => curve with
+            {
+                Points = [.. curve.Points.Select(point => Subtract(curve, point)).Where(HasMean)],
+            }),
+        ];
+        double[] means = [.. curves.SelectMany(curve => curve.Points).Select(point => point.Y)];
+        if (means.Length == 0)
+        {
+            return null;
+        }
+
+        var isLogarithmic = Ticks.AreWide(means);
+        return new Figure
+        {
+            Id = rows.FileName("added-delay", panels),
+            Title = rows.Title("Time that the chain adds", panels),
+            Description = $"Episode delay minus that of {baseline.Style.Label}, which has no chain, against the "
+                + "devices per MEC node. Bands are 95 % confidence intervals of the paired difference."
+                + (isLogarithmic ? " The vertical axis is logarithmic." : string.Empty),
+            X = delay.X,
+            Y = new FigureAxis("added_delay", "Added time per episode", "s", isLogarithmic),
+            Curves = curves,
+            HasSummaryTable = false,
+        };
+
+        CurvePoint Subtract(Curve curve, CurvePoint point)
+        {
+            var runs = SchemeComparisons.Values(table, rows, point.X, curve.Scheme);
+            return point with { Estimate = PairedComparison.Compute(runs, baselineRuns[point.X]).Difference };
+        }
+
+        static bool HasMean(CurvePoint point) => point.Estimate.Mean is not null;
+    }
+
+    /// <summary>Replaces each episode number by the sum of the mean delays up to that episode.</summary>
+    private static Curve MoveToEndTimes(Curve curve, IEnumerable<Measurement> delays)
+    {
+        var accuracies = curve.Points.ToDictionary(point => point.X);
+        var points = new List<CurvePoint>();
+        var time = 0.0;
+        foreach (var episode in delays.GroupBy(delay => delay.Episode!.Value).OrderBy(episode => episode.Key))
+        {
+            var delay = episode.Average(run => run.Value!.Value);
+            time += delay;
+            if (delay > 0 && accuracies.TryGetValue(episode.Key, out var point))
+            {
+                points.Add(point with { X = time });
+            }
+        }
+
+        return curve with { Points = points };
+    }
+}

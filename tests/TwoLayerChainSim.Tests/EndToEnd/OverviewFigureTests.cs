@@ -1,0 +1,125 @@
+using System.Globalization;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Experiments.Reports.Figures;
+using TwoLayerChainSim.Tests.Model.Schemes;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The four-panel figure of <c>compare</c> and the figures of its panels.</summary>
+[Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
+public class OverviewFigureTests(TinyStudy study)
+{
+    private static readonly string[] FourPanels =
+    [
+        "compare.edge=metro-5g", "compare.stated-delays=true", "compare.paper-episodes=5",
+        "compare.partition=dirichlet", "compare.accuracy-schemes=[two-layer, flchain, vanilla-ideal]",
+        "compare.delay-schemes=[two-layer, flchain, vanilla-ideal]", "learning.parameters=1000000",
+    ];
+
+    [Fact]
+    public void The_report_opens_with_four_panels_of_the_same_designs()
+    {
+        var folder = study.Compare("overview", [.. FourPanels.SelectMany(setting => new[] { "--set", setting })]);
+        var page = File.ReadAllText(Path.Combine(folder, "report.html"));
+        var svg = File.ReadAllText(Path.Combine(folder, "figures", "overview.svg"));
+        var rows = ReadFigure(folder, "overview");
+
+        Assert.Equal(
+            ["a episode accuracy", "b devices_per_mec delay_s", "c time_s accuracy", "d devices_per_mec added_delay_s"],
+            rows.Select(row => $"{row["panel"]} {row["x_name"]} {row["y_name"]}").Distinct());
+
+        // Panel d subtracts the plain design, which therefore has no curve there.
+        Assert.Equal(
+            ["two-layer", "flchain"], rows.Where(row => row["panel"] == "d").Select(row => row["scheme"]).Distinct());
+        Assert.All(rows.GroupBy(row => row["panel"]).Take(3), panel =>
+            Assert.Equal(
+                ["flchain", "two-layer", "vanilla-ideal"], panel.Select(row => row["scheme"]).Distinct().Order()));
+        Assert.Equal(string.Empty, SvgRules.Violations(svg));
+        Assert.Contains("a smaller model stands in", svg, StringComparison.Ordinal);
+        Assert.Contains(">target 0.85<", svg, StringComparison.Ordinal);
+        Assert.Contains("overview-title", page.Split("<figure")[1], StringComparison.Ordinal);
+        Assert.Empty(ResultFolderCheck.Problems(folder));
+
+        var delays = ReadFigure(folder, "fig5b-edge").Last();
+        Assert.Equal(
+            Parse(delays["flchain_delay_s"]) - Parse(delays["vanilla_ideal_delay_s"]),
+            Parse(ReadFigure(folder, "added-delay").Last()["flchain_added_delay_s"]),
+            tolerance: 1e-6);
+    }
+
+    [Fact]
+    public void Accuracy_by_time_is_drawn_at_the_sum_of_the_episode_delays()
+    {
+        var summary = ResultFolderCheck.Rows(Path.Combine(study.Baseline, "summary.csv"))
+            .Where(row => row["scheme"] == "flchain" && row["study"] == "accuracy" && row["episode"].Length > 0)
+            .ToLookup(row => row["metric"], row => Parse(row["mean"]));
+        var last = ReadFigure(study.Baseline, "accuracy-by-time").Last(row => row["flchain_accuracy"].Length > 0);
+        var svg = File.ReadAllText(Path.Combine(study.Baseline, "figures", "accuracy-by-time.svg"));
+
+        Assert.Equal(summary["delay"].Sum(), Parse(last["time_s"]), tolerance: 1e-6);
+        Assert.Equal(summary["accuracy"].Last(), Parse(last["flchain_accuracy"]), tolerance: 1e-9);
+        Assert.DoesNotContain("stands in", svg, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Only_the_accuracy_panel_of_the_paper_has_IID_data_and_own_defences()
+    {
+        var runs = Comparison.PlanRuns(SchemeRuns.Scenario([SchemeRuns.Training, .. FourPanels]));
+        var conditions = runs.Where(run => run.Trains && run.Key.Scheme == "flchain")
+            .Select(run => (run.IsWhatIf, run.Scenario.Settings))
+            .Select(run => (run.IsWhatIf, run.Settings.Environment, run.Settings.World.Learning.Partition,
+                run.Settings.World.Aggregation.Check));
+
+        Assert.Equal(
+            [
+                (false, "metro-5g", PartitionKind.Dirichlet, QualityCheck.Reference),
+                (true, "feng2022", PartitionKind.Iid, QualityCheck.None),
+            ],
+            conditions.Distinct());
+    }
+
+    [Fact]
+    public void Zero_delay_replications_switch_the_delay_study_off()
+    {
+        var folder = study.Compare(
+            "no-delay", "--set", "compare.delay-replications=0", "--set",
+            "compare.what-if={x: {backbone.rate: 2 Gbit/s}}");
+
+        var summary = ResultFolderCheck.Rows(Path.Combine(folder, "summary.csv"));
+        Assert.Equal(["accuracy"], summary.Select(row => row["study"]).Distinct());
+        Assert.True(File.Exists(Path.Combine(folder, "figures", "accuracy-by-time.svg")));
+        Assert.Empty(ResultFolderCheck.Problems(folder));
+    }
+
+    [Fact]
+    public void A_comparison_without_training_needs_the_delay_study()
+    {
+        var result = InProcessCli.RunReal(
+            "compare", study.Scenario, "--dry-run", "--set", "compare.delay-replications=0",
+            "--set", "learning.mode=timing-only");
+
+        Assert.NotEqual(0, result.ExitCode);
+        Assert.Contains("nothing to compare without training", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Stages_have_their_own_colours_and_seconds_that_add_up_to_the_delay()
+    {
+        var twoLayer = ReadFigure(study.Baseline, "fig5b-stages").First();
+        var seconds = twoLayer.Where(cell => cell.Key.EndsWith("_time_s", StringComparison.Ordinal));
+        var delay = Parse(ReadFigure(study.Baseline, "fig5b").Last()["two_layer_delay_s"]);
+
+        Assert.Equal(delay, seconds.Sum(cell => Parse(cell.Value)), tolerance: 0.01 * delay);
+        Assert.Empty(StageFigures.Colors.Intersect(SchemeStyle.Colors));
+    }
+
+    private static IEnumerable<IReadOnlyDictionary<string, string>> ReadFigure(string folder, string id) =>
+        ResultFolderCheck.Rows(Path.Combine(folder, "figures", $"{id}.csv"));
+
+    private static double Parse(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
+}
