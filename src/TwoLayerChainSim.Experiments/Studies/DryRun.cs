@@ -15,12 +15,13 @@ internal static class DryRun
     {
         try
         {
-            // Turn the question of plan --devices, if there is one, into a full scenario.
+            // A scenario may give only a number of devices, a number of sites and a deadline for the command plan.
+            // Derive the remaining settings from those.
             read = OperatorQuestion.Expand(read);
         }
         catch (InputException exception) when (exception.Diagnostics.Count > 0)
         {
-            return new ScenarioReadResult(null, [.. exception.Diagnostics]);
+            return new ScenarioReadResult(Scenario: null, [.. exception.Diagnostics]);
         }
 
         if (read.Scenario is not { } scenario)
@@ -29,10 +30,11 @@ internal static class DryRun
         }
 
         var runs = new List<PlannedRun>();
-        var problems = ListStudies(scenario).SelectMany(plan => Prepare(scenario, plan, runs)).Distinct().ToArray();
+        var problems = ListStudies(scenario)
+            .SelectMany(planRuns => Prepare(scenario, planRuns, runs)).Distinct().ToArray();
         ScenarioDiagnostic[] errors = [.. problems.Where(problem => problem.Severity == Severity.Error)];
         return errors.Length > 0
-            ? new ScenarioReadResult(null, [.. errors])
+            ? new ScenarioReadResult(Scenario: null, [.. errors])
             : read with { Diagnostics = [.. IneffectiveSettings.FindWarnings(read, runs), .. problems] };
     }
 
@@ -52,6 +54,7 @@ internal static class DryRun
 
         if (SetsKeyOf(scenario, "plan"))
         {
+            // Points holds one run for each configuration that the command plan considers.
             yield return () => new PlanStudy(scenario).Points;
         }
 
@@ -69,7 +72,8 @@ internal static class DryRun
     /// <summary>Returns true if the user set a key in a command's section.</summary>
     private static bool SetsKeyOf(ResolvedScenario scenario, string command)
     {
-        // The config.yaml of a result lists every key, so only values that differ from the default count there.
+        // The config.yaml of a result lists every key, so only values that differ from the default count there. It is
+        // recognised by its number of keys; a value has a line number if it was read from a file.
         var isGenerated = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.MaxHandwrittenKeys;
         return scenario.Values
             .Where(value => value.Key.Section == command && value.Origin != ValueOrigin.Default)
@@ -79,11 +83,11 @@ internal static class DryRun
     /// <summary>Plans and prepares one study, and returns its errors or warnings.</summary>
     /// <param name="runs">The list to which the runs of a valid study are added.</param>
     private static IReadOnlyList<ScenarioDiagnostic> Prepare(
-        ResolvedScenario scenario, Func<IReadOnlyList<PlannedRun>> plan, List<PlannedRun> runs)
+        ResolvedScenario scenario, Func<IReadOnlyList<PlannedRun>> planRuns, List<PlannedRun> runs)
     {
         try
         {
-            var planned = plan();
+            var planned = planRuns();
             var prepared = Preparation.Create(scenario, planned);
             runs.AddRange(planned);
             return [.. prepared.Factories.Values.SelectMany(factory => factory.Warnings)];

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
 {
     /// <summary>Parses an axis written as <c>key=a,b,c</c>.</summary>
+    /// <param name="origin">The file and line, or the command-line option, in which the text was written.</param>
     /// <param name="list">The scenario key that holds the text; empty for a command-line option.</param>
     /// <exception cref="InputException">The text has another form.</exception>
     public static Axis Parse(string text, ValueOrigin origin, string list = "")
@@ -39,7 +40,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     private Axis WithCurrentNames(ValueOrigin origin)
     {
         var remarks = new DiagnosticList();
-        ImmutableArray<string> keys = [.. Keys.Select(key => Rename(key, key, ScenarioKeys.IsKey))];
+        ImmutableArray<string> keys = [.. Keys.Select(key => Rename(word: key, key, isKnown: ScenarioKeys.IsKey))];
         return this with
         {
             Key = string.Join('+', keys),
@@ -55,7 +56,9 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
 
         string Rename(string word, string key, Func<string, bool> isKnown)
         {
-            if (RenamedWords.Find(word, isKnown) is not { Adds: "" } renamed)
+            // Keep a word that was not renamed, or whose new name needs an extra field (Adds) to mean the same.
+            var renamed = RenamedWords.Find(word, isKnown);
+            if (renamed is null || renamed.Adds != "")
             {
                 return word;
             }
@@ -65,7 +68,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         }
     }
 
-    /// <summary>Notices about former names that the user wrote.</summary>
+    /// <summary>Warnings about former names that the user wrote.</summary>
     public ImmutableArray<ScenarioDiagnostic> Remarks { get; private init; } = [];
 
     /// <summary>Returns this axis if a study can vary its key.</summary>
@@ -96,7 +99,10 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// <summary>The place where the user wrote the values, for messages.</summary>
     public string Source { get; init; } = "--axis";
 
-    /// <summary>A result column, with one text per value, that replaces the key's own column. Default: none.</summary>
+    /// <summary>
+    /// The name and the values under which the axis appears in result tables, such as percentages for a key that takes
+    /// fractions. It has one value for each value of this axis. Null (the default) shows the key itself.
+    /// </summary>
     public Axis? Column { get; init; }
 
     /// <summary>Creates an axis whose values are the items of the scenario key <paramref name="list"/>.</summary>
@@ -119,7 +125,8 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
             : null;
 
     /// <summary>
-    /// Creates the axis of compared designs: the scenario's variants, or else the schemes in a list key.
+    /// Creates the axis of the designs to compare: the scenario's variants if it has any, and otherwise the schemes
+    /// that the scenario key <paramref name="list"/> lists.
     /// </summary>
     public static Axis FromDesigns(ResolvedScenario scenario, string list) =>
         FromVariants(scenario) ?? FromList("scheme", scenario, list);

@@ -3,7 +3,8 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The run plan of the command <c>map</c>: every competing design at every combination of the values of two keys.
+/// The run plan of the command <c>map</c>, which shows the design that wins at each combination of the values of two
+/// keys. Every competing design runs at every combination.
 /// </summary>
 internal sealed class MapStudy
 {
@@ -26,6 +27,7 @@ internal sealed class MapStudy
 
         Axis ParseAxis(string key)
         {
+            // The command-line option for the key map.x is --x, and likewise for the other keys.
             var (_, value, origin) = scenario[key];
             return value.Text.Length > 0
                 ? Axis.Parse(value.Text, origin, key).RequireVariable()

@@ -7,6 +7,10 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>
 /// The run plan of the command <c>stress</c>: consensus trials with Byzantine members, and training under attack.
 /// </summary>
+/// <remarks>
+/// A trial simulates a single decision of a committee. In a targeted attack, the attacker controls some nodes of a
+/// chosen group, the target, and makes them misbehave in consensus during a full training run.
+/// </remarks>
 internal sealed class StressPlan(ResolvedScenario scenario)
 {
     /// <summary>The result column for the behaviour of Byzantine members.</summary>
@@ -29,14 +33,14 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     private readonly Axis _schemes = Axis.FromDesigns(scenario, "stress.schemes");
 
     /// <summary>The requested numbers of Byzantine MEC nodes that do not exceed the network size.</summary>
-    private readonly int[] _byzantine =
+    private readonly int[] _byzantineCounts =
         [.. scenario.Settings.Stress.ByzantineMecNodes.Where(nodes => nodes <= scenario.Settings.World.MecNodes)];
 
     public IReadOnlyList<PlannedRun> Runs
     {
         get
         {
-            Axis byzantine = new(ByzantineMecNodes, ToSingletonLists(_byzantine));
+            Axis byzantine = new(ByzantineMecNodes, ToSingletonLists(_byzantineCounts));
             Axis misbehaviours = new(Misbehaviours, ToSingletonLists(_stress.Misbehaviours));
             Axis firstMisbehaviour = new(Misbehaviours, misbehaviours.Values[..1]);
             Axis maliciousDevices = new(MaliciousDevices, ToSingletonLists(_stress.MaliciousDevices));
@@ -45,7 +49,8 @@ internal sealed class StressPlan(ResolvedScenario scenario)
                 .. PlanTrials(TrialCommittees.Shard, misbehaviours, byzantine),
                 .. PlanTrials(TrialCommittees.Gmuc, misbehaviours, byzantine),
 
-                // An episode has many committees and is expensive, so only the first misbehaviour is tried.
+                // An episode trial covers a shard and all its local chains and is expensive, so only the first
+                // misbehaviour is tried.
                 .. PlanTrials(TrialCommittees.Episode, firstMisbehaviour, byzantine, maliciousDevices),
                 .. scenario.Trains ? PlanTraining().Concat(PlanTargetedAttacks()) : [],
             ];
@@ -57,25 +62,28 @@ internal sealed class StressPlan(ResolvedScenario scenario)
             .PlanRuns();
 
     /// <summary>
-    /// Plans the first scheme with every number of malfunctioning MEC nodes, and the others with the scenario's number.
+    /// Plans training under attack. The first scheme runs with every requested number of malfunctioning MEC nodes, and
+    /// the other schemes only with the number in <c>attacks.malfunctioning-mec-nodes</c>.
     /// </summary>
     private IEnumerable<PlannedRun> PlanTraining()
     {
         var configured = scenario.Settings.World.Attacks.MalfunctioningMecNodes;
-        return PlanTraining(_schemes.Values[..1], _byzantine.Append(configured).Distinct())
+        return PlanTraining(_schemes.Values[..1], _byzantineCounts.Append(configured).Distinct())
             .Concat(PlanTraining(_schemes.Values[1..], [configured]));
     }
 
     private ImmutableArray<PlannedRun> PlanTraining(ImmutableArray<string> schemes, IEnumerable<int> malfunctioning)
     {
         ImmutableArray<string> nodes = [.. malfunctioning.Select(Format)];
+
+        // The axes set the attack keys, but Column shows their values under the names of the stress section.
         return new Study(
             scenario,
             [
                 _schemes.Only(schemes),
                 new("attacks.malfunctioning-mec-nodes", nodes) { Column = new(ByzantineMecNodes, nodes) },
                 new("attacks.malicious-fraction",
-                    [.. _stress.MaliciousDevices.Select(share => NumberText.FormatShortest(share / 100.0))])
+                    [.. _stress.MaliciousDevices.Select(percent => NumberText.FormatShortest(percent / 100.0))])
                 {
                     Column = new(MaliciousDevices, [.. _stress.MaliciousDevices.Select(Format)]),
                 },
@@ -93,6 +101,8 @@ internal sealed class StressPlan(ResolvedScenario scenario)
                 _schemes.Only(_schemes.Values[..1]),
                 new(Misbehaviours, ToSingletonLists([misbehaviour])),
                 new(Targets, ToSingletonLists([FaultKeys.Word(target)])),
+
+                // One axis changes three keys together; the plus signs separate the keys, and their values.
                 new(
                     "faults+attacks.malfunctioning-mec-nodes+attacks.malicious-fraction",
                     [.. _stress.Taken.Select(taken => FormatAttack(target, misbehaviour, taken))])
@@ -104,21 +114,25 @@ internal sealed class StressPlan(ResolvedScenario scenario)
         select run;
 
     /// <summary>
-    /// Formats a targeted attack as an axis value: fault list + malfunctioning nodes + malicious share.
+    /// Formats a targeted attack as a value of the three-key axis: the fault list, the number of malfunctioning MEC
+    /// nodes and the fraction of malicious devices, as in <c>[{kind: K, on: TARGET, count: 2}]+0+0.1</c>.
     /// </summary>
     /// <remarks>
-    /// If the target is the malicious devices or the malfunctioning MEC nodes, that group is resized to
-    /// <paramref name="taken"/> (devices per MEC node, or MEC nodes) and the fault applies to all of it.
+    /// The attacker controls <paramref name="taken"/> nodes of the target. If the target is the malicious devices or
+    /// the malfunctioning MEC nodes, that group is resized to this number (of devices per MEC node, or of MEC nodes)
+    /// and the fault applies to all of it.
     /// </remarks>
     private string FormatAttack(FaultTarget target, string misbehaviour, int taken)
     {
         var world = scenario.Settings.World;
+
+        // The stress section names a misbehaviour by its verb, while a fault list uses its catalogue name.
         var kind = MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == misbehaviour).Name;
-        var isMalicious = target == FaultTarget.MaliciousDevices;
-        var malfunctions = target == FaultTarget.MalfunctioningMecNodes;
-        var extent = isMalicious || malfunctions ? "fraction: 1" : $"count: {Format(taken)}";
-        var nodes = malfunctions ? taken : world.Attacks.MalfunctioningMecNodes;
-        var share = isMalicious ? Math.Min(1, (double)taken / world.DevicesPerMec) : world.Attacks.MaliciousFraction;
+        var targetsDevices = target == FaultTarget.MaliciousDevices;
+        var targetsMecNodes = target == FaultTarget.MalfunctioningMecNodes;
+        var extent = targetsDevices || targetsMecNodes ? "fraction: 1" : $"count: {Format(taken)}";
+        var nodes = targetsMecNodes ? taken : world.Attacks.MalfunctioningMecNodes;
+        var share = targetsDevices ? Math.Min(1, (double)taken / world.DevicesPerMec) : world.Attacks.MaliciousFraction;
         return $"[{{kind: {kind}, on: {FaultKeys.Word(target)}, "
             + $"{extent}}}]+{Format(nodes)}+{NumberText.FormatShortest(share)}";
     }

@@ -6,12 +6,16 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>One simulation run that a study will execute.</summary>
 /// <param name="Key">The identity of the run in result tables: scheme, swept values, replication and seed.</param>
+/// <param name="Size">The estimated computing cost of the run.</param>
 internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEstimate Size)
 {
     /// <summary>The estimated processor time in seconds, used for progress and to start long runs first.</summary>
     public double Work => Size.Seconds;
 
-    /// <summary>The consensus trials to execute instead of a scheme; null for an ordinary run.</summary>
+    /// <summary>
+    /// The consensus trials to execute instead of a scheme; null for an ordinary run. A trial, used by the command
+    /// <c>stress</c>, simulates a single decision of a committee.
+    /// </summary>
     public TrialPoint? Trials { get; init; }
 
     public bool Trains => Trials is null && Scenario.Trains;
@@ -48,50 +52,51 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     /// <exception cref="InputException">A point is not a valid scenario, or is listed twice.</exception>
     internal ImmutableArray<PlannedRun> PlanRuns()
     {
-        // A place identifies a point: it holds the index of a value on each axis.
-        IEnumerable<ImmutableArray<int>> places = [[]];
+        // A point's coordinates are the index of its value on each axis. Build their Cartesian product axis by axis.
+        IEnumerable<ImmutableArray<int>> grid = [[]];
         foreach (var axis in Axes)
         {
-            places =
-                places.SelectMany(_ => Enumerable.Range(0, axis.Values.Length), (place, value) => place.Add(value));
+            grid = grid.SelectMany(_ => Enumerable.Range(0, axis.Values.Length), (prefix, index) => prefix.Add(index));
         }
 
-        var points = places.Select(place => (Place: place, Read: ResolvePoint(place))).ToArray();
-        var errors =
-            points.Where(point => point.Read.Scenario is null).SelectMany(point => point.Read.Diagnostics).Distinct();
-        if (errors.ToArray() is { Length: > 0 } diagnostics)
+        var points = grid.Select(coordinates => (Coordinates: coordinates, Result: ResolvePoint(coordinates)))
+            .ToArray();
+        var invalidPoints = points.Where(point => point.Result.Scenario is null);
+        var errors = invalidPoints.SelectMany(point => point.Result.Diagnostics).Distinct().ToArray();
+        if (errors.Length > 0)
         {
-            throw new InputException(diagnostics);
+            throw new InputException(errors);
         }
 
         ImmutableArray<PlannedRun> runs =
-            [.. points.SelectMany(point => PlanReplications(point.Read.Scenario!, point.Place))];
-        if (runs.GroupBy(run => run.Key).FirstOrDefault(run => run.Count() > 1) is { Key: var duplicate })
+            [.. points.SelectMany(point => PlanReplications(point.Result.Scenario!, point.Coordinates))];
+        if (runs.GroupBy(run => run.Key).FirstOrDefault(sameKey => sameKey.Count() > 1) is { Key: var duplicate })
         {
             var message = $"{string.Join(", ", duplicate.Swept)} of {duplicate.Scheme} is listed twice";
             throw new InputException(
-                [new ScenarioDiagnostic(Severity.Error, new ValueOrigin(Axes[0].Source), "", message)]);
+                [new ScenarioDiagnostic(Severity.Error, new ValueOrigin(Axes[0].Source), Key: "", message)]);
         }
 
         return runs;
     }
 
-    private Variant? FindVariant(ImmutableArray<int> place) =>
-        Axes.Select((axis, i) => axis.FindVariant(axis.Values[place[i]])).OfType<Variant>().FirstOrDefault();
+    private Variant? FindVariant(ImmutableArray<int> coordinates) =>
+        Axes.Select((axis, i) => axis.FindVariant(axis.Values[coordinates[i]])).OfType<Variant>().FirstOrDefault();
 
     /// <summary>
     /// Applies a point's variant and axis values to the base scenario. They must not set the same key.
     /// </summary>
-    private ScenarioReadResult ResolvePoint(ImmutableArray<int> place)
+    private ScenarioReadResult ResolvePoint(ImmutableArray<int> coordinates)
     {
         var values = new List<ScenarioOverride>();
-        foreach (var (axis, index) in Axes.Zip(place).Where(pair => pair.First.Variants.IsEmpty))
+        foreach (var (axis, index) in Axes.Zip(coordinates).Where(pair => pair.First.Variants.IsEmpty))
         {
+            // An axis may change several keys together; its value then has one part per key.
             var parts = axis.SplitValue(axis.Values[index]);
             values.AddRange(axis.Keys.Zip(parts, (key, value) => new ScenarioOverride(key, value, axis.Source)));
         }
 
-        var variant = FindVariant(place);
+        var variant = FindVariant(coordinates);
         var changes = variant?.Changes ?? [];
         if (changes.FirstOrDefault(change => values.Any(value => value.Key == change.Key.Path)) is { } clash)
         {
@@ -104,12 +109,14 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
         return Base.WithChanges(changes, values);
     }
 
-    private IEnumerable<PlannedRun> PlanReplications(ResolvedScenario point, ImmutableArray<int> place)
+    private IEnumerable<PlannedRun> PlanReplications(ResolvedScenario point, ImmutableArray<int> coordinates)
     {
-        var swept = GetSweptValues(point, place);
+        var swept = GetSweptValues(point, coordinates);
         var trials = Trials?.Invoke(point);
         var size = trials is null ? WorkEstimate.EstimateRun(point) : WorkEstimate.EstimateTrials(point, trials);
-        var scheme = trials?.Committee ?? FindVariant(place)?.Id ?? point.Settings.Scheme;
+
+        // The result column "scheme" holds the kind of committee for trials, and the id for a variant.
+        var scheme = trials?.Committee ?? FindVariant(coordinates)?.Id ?? point.Settings.Scheme;
         return Enumerable.Range(0, Replications)
             .Select(replication => new RunKey(Base.Name, scheme, swept, replication, Base.Seed))
             .Select(key => new PlannedRun(key, point, size) { Trials = trials });
@@ -118,11 +125,12 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     /// <summary>
     /// Returns the result columns that identify a point, except the scheme, which always has a column.
     /// </summary>
-    private SweptValue[] GetSweptValues(ResolvedScenario point, ImmutableArray<int> place)
+    private SweptValue[] GetSweptValues(ResolvedScenario point, ImmutableArray<int> coordinates)
     {
         List<SweptValue> swept = Purpose.Length > 0 ? [new SweptValue(PurposeColumn, Purpose)] : [];
-        foreach (var (axis, index) in Axes.Zip(place))
+        foreach (var (axis, index) in Axes.Zip(coordinates))
         {
+            // An axis may bring its own column name and values, to be shown in place of its keys.
             if (axis.Column is { } column)
             {
                 swept.Add(new SweptValue(column.Key, column.Values[index]));
@@ -130,7 +138,7 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
             else
             {
                 var keys = axis.Keys.Where(key => key != Scheme);
-                swept.AddRange(keys.Select(key => new SweptValue(key, FormatCell(point[key]))));
+                swept.AddRange(keys.Select(key => new SweptValue(key, FormatForTable(point[key]))));
             }
         }
 
@@ -138,9 +146,10 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     }
 
     /// <summary>
-    /// Formats a value for a result table. Quantities are in SI units; lists become hyphenated words.
+    /// Formats a value for a result table. Quantities are in SI units. A text that is neither a plain name nor a
+    /// number, such as a list, becomes hyphenated words.
     /// </summary>
-    private static string FormatCell(ResolvedValue value)
+    private static string FormatForTable(ResolvedValue value)
     {
         var text =
             value.Key.Kind == KeyKind.Quantity ? NumberText.FormatShortest(value.Value.Number) : value.Value.Yaml;

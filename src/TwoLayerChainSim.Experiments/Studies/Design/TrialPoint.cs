@@ -7,18 +7,26 @@ using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>A point at which the command <c>stress</c> estimates the failure probability of consensus.</summary>
+/// <summary>
+/// A point at which the command <c>stress</c> estimates the failure probability of consensus. A trial simulates one
+/// decision of a committee that may have Byzantine members.
+/// </summary>
 /// <param name="Committee">The kind of committee, a constant of <see cref="TrialCommittees"/>.</param>
 /// <param name="MaliciousDevices">The number of malicious devices in the network; affects only local chains.</param>
 /// <param name="Trials">The number of independent trials.</param>
 internal sealed record TrialPoint(
     string Committee, MisbehaviourEntry Misbehaviour, int ByzantineMecNodes, int MaliciousDevices, int Trials)
 {
-    /// <summary>Creates the point from the first item of each list in the scenario's <c>stress</c> section.</summary>
+    /// <summary>
+    /// Creates the point from the scenario's <c>stress</c> section. The study has already narrowed each list that it
+    /// varies to this point's value, so the first item of each list is used.
+    /// </summary>
     public static TrialPoint Create(string committee, ScenarioSettings settings)
     {
         var stress = settings.Stress;
         var world = settings.World;
+
+        // The scenario names a misbehaviour by its verb, such as "equivocate", and gives the devices as a percentage.
         return new TrialPoint(
             committee,
             MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == stress.Misbehaviours[0]),
@@ -42,9 +50,11 @@ internal static class TrialCommittees
 }
 
 /// <summary>Runs the trials of a point.</summary>
+/// <param name="schemes">The options of the two-layer scheme, whose committees are tried.</param>
 /// <param name="seed">Seed of the experiment; trial i has the streams of replication i.</param>
 internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes, ulong seed)
 {
+    /// <summary>Whether the local chains use a committee protocol rather than mining.</summary>
     private readonly bool _hasLocalCommittees = ConsensusCatalog.Find(schemes.LocalConsensus).Committee is not null;
 
     /// <summary>Runs all trials of a point and counts their outcomes.</summary>
@@ -60,9 +70,11 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
         }
 
         var size = point.Committee == TrialCommittees.Gmuc ? options.MecNodes : options.ShardSize;
-        var (voters, harmful) = CountMinimumHarmful(schemes.Gmuc.Consensus, size, point.Misbehaviour);
+        var (voters, minimumHarmful) = CountMinimumHarmful(schemes.Gmuc.Consensus, size, point.Misbehaviour);
 
-        // The closed form applies to a single committee only.
+        // The closed form is the probability that randomly drawn voters include enough Byzantine nodes to make the
+        // committee fail. It applies to a single committee only. A trial is captured if the committee decides on the
+        // Byzantine members' value, and diverged if correct members decide on different values.
         var isSingleCommittee = point.Committee != TrialCommittees.Episode;
         return new TrialReport
         {
@@ -71,9 +83,9 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
             Captured = outcomeCounts[(int)TrialEnd.Captured],
             Diverged = outcomeCounts[(int)TrialEnd.Diverged],
             Size = isSingleCommittee ? size : null,
-            Tolerated = isSingleCommittee ? harmful - 1 : null,
+            Tolerated = isSingleCommittee ? minimumHarmful - 1 : null,
             ClosedForm = isSingleCommittee
-                ? new HypergeometricLaw(options.MecNodes, point.ByzantineMecNodes, voters).AtLeast(harmful)
+                ? new HypergeometricLaw(options.MecNodes, point.ByzantineMecNodes, voters).AtLeast(minimumHarmful)
                 : null,
         };
     }
@@ -91,14 +103,17 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
         var committee = ConsensusCatalog.FindCommittee(protocol);
         var voters = committee.Voters(members);
         var quorum = committee.Quorum(members);
-        var stalls = voters - quorum + 1;
-        var conflicts = Math.Max(1, (2 * quorum) - voters);
-        return (voters, misbehaviour == EquivocatingReplica.Entry ? Math.Min(stalls, conflicts) : stalls);
+        var neededToBlock = voters - quorum + 1;
+        var neededToConflict = Math.Max(1, (2 * quorum) - voters);
+        var equivocates = misbehaviour == EquivocatingReplica.Entry;
+        return (voters, equivocates ? Math.Min(neededToBlock, neededToConflict) : neededToBlock);
     }
 
     /// <summary>Runs one trial. For an episode, returns the worst outcome of its committees.</summary>
     private TrialEnd RunTrial(CommitteeTrials trials, TrialPoint point, RandomStreams streams)
     {
+        // The draw picks the shard's MEC nodes, the Byzantine MEC nodes and the malicious devices at random. OfMecNodes
+        // and OfCell each simulate one decision: of some MEC nodes, or of a cell's local chain.
         var draw = new TrialDraw(options, streams);
         bool IsByzantine(int mec) => draw.IsByzantineMec(mec, point.ByzantineMecNodes);
         if (point.Committee == TrialCommittees.Gmuc)
@@ -111,9 +126,9 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
         {
             foreach (var cell in draw.Shard)
             {
-                var end = trials.OfCell(
+                var outcome = trials.OfCell(
                     streams, cell, IsByzantine, device => draw.IsMaliciousDevice(device, point.MaliciousDevices));
-                worst = (TrialEnd)Math.Max((int)worst, (int)end);
+                worst = (TrialEnd)Math.Max((int)worst, (int)outcome); // TrialEnd is ordered from best to worst.
             }
         }
 

@@ -11,14 +11,18 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="MemoryBytes">The peak memory for images and models.</param>
 internal readonly record struct WorkEstimate(double Events, double TrainedSamples = 0, double MemoryBytes = 0)
 {
+    // Typical speeds of one processor core.
     private const double EventsPerSecond = 2e6;
     private const double SamplesPerSecond = 2e5;
+
+    // Simulation events per consensus message: on a global chain, on a local chain, and if a MEC node relays it.
     private const double EventsPerMessage = 2;
     private const double EventsPerLocalMessage = 3.5;
     private const double EventsPerRelayedMessage = 7;
 
     /// <summary>
-    /// The extra processor time when tasks share MEC nodes: they run extra episodes, and all cells are active at once.
+    /// The extra processor time if several learning tasks share the MEC nodes (<c>load.tasks</c> above 0). Such a run
+    /// simulates more episodes than the scenario states, and all its cells are active at once.
     /// </summary>
     private double SharingSeconds { get; init; }
 
@@ -35,8 +39,10 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             scenario.Settings.World.Learning.SamplesPerDevice);
         var scheme = SchemeCatalog.Find(scenario.Settings.Scheme);
         double episodes = scenario.Settings.Episodes;
-        var decisions = scheme.Committees.Sum(committee => EstimateCommitteeEvents(scenario, plan, committee));
-        var events = episodes * (scheme.Cost(plan) + decisions);
+
+        // Per episode, count the events of consensus and those of the rest of the scheme.
+        var consensusEvents = scheme.Committees.Sum(committee => EstimateCommitteeEvents(scenario, plan, committee));
+        var events = episodes * (scheme.Cost(plan) + consensusEvents);
         WorkEstimate size = scenario.Trains
             ? new WorkEstimate(
                 events,
@@ -44,13 +50,16 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
                 ScenarioWork.MemoryBytes(scenario.Settings.World.Learning, plan.Devices))
             : new WorkEstimate(events);
 
-        // The seconds per event and per device and episode are fitted to runs of 72 to 8,000 devices.
+        // Shared MEC nodes cost an extra 1.5 microseconds per event and 35 microseconds per device and episode. Both
+        // numbers are fitted to runs of 72 to 8,000 devices.
         return plan.World.Load.Tasks == 0
             ? size
             : size with { SharingSeconds = (1.5e-6 * events) + (35e-6 * episodes * plan.Devices) };
     }
 
-    /// <summary>Estimates all consensus trials of a point.</summary>
+    /// <summary>
+    /// Estimates all consensus trials of a point of the command <c>stress</c>. A trial is one decision.
+    /// </summary>
     public static WorkEstimate EstimateTrials(ResolvedScenario scenario, TrialPoint point)
     {
         var world = scenario.Settings.World;
@@ -59,10 +68,12 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         {
             TrialCommittees.Gmuc => CountMessages(schemes.Gmuc.Consensus, world.MecNodes),
             TrialCommittees.Shard => CountMessages(schemes.Gmuc.Consensus, world.ShardSize),
+
+            // A whole episode: the shard, and the local chain of each of its cells (the devices and their MEC node).
             _ => CountMessages(schemes.Gmuc.Consensus, world.ShardSize)
                 + (world.ShardSize * CountMessages(schemes.LocalConsensus, world.DevicesPerMec + 1)),
         };
-        return new WorkEstimate(EventsPerMessage * point.Trials * (1 + messages));
+        return new WorkEstimate(EventsPerMessage * point.Trials * (1 + messages)); // The 1 keeps the estimate above 0.
     }
 
     /// <summary>Estimates the events of all committees of one kind in an episode.</summary>
@@ -75,6 +86,8 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         var isRelayedPerReceiver = committee.IsRelayed && world.Chain.Relay == RelayedCopies.Each;
         var perDirectMessage = committee.Layer == ChainLayers.Global ? EventsPerMessage : EventsPerLocalMessage;
         var perMessage = isRelayedPerReceiver ? EventsPerRelayedMessage : perDirectMessage;
+
+        // committee.Consensus is the scenario key that names the protocol.
         return committees * perMessage * CountMessages(scenario[committee.Consensus].Value.Text, members);
     }
 
@@ -88,10 +101,10 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
 /// </summary>
 internal static class WorkLimits
 {
-    /// <summary>Some hours of simulation on one core.</summary>
+    /// <summary>The limit on the events of a whole study: several hours of simulation on one core.</summary>
     private const double Events = 5e10;
 
-    /// <summary>Some days of training on one core.</summary>
+    /// <summary>The limit on the trained samples of a whole study: several days of training on one core.</summary>
     private const double TrainedSamples = 1e11;
 
     private const double MemoryBytes = 16e9;
@@ -112,10 +125,11 @@ internal static class WorkLimits
         {
             if (estimate > limit)
             {
+                // No single key is at fault, so point to the first whole number that the user set, as a likely typo.
                 throw new InputException([new ScenarioDiagnostic(
                     Severity.Error,
                     scenario.Values.FirstOrDefault(IsWrittenCount)?.Origin ?? ValueOrigin.Default,
-                    "",
+                    Key: "",
                     string.Create(
                         CultureInfo.InvariantCulture, $"the study would need about {estimate:0.0e0} {quantity}"),
                     string.Create(
