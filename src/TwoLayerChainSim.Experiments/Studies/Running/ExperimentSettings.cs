@@ -14,8 +14,8 @@ public sealed record ExperimentSettings
     public Func<IEventCalendar> Calendar { get; init; } = () => new LadderCalendar();
 
     /// <summary>
-    /// The part to run of a study that is split over machines, with the command-line arguments that all parts share.
-    /// Null (the default) runs the whole study.
+    /// For a study that is split over several machines: the part of its runs that this machine executes, and the
+    /// command-line arguments that all parts have in common. Null (the default) runs the whole study.
     /// </summary>
     public (StudyPart Part, ImmutableArray<string> Command)? Share { get; init; }
 
@@ -25,7 +25,7 @@ public sealed record ExperimentSettings
 
 /// <summary>A report of the progress of a study.</summary>
 /// <param name="Done">The number of finished units of work.</param>
-/// <param name="Total">The number of all units, which should take about equal time; 0 while unknown.</param>
+/// <param name="Total">The total number of units, each of which takes about the same time; 0 while unknown.</param>
 /// <param name="Activity">A short description of the current activity.</param>
 public readonly record struct ExperimentProgress(double Done, double Total, string Activity)
 {

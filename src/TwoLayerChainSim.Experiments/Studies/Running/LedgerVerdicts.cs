@@ -6,13 +6,16 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The summary of the audits of all ledgers (blockchains) in the finished runs of a study.</summary>
 /// <remarks>
 /// A ledger is safe if its replicas did not diverge, and live if it did not stop making progress. A stall is a period
-/// without progress. A ledger is outvoted if malicious devices blocked its last decision. A decision is captured if a
-/// malicious coalition got its own proposal decided.
+/// without progress. A ledger is outvoted if malicious devices kept its committee from deciding on the last block. A
+/// consensus decision is captured if the committee decided on the proposal of a malicious coalition. A ChainVerdict is
+/// the audit result of one ledger, while a Verdict is the report's conclusion about all of them.
 /// </remarks>
-/// <param name="expected">The verdicts that the scenario allows; null if the command only reports verdicts.</param>
+/// <param name="expected">
+/// The audit results that the scenario accepts; null if the command reports the results without judging them.
+/// </param>
 internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, ImmutableArray<VerdictKind>? expected)
 {
-    /// <summary>The maximum number of problems that the evidence lists.</summary>
+    /// <summary>The maximum number of failed ledgers that the supporting sentence lists.</summary>
     private const int MaximumListedProblems = 5;
 
     private readonly int _capturedDecisions = results.Sum(result => result.Captured);
@@ -44,18 +47,20 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>The table of all ledgers with their verdicts, for JSON and CSV output.</summary>
     public ResultTable Table => CreateTable(Rows.Select(entry => entry.Verdict));
 
-    /// <summary>The table of the ledgers that failed, stalled or lost entries, for text output.</summary>
+    /// <summary>
+    /// The table of the ledgers that failed, stalled or lost entries submitted to them, for text output.
+    /// </summary>
     public ResultTable Failed => CreateTable(Rows.Select(entry => entry.Verdict).Where(
         verdict => verdict.Problem is not null || verdict.Stalls > 0 || verdict.EntriesLost > 0));
 
     private bool AreAllExpected => expected is { } kinds && Rows.All(entry => kinds.Contains(entry.Verdict.Kind));
 
     private static ResultTable CreateTable(IEnumerable<ChainVerdict> verdicts) => ResultTable.Of(
-        "ledgers",
+        "ledgers", // The table's id, followed by its title.
         "Ledgers",
         [
             new("ledger", verdict => verdict.Chain),
-            new("verdict", verdict => verdict.Words),
+            new("verdict", verdict => verdict.Words), // The audit result as text.
             new("blocks", verdict => verdict.Blocks),
             new("stalls", verdict => verdict.Stalls),
             new("entries_lost", verdict => verdict.EntriesLost),
@@ -82,9 +87,12 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         };
         var expectation = AreAllExpected ? ", as the scenario expects" : string.Empty;
         var details = AreAllExpected && problems.All(IsOutvoted) ? DescribeOutvoted(problems) : ListProblems(problems);
+
+        // For example: "2 of 40 ledgers diverged, as the scenario expects: <details>; progress resumed after 1 stall".
         return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {failure}{expectation}: {details}{remarks}";
     }
 
+    /// <summary>Returns clauses, each starting with "; ", to append to the supporting sentence; may be empty.</summary>
     private string DescribeStallsAndCaptures()
     {
         // A ledger that stopped or was outvoted did not recover from its last stall.
@@ -110,7 +118,7 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         return $"malicious devices blocked the last decision in {string.Join(", ", schemes)} (see verdicts.csv)";
     }
 
-    /// <summary>Lists the first few problems, sorted by kind of verdict and then by run.</summary>
+    /// <summary>Lists the first few failed ledgers, sorted by kind of failure and then by run.</summary>
     private static string ListProblems(LedgerRow[] problems)
     {
         // Runs with swept values have long names, so only one of them is listed.

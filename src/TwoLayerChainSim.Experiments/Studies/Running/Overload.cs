@@ -26,12 +26,17 @@ internal static class Overload
     /// <param name="run">A run that has not started.</param>
     public static string? FindReason(SchemeRun run)
     {
-        // A utilisation is the load divided by the capacity. Rounding removes floating-point error before the floor.
+        // Returns the highest whole transaction rate that a resource sustains. Its utilisation is the load divided by
+        // the capacity. Rounding to 6 decimals removes floating-point error before the floor.
         double GetCapacity(double utilisation) =>
             Math.Floor(Math.Round(run.World.Options.Transactions.Rate / utilisation, 6));
 
+        // "Lasting" traffic is the constant background load, as opposed to the messages of episodes.
         var (linkUtilisation, link) = run.World.Backbone.BusiestWithLastingTraffic;
-        if (run.World.LastingCheckerShare is > 1 and var checkUtilisation && checkUtilisation > linkUtilisation)
+
+        // The utilisation of the workers that check transactions at the busiest MEC node.
+        var checkUtilisation = run.World.LastingCheckerShare;
+        if (checkUtilisation > 1 && checkUtilisation > linkUtilisation)
         {
             return string.Create(
                 CultureInfo.InvariantCulture,
@@ -62,7 +67,11 @@ internal static class Overload
     /// <summary>Returns whether the reason for a run without results is an overload, which is not a failure.</summary>
     public static bool IsReason(string reason) => reason.StartsWith(ReasonPrefix, StringComparison.Ordinal);
 
-    /// <summary>Returns one sentence per distinct overload, which lists the points that it affects.</summary>
+    /// <summary>Returns one message per distinct overload, which lists the points that it affects.</summary>
+    /// <remarks>
+    /// A censored run is one without results. An example message: "Overloaded and not run: two-layer, ...; flchain,
+    /// .... There the links carry at most 900 transactions/s; the slowest is ...".
+    /// </remarks>
     public static IEnumerable<string> Summarise(IEnumerable<ReplicationResult> results) =>
         from result in results
         where result.CensoredBecause is { } reason && IsReason(reason)

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The file part.json, which says which part of which study a folder holds.</summary>
+/// <summary>The content of part.json, which says which part of which study a folder holds.</summary>
 /// <param name="Arguments">The command line without the options that concern one machine, such as --threads.</param>
 /// <param name="Part">Number of this part, from 1.</param>
 /// <param name="Of">Number of parts.</param>
@@ -15,7 +15,10 @@ internal sealed record PartNote(ImmutableArray<string> Arguments, int Part, int 
 }
 
 /// <summary>The folder that one machine wrote for its part (<c>--part k/n</c>) of a study.</summary>
-/// <param name="Journal">The settings, the build and the finished runs of the part.</param>
+/// <param name="Journal">
+/// The content of the part's journal: the tool version and settings (<c>Basis</c>), the identity of the simulator's
+/// binaries (<c>Build</c>), and the finished runs (<c>Kept</c>).
+/// </param>
 internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journal)
 {
     private static readonly DiskStore Store = new();
@@ -44,7 +47,8 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
     }
 
     /// <summary>
-    /// Writes the runs of all parts into one journal, from which <c>--resume</c> has nothing left to run.
+    /// Writes the runs of all parts into one journal. Resuming the study from it then produces the tables and the
+    /// report without simulating anything.
     /// </summary>
     /// <param name="output">A new or empty folder.</param>
     /// <exception cref="InputException">The folder is not empty.</exception>
@@ -101,6 +105,7 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
         return new PartFolder(folder, note, journal);
     }
 
+    /// <summary>Throws unless this part has the same number of parts, settings and build as the first part.</summary>
     private void RequireSameStudy(PartFolder first)
     {
         if (Note.Of != first.Note.Of)
@@ -114,12 +119,14 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
             return;
         }
 
+        // The journals of older versions do not record their build.
         if (Journal.Build is not { } build || first.Journal.Build is not { } firstBuild)
         {
             throw new InputException(
                 $"{Folder} and {first.Folder} were made by different versions, whose numbers may differ");
         }
 
+        // DescribeAgainst names a build in a way that tells it apart from the other one.
         throw new InputException(
             $"{Folder} was made by another build ({build.DescribeAgainst(firstBuild)}) than {first.Folder} "
             + $"({firstBuild.DescribeAgainst(build)}), and their numbers may differ");

@@ -5,8 +5,9 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// Recovers the scenario with which the parts of a study ran. The settings stored in the parts decide, because the
-/// original scenario file may be gone, may have been edited, or may get other defaults in this version.
+/// Recovers the scenario with which the parts of a study ran, for the command <c>collect</c>, which merges them. The
+/// settings stored in the parts take precedence, because the original scenario file may be gone, may have been edited,
+/// or may get other defaults in this version.
 /// </summary>
 internal static class PartScenario
 {
@@ -17,22 +18,25 @@ internal static class PartScenario
         + "and name a data folder with --data";
 
     /// <summary>Returns the scenario of a part.</summary>
-    /// <param name="original">The scenario that the part's command line gives today; null if it gives none.</param>
+    /// <param name="original">
+    /// The scenario that results from reading the part's stored command line again now; null if that fails.
+    /// </param>
     /// <param name="originalFile">The scenario file on that command line; null if there is none.</param>
-    /// <param name="options">The keys that this command line sets.</param>
+    /// <param name="options">The scenario keys that are set on the command line.</param>
     /// <exception cref="InputException">An input file is missing or was changed.</exception>
     public static ResolvedScenario Recover(
         PartFolder part, ResolvedScenario? original, string? originalFile, IEnumerable<ScenarioOverride> options)
     {
-        // An unchanged original is the best source: it knows where its inputs are, and which keys were left at
-        // defaults.
+        // Prefer the original if it still has the stored settings. Unlike the stored YAML, it holds the paths of the
+        // input files and tells which keys the user left at their defaults.
         var yaml = ResultBasis.GetConfigYaml(part.Journal.Basis);
         if (original is not null && ResultBasis.HasSameSettings(yaml, original))
         {
             return original;
         }
 
-        // Relative paths may start at the original scenario, at the part, or in the working folder.
+        // A relative path in the stored YAML may be relative to the original scenario's folder, the part's folder or
+        // the working folder. Try each in turn, and report the errors of the first attempt.
         var file = Path.Combine(part.Folder, ResultFolder.ConfigName);
         var originalFolder = originalFile is null ? null : Path.GetDirectoryName(Path.GetFullPath(originalFile));
         string[] folders = Directory.Exists(originalFolder) ? [originalFolder, part.Folder, "."] : [part.Folder, "."];
@@ -54,7 +58,8 @@ internal static class PartScenario
     }
 
     /// <summary>
-    /// Lists the locations that config.yaml omits: data folders, and paths given on the command line.
+    /// Lists the paths that config.yaml omits, as overrides: the files, folders and programs named on the command line,
+    /// and the data folders of the original scenario.
     /// </summary>
     private static IEnumerable<ScenarioOverride> ListLocations(
         ResolvedScenario? original, IEnumerable<ScenarioOverride> options)
@@ -78,22 +83,24 @@ internal static class PartScenario
         };
     }
 
-    /// <summary>
-    /// Marks a key as unwritten where it has the value that it would get anyway. config.yaml writes out the defaults
-    /// that depend on other keys, such as the number of samples, but they must follow the axes of the study.
-    /// </summary>
+    /// <summary>Marks a key as not set by the user if it would get the same value by default.</summary>
+    /// <remarks>
+    /// config.yaml writes out defaults that depend on other keys, such as the number of samples. Left as explicit
+    /// values, they would stay fixed when an axis of the study changes the keys that they depend on.
+    /// </remarks>
     private static ResolvedScenario UnsetDependentDefaults(ResolvedScenario scenario)
     {
         var yaml = scenario.ToYaml();
         bool hasChanged;
         do
         {
-            // An environment's value may apply only after another key is unset, so repeat until nothing changes.
+            // Unsetting one key can change the default of another, such as a value that the environment supplies.
+            // Repeat until nothing changes.
             hasChanged = false;
             foreach (var index in DependentDefaults.Keys.Select(ScenarioKeys.IndexOf).Order())
             {
-                if (scenario.Values[index].Origin != ValueOrigin.Default && Unset(scenario, index) is { } unset
-                    && unset.ToYaml() == yaml)
+                var isSet = scenario.Values[index].Origin != ValueOrigin.Default;
+                if (isSet && Unset(scenario, index) is { } unset && unset.ToYaml() == yaml)
                 {
                     scenario = unset;
                     hasChanged = true;
@@ -109,6 +116,8 @@ internal static class PartScenario
     private static ResolvedScenario? Unset(ResolvedScenario scenario, int keyIndex)
     {
         var values = scenario.Values.SetItem(keyIndex, scenario.Values[keyIndex] with { Origin = ValueOrigin.Default });
+
+        // With no overrides, With() only recomputes the defaults and validates the scenario.
         return new ResolvedScenario(values).With().Scenario;
     }
 }

@@ -35,7 +35,7 @@ internal sealed record Preparation(
     {
         WorkLimits.Check(scenario, runs);
 
-        // Load each distinct data set once.
+        // Load each distinct data set once. Data from a user's program that has not started yet are not known.
         var data = runs
             .Where(run => run.Trains && DataSource.IsKnown(run.Scenario))
             .Select(run => run.Scenario)
@@ -44,18 +44,19 @@ internal sealed record Preparation(
                 point => DataSource.GetIdentity(point),
                 point => AttributeErrors(point, () => DataSource.Load(point), "learning.data-directory"));
 
-        // Schemes in which every device trains can reuse each other's training results.
+        // Schemes in which every device trains in every episode often compute identical updates, so they share a cache
+        // of training results.
         var schemesThatTrainAll = runs
             .Where(run => run.Trains && SchemeCatalog.Find(run.Scenario.Settings.Scheme).TrainsAll)
             .Select(run => run.Key.Scheme);
-        var common = schemesThatTrainAll.Distinct().Count() > 1 ? new CommonTraining() : null;
+        var cache = schemesThatTrainAll.Distinct().Count() > 1 ? new CommonTraining() : null;
 
         RunFactory CreateFactory(ResolvedScenario point) =>
-            new(point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar, common, programs);
+            new(point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar, cache, programs);
         var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(
             point => point, point => AttributeErrors(point, () => CreateFactory(point), "backbone.file"));
 
-        // The other runs are consensus trials of the command stress, which simulate no scheme.
+        // Leave out the consensus trials of the command stress, which simulate no scheme.
         var schemeRuns = runs.Where(run => run.Trials is null).ToArray();
         CheckPlacement(schemeRuns, factories);
         foreach (var point in schemeRuns.Select(run => run.Scenario).Distinct())
@@ -63,10 +64,12 @@ internal sealed record Preparation(
             CheckFirstRun(point, factories[point]);
         }
 
-        if (schemeRuns.Length == runs.Count
-            && schemeRuns is [{ Scenario: var firstPoint }, ..]
-            && schemeRuns.All(run => factories[run.Scenario].OverloadReason is not null))
+        // A point is overloaded if its background transactions exceed the capacity of a link or a chain. Such points
+        // are normally skipped, but a study that consists only of them is rejected.
+        var hasOnlySchemeRuns = schemeRuns.Length > 0 && schemeRuns.Length == runs.Count;
+        if (hasOnlySchemeRuns && schemeRuns.All(run => factories[run.Scenario].OverloadReason is not null))
         {
+            var firstPoint = schemeRuns[0].Scenario;
             throw Overload.CreateError(firstPoint, factories[firstPoint].OverloadReason!);
         }
 
@@ -86,7 +89,7 @@ internal sealed record Preparation(
             bool Check()
             {
                 factories[largest.Scenario].CheckPlacement(largest.Key.Replication);
-                return true;
+                return true; // AttributeErrors needs a result; a failed check throws.
             }
 
             AttributeErrors(largest.Scenario, Check, PlacementKeys);
@@ -111,8 +114,8 @@ internal sealed record Preparation(
 
     /// <summary>Runs a step, and converts an input error that names no scenario key into one that does.</summary>
     /// <param name="keys">
-    /// The keys that may cause the error. The message names the first, and gives the position of the first that the
-    /// user has set.
+    /// The keys that may cause the error. The message names the first of them. Its file and line are those of the
+    /// first key that the user has set.
     /// </param>
     private static T AttributeErrors<T>(ResolvedScenario scenario, Func<T> step, params IEnumerable<string> keys)
     {

@@ -5,8 +5,8 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The check before <c>--resume</c> continues a journal that does not name its build: a few of its runs are repeated
-/// and must give the same numbers.
+/// The check before <c>--resume</c> continues a journal that does not record which build of the simulator wrote it. A
+/// few of its runs are repeated with this build and must give the same numbers.
 /// </summary>
 internal static class ResumeCheck
 {
@@ -22,12 +22,13 @@ internal static class ResumeCheck
         int threads,
         CancellationToken cancellation)
     {
+        // A censored run, one that failed or was skipped, has no numbers to compare.
         var finished = kept.Where(result => result.CensoredBecause is null).ToDictionary(result => result.Run);
         var sample = ChooseSample(planned.Where(run => finished.ContainsKey(run.Key)));
 
         var repeated = new ConcurrentBag<ReplicationResult>();
         var batch = new RunBatch(factories, sample, new Progress<ExperimentProgress>());
-        batch.Execute(_ => false, repeated.Add, threads, cancellation);
+        batch.Execute(isDone: _ => false, store: repeated.Add, threads, cancellation);
         cancellation.ThrowIfCancellationRequested();
 
         var different = repeated.Count(result => !HasSameNumbers(finished[result.Run], result));
@@ -35,7 +36,8 @@ internal static class ResumeCheck
     }
 
     /// <summary>
-    /// Chooses at most one run per point of the study. Schemes take turns, each with its shortest run first.
+    /// Chooses a few cheap runs that cover the schemes, at most one per point of the study: first the shortest run of
+    /// each scheme, then the second shortest of each, and so on.
     /// </summary>
     private static PlannedRun[] ChooseSample(IEnumerable<PlannedRun> runs)
     {
@@ -51,7 +53,8 @@ internal static class ResumeCheck
     }
 
     /// <summary>
-    /// Returns true if every kept number is repeated exactly. Later versions may measure more metrics.
+    /// Returns true if the repeated run reproduces every number in the journal exactly. It may have further numbers,
+    /// because later versions may measure more metrics.
     /// </summary>
     private static bool HasSameNumbers(ReplicationResult kept, ReplicationResult repeated)
     {

@@ -32,8 +32,8 @@ internal sealed class RunBatch
         _factories = factories;
         _progress = progress;
 
-        // Runs whose work is within the same power of two are sorted by replication. This keeps the schemes of one
-        // replication together, so that they can reuse each other's training results.
+        // Sort by the binary logarithm of the work, so that runs of similar length tie, and then by replication. This
+        // keeps the schemes of one replication together, so that they can reuse each other's training results.
         _runs = [.. runs.OrderByDescending(run => Math.ILogB(run.Work)).ThenBy(run => run.Key.Replication)];
     }
 
@@ -49,6 +49,8 @@ internal sealed class RunBatch
         var batch =
             new RunBatch(Preparation.Create(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
         batch.Execute(isDone: _ => false, results.Add, threads, CancellationToken.None);
+
+        // A censored run is one without results, because it failed or was skipped.
         if (results.FirstOrDefault(result => result.CensoredBecause is not null) is { } failed)
         {
             throw new InvalidOperationException(failed.CensoredBecause);
@@ -92,6 +94,8 @@ internal sealed class RunBatch
 
     private void Execute(PlannedRun planned, Action<ReplicationResult> store, CancellationToken cancellation)
     {
+        // Skip a point whose background transactions exceed the capacity of a link or a chain. Consensus trials (single
+        // decisions, for the command stress) have no such load.
         if (planned.Trials is null && _factories[planned.Scenario].OverloadReason is { } reason)
         {
             store(ReplicationResult.Censored(planned.Key, reason));
@@ -136,6 +140,8 @@ internal sealed class RunBatch
                 }
             },
             _threadsPerRun);
+
+        // The time to reach the target accuracies, and the metrics of a run in which tasks share MEC nodes.
         var targets = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
         var load = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
         return ReplicationResult.Finished(
@@ -143,6 +149,8 @@ internal sealed class RunBatch
         {
             Activity = RunActivity.Count(run),
             Ledgers = [.. verdicts],
+
+            // The consensus decisions in which a malicious coalition got its own proposal accepted.
             Captured = reports.Sum(report => report.Counts.Captured),
             Remark = Divergence.CreateRemark(run)
                 + DescribeIncentive(planned.Key.Replication, reports)
@@ -174,7 +182,10 @@ internal sealed class RunBatch
             : [];
     }
 
-    /// <summary>Describes the first episode for which the incentive mechanism gave a reason; empty if none.</summary>
+    /// <summary>
+    /// Returns a remark on the first episode in which devices declined the incentive's offer (abstained) or took part
+    /// on other terms (renegotiated), with the first device's reason; empty if there is no such episode.
+    /// </summary>
     private static string DescribeIncentive(int replication, IEnumerable<EpisodeReport> reports)
     {
         if (reports.FirstOrDefault(report => report.Incentive.Reason.Length > 0) is not { } report)
@@ -201,11 +212,14 @@ internal sealed class RunBatch
 
         var end = (world.Simulator.Now - SimTime.Zero).TotalSeconds;
         var firstMove = trace.FirstMovementSeconds(world.Topology.Devices.Length, movement.TraceOffset.TotalSeconds);
+
+        // firstMove is null if no device ever moves, which makes this comparison false.
         if (firstMove < end)
         {
             return string.Empty;
         }
 
+        // Prints "No device moved in this run of 90 s: in movement.trace-file the first does after 120 s (...)."
         var detail = firstMove is null
             ? "nobody does."
             : FormattableString.Invariant($"the first does after {firstMove:0} s (movement.trace-offset).");

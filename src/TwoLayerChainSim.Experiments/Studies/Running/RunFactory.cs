@@ -9,7 +9,7 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>A modification of a run relative to its scenario.</summary>
+/// <summary>A deviation of one run from its scenario: another number of episodes, and other world options.</summary>
 /// <param name="Episodes">The number of episodes; 0 simulates only the setup before the first episode.</param>
 /// <param name="World">The function that modifies the options of the simulated world.</param>
 internal sealed record RunChange(int Episodes, Func<WorldOptions, WorldOptions> World);
@@ -55,7 +55,10 @@ internal sealed class RunFactory(
     /// </summary>
     internal object PlacementKey => (_world.Placement, _world.Load, _world.MecNodes, _world.Shards, _world.ShardSize);
 
-    /// <summary>The reason for skipping the runs as overloaded, or null. See <see cref="Studies.Overload"/>.</summary>
+    /// <summary>
+    /// The reason for skipping the runs if their background transactions exceed the capacity of a link or a chain;
+    /// otherwise null. See <see cref="Studies.Overload"/>.
+    /// </summary>
     public string? OverloadReason { get; set; }
 
     /// <summary>The warning that transactions leave little link capacity for blocks and votes, or null.</summary>
@@ -82,7 +85,7 @@ internal sealed class RunFactory(
 
     /// <summary>Builds a run that is ready to execute.</summary>
     /// <param name="threads">
-    /// The number of threads for training or for cells, at least 1. Results do not depend on it.
+    /// The number of threads on which devices train or cells are simulated, at least 1. Results do not depend on it.
     /// </param>
     /// <param name="change">A modification of the run; null for none.</param>
     /// <param name="topology">The placement of the replication's nodes if it is already known; null to draw it.</param>
@@ -96,17 +99,21 @@ internal sealed class RunFactory(
         var world = CreateWorld(replication, options, threads, topology);
         var episodes = change?.Episodes ?? scenario.Settings.Episodes;
 
-        // Set up the learning: real training, or only its timing. A program's own data are unknown until it has
-        // started.
+        // Set up the learning: real training, or only its timing. A run cannot train yet if the data belong to a user's
+        // program that has not started. The material is everything that training needs: the model, each device's data,
+        // the training options and the aggregation rule.
         var isDataUnknown = data is null && options.Learning is { Data: ImageOrigin.Program, ProgramFacts: null };
         var trains = scenario.Trains && !isDataUnknown && change is not { Episodes: 0 };
         var material = trains ? CreateMaterial(world, threads) : null;
+
+        // Trainer is set only if a user's program trains. That program may also bring its own aggregation.
         var aggregation = material?.Trainer is { } trainer ? programs!.CreateAggregation(scenario, trainer) : null;
         ILearningTask learning = material is null
             ? CreateTimedLearning(world)
             : CreateRealLearning(material, world, threads);
 
-        // The tasks share that learning, unless a program keeps state per task: in a session, or in its aggregation.
+        // All tasks share that learning object, with two exceptions. A program that keeps state gets a session, a
+        // process of its own, for each task. A program's own aggregation must be told which task it serves.
         var sessions = new List<ProgramSession>();
         ILearningTask CreateLearning(int task)
         {
@@ -137,6 +144,8 @@ internal sealed class RunFactory(
                 Privacy = new(options.Privacy, episodes),
                 Compression = new(options.Compression),
             })];
+
+        // Zip pairs each task with its instance of the scheme.
         var schemes = entry.Create(new(world, tasks, scenario.Settings.Schemes));
         return new SchemeRun(world, [.. tasks.Zip(schemes)], episodes)
         {
@@ -180,6 +189,8 @@ internal sealed class RunFactory(
         scenario.Settings.World.Learning.ValidationSamples,
         _world.Learning.Passes)
     {
+        // Without a model to test, the quality check's verdicts on updates are simulated. A device's StableId, unlike
+        // its Id, does not depend on the number of devices, so its random draws stay the same across points.
         Verdicts = new(
             world.Options.Attacks, world.IsMalicious, device => world.Topology.Devices[device].StableId, world.Streams),
     };
@@ -187,9 +198,11 @@ internal sealed class RunFactory(
     private RealLearning CreateRealLearning(LearningMaterial material, SimulatedWorld world, int threads) =>
         new(material, device => world.Topology.Devices[device].StableId, world.Streams, threads)
         {
+            // The model size that determines simulated times; the scenario may override the real size.
             Size = _world.Learning.Counted(material.Trainer?.Model ?? material.Model!),
 
-            // The updates of a session depend on its state, so other runs cannot reuse them.
+            // Share training results with other schemes only if every device trains in every episode. The updates of a
+            // session depend on its state, so other runs cannot reuse them.
             Common = SchemeCatalog.Find(scenario.Settings.Scheme).TrainsAll && material.Trainer is not ProgramSession
                 ? common
                 : null,
@@ -221,7 +234,7 @@ internal sealed class RunFactory(
         var model = usesProgram ? null : _world.Learning.CreateModel(data.Train.FeatureCount);
         var effectiveTraining = training with
         {
-            LocalEpochs = _world.Learning.Passes,
+            LocalEpochs = _world.Learning.Passes, // 1 for a user's program, which runs its epochs itself.
             BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Limits the size of the batch buffers.
         };
         var shardByDevice = topology.Devices.ToDictionary(
@@ -241,7 +254,10 @@ internal sealed class RunFactory(
         };
     }
 
-    /// <summary>Creates a device's training data. A malicious device gets tampered labels.</summary>
+    /// <summary>
+    /// Creates a device's shard of the training data (not a GMUC shard). A malicious device gets tampered labels,
+    /// unless a user's program loads its own data and would ignore them.
+    /// </summary>
     private TrainingShard CreateShard(SimulatedWorld world, Device device, ImmutableArray<int> samples)
     {
         var shard = new TrainingShard(data!.Train, samples);

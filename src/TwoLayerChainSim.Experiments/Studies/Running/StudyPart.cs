@@ -8,7 +8,8 @@ public sealed record StudyPart(int Number, int Count)
     private const int MaximumParts = 100_000;
 
     /// <summary>
-    /// The environment variables with the job index in Slurm and Kubernetes, each with its first index.
+    /// The environment variables that hold the index of a job in a job array, in Slurm and in Kubernetes. Each comes
+    /// with the index that stands for part 1.
     /// </summary>
     /// <remarks>
     /// The number of parts is never read from the environment: resubmitting some jobs would change it, and with it the
@@ -26,12 +27,14 @@ public sealed record StudyPart(int Number, int Count)
     public static StudyPart Parse(string text, Func<string, string?> variable)
     {
         const string Usage = "write --part 3/10 for the third of ten parts, or --part auto/10 in an array job";
-        if (text.Split('/') is not [var number, var count]
-            || ParseInteger(count) is not (>= 1 and <= MaximumParts and var parts))
+        var fields = text.Split('/');
+        var partCount = fields.Length == 2 ? ParseInteger(fields[1]) : null;
+        if (partCount is not { } parts || parts < 1 || parts > MaximumParts)
         {
             throw new InputException($"--part {text}: {Usage}");
         }
 
+        var number = fields[0];
         if (number == "auto")
         {
             var names = string.Join(" nor ", JobIndexVariables.Select(entry => entry.Variable));
@@ -39,7 +42,7 @@ public sealed record StudyPart(int Number, int Count)
                 ?? throw new InputException($"--part {text}: neither {names} is set; {Usage}");
         }
 
-        return ParseInteger(number) is >= 1 and var part && part <= parts
+        return ParseInteger(number) is { } part && part >= 1 && part <= parts
             ? new StudyPart(part, parts)
             : throw new InputException($"--part {text}: part {number} is not among 1 to {parts}; {Usage}");
     }
@@ -51,6 +54,7 @@ public sealed record StudyPart(int Number, int Count)
     /// </remarks>
     internal ImmutableArray<PlannedRun> SelectRuns(IEnumerable<PlannedRun> runs)
     {
+        // The queue holds the part numbers, ordered by the estimated processor time assigned so far, then by number.
         var parts = new PriorityQueue<int, (double Work, int Number)>(
             Enumerable.Range(1, Count).Select(number => (number, (0.0, number))));
         var selected = ImmutableArray.CreateBuilder<PlannedRun>();
