@@ -2,13 +2,17 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>An interval of simulated time with its cause, for a trace viewer.</summary>
 /// <param name="Words">The description of the cause, such as "device 3 trained".</param>
-/// <param name="Kind">The name of the resource's kind, without node numbers.</param>
-/// <param name="Resource">The name of the resource that was busy.</param>
+/// <param name="Kind">The name of all resources of this kind, such as "the processor of every device".</param>
+/// <param name="Resource">The name of the resource that was busy, such as "the processor of device 3".</param>
 /// <param name="Follows">The index of the span that led to this one; null if that span was not kept.</param>
 internal sealed record TraceSpan(string Words, string Kind, string Resource, SimTime Begin, SimTime End, int? Follows);
 
 /// <summary>A collector of the spans within a time window, with the causal links between them.</summary>
-/// <param name="wanted">Node-name filters, of which a span must match one; empty to keep all spans.</param>
+/// <remarks>
+/// The simulator records a step for each event, linked to the earlier step that determined its time. A step's cause
+/// labels the time between the two, and that interval is its span.
+/// </remarks>
+/// <param name="wanted">Node names, such as "device 3". A span must mention one of them; empty to keep all.</param>
 internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IReadOnlyCollection<string> wanted)
 {
     /// <summary>The maximum number of spans. Trace viewers cannot open more.</summary>
@@ -35,7 +39,7 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
         }
 
         var words = names.Describe(cause);
-        if (wanted.Count > 0 && !wanted.Any(word => MentionsNode(words, word)))
+        if (wanted.Count > 0 && !wanted.Any(node => MentionsNode(words, node)))
         {
             return;
         }
@@ -47,6 +51,8 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
         }
 
         _spanIndexes[step] = _spans.Count;
+
+        // What is the description's template. Without node numbers, it stands for all resources of the kind.
         var kind = new Cause(cause.Resource.What);
         _spans.Add(new TraceSpan(
             words,
@@ -62,7 +68,8 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
         $"{words} ".Contains($"{node} ", StringComparison.Ordinal);
 
     /// <summary>
-    /// Returns the span index of the nearest step with a cause, going backwards; null if it was not kept.
+    /// Follows the links backwards, past unlabelled steps, to the nearest step with a cause. Returns the index of its
+    /// span, or null if that span was not kept.
     /// </summary>
     private int? FindPredecessor(CausalStep? step)
     {

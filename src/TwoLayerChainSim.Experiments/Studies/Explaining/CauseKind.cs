@@ -1,6 +1,8 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The categories of the report's episode player. Each has a colour and a lane on the timeline.</summary>
+/// <summary>
+/// The kinds of activity in the report's animated replay of an episode. Each has a colour and a lane on the timeline.
+/// </summary>
 internal enum Activity
 {
     Training,
@@ -17,13 +19,17 @@ internal enum Activity
 
 /// <summary>A family of delay causes, recognised by phrases in their description templates.</summary>
 /// <remarks>
-/// <see cref="CauseNames"/> explains placeholders such as {0}, {n0} and {b0}. A test runs every scheme and fails on a
-/// cause that belongs to no family.
+/// A cause labels a span of simulated time with a template (<c>Cause.What</c>) such as "device {0} trained". The
+/// placeholders are node numbers: {n0} is a MEC node or a device, and {b0} a backbone node. A test runs every scheme
+/// and fails on a cause that belongs to no family.
 /// </remarks>
-/// <param name="Noun">The text that completes "mainly because of".</param>
+/// <param name="Noun">The family's name, as in the report's phrase "mainly because of local training".</param>
 /// <param name="Phrases">The phrases of which a cause's template contains at least one.</param>
 internal sealed record CauseKind(Activity Activity, string Noun, params ImmutableArray<string> Phrases)
 {
+    /// <summary>
+    /// The families. The first match counts, so a more specific phrase must come before a general one.
+    /// </summary>
     private static readonly CauseKind[] All =
     [
         new(Activity.Checking, "reference training", "trained the reference"),
@@ -43,11 +49,16 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         new(Activity.Blocks, "mining", "found a block"),
         new(Activity.Blocks, "block propagation", "reached miner", "reached the others"),
         new(Activity.Waiting, "cellular access delays", "access network"),
+
+        // These phrases are fragments of the templates of the various timers and deadlines.
         new(Activity.Waiting, "timeouts", "ran out", "deadline", "block to itself", "nobody reached"),
         new(Activity.Waiting, "devices that wait to copy updates", "waited to copy"),
     ];
 
-    /// <summary>The start of each resource's template, with the name for all resources of that kind.</summary>
+    /// <summary>
+    /// The kinds of resource that an activity can occupy. Each has the first characters of its template ("the stor"
+    /// matches "the store" and "the storing") and a name for all resources of that kind.
+    /// </summary>
     private static readonly (string Start, string Plural)[] Resources =
     [
         ("the processor of device", "computing on devices"), ("the processor of MEC", "computing on MEC nodes"),
@@ -69,7 +80,8 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
             All, kind => kind.Phrases.Any(phrase => cause.What?.Contains(phrase, StringComparison.Ordinal) == true));
 
     /// <summary>
-    /// Returns the name for all resources of a kind, which completes "with instant"; null for an unknown kind.
+    /// Returns the name for all resources of a kind, as in the report's phrase "with instant cellular links"; null for
+    /// an unknown kind.
     /// </summary>
     public static string? FindPlural(Cause resource) =>
         Array.Find(Resources, known => resource.What!.StartsWith(known.Start, StringComparison.Ordinal)).Plural;

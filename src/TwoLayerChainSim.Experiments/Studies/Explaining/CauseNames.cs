@@ -7,8 +7,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// The formatter that fills the description template of a <see cref="Cause"/> with the node names of a simulated world.
 /// </summary>
 /// <remarks>
-/// The placeholder {0} takes the cause's <c>Who</c> and {1} its <c>Whom</c> as a plain number. In {n0} the number is a
-/// ledger node (MEC nodes first, then devices), and in {b0} it is a backbone node.
+/// A cause has a template, <c>What</c>, such as "device {0} sent to MEC node {1}", and up to two numbers. The
+/// placeholder {0} takes <c>Who</c> and {1} takes <c>Whom</c>. A letter selects a numbering: in {n0} the number is a
+/// ledger node (all MEC nodes are numbered first, then all devices), and in {b0} it is a backbone node.
 /// </remarks>
 internal sealed partial class CauseNames(SimulatedWorld world)
 {
@@ -25,16 +26,17 @@ internal sealed partial class CauseNames(SimulatedWorld world)
 
         var isKind = cause is { Who: Cause.Any, Whom: Cause.Any };
         var isPair = Placeholder().Count(cause.What) > 1;
-        return Placeholder().Replace(cause.What, place =>
+        return Placeholder().Replace(cause.What, placeholder =>
         {
-            var number = place.Groups["end"].Value == "0" ? cause.Who : cause.Whom;
-            var noun = place.Groups["noun"].Value;
+            var number = placeholder.Groups["index"].Value == "0" ? cause.Who : cause.Whom;
+            var noun = placeholder.Groups["noun"].Value;
             if (isKind)
             {
+                // For example "every device trained", or "any device sent to any MEC node".
                 return $"{(isPair ? "any" : "every")} {(noun.Length > 0 ? noun : "node")}";
             }
 
-            return place.Groups["numbering"].Value switch
+            return placeholder.Groups["numbering"].Value switch
             {
                 "n" => NameLedgerNode(number),
                 "b" => NameBackboneNode(number),
@@ -44,7 +46,8 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     }
 
     /// <summary>
-    /// Describes the what-if change that tests a suspected bottleneck, such as "with instant relaying".
+    /// Describes the what-if change that tests a suspected bottleneck. A single resource is sped up to the median of
+    /// its kind. A whole kind of resource is made to take no time, as in "with instant relaying".
     /// </summary>
     public string DescribeChange(Suspect suspect)
     {
@@ -59,23 +62,32 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     }
 
     /// <summary>Returns, for each placeholder of a template, a function that maps a cause to a ledger node.</summary>
-    /// <returns>Functions that give a negative number for nodes not on the map: routers, clients and miners.</returns>
+    /// <returns>
+    /// Functions that give a negative number for nodes that the report's map of the cells does not show: routers,
+    /// clients and miners.
+    /// </returns>
     public ImmutableArray<Func<Cause, int>> CreateNodeLocators(string words) =>
         [.. Placeholder().Matches(words).Select(CreateLocator)];
 
-    private Func<Cause, int> CreateLocator(Match place)
+    private Func<Cause, int> CreateLocator(Match placeholder)
     {
-        Func<int, int> node = (place.Groups["numbering"].Value, place.Groups["noun"].Value) switch
+        var numbering = placeholder.Groups["numbering"].Value;
+        var noun = placeholder.Groups["noun"].Value;
+
+        // A cell, its MEC node and that node's ledger node all have the same number.
+        Func<int, int> toLedgerNode = (numbering, noun) switch
         {
             ("b", _) => number => _cellsByBackboneNode[number].FirstOrDefault(-1),
             ("n", _) or (_, "MEC node" or "edge server") => number => number,
             (_, "device") => world.NodeOfDevice,
             _ => _ => -1,
         };
-        return place.Groups["end"].Value == "0" ? cause => node(cause.Who) : cause => node(cause.Whom);
+        var takesWho = placeholder.Groups["index"].Value == "0";
+        return cause => toLedgerNode(takesWho ? cause.Who : cause.Whom);
     }
 
-    [GeneratedRegex(@"(?:(?<noun>MEC node|edge server|device|miner) )?\{(?<numbering>[nb]?)(?<end>[01])\}")]
+    /// <summary>Matches a placeholder together with the noun before it, if any, as in "device {0}" or "{n1}".</summary>
+    [GeneratedRegex(@"(?:(?<noun>MEC node|edge server|device|miner) )?\{(?<numbering>[nb]?)(?<index>[01])\}")]
     private static partial Regex Placeholder();
 
     private string NameLedgerNode(int node) => node switch

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The explanation of an episode's duration.</summary>
 /// <param name="Path">The critical path; null if the chain of causes does not reach the start of the episode.</param>
 /// <param name="Savings">The changes that would alter the duration, the largest saving first.</param>
+/// <param name="Names">The formatter that turns the causes on the path into text.</param>
 internal sealed record Explanation(
     string Scheme, EpisodeReport Episode, CriticalPath? Path, ImmutableArray<Saving> Savings, CauseNames Names);
 
@@ -22,7 +23,7 @@ internal sealed record Saving(string Condition, SimDuration Time, Cause Resource
 /// and each fault. It changes only that one thing, from the start of the episode on, and uses the same random numbers.
 /// </remarks>
 /// <param name="scenario">A timing-only scenario.</param>
-/// <param name="planted">Slowdowns that tests inject into all runs.</param>
+/// <param name="planted">Known slowdowns that tests apply to all runs, to see whether the analysis finds them.</param>
 internal sealed class Explainer(
     ResolvedScenario scenario, int replication, params ImmutableArray<ResourceChange> planted)
 {
@@ -33,6 +34,8 @@ internal sealed class Explainer(
     public static Explainer Create(ResolvedScenario scenario)
     {
         using var programs = new LearningPrograms(CancellationToken.None);
+
+        // Start the user's learning program, if there is one, to learn the size of its model.
         scenario = programs.Introduce(scenario);
         Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns());
         return new Explainer(scenario, replication: 0);
@@ -41,15 +44,20 @@ internal sealed class Explainer(
     /// <summary>Finds the critical path of an episode and measures the saving of each what-if change.</summary>
     /// <param name="number">Number of the episode, from 1; null for the longest.</param>
     /// <param name="threads">The number of parallel runs, at least 1.</param>
-    /// <param name="areKindsEnough">Whether to leave out single resources, which saves most of the runs.</param>
+    /// <param name="areKindsEnough">
+    /// True to speed up only whole kinds of resource, such as all cellular links, and no single ones. This saves most
+    /// of the runs.
+    /// </param>
     /// <param name="task">Number of the task; null for the one whose episode is the longest.</param>
     public Explanation Explain(
         int? number, int threads, CancellationToken cancellation, bool areKindsEnough = false, int? task = null)
     {
-        var (explained, path, first) = FindLongestEpisode(number, task, cancellation);
-        var names = new CauseNames(first.World);
+        var (explained, path, recordedRun) = FindLongestEpisode(number, task, cancellation);
+        var names = new CauseNames(recordedRun.World);
         var start = explained.EndedAt - explained.Delay.Total;
-        var suspects = path is null ? [] : Suspects.Find(path, first.World.Simulator.Causes!.MeanSeconds);
+
+        // A suspect is a resource that may be the bottleneck, with a factor that shortens its durations.
+        var suspects = path is null ? [] : Suspects.Find(path, recordedRun.World.Simulator.Causes!.MeanSeconds);
 
         // List the what-if runs: faster resources, then removed faults.
         var whatIfs = new List<WhatIf>();
@@ -97,6 +105,7 @@ internal sealed class Explainer(
             var isWanted = (number is null || number == report.Episode) && (task is null || task == report.Task);
             if (isWanted && (longest.Episode is null || report.Delay.Total > longest.Episode.Delay.Total))
             {
+                // Follow the causes backwards from the current event, the episode's end, to the episode's start.
                 longest = (report, CriticalPath.To(recorder.Current, report.EndedAt - report.Delay.Total));
             }
         };
@@ -104,8 +113,8 @@ internal sealed class Explainer(
         return (longest.Episode!, longest.Path, run);
     }
 
-    /// <summary>Runs the scenario again and collects all spans of an episode that have a cause.</summary>
-    /// <param name="wanted">Node-name filters, of which a span must match one; empty to keep all spans.</param>
+    /// <summary>Runs the scenario again and collects the time spans of an episode's activities, for a trace.</summary>
+    /// <param name="wanted">Node names, such as "device 3". A span must mention one; empty to keep all spans.</param>
     public CausalTrace Trace(
         EpisodeReport explained, IReadOnlyCollection<string> wanted, CancellationToken cancellation)
     {
@@ -113,13 +122,14 @@ internal sealed class Explainer(
         var run = CreateRun(recorder, explained.Episode);
         var start = explained.EndedAt - explained.Delay.Total;
         var trace = new CausalTrace(new CauseNames(run.World), start, explained.EndedAt, wanted);
-        recorder.Named += trace.Add;
+        recorder.Named += trace.Add; // Raised whenever an activity with a cause ends.
         run.Execute(cancellation);
         return trace;
     }
 
-    /// <summary>Records an episode for the report's episode player.</summary>
+    /// <summary>Records an episode for the animated replay in the report.</summary>
     /// <param name="task">Number of the task; null for the one whose episode is the longest.</param>
+    /// <param name="mostEvents">The maximum number of events to keep; further events are thinned out.</param>
     public Recording Record(string label, int number, int? task, int mostEvents, CancellationToken cancellation)
     {
         var (episode, path, _) = FindLongestEpisode(number, task, cancellation);
@@ -138,8 +148,10 @@ internal sealed class Explainer(
     {
         EpisodeReport? again = null;
         var changes = change is null ? planted : planted.Add(change);
-        var run =
-            CreateRun(new CauseRecorder(new LadderCalendar(), changes) { Remembers = false }, explained.Episode, world);
+
+        // This run only applies the speed changes and does not need to record causes.
+        var calendar = new CauseRecorder(new LadderCalendar(), changes) { Remembers = false };
+        var run = CreateRun(calendar, explained.Episode, world);
         run.EpisodeCompleted += report =>
             again = report.Episode == explained.Episode && report.Task == explained.Task ? report : again;
         run.Execute(cancellation);
@@ -152,10 +164,10 @@ internal sealed class Explainer(
                 replication, change: new(episodes, world ?? (options => options)));
 
     /// <summary>
-    /// Returns one change of the world for each fault that is active in an episode. It ends the fault just before that
-    /// episode.
+    /// Returns, for each fault that is active in an episode, a description and a change of the world's options. The
+    /// change ends the fault just before that episode, so that earlier episodes stay the same.
     /// </summary>
-    private IEnumerable<(string If, Func<WorldOptions, WorldOptions> World)> ListFaultRemovals(int episode)
+    private IEnumerable<(string Condition, Func<WorldOptions, WorldOptions> World)> ListFaultRemovals(int episode)
     {
         var attacks = scenario.Settings.World.Attacks;
         var faults = scenario.Settings.World.Faults.Faults;

@@ -4,17 +4,19 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// An activity at a node or between two nodes. Nodes have their ledger numbers; a negative number is not on the map.
+/// An activity at a node or between two nodes. Nodes are numbered as in the ledgers: MEC nodes first, then devices. A
+/// negative number means that there is no such node, or that the report's map of the cells does not show it.
 /// </summary>
 internal readonly record struct RecordedEvent(Activity Activity, SimTime Begin, SimTime End, int From, int To);
 
-/// <summary>The events of one episode, for the report's episode player.</summary>
+/// <summary>The events of one episode, for the animated replay in the report.</summary>
 /// <remarks>
-/// Above <c>mostEvents</c>, every second event of the most frequent kind is dropped. A flood of votes therefore hides
-/// neither the rare events nor the end of the episode.
+/// Whenever more than <c>mostEvents</c> are kept, every second event of the most frequent kind is dropped. A flood of
+/// votes therefore hides neither the rare events nor the end of the episode.
 /// </remarks>
 internal sealed class Recording(string label, SchemeRun run, EpisodeReport episode, CriticalPath? path, int mostEvents)
 {
+    /// <summary>The events by the template of their cause (<c>Cause.What</c>), such as "device {0} trained".</summary>
     private readonly Dictionary<string, Series> _series = [];
     private int _kept;
 
@@ -34,17 +36,20 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
     public long Seen => _series.Values.Sum(series => series.Seen);
 
     public IEnumerable<RecordedEvent> Events =>
-        _series.Values.SelectMany(series => series.Kept).OrderBy(one => one.Begin);
+        _series.Values.SelectMany(series => series.Kept).OrderBy(recorded => recorded.Begin);
 
     /// <summary>The blocks that were proposed during the episode and made it into a chain.</summary>
     public IEnumerable<BlockHeader> Blocks =>
-        from chain in run.Tasks.SelectMany(task => task.Scheme.Chains, (_, certified) => certified.Chain).Distinct()
+        from chain in run.Tasks.SelectMany(task => task.Scheme.Chains).Select(entry => entry.Chain).Distinct()
         from block in chain.Blocks
         where block.Header.Time > Start && block.Header.Time <= episode.EndedAt
         orderby block.Header.Time
         select block.Header;
 
-    /// <summary>Adds a step whose cause has just been recorded, clipped to the episode.</summary>
+    /// <summary>
+    /// Adds an activity that has just ended, clipped to the episode. It lasted from the preceding step of the
+    /// simulation's chain of causes until this step.
+    /// </summary>
     public void Add(CausalStep step, Cause cause)
     {
         var begin = SimTime.Max(Start, step.Before!.At);
@@ -69,6 +74,7 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
     }
 
     /// <summary>An evenly spaced sample of the events that share one cause template.</summary>
+    /// <param name="nodes">For each node that the template mentions, a function that finds it in a cause.</param>
     private sealed class Series(Activity activity, ImmutableArray<Func<Cause, int>> nodes)
     {
         private long _stride = 1;

@@ -3,30 +3,35 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>A resource, such as a processor or a link, that may be the bottleneck of an episode.</summary>
 /// <param name="Resource">The resource. Without node numbers, it stands for all resources of its kind.</param>
 /// <param name="Factor">
-/// The factor on its durations in a what-if run: below 1 to match the median of its kind, or 0 for a whole kind.
+/// The factor by which a what-if run multiplies the resource's durations. For a single resource it is below 1 and
+/// brings them to the median of its kind. For a whole kind it is 0.
 /// </param>
 internal sealed record Suspect(Cause Resource, double Factor)
 {
     /// <summary>
-    /// Whether the suspect is a whole kind. Making it instant bounds the gain of any investment in it.
+    /// Whether the suspect is a whole kind of resource. Making it take no time gives an upper bound on the gain from
+    /// any improvement of that kind.
     /// </summary>
     public bool IsKind => Factor == 0;
 }
 
 /// <summary>
-/// The selection of the suspects that are worth a what-if run. Only that run can measure a suspect's cost.
+/// Selects the suspects that are worth a what-if run, which repeats the episode with the resource sped up. Only such a
+/// run shows how much time a suspect really costs.
 /// </summary>
 internal static class Suspects
 {
+    // The maximum numbers of single resources to try, on and off the critical path.
     private const int MaxOnPath = 3;
     private const int MaxOffPath = 2;
 
     /// <summary>
-    /// The number of kinds to try. One is too few, because a timer or a mining race cannot be sped up.
+    /// The number of kinds to try. One is too few, because the first may be a timer or a mining race, which a what-if
+    /// run cannot speed up.
     /// </summary>
     private const int MaxKinds = 2;
 
-    /// <summary>The minimum sample size for a median.</summary>
+    /// <summary>The minimum number of resources of a kind for an outlier among them to be recognised.</summary>
     private const int MinSampleSize = 3;
 
     /// <summary>
@@ -35,13 +40,15 @@ internal static class Suspects
     /// <param name="meanSeconds">The mean duration of each recorded cause.</param>
     public static ImmutableArray<Suspect> Find(CriticalPath path, IReadOnlyDictionary<Cause, double> meanSeconds)
     {
+        // Causes are of the same kind if they have the same template (What), such as "device {0} trained". Time without
+        // a label has no template.
         var medians =
             meanSeconds.GroupBy(mean => mean.Key.What, mean => mean.Value).ToDictionary(kind => kind.Key!, Median);
-        var named = path.Segments.Where(segment => segment.Cause.What is not null).ToArray();
+        var labelled = path.Segments.Where(segment => segment.Cause.What is not null).ToArray();
 
         // Resources on the path, ranked by the time that they would save at the median speed of their kind.
         var onPath =
-            from segment in named
+            from segment in labelled
             group segment by segment.Cause.Resource into used
             let seconds = used.Sum(segment => segment.Time.TotalSeconds)
             let secondsAtMedian = used.Sum(segment =>
@@ -50,8 +57,8 @@ internal static class Suspects
             orderby seconds - secondsAtMedian descending
             select new Suspect(used.Key, secondsAtMedian / seconds);
 
-        // Resources off the path that take over twice the median. A late vote or a sender that fills a band can still
-        // delay others.
+        // The slowest resource of each kind, if it takes over twice the median. Even off the path it can delay others,
+        // as a late vote does, or a sender that occupies a shared radio band.
         var offPath =
             from mean in meanSeconds
             group mean by mean.Key.What into kind
@@ -63,7 +70,7 @@ internal static class Suspects
 
         // Whole kinds, ranked by their time on the path.
         var kinds =
-            from segment in named
+            from segment in labelled
             group segment.Time.TotalSeconds by segment.Cause.Resource.What into kind
             orderby kind.Sum() descending
             select new Suspect(new Cause(kind.Key), Factor: 0);
