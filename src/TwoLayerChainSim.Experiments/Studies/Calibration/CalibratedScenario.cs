@@ -18,10 +18,14 @@ internal static class CalibratedScenario
         ResultFolder folder, ResolvedScenario scenario, ImmutableArray<FitConstant> constants, string headline)
     {
         var yaml = new StringBuilder($"# {headline}\n");
-        var written = scenario.With(constants.Select(constant => constant.Override)).Scenario!.Values
+        var fitted = scenario.With(constants.Select(constant => constant.Override)).Scenario!;
+
+        // Leave out input-files, the list of file hashes that belongs to one particular result.
+        var written = fitted.Values
             .Where(value => value.Origin != ValueOrigin.Default && value.Key.Path != InputFiles.Key);
         foreach (var section in written.GroupBy(value => value.Key.Section))
         {
+            // Top-level keys have an empty section name. A key's Leaf is its name without the section.
             yaml.Append(section.Key.Length == 0 ? "" : $"\n{section.Key}:\n");
             foreach (var (key, value, _) in section)
             {
@@ -36,7 +40,8 @@ internal static class CalibratedScenario
     }
 
     /// <summary>
-    /// Formats a value as YAML. Copies a named file into the result folder; makes other paths absolute.
+    /// Formats a value as YAML so that it is valid from any folder. A file is copied into the result folder and the
+    /// value names the copy. Paths of folders and paths in commands become absolute.
     /// </summary>
     private static string Relocate(ResultFolder folder, ScenarioKey key, ScenarioValue value) => key.Kind switch
     {

@@ -27,15 +27,18 @@ internal sealed class CalibrationRuns(
     /// <exception cref="InputException">The simulation does not report the metric of a row.</exception>
     public (IReadOnlyList<PlannedRun> Runs, IReadOnlyList<DataSource> Data) Check()
     {
-        var runs = Plan(file.Rows, [], "");
+        var runs = Plan(file.Rows, constants: [], configurationHash: "");
         var results = new ConcurrentDictionary<RunKey, ReplicationResult>();
-        PlannedRun[] all = [.. runs.Values.SelectMany(same => same)];
+        PlannedRun[] all = [.. runs.Values.SelectMany(replications => replications)];
+
+        // Calling the later replications done makes only the first one run.
         var data = Execute(all, isDone: run => run.Replication > 0, keep: result => results[result.Run] = result);
         foreach (var row in file.Rows)
         {
             var result = results[runs[row.Setup][0].Key];
             if (double.IsNaN(Mean(row, [result])))
             {
+                // If the run failed or was skipped, CensoredBecause says why.
                 throw file.Error(row.Line, "metric", $"the simulation of this row has no {row.Metric.Name}; "
                     + (result.CensoredBecause
                         ?? "check that the scheme reports it, that its chain can decide, "
@@ -53,10 +56,11 @@ internal sealed class CalibrationRuns(
         try
         {
             var runs = Plan(rows, constants, folder.Plan.Configuration);
-            if (runs.Values.SelectMany(same => same).Where(run => !folder.Holds(run.Key))
-                .ToArray() is { Length: > 0 } left)
+            var missing = runs.Values.SelectMany(replications => replications)
+                .Where(run => !folder.Holds(run.Key)).ToArray();
+            if (missing.Length > 0)
             {
-                Execute(left, folder.Holds, folder.Append);
+                Execute(missing, isDone: folder.Holds, keep: folder.Append);
             }
 
             return [.. rows.Select(row => Mean(row, runs[row.Setup].Select(run => folder.Find(run.Key)!)))];
@@ -73,29 +77,34 @@ internal sealed class CalibrationRuns(
     /// </summary>
     public int GetTrialNumber(ImmutableArray<FitConstant> constants)
     {
-        var name = string.Join(
-            ',', constants.Where(one => one.Value != scenario[one.Key.Path].Value.Number).Select(one => one.Phrase));
+        // A trial is identified by the text of the constants that differ from the scenario's values.
+        var changed = constants.Where(constant => constant.Value != scenario[constant.Key.Path].Value.Number);
+        var name = string.Join(',', changed.Select(constant => constant.Phrase));
         _trials.TryAdd(name, _trials.Count);
         return _trials[name];
     }
 
     /// <summary>
-    /// Averages a row's metric over the replications: its run-level value if it has one, else its episode mean.
+    /// Averages a row's metric over the replications. Each replication gives its value for the whole run if the metric
+    /// has one, and otherwise the mean over its episodes.
     /// </summary>
     private static double Mean(MeasuredRow row, IEnumerable<ReplicationResult> results) => results.Average(result =>
     {
-        var numbers = result.Measurements.Where(number => number.Metric.Name == row.Metric.Name)
-            .ToLookup(number => number.Episode is null);
-        return numbers[numbers.Contains(true)].Average(number => number.Value) ?? double.NaN;
+        var values = result.Measurements.Where(measurement => measurement.Metric.Name == row.Metric.Name).ToArray();
+        var runLevel = values.Where(measurement => measurement.Episode is null).ToArray();
+        return (runLevel.Length > 0 ? runLevel : values).Average(measurement => measurement.Value) ?? double.NaN;
     });
 
     /// <summary>Plans the replications of each distinct setup with the given constants.</summary>
+    /// <param name="configurationHash">The hash of the result folder's configuration, which each run key holds.</param>
     private Dictionary<string, PlannedRun[]> Plan(
-        IEnumerable<MeasuredRow> rows, ImmutableArray<FitConstant> constants, string hash) =>
+        IEnumerable<MeasuredRow> rows, ImmutableArray<FitConstant> constants, string configurationHash) =>
             rows.DistinctBy(row => row.Setup).ToDictionary(row => row.Setup, row =>
             {
                 var read = scenario.With([.. row.Keys, .. constants.Select(constant => constant.Override)]);
                 var line = file.Rows.First(first => first.Setup == row.Setup).Line;
+
+                // Identify the runs by trial and line, in the way that other studies identify them by axis values.
                 SweptValue[] swept =
                     [new SweptValue(Columns[0], $"{GetTrialNumber(constants)}"), new SweptValue(Columns[1], $"{line}")];
                 return Study.FromScenario(read.Scenario ?? throw new InputException(read.Diagnostics)).PlanRuns()
@@ -103,7 +112,7 @@ internal sealed class CalibrationRuns(
                     {
                         Key = new RunKey(scenario.Name, run.Key.Scheme, swept, run.Key.Replication, run.Key.Seed)
                         {
-                            Configuration = hash,
+                            Configuration = configurationHash,
                         },
                     }).ToArray();
             });

@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 /// </summary>
 /// <remarks>
 /// A simulation is only piecewise smooth and each evaluation is costly. Slopes therefore come from large finite
-/// differences, and the search ends at three significant digits. Values stay within the ranges of their keys.
+/// differences, and values are rounded to three significant digits, which ends the search. Values stay within the
+/// ranges of their keys. A row is one measurement, and a constant's effect is the vector by which the rows' errors
+/// change when the constant moves by one finite-difference step.
 /// </remarks>
 /// <param name="errors">
 /// Computes the relative error of each fitted row; NaN for a row without a simulated value.
@@ -22,7 +24,7 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     /// </summary>
     private const double MinOwnEffect = 0.05;
 
-    /// <summary>The minimum change of the errors that is not attributed to rounding.</summary>
+    /// <summary>The minimum length of an effect. A smaller one is taken for rounding error.</summary>
     private const double MinEffect = 1e-8;
 
     /// <summary>Notes for the user on constants that were not fitted or did not converge.</summary>
@@ -47,8 +49,9 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
                 $"The fit was still improving after {MaxSteps} steps; calibrate the calibrated scenario to continue.");
         }
 
-        Remarks.AddRange(constants.Where(one => one.Value == one.Minimum || one.Value == one.Maximum)
-            .Select(one => $"{one.Key.Path} ended at the limit of its range."));
+        var atLimit =
+            constants.Where(constant => constant.Value == constant.Minimum || constant.Value == constant.Maximum);
+        Remarks.AddRange(atLimit.Select(constant => $"{constant.Key.Path} ended at the limit of its range."));
         return constants;
     }
 
@@ -59,23 +62,27 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
             candidates.Select((constant, index) => (Constant: constant, Effect: ComputeEffect(candidates, index)));
         var chosen = ImmutableArray<FitConstant>.Empty;
         var basis = new List<Vector<double>>();
-        foreach (var (constant, effect) in areNamed ? effects : effects.OrderByDescending(one => one.Effect.L2Norm()))
+        var ordered = areNamed ? effects : effects.OrderByDescending(candidate => candidate.Effect.L2Norm());
+        foreach (var (constant, effect) in ordered)
         {
-            var own = basis.Aggregate(effect, (rest, other) => rest - (rest.DotProduct(other) * other));
-            var stays = $"{constant.Key.Path} stays at {constant.Text}: the fitted rows";
+            // Subtract the projections on the basis. The rest is the part that no chosen constant can imitate.
+            var ownEffect = basis.Aggregate(effect, (rest, unit) => rest - (rest.DotProduct(unit) * unit));
+
+            // Both remarks begin like this, and continue with what the rows cannot do.
+            var remarkStart = $"{constant.Key.Path} stays at {constant.Text}: the fitted rows";
             if (effect.L2Norm() < MinEffect)
             {
-                Remarks.AddRange(areNamed ? [$"{stays} do not depend on it."] : []);
+                Remarks.AddRange(areNamed ? [$"{remarkStart} do not depend on it."] : []);
             }
-            else if (own.L2Norm() < MinOwnEffect * effect.L2Norm())
+            else if (ownEffect.L2Norm() < MinOwnEffect * effect.L2Norm())
             {
-                Remarks.Add(
-                    $"{stays} cannot tell it apart from {string.Join(" and ", chosen.Select(one => one.Key.Path))}.");
+                var chosenKeys = string.Join(" and ", chosen.Select(other => other.Key.Path));
+                Remarks.Add($"{remarkStart} cannot tell it apart from {chosenKeys}.");
             }
             else if (areNamed || chosen.Length < 2)
             {
                 chosen = chosen.Add(constant);
-                basis.Add(own.Normalize(2));
+                basis.Add(ownEffect.Normalize(p: 2));
             }
         }
 
@@ -87,35 +94,43 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     /// </summary>
     private ImmutableArray<FitConstant>? Improve(ImmutableArray<FitConstant> constants)
     {
-        var now = ComputeErrors(constants);
+        var residuals = ComputeErrors(constants);
 
-        // A constant at a limit of its range stays fixed if the gradient points out of the range.
-        var free = constants.Select(
-            (constant, index) => (Index: index, Slope: ComputeEffect(constants, index) * Math.Sign(constant.Step)))
-            .Where(one => constants[one.Index] is var constant
-                && constant.Value != (one.Slope.DotProduct(now) > 0 ? constant.Minimum : constant.Maximum)).ToArray();
+        // A slope is the change of the errors for one upward step of a constant: a column of the Jacobian.
+        var slopes = constants.Select(
+            (constant, index) => (Index: index, Slope: ComputeEffect(constants, index) * Math.Sign(constant.Step)));
+        var free = slopes.Where(column => CanMove(constants[column.Index], column.Slope)).ToArray();
         if (free.Length == 0)
         {
             return null;
         }
 
-        var steps = CreateMatrix.DenseOfColumnVectors(free.Select(one => one.Slope)).PseudoInverse() * -now;
-        for (var halving = 0; halving <= MaxHalvings; halving++, steps /= 2)
+        // Solve J * moves = -residuals by least squares. Each move is a multiple of its constant's step size.
+        var jacobian = CreateMatrix.DenseOfColumnVectors(free.Select(column => column.Slope));
+        var moves = jacobian.PseudoInverse() * -residuals;
+        for (var halving = 0; halving <= MaxHalvings; halving++, moves /= 2)
         {
             var next = constants;
-            foreach (var ((index, _), count) in free.Zip(steps))
+            foreach (var ((index, _), move) in free.Zip(moves))
             {
                 next = next.SetItem(
-                    index, next[index].WithValue(next[index].Value + (count * Math.Abs(next[index].Step))));
+                    index, next[index].WithValue(next[index].Value + (move * Math.Abs(next[index].Step))));
             }
 
-            if (ComputeErrors(next).L2Norm() < now.L2Norm())
+            if (ComputeErrors(next).L2Norm() < residuals.L2Norm())
             {
                 return next;
             }
         }
 
         return null;
+
+        // A constant at a limit of its range stays fixed if reducing the errors would take it out of the range.
+        bool CanMove(FitConstant constant, Vector<double> slope)
+        {
+            var shouldDecrease = slope.DotProduct(residuals) > 0;
+            return constant.Value != (shouldDecrease ? constant.Minimum : constant.Maximum);
+        }
     }
 
     /// <summary>
@@ -125,10 +140,12 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     {
         var constant = constants[index];
         var moved = constant.WithValue(constant.Value + constant.Step);
+
+        // WithValue rounds and clamps, so scale the change from the actual move to a full step.
         var change =
             (ComputeErrors(constants.SetItem(index, moved)) - ComputeErrors(constants))
                 * (constant.Step / (moved.Value - constant.Value));
-        return change.Map(one => double.IsFinite(one) ? one : 0);
+        return change.Map(component => double.IsFinite(component) ? component : 0);
     }
 
     private Vector<double> ComputeErrors(ImmutableArray<FitConstant> constants) =>

@@ -6,15 +6,19 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
 /// <summary>A diagnosis of calibration errors: random scatter, or a pattern that points to a wrong model.</summary>
 /// <remarks>
-/// The patterns are a common sign, a trend along a scenario key, and a group of rows that alone exceeds the tolerance.
+/// A row is one measurement with its simulated value. The patterns are: most errors have the same sign; the errors
+/// follow the value of a scenario key; or the rows that exceed the tolerance are exactly those with one value of a key.
 /// </remarks>
 internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<PredictedRow> rows, double tolerance)
 {
     private const int MinRows = 4;
     private const double MinRankCorrelation = 0.9;
+
+    /// <summary>The keys whose growth puts more load on the system.</summary>
     private static readonly string[] LoadKeys = ["transactions.rate", "load.tasks", "network.devices-per-mec"];
 
-    private IEnumerable<string> Keys => rows.SelectMany(one => one.Row.Keys).Select(key => key.Key).Distinct();
+    /// <summary>The scenario keys that any row sets.</summary>
+    private IEnumerable<string> Keys => rows.SelectMany(row => row.Row.Keys).Select(key => key.Key).Distinct();
 
     /// <summary>Describes the pattern of the errors and what the user should check.</summary>
     public string Describe()
@@ -24,19 +28,24 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
             return $"It takes at least {MinRows} rows to tell a wrong model from scatter.";
         }
 
-        var trends =
-            Keys.Where(key => ScenarioKeys.Get(key).Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole)
-                .Select(key => (Key: key, Rank: CorrelateWithErrors(key)))
-                .Where(trend => Math.Abs(trend.Rank) >= MinRankCorrelation).ToArray();
+        var numericKeys =
+            Keys.Where(key => ScenarioKeys.Get(key).Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole);
+        var trends = numericKeys.Select(key => (Key: key, Correlation: CorrelateWithErrors(key)))
+            .Where(trend => Math.Abs(trend.Correlation) >= MinRankCorrelation).ToArray();
+
+        // The simulation "falls behind" if its values drop relative to the measured ones, and "pulls ahead" if they
+        // rise.
         string[] patterns =
         [
             .. DescribeCommonSign(),
-            .. trends.Select(
-                trend => $"the simulation {(trend.Rank < 0 ? "falls behind" : "pulls ahead")} as {trend.Key} grows"),
-            .. trends.Length == 0 ? DescribeMissingGroups().Take(1) : [],
+            .. trends.Select(trend =>
+                $"the simulation {(trend.Correlation < 0 ? "falls behind" : "pulls ahead")} as {trend.Key} grows"),
+            .. trends.Length == 0 ? DescribeGroupsBeyondTolerance().Take(1) : [],
         ];
-        var isSaturated = trends.Any(trend => trend.Rank < 0 && LoadKeys.Contains(trend.Key))
-            && rows.Any(one => one.Error < -tolerance && one.Row.Metric.Unit == "s");
+
+        // Saturation shows as simulated times that are too short, and increasingly so under load.
+        var isSaturated = trends.Any(trend => trend.Correlation < 0 && LoadKeys.Contains(trend.Key))
+            && rows.Any(row => row.Error < -tolerance && row.Row.Metric.Unit == "s");
         if (patterns.Length == 0)
         {
             return "The errors show no pattern. Repeat the measurements that miss, or add replications.";
@@ -48,12 +57,15 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
         return $"The errors have a pattern: {string.Join(", and ", patterns)}. {advice}";
     }
 
-    /// <summary>Applies a two-sided sign test. Fitted rows with almost no error are left out.</summary>
+    /// <summary>
+    /// Reports a common sign of the errors if all have it, or if a two-sided sign test at the 5 % level finds one.
+    /// Rows that the fit has matched almost exactly are left out, because their sign is arbitrary.
+    /// </summary>
     private IEnumerable<string> DescribeCommonSign()
     {
-        var signed = rows.Where(one => !(one.Row.IsFitted && one.IsWithin(tolerance / 10))).ToArray();
-        var high = signed.Count(one => one.Error > 0);
-        var low = signed.Count(one => one.Error < 0);
+        var signed = rows.Where(row => !(row.Row.IsFitted && row.IsWithin(tolerance / 10))).ToArray();
+        var high = signed.Count(row => row.Error > 0);
+        var low = signed.Count(row => row.Error < 0);
         var majority = Math.Max(high, low);
         var total = signed.Length;
         var side = high > low ? "high" : "low";
@@ -66,14 +78,19 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
         return pValue < 0.05 ? [$"{majority} of {total} simulated values are too {side}"] : [];
     }
 
+    /// <summary>Returns the rank correlation between a key's value in each row and the row's error.</summary>
     private double CorrelateWithErrors(string key) => Correlation.Spearman(
-        rows.Select(one => scenario.With(one.Row.Keys).Scenario![key].Value.Number), rows.Select(one => one.Error));
+        rows.Select(row => scenario.With(row.Row.Keys).Scenario![key].Value.Number), rows.Select(row => row.Error));
 
-    /// <summary>Finds values of a key whose rows are exactly the rows that exceed the tolerance.</summary>
-    private IEnumerable<string> DescribeMissingGroups() =>
+    /// <summary>
+    /// Finds values of a key whose rows are exactly the rows that exceed the tolerance, and returns a clause such as
+    /// "only the rows with key = value miss". The value is empty for rows that do not set the key.
+    /// </summary>
+    private IEnumerable<string> DescribeGroupsBeyondTolerance() =>
         from key in Keys
-        from same in rows.GroupBy(one => one.Row.ValueOf(key))
-        where same.Count() > 1 && same.Count() < rows.Count
-            && same.SequenceEqual(rows.Where(one => !one.IsWithin(tolerance)))
-        select $"only the rows {(same.Key.Length > 0 ? $"with {key} = {same.Key}" : $"without {key}")} miss";
+        from sameValue in rows.GroupBy(row => row.Row.ValueOf(key))
+        where sameValue.Count() > 1 && sameValue.Count() < rows.Count
+            && sameValue.SequenceEqual(rows.Where(row => !row.IsWithin(tolerance)))
+        let value = sameValue.Key
+        select $"only the rows {(value.Length > 0 ? $"with {key} = {value}" : $"without {key}")} miss";
 }

@@ -3,13 +3,16 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
-/// <summary>A scenario key whose value the fit may change. All numbers are in SI units.</summary>
+/// <summary>
+/// A scenario key whose value the command <c>calibrate</c> may change to fit measurements. All numbers are in SI units.
+/// </summary>
 internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum, double Maximum)
 {
     /// <summary>
-    /// The keys fitted by default, which no data sheet gives, each with the words that follow its value in a sentence.
+    /// The keys that are fitted by default, because their values cannot be looked up in a hardware data sheet. Each has
+    /// the words that follow its value in a sentence, as in "2 ms per message".
     /// </summary>
-    private static readonly (string Key, string Words)[] Usual =
+    private static readonly (string Key, string Words)[] DefaultKeys =
     [
         ("consensus.processing", "per message"), ("consensus.store", "to store a block"),
         ("radio.access-mean", "of access delay"),
@@ -23,26 +26,31 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     {
         get
         {
+            // 10 % of 0 would be no step, so a time moves by at least 10 microseconds, and any other 0 by 0.1.
             var stepFromZero = Value == 0 ? 0.1 : 0;
             var size = Math.Max(0.1 * Math.Abs(Value), IsTime ? 1e-5 : stepFromZero);
             return Value + size > Maximum ? -size : size;
         }
     }
 
-    /// <summary>The value in scenario syntax, with its unit.</summary>
+    /// <summary>
+    /// The value in scenario syntax, with its unit. Rounding to 12 digits removes floating-point noise.
+    /// </summary>
     public string Text => IsTime && Value < 1 ? $"{NumberText.FormatShortest(Round(Value * 1e3, 12))} ms"
         : $"{NumberText.FormatShortest(Round(Value, 12))} {Key.Dimension?.SiUnit}".TrimEnd();
 
     /// <summary>The value and its key, worded for a sentence.</summary>
-    public string Phrase => Array.Find(Usual, usual => usual.Key == Key.Path).Words is { } words
+    public string Phrase => Array.Find(DefaultKeys, entry => entry.Key == Key.Path).Words is { } words
         ? $"{Text} {words} ({Key.Path})" : $"{Key.Path} = {Text}";
 
+    /// <summary>The override that sets the key to this value. Messages name the option --fit as its source.</summary>
     public ScenarioOverride Override => new(Key.Path, Text, "--fit");
 
     private bool IsTime => Key.Dimension?.SiUnit == "s";
 
     /// <summary>
-    /// Returns the constants that the user named, or else the default ones that are not columns of the file.
+    /// Returns the constants that the user named. If there are none, returns the default keys, except those that a
+    /// column of the measurements file sets.
     /// </summary>
     /// <exception cref="InputException">A key cannot be fitted.</exception>
     public static ImmutableArray<FitConstant> Candidates(
@@ -50,19 +58,18 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     {
         var keys = named.Count > 0
             ? named.Select(ScenarioKeys.GetCurrentName).Distinct()
-            : Usual.Select(usual => usual.Key).Except(file.Keys);
+            : DefaultKeys.Select(entry => entry.Key).Except(file.Keys);
         return [.. keys.Select(key => Create(scenario, file, key))];
     }
 
     /// <summary>
     /// Returns a copy with another value, rounded to three significant digits and clamped to the range.
     /// </summary>
-    public FitConstant WithValue(double value) =>
-        this with
-        {
-            Value =
-                Math.Clamp(Round(Key.Dimension == Dimension.DataSize ? Math.Round(value) : value, 3), Minimum, Maximum),
-        };
+    public FitConstant WithValue(double value)
+    {
+        var wholeIfSize = Key.Dimension == Dimension.DataSize ? Math.Round(value) : value;
+        return this with { Value = Math.Clamp(Round(wholeIfSize, digits: 3), Minimum, Maximum) };
+    }
 
     private static double Round(double value, int digits) =>
         double.Parse(value.ToString($"G{digits}", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
@@ -86,6 +93,8 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
             ? throw Error($"a column of {file.Path} sets this key; remove the column or fit another key")
             : new FitConstant(key, value.Number, ParseLimit(key.Minimum), ParseLimit(key.Maximum));
 
+        // A limit is a plain number or a number with a unit, such as "5 ms". The unit may be the scenario's time unit
+        // t, so the conversion needs its length.
         double ParseLimit(string text) => text.Split(' ') is [var number, var symbol]
             ? key.Dimension!.Units.First(unit => unit.Symbol == symbol)
                 .ToSi(number, scenario.Settings.World.TimeUnit.TotalSeconds)

@@ -19,10 +19,14 @@ internal sealed record MeasuredRow(
     /// <summary>The row's settings as text. Rows with equal setups share their simulation runs.</summary>
     public string Setup { get; } = string.Join(", ", Keys.Select(key => $"{key.Key} = {key.Value}"));
 
-    /// <summary>Returns the row's cell for a key; empty if the scenario's value applies.</summary>
-    public string ValueOf(string key) => Keys.Where(one => one.Key == key).Select(one => one.Value).FirstOrDefault("");
+    /// <summary>Returns the text that the row gives for a key; empty if the scenario's value applies.</summary>
+    public string ValueOf(string key) =>
+        Keys.Where(setting => setting.Key == key).Select(setting => setting.Value).FirstOrDefault("");
 
     /// <summary>Converts from the unit of the metric to that of this row.</summary>
+    /// <remarks>
+    /// ToSi gives the size of one unit. Its second argument, the length of the time unit t, is unused.
+    /// </remarks>
     public double InOwnUnit(double value) => value / Unit.ToSi("1", 0);
 }
 
@@ -32,8 +36,12 @@ internal sealed record MeasuredRow(
 internal sealed class MeasuredFile
 {
     private const int MaxRows = 1000;
+    /// <summary>The columns that are not scenario keys.</summary>
     private static readonly string[] OwnColumns = ["metric", "value", "unit", "fit", "note", "notes", "comment"];
+
     private readonly string[] _columns;
+
+    /// <summary>The number parser, which infers from the whole file whether decimals have a point or a comma.</summary>
     private readonly CellNumbers _numbers;
 
     /// <exception cref="InputException">The file cannot be used.</exception>
@@ -67,7 +75,9 @@ internal sealed class MeasuredFile
 
     public ImmutableArray<MeasuredRow> Rows { get; }
 
-    /// <summary>Whether the file marks rows for the fit; if not, every second row is fitted.</summary>
+    /// <summary>
+    /// Whether the column <c>fit</c> selects any row for the fit; if not, every second row is fitted.
+    /// </summary>
     public bool HasMarks { get; }
 
     /// <summary>The scenario keys among the columns.</summary>
@@ -87,6 +97,8 @@ internal sealed class MeasuredFile
             var header = text.Split('\n', '\r').FirstOrDefault(
                 line => !line.StartsWith('#') && line.Contains("metric", StringComparison.OrdinalIgnoreCase), "");
             var separator = ",;\t|".MaxBy(sign => header.Count(character => character == sign));
+
+            // SpreadsheetText keeps a row that starts with an error such as #DIV/0! from being skipped as a comment.
             using var table = new SpreadsheetText(new StringReader(text));
             using var csv = CsvReader.Create(table, new()
             {
@@ -97,10 +109,12 @@ internal sealed class MeasuredFile
                 TrimWhitespace = true,
             });
             var lines = new List<(int, string[])>();
+
+            // Stop well beyond the row limit, which the constructor reports. NA and N/A count as empty cells.
             while (lines.Count < 2 * MaxRows && csv.Read())
             {
                 var cells = Array.ConvertAll(
-                    csv.Current.ToArray(), cell => cell.Trim() is not ("NA" or "N/A") and var own ? own : "");
+                    csv.Current.ToArray(), cell => cell.Trim() is "NA" or "N/A" ? "" : cell.Trim());
                 if (Array.Exists(cells, cell => cell.Length > 0))
                 {
                     lines.Add(((int)csv.LineNumber, cells));
@@ -146,7 +160,8 @@ internal sealed class MeasuredFile
     private MeasuredRow ReadRow(int line, string[] cells)
     {
         string Cell(string column) => cells.ElementAtOrDefault(Array.IndexOf(_columns, column)) ?? "";
-        if (cells.Skip(Array.FindLastIndex(_columns, name => name.Length > 0) + 1).Any(cell => cell.Length > 0))
+        var columnCount = Array.FindLastIndex(_columns, name => name.Length > 0) + 1;
+        if (cells.Skip(columnCount).Any(cell => cell.Length > 0))
         {
             throw Error(
                 line, "", "the row has more cells than the header; put cells that contain commas in double quotes");
@@ -154,10 +169,14 @@ internal sealed class MeasuredFile
 
         var metric = FindMetric(line, Cell("metric").ToLowerInvariant());
         var units = ListUnits(metric);
+
+        // Accept the micro sign and the Greek letter mu. An empty unit is "1", the unit of a plain number.
         var symbol = Cell("unit").Replace('µ', 'u').Replace('μ', 'u');
         var unit = units.FirstOrDefault(unit => unit.Symbol == (symbol.Length == 0 ? "1" : symbol))
             ?? throw Error(line, "unit", $"found '{symbol}'", string.Join(", ", units.Select(unit => unit.Symbol)));
         var text = Cell("value");
+
+        // Reject a number such as 1,234 whose separator is ambiguous, one of implausible size, or one with a unit.
         if (_numbers.IsAmbiguous(text) || _numbers.Read(text) is not (>= 1e-15 and <= 1e18 and var value)
             || char.IsLetter(text[^1]))
         {
@@ -178,17 +197,20 @@ internal sealed class MeasuredFile
             ]);
     }
 
+    /// <summary>Lists the units in which a file may give a metric.</summary>
     private static ImmutableArray<Unit> ListUnits(Metric metric)
     {
         if (metric.Unit == "1")
         {
-            return [new Unit("1"), new Unit("%", -2)];
+            return [new Unit("1"), new Unit("%", -2)]; // -2 is the power of ten.
         }
 
+        // A metric in an SI unit, such as seconds, accepts all units of that dimension. Any other has only its own.
         return Dimension.FindByQuantity($"1 {metric.Unit}") is { } dimension && dimension.SiUnit == metric.Unit
             ? dimension.Units
             : [new Unit(metric.Unit)];
     }
+
     private Metric FindMetric(int line, string name)
     {
         try
