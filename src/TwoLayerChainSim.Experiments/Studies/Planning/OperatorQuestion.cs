@@ -7,19 +7,24 @@ using static System.FormattableString;
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
-/// The expansion of an operator's question (<c>plan --devices --sites --deadline</c>) into a full scenario.
+/// Expands a network operator's question into a full scenario. The question (<c>plan --devices --sites --deadline</c>)
+/// asks for the cheapest configuration in which so many devices, on so many sites, finish an episode within the
+/// deadline.
 /// </summary>
 /// <remarks>A site is a MEC node. Keys that the user has not set get assumed values.</remarks>
 internal static class OperatorQuestion
 {
-    private const string Nodes = "network.mec-nodes";
-    private const string PerSite = "network.devices-per-mec";
-    private const string Parameters = "learning.parameters";
-    private const string Deadline = "delay p95";
+    private const string NodesKey = "network.mec-nodes";
+    private const string DevicesPerSiteKey = "network.devices-per-mec";
+    private const string ParametersKey = "learning.parameters";
+
+    /// <summary>The quantity that the deadline limits: the 95th percentile of the duration of episodes.</summary>
+    private const string DeadlineQuantity = "delay p95";
 
     /// <summary>The size of the smallest chain that tolerates one Byzantine member.</summary>
     private const int MinSites = 4;
 
+    /// <summary>The numbers of shards that the plan compares, as far as the sites suffice.</summary>
     private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
     private static readonly string[] ModelKeys = ["learning.model", "learning.hidden-units", "learning.program"];
 
@@ -43,8 +48,12 @@ internal static class OperatorQuestion
         ];
 
     /// <summary>Returns whether the scenario sets any part of an operator's question.</summary>
-    public static bool IsAsked(ResolvedScenario scenario) => scenario.Settings.Plan is var plan
-        && (plan is not { Devices: 0, Sites: 0, Outages: 0, ModelSizeBits: 0 } || plan.Deadline > SimDuration.Zero);
+    public static bool IsAsked(ResolvedScenario scenario)
+    {
+        var plan = scenario.Settings.Plan;
+        return plan.Devices != 0 || plan.Sites != 0 || plan.Outages != 0 || plan.ModelSizeBits != 0
+            || plan.Deadline > SimDuration.Zero;
+    }
 
     /// <summary>
     /// Expands a question into its scenario. Expansion is idempotent and leaves other scenarios unchanged.
@@ -63,22 +72,29 @@ internal static class OperatorQuestion
         var sites = CountSites(scenario);
         Validate(scenario, sites);
 
+        // Spread the devices evenly over the tasks and their cells, rounding up.
         var tasks = Math.Max(1, world.Load.Tasks);
-        var cells = tasks > 1 && IsWritten(scenario, "load.task-cells") ? world.Load.TaskCells : sites;
+        var cellsPerTask = tasks > 1 && IsWritten(scenario, "load.task-cells") ? world.Load.TaskCells : sites;
+        var devicesPerCell = ((plan.Devices - 1) / (tasks * cellsPerTask)) + 1;
+
+        // A shard needs 3f + 1 sites to survive the outage of f of them.
         var minShardSize = Math.Max(MinSites, (3 * plan.Outages) + 1);
         var shards = ShardCounts.Where(count => count == 1 || sites / count >= minShardSize);
-        var targets = plan.Targets.Where(target => !target.StartsWith(Deadline, StringComparison.Ordinal))
-            .Prepend($"{Deadline} <= {scenario["plan.deadline"].Value.Yaml}")
+
+        // The deadline becomes the first target and replaces any other on that quantity. Targets are quoted for YAML.
+        var targets = plan.Targets.Where(target => !target.StartsWith(DeadlineQuantity, StringComparison.Ordinal))
+            .Prepend($"{DeadlineQuantity} <= {scenario["plan.deadline"].Value.Yaml}")
             .Select(target => $"'{target.Replace("'", "''", StringComparison.Ordinal)}'");
         List<ScenarioOverride> values =
         [
-            Derive("plan.sites", Nodes, $"{sites}"),
-            Derive("plan.sites", "load.task-cells", $"{cells}"),
-            Derive("plan.devices", PerSite, $"{((plan.Devices - 1) / (tasks * cells)) + 1}"),
-            Derive("plan.deadline", "plan.targets", $"[{string.Join(", ", targets)}]"),
+            Derive(source: "plan.sites", NodesKey, $"{sites}"),
+            Derive(source: "plan.sites", "load.task-cells", $"{cellsPerTask}"),
+            Derive(source: "plan.devices", DevicesPerSiteKey, $"{devicesPerCell}"),
+            Derive(source: "plan.deadline", "plan.targets", $"[{string.Join(", ", targets)}]"),
             .. Assume(scenario, CommonAssumptions),
 
-            // A router of a real network sends on all its links at once; a server in a full mesh has one network card.
+            // In a backbone file, a router sends on all its links at once: it has a port for each pair of nodes. In a
+            // full mesh, a server's links share its one network card.
             .. Assume(
                 scenario, ("backbone.port", world.BackboneFile is null ? "shared" : "pair"),
                 ("episodes", tasks > 1 ? "5" : "1"),
@@ -86,12 +102,13 @@ internal static class OperatorQuestion
         ];
         if (plan.ModelSizeBits > 0)
         {
-            var parameters = ((plan.ModelSizeBits - 1) / ChainOptions.ModelBits(1)) + 1;
-            values.Add(Derive("plan.model-size", Parameters, $"{parameters}"));
+            var bitsPerParameter = ChainOptions.ModelBits(1);
+            var parameters = ((plan.ModelSizeBits - 1) / bitsPerParameter) + 1;
+            values.Add(Derive(source: "plan.model-size", ParametersKey, $"{parameters}"));
         }
         else if (!ModelKeys.Any(key => IsWritten(scenario, key)))
         {
-            values.AddRange(Assume(scenario, (Parameters, "25000")));
+            values.AddRange(Assume(scenario, (ParametersKey, "25000")));
         }
 
         return RequireValid(scenario.With(values));
@@ -147,11 +164,12 @@ internal static class OperatorQuestion
     private static int CountSites(ResolvedScenario scenario) => scenario.Settings switch
     {
         { Plan.Sites: > 0 and var sites } => sites,
-        { World: var world } when IsWritten(scenario, Nodes) => world.MecNodes,
+        { World: var world } when IsWritten(scenario, NodesKey) => world.MecNodes,
         { World.BackboneFile: null } => 0,
-        _ => BackboneFile.Load(scenario).Places.Count(),
+        _ => BackboneFile.Load(scenario).Places.Count(), // All backbone nodes that can host a MEC node.
     };
 
+    /// <summary>Describes the backbone file, and whether the cells lie at the positions of its nodes.</summary>
     private static string DescribeNetwork(ResolvedScenario scenario, string name)
     {
         var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
@@ -162,7 +180,9 @@ internal static class OperatorQuestion
             + (world.HasCellsAtSites ? "cells at their sites" : "cells on a grid");
     }
 
-    /// <summary>Assumes settings under which a backbone file with missing positions can be read.</summary>
+    /// <summary>
+    /// Returns the scenario with settings that allow a backbone file to lack the coordinates of some nodes.
+    /// </summary>
     /// <remarks>
     /// A node without a position is placed among its neighbours. If that fails, its links get the environment's delay.
     /// </remarks>
@@ -171,6 +191,7 @@ internal static class OperatorQuestion
         var placed = RequireValid(scenario.With(Assume(scenario, NetworkAssumptions))).Scenario!;
         try
         {
+            // Called only to read the file, which throws if a node cannot be placed.
             BackboneFile.DescribeOverriddenKeys(placed);
             return placed;
         }
@@ -184,6 +205,8 @@ internal static class OperatorQuestion
     private static void Validate(ResolvedScenario scenario, int sites)
     {
         var plan = scenario.Settings.Plan;
+        var variesSitesOrDevices = plan.Vary.Any(axis => axis.Contains(NodesKey, StringComparison.Ordinal)
+            || axis.Contains(DevicesPerSiteKey, StringComparison.Ordinal));
         (bool IsWrong, string Key, string Problem)[] rules =
         [
             (plan.Devices == 0, "plan.devices", "is missing; give the number of devices, such as --devices 8000"),
@@ -192,14 +215,11 @@ internal static class OperatorQuestion
                 "is missing; say how long an episode may take, such as --deadline 10s"),
             (sites is > 0 and < MinSites, "plan.sites",
                 $"found {sites}; a chain needs {MinSites} sites to tolerate a faulty one"),
-            (plan.Devices > 0
-                && plan.Devices < sites, "plan.devices",
-                    $"found {plan.Devices}; each of the {sites} sites needs a device"),
+            (plan.Devices > 0 && plan.Devices < sites, "plan.devices",
+                $"found {plan.Devices}; each of the {sites} sites needs a device"),
             (sites >= MinSites && 3 * plan.Outages >= sites, "plan.outages",
                 $"found {plan.Outages}; a chain of {sites} sites survives at most {(sites - 1) / 3} outages"),
-            (plan.Vary.Any(axis =>
-                axis.Contains(Nodes, StringComparison.Ordinal) || axis.Contains(PerSite, StringComparison.Ordinal)),
-                "plan.vary",
+            (variesSitesOrDevices, "plan.vary",
                 "plan.devices fixes the sites and their devices; to vary them, ask with plan.targets instead"),
         ];
         ScenarioDiagnostic[] errors =
@@ -222,6 +242,6 @@ internal static class OperatorQuestion
     /// <summary>Returns overrides for the keys that the user has not set.</summary>
     private static IEnumerable<ScenarioOverride> Assume(
         ResolvedScenario scenario, params (string Key, string Value)[] values) =>
-            values.Where(one => !IsWritten(scenario, one.Key))
-                .Select(one => new ScenarioOverride(one.Key, one.Value, "assumed by plan"));
+            values.Where(assumption => !IsWritten(scenario, assumption.Key))
+                .Select(assumption => new ScenarioOverride(assumption.Key, assumption.Value, "assumed by plan"));
 }

@@ -3,10 +3,12 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>The outcome of the search for one candidate.</summary>
+/// <summary>
+/// The outcome for one candidate in the search for the cheapest configuration that meets all targets.
+/// </summary>
 internal enum PlanVerdict
 {
-    /// <summary>The candidate meets all targets, and no cheaper candidate is known to.</summary>
+    /// <summary>The candidate meets all targets, and no cheaper candidate is known to meet them.</summary>
     Answer,
 
     /// <summary>The candidate misses a target.</summary>
@@ -25,7 +27,7 @@ internal enum PlanVerdict
 /// <summary>One configuration that the command <c>plan</c> considers, with the results of its runs.</summary>
 /// <param name="Key">The key of its first run, which holds the values of the varied settings.</param>
 /// <param name="Price">The cost according to <c>plan.prices</c>.</param>
-/// <param name="Asked">The episodes per second that the targets imply; 0 if they imply no rate.</param>
+/// <param name="Asked">The throughput, in episodes per second, that the targets require; 0 for none.</param>
 internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
 {
     /// <summary>
@@ -47,7 +49,10 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The reason why the candidate was rejected or left out; otherwise empty.</summary>
     public string Reason { get; init; } = string.Empty;
 
-    /// <summary>The number, size and capacity of the candidate's slowest chains; null without shared chains.</summary>
+    /// <summary>
+    /// The number, size and capacity limit (<c>Bound</c>) of the candidate's slowest chains; null unless its learning
+    /// tasks share chains.
+    /// </summary>
     public (int Chains, int Members, ChainBound Bound)? Bound { get; init; }
 
     /// <summary>The fault tolerance of the chains; null if MEC nodes do not vote.</summary>
@@ -66,7 +71,8 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     public Trial? Trial { get; init; }
 
     /// <summary>
-    /// The probabilities that 1, 2, ... Byzantine MEC nodes capture a chain; empty without shared chains.
+    /// The probability that 1, 2, ... Byzantine MEC nodes capture a chain, that is, exceed the number that it
+    /// tolerates; empty without shared chains.
     /// </summary>
     public ImmutableArray<double> Captures { get; init; } = [];
 
@@ -76,17 +82,31 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>
     /// The kind of station with the highest utilisation, and that utilisation; null without shared stations.
     /// </summary>
-    public (StationKind Kind, double Share)? Busiest => Samples.Any(run => !run.Busy.IsEmpty)
-        ? Enum.GetValues<StationKind>().Select(kind => (kind, share: Samples.Average(run => run.Busy[(int)kind])))
-            .MaxBy(busy => busy.share)
-        : null;
+    public (StationKind Kind, double Share)? Busiest
+    {
+        get
+        {
+            // A run's Busy array holds one utilisation for each kind of station.
+            double MeanUtilisation(StationKind kind) => Samples.Average(run => run.Busy[(int)kind]);
+            return Samples.Any(run => !run.Busy.IsEmpty)
+                ? Enum.GetValues<StationKind>().Select(kind => (Kind: kind, Share: MeanUtilisation(kind)))
+                    .MaxBy(station => station.Share)
+                : null;
+        }
+    }
 
-    /// <summary>The chain time that one episode occupies, in seconds.</summary>
+    /// <summary>
+    /// The seconds for which one episode keeps chains busy: the mean number of busy chains divided by the throughput
+    /// (Little's law).
+    /// </summary>
     public double ChainSeconds => Samples.Average(run => run.ChainsAtWork) / EpisodesPerSecond;
 
     public double EpisodesPerSecond => Samples.Average(run => run.EpisodesPerSecond);
 
-    /// <summary>The duration of the fastest episode without its wait for chains, in seconds.</summary>
+    /// <summary>
+    /// The duration of the fastest episode, less the time that it waits for shared chains, in seconds. More chains
+    /// cannot make an episode faster than this.
+    /// </summary>
     public double AloneSeconds => Samples.Where(run => !run.Delays.IsEmpty)
         .Select(run => run.Delays.Min() - run.WaitSeconds).DefaultIfEmpty(0).Min();
 
@@ -107,13 +127,16 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
             return Impossible;
         }
 
-        // Bottleneck law: at the required rate, the station's utilisation would exceed 1.
+        // Utilisation grows in proportion to throughput. If scaling it from the measured to the required throughput
+        // takes it above 1, the station cannot keep up.
         if (Busiest is { Share: >= SaturatedShare } busy && busy.Share * Asked > EpisodesPerSecond)
         {
             return Overloaded;
         }
 
-        var hasNoScore = Trial!.Bets[Trial.Worst].Mean <= 0;
-        return hasNoScore ? Impossible : null;
+        // Bets holds one test per target, and Worst is the index of the most clearly missed target. A mean score of 0
+        // or less means that the runs are nowhere near that target.
+        var isFarFromTarget = Trial!.Bets[Trial.Worst].Mean <= 0;
+        return isFarFromTarget ? Impossible : null;
     }
 }

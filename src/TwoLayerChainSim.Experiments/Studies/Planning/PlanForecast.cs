@@ -1,8 +1,12 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>A forecast of the runs and the time that a plan needs.</summary>
+/// <summary>
+/// A forecast of the runs and the time that the command <c>plan</c> needs to find the cheapest candidate configuration
+/// that meets its targets.
+/// </summary>
 /// <remarks>
-/// It replays the <see cref="PlanSearch"/> and reuses the scores seen so far in place of future runs.
+/// A score says how well one run meets one target. The forecast performs the <see cref="PlanSearch"/> without
+/// simulating: it repeats the scores seen so far in place of future runs, and counts the runs that the search requests.
 /// </remarks>
 /// <param name="work">The estimated seconds per run of each candidate; measured times rescale them.</param>
 /// <param name="budget">The maximum number of runs of the search.</param>
@@ -11,6 +15,7 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
     /// <summary>The minimum number of runs of each candidate for tables and figures, if the budget allows.</summary>
     public const int RunsToShow = 5;
 
+    /// <summary>The maximum number of recent run times from which the speed is estimated.</summary>
     private const int RecentTimes = 30;
 
     /// <summary>The measured times of runs, each divided by the candidate's estimated work.</summary>
@@ -21,7 +26,7 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
         [.. work.Select(_ => new SortedList<int, ImmutableArray<double>>())];
 
     public void Add(int candidate, PlanSample run) => _scores[candidate][run.Replication] =
-        [.. targets.Select(one => one.Score(run))];
+        [.. targets.Select(target => target.Score(run))];
 
     public void AddTime(int candidate, double seconds) => _times.Add((candidate, seconds / work[candidate]));
 
@@ -31,23 +36,23 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
     /// </remarks>
     public double SecondsPerRun(int candidate)
     {
+        // Use the later half of the times: the candidate's own if there are any, and otherwise those of all candidates.
         var recent = _times.TakeLast(Math.Min(RecentTimes, (_times.Count + 1) / 2)).ToArray();
-        var hasOwn = recent.Any(time => time.Candidate == candidate);
-        double[] paces =
-            [
-                .. recent.Where(time => !hasOwn || time.Candidate == candidate).Select(time => time.PerWork)
-                    .DefaultIfEmpty(1).Order(),
-            ];
-        return paces[(paces.Length - 1) / 2] * work[candidate];
+        var own = recent.Where(time => time.Candidate == candidate).ToArray();
+        double[] ratios = [.. (own.Length > 0 ? own : recent).Select(time => time.PerWork).DefaultIfEmpty(1).Order()];
+        var medianRatio = ratios[(ratios.Length - 1) / 2];
+        return medianRatio * work[candidate];
     }
 
     /// <summary>Predicts the final number of runs of each candidate.</summary>
-    /// <param name="ofAnswer">The number of further runs that the answer gets after the search.</param>
+    /// <param name="ofAnswer">The number of further runs that the winning candidate gets after the search.</param>
     public int[] Runs(int ofAnswer)
     {
         var counts = new int[work.Length];
         var search = new PlanSearch(work.Length, [.. targets.Select(target => target.Demand)], Replay, budget);
         search.Run();
+
+        // Top up each candidate to RunsToShow, as far as the budget allows.
         for (var k = 0; k < counts.Length; k++)
         {
             counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));
@@ -58,7 +63,8 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
 
         IEnumerable<ImmutableArray<double>> Replay(int candidate, int replication)
         {
-            // Use the scores of the nearest candidate that has any. Without scores, assume that every run succeeds.
+            // Use the scores of the nearest candidate that has any; candidates without scores sort last. The known
+            // scores are repeated cyclically. If there are none at all, assume the best score, 1, for every run.
             var known = _scores.Index().MinBy(other => (other.Item.Count == 0, Math.Abs(other.Index - candidate))).Item;
             for (; ; replication++)
             {

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>The limit on the number of runs, shared by all phases of a plan.</summary>
+/// <summary>The limit on the number of runs, shared by all phases of the command <c>plan</c>.</summary>
 internal sealed class PlanBudget(int runs)
 {
     public int Runs => runs;
@@ -14,10 +14,13 @@ internal sealed class PlanBudget(int runs)
     public bool IsCancelled { get; set; }
 }
 
-/// <summary>The source of the runs of a plan's candidates.</summary>
+/// <summary>
+/// Supplies, on demand, the runs of the candidate configurations that the command <c>plan</c> compares.
+/// </summary>
 /// <remarks>
-/// Runs are computed ahead in parallel but consumed in order, so the number of threads does not affect the result.
-/// A run is stored in the result folder when it is consumed, and a resumed plan reads it from there.
+/// Runs are computed ahead in parallel but consumed one by one in the order of their replications, so the number of
+/// threads does not affect the result. A run counts against the budget, and is stored in the result folder, only when
+/// it is consumed. A resumed plan reads it from there.
 /// </remarks>
 /// <param name="keys">The key of the first run of each candidate.</param>
 /// <param name="make">Executes a run of the candidate with the given index; must be thread-safe.</param>
@@ -29,6 +32,8 @@ internal sealed class PlanRuns(
 {
     private readonly PlanBudget _budget = budget ?? new(int.MaxValue);
     private readonly Dictionary<RunKey, ReplicationResult> _computedAhead = [];
+
+    /// <summary>For each candidate, its consumed runs by replication.</summary>
     private readonly SortedDictionary<int, PlanSample>[] _used =
         [.. keys.Select(_ => new SortedDictionary<int, PlanSample>())];
     private readonly bool[] _hasFailed = new bool[keys.Length];
@@ -66,6 +71,9 @@ internal sealed class PlanRuns(
         }
     }
 
+    /// <summary>
+    /// Takes one run from the result folder, or executes it. Returns null if it failed or the plan must stop.
+    /// </summary>
     private PlanSample? Consume(int candidate, int replication)
     {
         if (_hasFailed[candidate] || _budget.IsCancelled || _budget.Left == 0)
@@ -74,14 +82,15 @@ internal sealed class PlanRuns(
         }
 
         var key = keys[candidate].WithReplication(replication);
-        if ((folder.Find(key) ?? ExecuteAndStore(candidate, key)) is not { } run)
+        var run = folder.Find(key) ?? ExecuteAndStore(candidate, key);
+        if (run is null)
         {
             _budget.IsCancelled = true;
             return null;
         }
 
         _budget.Used++;
-        _hasFailed[candidate] = run.CensoredBecause is not null;
+        _hasFailed[candidate] = run.CensoredBecause is not null; // A censored run has no results.
         if (_hasFailed[candidate])
         {
             return null;
@@ -101,6 +110,8 @@ internal sealed class PlanRuns(
         {
             RunKey[] next =
                 [.. Enumerable.Range(key.Replication, Math.Min(threads, _budget.Left)).Select(key.WithReplication)];
+
+            // With small: 1, only a single run stays on the calling thread.
             var results = ParallelLoop.Array(
                 next.Length, i => Attempt(next[i], () => make(candidate, next[i])), small: 1, threads);
             foreach (var made in results.OfType<ReplicationResult>())

@@ -3,8 +3,12 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>The results of one run that the targets of a plan are evaluated on.</summary>
-/// <param name="Delays">The episode durations in seconds; without the warm-up if tasks share MEC nodes.</param>
+/// <summary>
+/// The results of one run on which the command <c>plan</c> evaluates its targets, such as a limit on delay.
+/// </summary>
+/// <param name="Delays">
+/// The durations of the episodes in seconds. If tasks share MEC nodes, the episodes of the warm-up are left out.
+/// </param>
 /// <param name="EpisodesPerSecond">The throughput of all tasks together.</param>
 /// <param name="Accuracy">The final accuracy, averaged over the tasks; NaN in a timing-only run.</param>
 internal sealed record PlanSample(ImmutableArray<double> Delays, double EpisodesPerSecond, double Accuracy)
@@ -33,6 +37,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The mean duration of each stage of an episode, in seconds.</summary>
     public ImmutableArray<(string Stage, double Seconds)> Stages { get; init; } = [];
 
+    /// <summary>The metrics that each give the duration of one stage of an episode.</summary>
     private static readonly ImmutableArray<Metric<EpisodeReport>> AllStages =
         [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
 
@@ -44,9 +49,11 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         var reports = new List<EpisodeReport>();
         run.EpisodeCompleted += reports.Add;
         var ledgers = run.Execute(cancellation);
-        var last = reports.Where(report => report.Episode == run.Episodes);
+        var lastEpisodes = reports.Where(report => report.Episode == run.Episodes);
         Measurement[] accuracy =
-            last.Average(report => report.Accuracy) is { } share ? [new(Metrics.Accuracy, share)] : [];
+            lastEpisodes.Average(report => report.Accuracy) is { } mean ? [new(Metrics.Accuracy, mean)] : [];
+
+        // A metric's Of reads its value from an episode's report. Aggregated is the number of updates in the model.
         Measurement[] ofEpisodes =
         [
             .. accuracy,
@@ -55,6 +62,8 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         ];
         Measurement[] ofRun;
         IEnumerable<double> delays;
+
+        // A run has a load report, with its own delays and throughput, only if its tasks share MEC nodes.
         if (run.Load is { } load)
         {
             ofRun = [.. Measurement.Collect(LoadMetrics.All.Union(asked), load)];
@@ -97,6 +106,8 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         {
             Busy = [.. LoadMetrics.Busy.Select(ValueOf)],
             ChainsAtWork = ValueOf(LoadMetrics.ChainsAtWork),
+
+            // ChainWait is the wait for one chain decision, and PartsPerEpisode the decisions that an episode needs.
             WaitSeconds = ValueOf(LoadMetrics.ChainWait) * ValueOf(LoadMetrics.PartsPerEpisode),
         };
     }

@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>A requirement on the mean score of a candidate's runs.</summary>
+/// <summary>
+/// A requirement on the mean score of a candidate configuration's runs. A score, at most 1, says how well one run meets
+/// one target, such as the share of episodes within a deadline.
+/// </summary>
 /// <param name="Least">The minimum mean score, in (0, 1).</param>
 /// <param name="Slack">The margin by which the mean must differ from the minimum for a verdict.</param>
 internal readonly record struct Demand(double Least, double Slack);
@@ -8,8 +11,9 @@ internal readonly record struct Demand(double Least, double Slack);
 /// <summary>The search for the cheapest candidate that meets all demands.</summary>
 /// <remarks>
 /// A bisection first guesses the answer. The guess only determines the order of the tests and each candidate's share of
-/// the error probability. The answer must then pass its own <see cref="Trial"/>, and every cheaper candidate must fail
-/// one. The result thus does not assume that more expensive is better; delay is not monotone in the number of shards.
+/// the error probability. The answer must then pass its own <see cref="Trial"/>, a sequential statistical test, and
+/// every cheaper candidate must fail one. The result thus does not assume that more expensive is better, which matters
+/// because delay is not monotone in the number of shards.
 /// </remarks>
 /// <param name="count">The number of candidates, at least 1. They are indexed from the cheapest.</param>
 /// <param name="runs">
@@ -22,7 +26,10 @@ internal sealed class PlanSearch(
     int count, ImmutableArray<Demand> demands, Func<int, int, IEnumerable<ImmutableArray<double>>> runs, int budget,
     double error = 0.05)
 {
+    /// <summary>The number of runs that a candidate gets at a time.</summary>
     private const int Batch = 20;
+
+    /// <summary>The number of runs that a trial must have before the search may skip it as too close to call.</summary>
     private const int RunsBeforeSkipping = 200;
 
     /// <summary>For each candidate and demand, the sum of score minus required mean over all runs.</summary>
@@ -49,26 +56,27 @@ internal sealed class PlanSearch(
         _trials = [.. Enumerable.Range(0, count).Select(k => new Trial(
             [.. demands.Select(demand => new SequentialMeanTest(demand.Least, demand.Slack))],
             ComputeErrorShare(k, guess)))];
-        // The candidate that is tested as a possible answer, and how far to jump if it is too close to call.
-        var seek = Math.Min(guess, count - 1);
+
+        // The contender is tested as a possible answer. If it is too close to call, the search skips ahead by step.
+        var contender = Math.Min(guess, count - 1);
         var step = 1;
         while (Spent < budget)
         {
-            if (Best is null && seek < count)
+            if (Best is null && contender < count)
             {
-                Test(seek);
-                (seek, step) = Advance(seek, step);
+                Test(contender);
+                (contender, step) = Advance(contender, step);
             }
 
-            // Try to reject the cheaper candidates.
-            var isLast = Best is not null || seek == count;
-            int[] open = [.. ListUndecidedBelow(Best ?? seek).Where(k => !_trials[k].HasFailed)];
-            if (open.Length == 0 && isLast)
+            // Try to reject the cheaper candidates. HasFailed marks a trial that can get no more runs, not a rejection.
+            var isSeekingOver = Best is not null || contender == count;
+            int[] open = [.. ListUndecidedBelow(Best ?? contender).Where(k => !_trials[k].HasFailed)];
+            if (open.Length == 0 && isSeekingOver)
             {
                 return;
             }
 
-            if (open.Length > 0 && !TestOneOf(open, isLast))
+            if (open.Length > 0 && !TestOneOf(open, isSeekingOver))
             {
                 return;
             }
@@ -79,7 +87,8 @@ internal sealed class PlanSearch(
         Enumerable.Range(0, end).Where(k => _trials[k].Meets is null);
 
     /// <summary>
-    /// Guesses the answer by bisection, as if more expensive were always better. Returns the count for none.
+    /// Guesses the answer by bisection, as if more expensive were always better. Returns the number of candidates if
+    /// none looks good enough.
     /// </summary>
     private int Guess()
     {
@@ -99,16 +108,18 @@ internal sealed class PlanSearch(
     private bool IsGoodOnAverage(int candidate)
     {
         var sums = new double[demands.Length];
-        var left = Batch;
+        var runsLeft = Batch;
         foreach (var scores in runs(candidate, 0).Take(Math.Min(Batch, budget - Spent)))
         {
-            left--;
+            runsLeft--;
             RecordRun(candidate, scores);
             sums = [.. sums.Zip(scores, (sum, score) => sum + score)];
-            var missing = sums.Zip(demands, (sum, demand) => (Batch * demand.Least) - sum).Max();
-            if (missing <= 0 || missing > left)
+
+            // The largest score sum that any demand still lacks. Each remaining run can add at most 1 to it.
+            var shortfall = sums.Zip(demands, (sum, demand) => (Batch * demand.Least) - sum).Max();
+            if (shortfall <= 0 || shortfall > runsLeft)
             {
-                return missing <= 0;
+                return shortfall <= 0;
             }
         }
 
@@ -129,18 +140,20 @@ internal sealed class PlanSearch(
     /// </summary>
     private double ComputeErrorShare(int candidate, int guess)
     {
-        // Each candidate has a distinct place of 1 or more, and the sum of 1 / (place (place + 1)) is at most 1.
-        var place = candidate < guess ? 2 * (guess - candidate) : (2 * (candidate - guess)) + 1;
-        return error / (place * (place + 1.0));
+        // Rank the candidates 1, 2, 3, ...: the guess, the next cheaper one, the next dearer one, and so on. The sum of
+        // 1 / (rank * (rank + 1)) over all ranks is at most 1, so the shares add up to at most the error probability.
+        var rank = candidate < guess ? 2 * (guess - candidate) : (2 * (candidate - guess)) + 1;
+        return error / (rank * (rank + 1.0));
     }
 
     /// <summary>
-    /// Adds up to one batch of runs to a candidate's trial. The runs that the guess used are not reused.
+    /// Adds up to one batch of runs to a candidate's trial. The trial starts after the replications that the guess may
+    /// have used, so that it is independent of the guess.
     /// </summary>
     private void Test(int candidate)
     {
         var trial = _trials[candidate];
-        var enough = trial.Runs + Batch;
+        var runsAfterBatch = trial.Runs + Batch;
         foreach (var scores in runs(candidate, Batch + trial.Runs).Take(Math.Min(Batch, budget - Spent)))
         {
             RecordRun(candidate, scores);
@@ -156,33 +169,43 @@ internal sealed class PlanSearch(
             }
         }
 
-        trial.HasFailed = trial.Runs < enough;
+        // An incomplete batch means that a run failed or the budget ended, so the trial cannot continue.
+        trial.HasFailed = trial.Runs < runsAfterBatch;
     }
 
     /// <summary>Moves on from a rejected candidate, and skips ahead from one that is too close to call.</summary>
-    private (int Seek, int Step) Advance(int seek, int step)
+    private (int Contender, int Step) Advance(int contender, int step)
     {
-        var trial = _trials[seek];
+        var trial = _trials[contender];
         if (trial.Meets == false || trial.HasFailed)
         {
-            return (seek + 1, step);
+            return (contender + 1, step);
         }
 
+        // A trial is too close to call if it would need, in total, over half of the remaining budget.
         var isTooClose = trial.Meets is null && trial.Runs >= RunsBeforeSkipping
             && trial.RunsToGo() + trial.Runs > (budget - Spent) / 2.0;
-        return isTooClose ? (Math.Max(seek + 1, Math.Min(seek + step, count - 1)), 2 * step) : (seek, step);
+        if (!isTooClose)
+        {
+            return (contender, step);
+        }
+
+        // Each skip doubles the step, but does not jump over the last candidate.
+        return (Math.Max(contender + 1, Math.Min(contender + step, count - 1)), 2 * step);
     }
 
     /// <summary>Tests the most expensive untested candidate, or else the one that is closest to a verdict.</summary>
-    /// <param name="isLast">Whether the search for a passing candidate is over, so that giving up is allowed.</param>
+    /// <param name="isSeekingOver">Whether no further contender will be tested, so that giving up is allowed.</param>
     /// <returns>False if the remaining budget is far too small for any verdict.</returns>
-    private bool TestOneOf(int[] open, bool isLast)
+    private bool TestOneOf(int[] open, bool isSeekingOver)
     {
         var next = open.LastOrDefault(k => _trials[k].Runs == 0, -1);
         if (next < 0)
         {
             next = open.MinBy(k => _trials[k].RunsToGo());
-            if (isLast && 4 * Spent > budget && _trials[next].RunsToGo() > 4.0 * (budget - Spent))
+
+            // Give up if a quarter of the budget is spent and even this verdict needs four times the remaining runs.
+            if (isSeekingOver && 4 * Spent > budget && _trials[next].RunsToGo() > 4.0 * (budget - Spent))
             {
                 return false;
             }

@@ -2,35 +2,57 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>The effect of one changed assumption on a plan.</summary>
+/// <summary>
+/// The effect of one changed assumption on the result of the command <c>plan</c>, which recommends the cheapest
+/// candidate configuration that meets a deadline.
+/// </summary>
 /// <param name="Seconds">The estimated delay of the recommended candidate after the change.</param>
 /// <param name="Choice">The cheapest candidate that then meets the deadline; null if none does.</param>
 internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds, PlanCandidate? Choice);
 
 /// <summary>The effect of failed sites (MEC nodes) on the recommended candidate.</summary>
+/// <param name="Seconds">The delay, at the deadline's quantile, with the failed sites.</param>
 /// <param name="LostShare">The share of the updates that no longer reach the global model.</param>
 /// <param name="Stage">The longest stage of the slowest run.</param>
 internal sealed record OutageEffect(PlanVariation Variation, double Seconds, int Runs, double LostShare, string Stage);
 
 /// <summary>The sensitivity analysis of a plan: its answer with failed sites and with changed assumptions.</summary>
 /// <param name="deadline">The delay target that represents the operator's deadline.</param>
-/// <param name="chosen">The recommended candidate, or else the one that came closest.</param>
-/// <param name="runs">Enumerates the runs of a changed candidate from replication 0 until the plan stops.</param>
+/// <param name="chosen">The recommended candidate, or else the one that came closest to the deadline.</param>
+/// <param name="runs">
+/// Enumerates the runs of a candidate with a change applied, from replication 0 until the budget of runs ends.
+/// </param>
 internal sealed class PlanSensitivity(
     ResolvedScenario scenario, PlanTarget deadline, PlanCandidate chosen,
     Func<PlanCandidate, PlanVariation, IEnumerable<PlanSample>> runs)
 {
     private const int OutageRuns = 40;
+
+    /// <summary>The runs per changed assumption and candidate, each paired with an unchanged run.</summary>
     private const int PairedRuns = 2;
 
-    private readonly double _seconds = deadline.Measure(chosen.Samples);
+    /// <summary>The delay of the chosen candidate without any change, at the deadline's quantile.</summary>
+    private readonly double _baselineSeconds = deadline.Measure(chosen.Samples);
 
     /// <summary>Estimates the number of runs that the analysis takes.</summary>
-    public static int ExpectedRuns(ResolvedScenario scenario) => !OperatorQuestion.IsAsked(scenario) ? 0
-        : (scenario.Settings.Plan.Outages > 0 ? OutageRuns : 0)
-            + (2 * PairedRuns * PlanVariation.OfAssumptions(scenario, true).Count());
+    public static int ExpectedRuns(ResolvedScenario scenario)
+    {
+        // Only a plan that is given as devices, sites and a deadline gets this analysis.
+        if (!OperatorQuestion.IsAsked(scenario))
+        {
+            return 0;
+        }
 
-    /// <summary>Simulates the outages. Returns null if the question allows none or no run is left.</summary>
+        const int TypicalCandidatesPerAssumption = 2;
+        var outageRuns = scenario.Settings.Plan.Outages > 0 ? OutageRuns : 0;
+        var assumptions = PlanVariation.OfAssumptions(scenario, areWorse: true).Count();
+        return outageRuns + (TypicalCandidatesPerAssumption * PairedRuns * assumptions);
+    }
+
+    /// <summary>
+    /// Simulates the chosen candidate with failed sites. Returns null if <c>plan.outages</c> is 0 or the budget of runs
+    /// is used up.
+    /// </summary>
     public OutageEffect? Outage()
     {
         var variation = PlanVariation.Outage(scenario);
@@ -48,48 +70,57 @@ internal sealed class PlanSensitivity(
     }
 
     /// <summary>
-    /// Tries the assumptions. Lists first those that change the answer, then by their effect on delay.
+    /// Changes one assumption at a time: for the worse if the chosen candidate meets the deadline, and otherwise for
+    /// the better. Changes that alter the answer are listed first; within each group, the largest effect on delay comes
+    /// first.
     /// </summary>
     /// <param name="candidates">The candidates that have runs, the cheapest first.</param>
     public ImmutableArray<AssumptionEffect> Assumptions(IReadOnlyList<PlanCandidate> candidates)
     {
-        var isMet = _seconds <= deadline.LimitSeconds;
+        var isMet = _baselineSeconds <= deadline.LimitSeconds;
         var effects = new List<AssumptionEffect>();
         foreach (var variation in PlanVariation.OfAssumptions(scenario, areWorse: isMet))
         {
-            var own = Estimate(chosen, variation);
+            var chosenSeconds = Estimate(chosen, variation);
 
-            // Worse conditions cannot help a cheaper candidate. Better ones that do not help the closest help none.
-            var contenders = isMet ? candidates.SkipWhile(one => one != chosen) : candidates;
-            var others = isMet || own <= deadline.LimitSeconds ? contenders : [];
-            var (choice, seconds) =
-                others.Select(one => (One: one, Seconds: one == chosen ? own : Estimate(one, variation)))
-                    .FirstOrDefault(tried => !(tried.Seconds > deadline.LimitSeconds));
-            if (!double.IsNaN(own + seconds))
+            // Worse conditions cannot help a cheaper candidate, so start at the chosen one. If better conditions do not
+            // bring the closest candidate within the deadline, they are assumed to help no other candidate either.
+            var contenders = isMet ? candidates.SkipWhile(candidate => candidate != chosen) : candidates;
+            var isWorthSearching = isMet || chosenSeconds <= deadline.LimitSeconds;
+            var estimates = (isWorthSearching ? contenders : []).Select(candidate =>
+                (Candidate: candidate, Seconds: candidate == chosen ? chosenSeconds : Estimate(candidate, variation)));
+
+            // Stop at the first candidate within the deadline, or at the first NaN, which means that no run is left.
+            var (choice, choiceSeconds) = estimates.FirstOrDefault(tried => !(tried.Seconds > deadline.LimitSeconds));
+            var isComplete = !double.IsNaN(chosenSeconds + choiceSeconds);
+            if (isComplete)
             {
-                effects.Add(new(variation, own, choice));
+                effects.Add(new(variation, chosenSeconds, choice));
             }
         }
 
+        var unchangedAnswer = isMet ? chosen : null;
         return
         [
-            .. effects.OrderBy(one => one.Choice == (isMet ? chosen : null))
-                .ThenByDescending(one => Math.Abs(one.Seconds - _seconds)),
+            .. effects.OrderBy(effect => effect.Choice == unchangedAnswer)
+                .ThenByDescending(effect => Math.Abs(effect.Seconds - _baselineSeconds)),
         ];
     }
 
     /// <summary>Estimates a candidate's delay quantile after a change; NaN if no run is left.</summary>
     /// <remarks>
-    /// A few runs cannot give a quantile, so the known quantile is scaled by the ratio of delays in paired
-    /// replications.
+    /// A few runs cannot give a quantile. The chosen candidate's known quantile is therefore scaled by the ratio of the
+    /// changed runs' delays to those of the chosen candidate's unchanged runs in the same replications.
     /// </remarks>
     private double Estimate(PlanCandidate candidate, PlanVariation variation)
     {
         var pairs = PairWithBaseline(runs(candidate, variation).Take(PairedRuns));
-        return _seconds * pairs.Sum(pair => deadline.Measure([pair.Changed])) / pairs.Sum(
-            pair => deadline.Measure([pair.Baseline]));
+        var changedSeconds = pairs.Sum(pair => deadline.Measure([pair.Changed]));
+        var unchangedSeconds = pairs.Sum(pair => deadline.Measure([pair.Baseline]));
+        return _baselineSeconds * changedSeconds / unchangedSeconds;
     }
 
+    /// <summary>Pairs each changed run with the chosen candidate's unchanged run of the same replication.</summary>
     private (PlanSample Changed, PlanSample Baseline)[] PairWithBaseline(IEnumerable<PlanSample> changed) =>
-        [.. changed.Join(chosen.Samples, run => run.Replication, run => run.Replication, (one, other) => (one, other))];
+        [.. changed.Join(chosen.Samples, run => run.Replication, run => run.Replication, (a, b) => (a, b))];
 }

@@ -2,16 +2,21 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>A snapshot of the results of a plan.</summary>
+/// <summary>
+/// A snapshot of the results of the command <c>plan</c>, which searches for the cheapest candidate configuration that
+/// meets all targets.
+/// </summary>
 /// <param name="Candidates">The candidates, the cheapest first.</param>
 /// <param name="Runs">The number of runs used so far.</param>
 internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int Runs)
 {
     /// <summary>
-    /// The answer, or else the cheapest open candidate whose runs meet the targets so far; null for none.
+    /// The confirmed answer, or else the cheapest undecided (open) candidate whose runs meet the targets so far; null
+    /// if there is neither.
     /// </summary>
-    public PlanCandidate? Best => Candidates.FirstOrDefault(one => one.Verdict == PlanVerdict.Answer)
-        ?? Candidates.FirstOrDefault(one => one is { Verdict: PlanVerdict.Open, LooksGood: true, HasFailed: false });
+    public PlanCandidate? Best => Candidates.FirstOrDefault(candidate => candidate.Verdict == PlanVerdict.Answer)
+        ?? Candidates.FirstOrDefault(
+            candidate => candidate is { Verdict: PlanVerdict.Open, LooksGood: true, HasFailed: false });
 
     /// <summary>Whether a signal or the time limit ended the plan.</summary>
     public bool IsInterrupted { get; init; }
@@ -19,16 +24,20 @@ internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int R
     /// <summary>Whether the plan has used all of <c>plan.runs</c>.</summary>
     public bool IsOutOfRuns { get; init; }
 
+    /// <summary>The effect of failed MEC nodes on the best candidate; null if it was not simulated.</summary>
     public OutageEffect? Outage { get; init; }
 
-    /// <summary>The candidate whose assumptions were tried; null for none.</summary>
+    /// <summary>
+    /// The candidate on which the sensitivity analysis changed the assumptions; null if there was no analysis.
+    /// </summary>
     public PlanCandidate? Varied { get; init; }
 
     public ImmutableArray<AssumptionEffect> Assumptions { get; init; } = [];
 }
 
 /// <summary>
-/// One execution of a plan: a first look at the candidates, the search, then the variations of its answer.
+/// One execution of a plan: one run of each cheap candidate, then the search, then a sensitivity analysis that runs the
+/// answer with changed settings (variations).
 /// </summary>
 internal sealed class PlanSession
 {
@@ -38,14 +47,17 @@ internal sealed class PlanSession
     private const int FirstLook = 16;
 
     /// <summary>The maximum number of timed runs per candidate in <see cref="Estimate"/>.</summary>
-    private const int TrialRounds = 20;
+    private const int MaximumTimingRounds = 20;
 
     private readonly PlanStudy _study;
     private readonly TimeProvider _clock;
     private readonly CancellationToken _cancellation;
     private readonly ImmutableArray<PlanCandidate> _candidates;
 
-    /// <summary>The indexes in <see cref="_candidates"/> of the candidates that are not left out.</summary>
+    /// <summary>
+    /// The indexes in <see cref="_candidates"/> of the candidates that get runs. The others were left out beforehand,
+    /// as unsafe or far too slow.
+    /// </summary>
     /// <remarks>The search, the forecast and the runs identify a candidate by its position k in this array.</remarks>
     private readonly int[] _tried;
     private readonly PlanBudget _budget;
@@ -71,11 +83,13 @@ internal sealed class PlanSession
     public PlanState Beforehand => new(_candidates, 0);
 
     /// <summary>Times a few runs, which are not kept, and predicts the work on each candidate.</summary>
-    /// <param name="enough">The time after which no round of runs starts, once two are done; zero for no runs.</param>
+    /// <param name="enough">
+    /// The time to spend on timing. Zero makes no runs; otherwise at least two rounds over the candidates are made.
+    /// </param>
     public ImmutableArray<(PlanCandidate Candidate, int Runs, double Seconds)> Estimate(TimeSpan enough)
     {
         var start = _clock.GetTimestamp();
-        var rounds = enough > TimeSpan.Zero ? TrialRounds : 0;
+        var rounds = enough > TimeSpan.Zero ? MaximumTimingRounds : 0;
         for (var round = 0; round < rounds && (round < 2 || _clock.GetElapsedTime(start) < enough); round++)
         {
             for (var k = 0; k < Math.Min(FirstLook, _tried.Length); k++)
@@ -84,10 +98,11 @@ internal sealed class PlanSession
                 var factory = _study.Factories[_tried[k]];
                 var began = _clock.GetTimestamp();
                 var cpuBefore = Environment.CpuUsage.TotalTime;
-                if (PlanRuns.Attempt(key, () => _study.Execute(factory, key, _cancellation))
-                    is { CensoredBecause: null } run)
+                var run = PlanRuns.Attempt(key, () => _study.Execute(factory, key, _cancellation));
+                if (run is { CensoredBecause: null })
                 {
-                    // Other programs inflate the wall time, and the JIT compiler's threads inflate the processor time.
+                    // The run succeeded. Take the smaller of its two times: other programs inflate the wall time, and
+                    // the JIT compiler's threads inflate the processor time.
                     var wallSeconds = _clock.GetElapsedTime(began).TotalSeconds;
                     var cpuSeconds = (Environment.CpuUsage.TotalTime - cpuBefore).TotalSeconds;
                     _forecast.AddTime(k, Math.Min(wallSeconds, cpuSeconds));
@@ -96,12 +111,13 @@ internal sealed class PlanSession
             }
         }
 
-        return _tried.Length == 0 ? []
-            :
-            [
-                .. _forecast.Runs(_reserved)
-                    .Select((runs, k) => (_candidates[_tried[k]], runs, runs * _forecast.SecondsPerRun(k))),
-            ];
+        if (_tried.Length == 0)
+        {
+            return [];
+        }
+
+        var runCounts = _forecast.Runs(ofAnswer: _reserved);
+        return [.. runCounts.Select((runs, k) => (_candidates[_tried[k]], runs, runs * _forecast.SecondsPerRun(k)))];
     }
 
     /// <summary>Finds the answer, or the best one so far when it is cancelled or out of runs.</summary>
@@ -116,6 +132,8 @@ internal sealed class PlanSession
         var runs = new PlanRuns(
             [.. _tried.Select(k => _candidates[k].Key)], (k, key) => RunTimed(k, key, threads), folder, threads,
             _budget);
+
+        // The search's callback reports progress on the search itself, so the variable must exist first.
         PlanSearch? search = null;
         search = new PlanSearch(
             _tried.Length, [.. _study.Targets.Select(target => target.Demand)],
@@ -127,19 +145,20 @@ internal sealed class PlanSession
         EnsureRuns(candidates: _tried.Length, minimum: PlanForecast.RunsToShow);
         var state = WithVariations(
             Snapshot(runs, search),
-            (one, variation) => RunVariation(one, variation, folder, threads).Select(ReportProgress));
+            (candidate, variation) => RunVariation(candidate, variation, folder, threads).Select(ReportProgress));
         return state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
 
         void EnsureRuns(int candidates, int minimum)
         {
             foreach (var k in Enumerable.Range(0, _tried.Length).Take(candidates)
                 .Where(k => runs.Used(k).Count < minimum))
-            // Enumerating the sequence executes the runs.
             {
-                _ = RunAndRecord(k, 0).Take(minimum).Count();
+                // Enumerating the sequence executes the runs.
+                _ = RunAndRecord(k, first: 0).Take(minimum).Count();
             }
         }
 
+        // Enumerates the runs of candidate k, starting at the replication "first".
         IEnumerable<PlanSample> RunAndRecord(int k, int first) => runs.EnumerateFrom(k, first).Select(run =>
         {
             _forecast.Add(k, run);
@@ -155,36 +174,47 @@ internal sealed class PlanSession
 
     private double EstimateSecondsLeft(PlanRuns runs)
     {
-        var varied = _budget.Used - Enumerable.Range(0, _tried.Length).Sum(k => runs.Used(k).Count);
-        return _forecast.Runs(Math.Max(1, _reserved - varied))
+        // Runs that belong to no candidate of the search are those of the sensitivity analysis.
+        var variationRuns = _budget.Used - Enumerable.Range(0, _tried.Length).Sum(k => runs.Used(k).Count);
+        return _forecast.Runs(ofAnswer: Math.Max(1, _reserved - variationRuns))
             .Select((total, k) => Math.Max(0, total - runs.Used(k).Count) * _forecast.SecondsPerRun(k)).Sum();
     }
 
-    /// <summary>Adds the sensitivity analysis, if the plan answers an operator's question.</summary>
+    /// <summary>Adds the sensitivity analysis, if the plan was given as devices, sites and a deadline.</summary>
     private PlanState WithVariations(PlanState state, Func<PlanCandidate, PlanVariation, IEnumerable<PlanSample>> runs)
     {
-        PlanCandidate[] ran = [.. state.Candidates.Where(one => one.Samples.Count > 0)];
+        PlanCandidate[] ran = [.. state.Candidates.Where(candidate => candidate.Samples.Count > 0)];
         if (!OperatorQuestion.IsAsked(_study.Scenario) || ran.Length == 0)
         {
             return state;
         }
 
-        var chosen = state.Best ?? ran.MinBy(one => _study.Targets[0].Measure(one.Samples))!;
-        var trial = new PlanSensitivity(_study.Scenario, _study.Targets[0], chosen, runs);
+        // The first target of such a plan is its deadline. Without an answer, analyse the fastest candidate.
+        var deadline = _study.Targets[0];
+        var chosen = state.Best ?? ran.MinBy(candidate => deadline.Measure(candidate.Samples))!;
+        var sensitivity = new PlanSensitivity(_study.Scenario, deadline, chosen, runs);
         return state with
         {
             Varied = chosen,
-            Outage = state.Best is null ? null : trial.Outage(),
-            Assumptions = trial.Assumptions(ran),
+            Outage = state.Best is null ? null : sensitivity.Outage(),
+            Assumptions = sensitivity.Assumptions(ran),
         };
     }
 
+    /// <summary>Enumerates the runs of a changed candidate; none if the change is invalid.</summary>
     private IEnumerable<PlanSample> RunVariation(
-        PlanCandidate candidate, PlanVariation variation, ResultFolder folder, int threads) =>
-        !_budget.IsCancelled && _study.PrepareVariation(candidate, variation) is var (first, factory)
-            ? new PlanRuns([first], (_, key) => _study.Execute(factory, key, _cancellation), folder, threads, _budget)
-                .EnumerateFrom(0, 0)
-            : [];
+        PlanCandidate candidate, PlanVariation variation, ResultFolder folder, int threads)
+    {
+        if (_budget.IsCancelled || _study.PrepareVariation(candidate, variation) is not { } prepared)
+        {
+            return [];
+        }
+
+        var runs = new PlanRuns(
+            [prepared.First], (_, key) => _study.Execute(prepared.Factory, key, _cancellation), folder, threads,
+            _budget);
+        return runs.EnumerateFrom(candidate: 0, replication: 0);
+    }
 
     private ReplicationResult RunTimed(int k, RunKey key, int threads)
     {
@@ -192,6 +222,7 @@ internal sealed class PlanSession
         var result = _study.Execute(_study.Factories[_tried[k]], key, _cancellation);
         lock (_forecast)
         {
+            // Runs execute in parallel, so each adds only a share of its time to the wait.
             _forecast.AddTime(k, _clock.GetElapsedTime(start).TotalSeconds / threads);
         }
 
@@ -201,10 +232,10 @@ internal sealed class PlanSession
     private PlanState Snapshot(PlanRuns runs, PlanSearch search)
     {
         var candidates = _candidates.ToBuilder();
-        foreach (var (k, place) in _tried.Index())
+        foreach (var (k, index) in _tried.Index())
         {
             var samples = runs.Used(k);
-            var one = candidates[place] with
+            var candidate = candidates[index] with
             {
                 Samples = samples,
                 Trial = search.Trials.ElementAtOrDefault(k),
@@ -212,11 +243,13 @@ internal sealed class PlanSession
                 LooksGood =
                     samples.Count > 0 && _study.Targets.All(target => samples.Average(target.Score) >= target.Least),
             };
-            candidates[place] = one switch
+
+            // Reject names the most clearly missed target. Candidates after the answer cost more (are dearer).
+            candidates[index] = candidate switch
             {
-                _ when k == search.Best => one with { Verdict = PlanVerdict.Answer },
-                { Trial: { Meets: false } trial } => one.Reject(_study.Targets[trial.Worst].Reason),
-                _ => one with { Verdict = search.Best < k ? PlanVerdict.Dearer : PlanVerdict.Open },
+                _ when k == search.Best => candidate with { Verdict = PlanVerdict.Answer },
+                { Trial: { Meets: false } trial } => candidate.Reject(_study.Targets[trial.Worst].Reason),
+                _ => candidate with { Verdict = search.Best < k ? PlanVerdict.Dearer : PlanVerdict.Open },
             };
         }
 

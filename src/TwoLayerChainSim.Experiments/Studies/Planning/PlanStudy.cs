@@ -19,11 +19,16 @@ internal sealed class PlanStudy
     /// <summary>
     /// The ratio of required to possible throughput above which a candidate is left out without a run.
     /// </summary>
-    /// <remarks>A quantile target allows some slow episodes, but not that half of them never finish.</remarks>
+    /// <remarks>
+    /// The ratio is above 1 because a quantile target tolerates some late episodes. At twice the capacity, half of the
+    /// required episodes would never finish.
+    /// </remarks>
     private const double HopelessLoad = 2;
 
     private readonly PlanSettings _settings;
     private readonly Func<IReadOnlyList<PlannedRun>, Preparation> _prepare;
+
+    /// <summary>The price per unit of each priced key, such as the price of one MEC node.</summary>
     private readonly ImmutableArray<(string Key, double Each)> _prices;
 
     /// <summary>The maximum probability of a captured chain; null if no target limits it.</summary>
@@ -32,7 +37,7 @@ internal sealed class PlanStudy
     /// <param name="calendar">Creates the event calendar of each run.</param>
     /// <param name="programs">The user's training programs; null if no run will be executed.</param>
     /// <exception cref="InputException">
-    /// Nothing varies, nothing is asked for, a text is not understood, or a candidate cannot be built.
+    /// The plan has no axis or no target, a target or price is malformed, or a candidate cannot be built.
     /// </exception>
     public PlanStudy(
         ResolvedScenario scenario, Func<IEventCalendar>? calendar = null, LearningPrograms? programs = null)
@@ -59,9 +64,11 @@ internal sealed class PlanStudy
         // The sort is stable, so candidates with equal prices keep their order.
         Points =
         [
-            .. new Study(scenario, Axes, 1).PlanRuns().OrderBy(ComputePrice)
+            .. new Study(scenario, Axes, Replications: 1).PlanRuns().OrderBy(ComputePrice)
                 .Select(run => run with { Key = run.Key with { Configuration = scenario.Configuration } }),
         ];
+
+        // Start the user's programs, if any, and add the sizes of their models to the scenarios.
         Points = programs?.Introduce(Points) ?? Points;
         _prepare = points => Preparation.Create(scenario, points, calendar, programs);
         (Data, var factories) = _prepare(Points);
@@ -76,7 +83,7 @@ internal sealed class PlanStudy
     /// <summary>The varied settings and their values.</summary>
     public ImmutableArray<Axis> Axes { get; }
 
-    /// <summary>A run of each candidate, the cheapest first.</summary>
+    /// <summary>The first run of each candidate, which holds its scenario; the cheapest first.</summary>
     public ImmutableArray<PlannedRun> Points { get; }
 
     /// <summary>The targets that are evaluated on runs, that is, all except the capture probability.</summary>
@@ -88,6 +95,8 @@ internal sealed class PlanStudy
         get
         {
             var world = Scenario.Settings.World;
+
+            // With load.tasks at 0 and isolated shards, the number of learning tasks equals the number of shards.
             if (world is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation }
                 && Axes.Any(axis => axis.Key == "gmuc.shards"))
             {
@@ -95,6 +104,7 @@ internal sealed class PlanStudy
                     + "load.tasks gives all candidates the same tasks.";
             }
 
+            // With a port for each pair of nodes, a MEC node sends to all others at full rate at once.
             if (world is { Load.Tasks: > 0, BackboneFile: null, Backbone.Port: PortSharing.Pair })
             {
                 yield return "Each MEC node has a port for every other one here, which overstates what a "
@@ -102,6 +112,7 @@ internal sealed class PlanStudy
                     + "backbone.port=shared gives it one.";
             }
 
+            // A plan that is given only as devices, sites and a deadline assumes many settings, so list them.
             if (OperatorQuestion.IsAsked(Scenario))
             {
                 yield return OperatorQuestion.DescribeSetup(Scenario);
@@ -124,9 +135,10 @@ internal sealed class PlanStudy
         cancellation.ThrowIfCancellationRequested();
         try
         {
+            // A quantile target has a metric of its own (Shown), which the run must measure too.
             return PlanSample.Execute(
                 key, factory.Create(key.Replication),
-                [.. Targets.Select(one => one.Shown).OfType<Metric<LoadReport>>()], cancellation);
+                [.. Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>()], cancellation);
         }
         catch (Exception) when (cancellation.IsCancellationRequested)
         {
@@ -142,7 +154,7 @@ internal sealed class PlanStudy
     {
         var original = candidate.Key;
         SweptValue[] swept = [.. original.Swept, new SweptValue(PlanVariation.Column, variation.Name)];
-        var key = new RunKey(original.Scenario, original.Scheme, swept, 0, original.Seed)
+        var key = new RunKey(original.Scenario, original.Scheme, swept, replication: 0, original.Seed)
         {
             Configuration = original.Configuration,
         };
@@ -159,7 +171,8 @@ internal sealed class PlanStudy
     }
 
     /// <summary>
-    /// Creates a candidate. It is left out if its chains are unsafe or far too slow, and open otherwise.
+    /// Creates the candidate at index k. It is left out if its chains are unsafe or far too slow, and otherwise open,
+    /// that is, still to be tested.
     /// </summary>
     private PlanCandidate CreateCandidate(PlannedRun point, int k)
     {
@@ -168,7 +181,7 @@ internal sealed class PlanStudy
         var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
-            Safety = ChainSafety.Compute(point.Scenario, []),
+            Safety = ChainSafety.Compute(point.Scenario, shared: []),
             LimitSeconds = Targets.Min(target => target.LimitSeconds),
         };
         if (Factories[k].OverloadReason is { } overload)
@@ -176,16 +189,21 @@ internal sealed class PlanStudy
             return candidate with { Verdict = PlanVerdict.LeftOut, Reason = overload };
         }
 
-        if (Factories[k].Create(0).World.Shared is not { SmallestChain: > 0 } shared)
+        // The remaining checks apply only if the tasks share chains. Building a run, without executing it, shows them.
+        if (Factories[k].Create(replication: 0).World.Shared is not { SmallestChain: > 0 } shared)
         {
             return candidate;
         }
 
-        var bounds = shared.Bounds();
-        var capacity = bounds.Sum(
-            same => same.Chains * same.Bound.BlocksPerSecond * Math.Min(same.Bound.PartsPerBlock, tasks));
+        // Bounds groups the chains by size and gives the capacity limit of one chain in each group. A block carries the
+        // models (parts) of several tasks, at most one of each. The sum is the capacity in episodes per second.
+        var groups = shared.Bounds();
+        var capacity = groups.Sum(
+            group => group.Chains * group.Bound.BlocksPerSecond * Math.Min(group.Bound.PartsPerBlock, tasks));
         var safety = ChainSafety.Compute(
-            point.Scenario, [.. bounds.SelectMany(same => Enumerable.Repeat(same.Members, same.Chains))]);
+            point.Scenario, [.. groups.SelectMany(group => Enumerable.Repeat(group.Members, group.Chains))]);
+
+        // The negated comparison also rejects a probability that is NaN.
         var isCaptureTooLikely =
             _maxCapture is { } allowed && !(shared.CaptureProbabilityOf(_settings.ByzantineMecNodes) <= allowed);
         var reason = shared.SmallestChain switch
@@ -204,7 +222,9 @@ internal sealed class PlanStudy
             Verdict = reason.Length > 0 ? PlanVerdict.LeftOut : PlanVerdict.Open,
             Reason = reason,
             Safety = safety,
-            Bound = bounds.MinBy(same => same.Bound.BlocksPerSecond),
+            Bound = groups.MinBy(group => group.Bound.BlocksPerSecond),
+
+            // The capture probability with 1, 2, ... Byzantine MEC nodes, for as many numbers as there are metrics.
             Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
         };
     }
@@ -216,21 +236,29 @@ internal sealed class PlanStudy
     private (string Key, double Each) ParsePrice(string text)
     {
         string[] parts = [.. text.Split('=').Select(part => part.Trim())];
-        return parts is [var written, var each]
-            && ScenarioKeys.GetCurrentName(written) is var key && ScenarioKeys.IndexOf(key) is >= 0 and var index
-            && ScenarioKeys.All[index].Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole
-            && NumberText.FindProblem(each) is null && CsvNumbers.TryParse(each) is >= 0 and var price
-                ? (key, price)
-                : throw CreateError(
-                    "plan.prices", $"found '{text}'",
-                    "key=price, such as network.mec-nodes=1, with a key that has a number");
+        if (parts is [var writtenKey, var priceText])
+        {
+            var key = ScenarioKeys.GetCurrentName(writtenKey);
+            var index = ScenarioKeys.IndexOf(key);
+            var isNumericKey =
+                index >= 0 && ScenarioKeys.All[index].Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole;
+            var isWellFormed = isNumericKey && NumberText.FindProblem(priceText) is null;
+            if (isWellFormed && CsvNumbers.TryParse(priceText) is { } price && price >= 0)
+            {
+                return (key, price);
+            }
+        }
+
+        throw CreateError(
+            "plan.prices", $"found '{text}'", "key=price, such as network.mec-nodes=1, with a key that has a number");
     }
 
     private PlanTarget ParseTarget(string text)
     {
         var target = PlanTarget.Parse(text, Scenario.Settings.TimeUnit.TotalSeconds)
             ?? throw CreateError("plan.targets", $"found '{text}'", PlanTarget.Forms);
-        return target.Reason == PlanTarget.TooInaccurate && !Scenario.Trains
+        var isAccuracyTarget = target.Reason == PlanTarget.TooInaccurate;
+        return isAccuracyTarget && !Scenario.Trains
             ? throw CreateError(
                 "plan.targets", $"found '{text}', but nothing is learned (learning.mode is timing-only)")
             : target;

@@ -6,14 +6,19 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
-/// A target of a plan, such as <c>delay p95 &lt;= 5 s</c>, expressed as a minimum mean score of runs.
+/// A target, such as <c>delay p95 &lt;= 5 s</c>, that the command <c>plan</c> requires of a candidate configuration.
 /// </summary>
-/// <remarks>Mean delay and throughput are scaled so that a run exactly at the limit scores 0.5.</remarks>
+/// <remarks>
+/// Each run gets a score, and the target is met if the mean score is high enough, so that one statistical test serves
+/// all kinds of target. Mean delay and throughput are scaled so that a run exactly at the limit scores 0.5.
+/// </remarks>
 /// <param name="Text">The target as the user wrote it.</param>
 /// <param name="Reason">The label of candidates that miss the target.</param>
 /// <param name="Unit">The unit of the measured quantity; empty if it has none.</param>
 /// <param name="Least">The minimum mean score, in (0, 1).</param>
-/// <param name="EpisodesPerSecond">Maps a number of tasks to the throughput that the target implies, or to 0.</param>
+/// <param name="EpisodesPerSecond">
+/// Maps a number of tasks to the throughput that they need to meet the target; 0 if it requires none.
+/// </param>
 /// <param name="Score">Scores a run: at most 1, and negative only for a mean delay above twice the limit.</param>
 /// <param name="Measure">Computes the measured quantity over all runs of a candidate.</param>
 internal sealed partial record PlanTarget(
@@ -23,6 +28,7 @@ internal sealed partial record PlanTarget(
 {
     public const string TooInaccurate = "too-inaccurate";
 
+    /// <summary>The accepted forms of a target, for error messages.</summary>
     public const string Forms = "delay p95 <= 5 s (any percentage), delay mean <= 5 s, "
         + "throughput >= 2 (episodes a second), accuracy >= 0.9, capture <= 1e-6";
 
@@ -39,10 +45,17 @@ internal sealed partial record PlanTarget(
 
     public bool IsMean => !IsQuantile && double.IsFinite(LimitSeconds);
 
-    /// <summary>The requirement for the search. Its slack allows for the bias that remains after the warm-up.</summary>
+    /// <summary>
+    /// The requirement for the search: the minimum mean score, and a margin by which a measured mean must differ from
+    /// it. The margin allows for the bias that remains after a run's warm-up episodes. It is 0.005, or a tenth of the
+    /// distance to a perfect score if that is less.
+    /// </summary>
     public Demand Demand => new(Least, Math.Min(0.005, 0.1 * (1 - Least)));
 
-    /// <summary>Parses <c>capture &lt;= p</c> and returns the probability p; null for any other text.</summary>
+    /// <summary>
+    /// Parses <c>capture &lt;= p</c>, a limit on the probability that a chain has more Byzantine members than it
+    /// tolerates. Returns p, or null for any other text.
+    /// </summary>
     public static double? ParseCaptureLimit(string text) =>
         TargetPattern().Match(text) is { Success: true } match
         && (match.Groups["what"].Value, match.Groups["sign"].Value, match.Groups["unit"].Value) == ("capture", "<=", "")
@@ -61,6 +74,8 @@ internal sealed partial record PlanTarget(
 
         var unit = Dimension.Delay.Units.FirstOrDefault(unit => unit.Symbol == match.Groups["unit"].Value);
         var limit = unit?.ToSi(match.Groups["number"].Value, timeUnitSeconds) ?? number;
+
+        // A task runs its episodes one after another, so a delay limit requires tasks / limit episodes per second.
         return (match.Groups["what"].Value, match.Groups["sign"].Value, match.Groups["unit"].Value) switch
         {
             ("delay p", "<=", _) when unit is not null => CreateQuantile(text, match.Groups["percent"].Value, limit),
@@ -109,6 +124,10 @@ internal sealed partial record PlanTarget(
     private static double? ParseNumber(Match match) =>
         CsvNumbers.TryParse(match.Groups["number"].Value) is > 0 and var number ? number : null;
 
+    /// <summary>
+    /// Matches a quantity, a comparison sign, a number and an optional unit. A percentile has two digits and at most
+    /// one decimal, as in <c>p95</c> or <c>p99.9</c>.
+    /// </summary>
     [GeneratedRegex(
         @"^(?:(?<what>delay p)(?<percent>[1-9]\d(?:\.[1-9])?)|(?<what>delay mean|throughput|accuracy|capture))"
             + @" *(?<sign><=|>=) *(?<number>[0-9][0-9.e-]*) *(?<unit>[a-z]*)$",

@@ -3,14 +3,18 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <summary>A sequential test of whether the mean of scores in [0, 1] is above or below a required mean.</summary>
 /// <remarks>
 /// The test is a pair of betting martingales. One bets on "above" and one on "below", each starting with a wealth of 1.
-/// By Ville's inequality, a wrong bet ever reaches a wealth of 1/p with probability at most p. This holds for any
-/// distribution and however often the test is checked. Each wealth is a mixture of six fixed betting fractions.
+/// By Ville's inequality, the probability that a wrong bet ever reaches a wealth of 1/p is at most p. This holds for
+/// any distribution and however often the test is checked. The best fraction to bet is unknown, so each wealth is split
+/// over six accounts that bet different fixed fractions.
 /// </remarks>
 /// <param name="least">The required mean, in (0, 1).</param>
 /// <param name="slack">The margin by which the mean must differ from the required mean for a verdict.</param>
 internal sealed class SequentialMeanTest(double least, double slack)
 {
+    /// <summary>The probability that <see cref="Interval"/> misses the true mean.</summary>
     private const double IntervalLevel = 0.05;
+
+    /// <summary>The precision to which the ends of that interval are computed.</summary>
     private const double IntervalTolerance = 1e-4;
 
     /// <summary>
@@ -18,8 +22,11 @@ internal sealed class SequentialMeanTest(double least, double slack)
     /// </summary>
     private static readonly ImmutableArray<double> Stakes = [.. Enumerable.Range(0, 6).Select(i => 0.999 / (1 << i))];
 
+    // The "above" bet wins on scores over _high, and the "below" bet on scores under _low.
     private readonly double _high = least + slack;
     private readonly double _low = least - slack;
+
+    // The accounts of the "above" bet and of the "below" bet, one for each stake.
     private readonly double[] _up = CreateInitialWealth();
     private readonly double[] _down = CreateInitialWealth();
     private double _sum;
@@ -51,8 +58,9 @@ internal sealed class SequentialMeanTest(double least, double slack)
     /// <summary>Computes an anytime-valid 95 % interval of the mean: the means that neither bet rejects.</summary>
     public static (double Low, double High) Interval(ImmutableArray<double> scores)
     {
-        return (BisectEdge(0, bet => bet.UpperWealth), BisectEdge(1, bet => bet.LowerWealth));
+        return (BisectEdge(outside: 0, bet => bet.UpperWealth), BisectEdge(outside: 1, bet => bet.LowerWealth));
 
+        // Bisects between the sample mean, which is inside the interval, and a mean that is outside it.
         double BisectEdge(double outside, Func<SequentialMeanTest, double> wealth)
         {
             var inside = Math.Max(0, scores.Average());
@@ -65,6 +73,7 @@ internal sealed class SequentialMeanTest(double least, double slack)
                     bet.Add(score);
                 }
 
+                // Each of the two ends gets half of the error probability.
                 if (wealth(bet) < 2 / IntervalLevel)
                 {
                     inside = middle;
@@ -87,6 +96,8 @@ internal sealed class SequentialMeanTest(double least, double slack)
         Scores++;
         _sum += score;
         _sumOfSquares += score * score;
+
+        // The divisors scale the payoffs so that the worst score in [0, 1] loses exactly the stake.
         for (var i = 0; i < Stakes.Length; i++)
         {
             _up[i] *= Math.Max(0, 1 + (Stakes[i] * (score - _high) / _high));
@@ -109,7 +120,9 @@ internal sealed class SequentialMeanTest(double least, double slack)
             return double.PositiveInfinity;
         }
 
-        // Divide the required log wealth by its growth per score (second-order approximation, best stake).
+        // A bet of s per unit of score raises the log wealth by about s * distance - s^2 * secondMoment / 2 per score.
+        // That is largest at s = distance / secondMoment, but s is capped where the whole wealth is at stake. The
+        // wealth must grow by a factor of about 2 / level, because one account starts with at most half of it.
         var secondMoment = variance + (distance * distance);
         var stake = Math.Min(distance / secondMoment, 1 / (LooksMet ? _high : 1 - _low));
         return Math.Log(2 / level) / ((stake * distance) - (stake * stake * secondMoment / 2));

@@ -1,8 +1,13 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>The sequential test of one candidate against all targets of a plan.</summary>
+/// <summary>
+/// The sequential test of whether one configuration (a candidate of the command <c>plan</c>) meets all targets, such as
+/// a limit on the delay.
+/// </summary>
 /// <remarks>
-/// The candidate passes when every mean score is shown to be high enough, and fails when one is too low.
+/// Each run gets a score for each target. The candidate passes when every mean score is shown to be high enough, and
+/// fails when one is shown to be too low. Each target has a test by betting: an upper wealth grows with evidence that
+/// the mean is high enough, and a lower wealth with evidence that it is not. A wealth of 1/p is significant at level p.
 /// </remarks>
 /// <param name="bets">One sequential test of the mean score for each target.</param>
 /// <param name="level">The maximum probability of a false verdict.</param>
@@ -10,6 +15,7 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
 {
     public ImmutableArray<SequentialMeanTest> Bets => bets;
 
+    /// <summary>The number of runs added so far. Each test has one score per run.</summary>
     public int Runs => bets[0].Scores;
 
     /// <summary>Whether the candidate meets all targets; null while this is undecided.</summary>
@@ -24,7 +30,8 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
     /// <summary>Adds one run and updates the verdict. A verdict, once reached, is final.</summary>
     /// <param name="scores">The run's score for each target.</param>
     /// <param name="mayPass">
-    /// False while the candidate misses a target on average, including runs before the trial.
+    /// False if the candidate misses a target on average over all its runs, including those made before this trial. It
+    /// then cannot pass yet.
     /// </param>
     public void Add(ImmutableArray<double> scores, bool mayPass = true)
     {
@@ -53,7 +60,10 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
     /// <param name="isHopeful">Whether to shift each mean by one standard error in favour of a verdict.</param>
     public double RunsToGo(bool isHopeful = true)
     {
-        var missed = bets.Where(bet => !bet.LooksMet).Select(bet => bet.Forecast(level, isHopeful)).ToArray();
-        return (missed.Length > 0 ? missed.Min() : bets.Max(bet => bet.Forecast(level, isHopeful))) - Runs;
+        // One missed target is enough to fail, so the quickest counts. Passing needs all targets, so the slowest
+        // counts.
+        var runsToFail = bets.Where(bet => !bet.LooksMet).Select(bet => bet.Forecast(level, isHopeful)).ToArray();
+        var totalRuns = runsToFail.Length > 0 ? runsToFail.Min() : bets.Max(bet => bet.Forecast(level, isHopeful));
+        return totalRuns - Runs;
     }
 }
