@@ -8,45 +8,58 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The report of the command <c>calibrate</c>: the fitted constants and how well they predict the held-out rows.
 /// </summary>
+/// <remarks>
+/// A row is one measurement of a real system, from a line of the user's file. The constants are scenario settings that
+/// were tuned to match the "fitted" rows. The other rows were held out, to test how well the result predicts.
+/// </remarks>
+/// <param name="rows">Each measured row with its simulated value. The error is NaN if no value was simulated.</param>
 /// <param name="tolerance">The largest relative error that passes.</param>
 internal sealed class CalibrationAnswer(
     MeasuredFile file, ImmutableArray<FitConstant> constants, ImmutableArray<PredictedRow> rows, double tolerance)
 {
     private const string Title = "Measured and simulated";
-    private readonly PredictedRow[] _fitted = [.. rows.Where(one => one.Row.IsFitted)];
-    private readonly PredictedRow[] _heldOut = [.. rows.Where(one => !one.Row.IsFitted)];
+    private readonly PredictedRow[] _fitted = [.. rows.Where(prediction => prediction.Row.IsFitted)];
+    private readonly PredictedRow[] _heldOut = [.. rows.Where(prediction => !prediction.Row.IsFitted)];
 
     public string Headline => DescribeFit() + DescribePrediction();
 
+    /// <summary>The machine-readable verdict on whether the simulation matches the measurements.</summary>
     public Verdict Verdict => new(
-        $"The {(_heldOut.Length > 0 ? "held-out" : "fitted")} rows are met within {FormatPercent(tolerance)}",
-        IsMet ? "holds" : "does not hold", IsMet,
-        $"{DecidingRows.Count(one => one.IsWithin(tolerance))} of {FormatRowCount(DecidingRows)}");
+        Claim: $"The {(_heldOut.Length > 0 ? "held-out" : "fitted")} rows are met within {FormatPercent(tolerance)}",
+        Outcome: IsMet ? "holds" : "does not hold",
+        IsAsExpected: IsMet,
+        Evidence: $"{DecidingRows.Count(row => row.IsWithin(tolerance))} of {FormatRowCount(DecidingRows)}");
 
     /// <summary>The rows that decide the verdict: the held-out rows, or the fitted rows if none is held out.</summary>
     private PredictedRow[] DecidingRows => _heldOut.Length > 0 ? _heldOut : _fitted;
 
-    private bool IsMet => Array.TrueForAll(DecidingRows, one => one.IsWithin(tolerance));
+    private bool IsMet => Array.TrueForAll(DecidingRows, prediction => prediction.IsWithin(tolerance));
 
     private ResultTable DisplayTable => ResultTable.Of(
         "calibration", Title,
         [
-            new("line", one => one.Row.Line),
-            new("metric", one => one.Row.Metric.Name),
-            new("use", one => DescribeUse(one)),
-            new("measured", one => WithUnit(one.Row, one.Row.Value)),
-            new("simulated", one => double.IsNaN(one.Error) ? "none" : WithUnit(one.Row, one.Simulated)),
-            new("error", one => double.IsNaN(one.Error)
+            new("line", prediction => prediction.Row.Line),
+            new("metric", prediction => prediction.Row.Metric.Name),
+            new("use", prediction => DescribeUse(prediction)),
+            new("measured", prediction => WithUnit(prediction.Row, prediction.Row.Value)),
+            new("simulated", prediction =>
+                double.IsNaN(prediction.Error) ? "none" : WithUnit(prediction.Row, prediction.Simulated)),
+            new("error", prediction => double.IsNaN(prediction.Error)
                 ? ""
-                : FormattableString.Invariant($"{one.Error * 100:+0.0;-0.0;0.0} %")),
+                : FormattableString.Invariant($"{prediction.Error * 100:+0.0;-0.0;0.0} %")),
         ],
         rows);
 
     /// <summary>Builds the figures, findings and tables.</summary>
     /// <param name="remarks">The fit's notes for the user.</param>
-    /// <param name="trial">The number of the set of runs that has the fitted values.</param>
+    /// <param name="trial">
+    /// The fit simulates several sets of values, called trials. This is the number of the trial with the final values.
+    /// </param>
     public ReportContent Content(ResolvedScenario scenario, IEnumerable<string> remarks, int trial) => new(
-        [.. rows.Where(one => !double.IsNaN(one.Error)).GroupBy(one => one.Row.Metric.Unit).Select(BuildFigure)],
+        [
+            .. rows.Where(prediction => !double.IsNaN(prediction.Error))
+                .GroupBy(prediction => prediction.Row.Metric.Unit).Select(BuildFigure),
+        ],
         [
             new StudyFinding("fit", Importance.Verdict, Headline),
             .. StudyFinding.From("fit-quality", Importance.Caveat, ListCaveats(scenario)),
@@ -66,9 +79,9 @@ internal sealed class CalibrationAnswer(
 
     private string DescribePrediction()
     {
-        if (Array.Find(DecidingRows, one => double.IsNaN(one.Error)) is { } lost)
+        if (Array.Find(DecidingRows, prediction => double.IsNaN(prediction.Error)) is { } unsimulated)
         {
-            return $"Line {lost.Row.Line} then has no simulated value.";
+            return $"Line {unsimulated.Row.Line} then has no simulated value.";
         }
 
         if (_heldOut.Length == 0)
@@ -76,6 +89,7 @@ internal sealed class CalibrationAnswer(
             return $"The largest error is {FormatMaxError(_fitted)}, but no row was held out to test a prediction.";
         }
 
+        // This sentence follows "Fitted on 4 rows: ...", so "the other" rows are the held-out ones.
         var subject = _heldOut.Length == 1 ? "row is" : $"{FormatRowCount(_heldOut)} are";
         return IsMet
             ? $"The other {subject} predicted within {FormatMaxError(_heldOut)}."
@@ -85,15 +99,16 @@ internal sealed class CalibrationAnswer(
 
     private IEnumerable<string> ListCaveats(ResolvedScenario scenario)
     {
-        if (IsMet && !Array.TrueForAll(_fitted, one => one.IsWithin(tolerance)))
+        if (IsMet && !Array.TrueForAll(_fitted, prediction => prediction.IsWithin(tolerance)))
         {
             yield return $"The fitted rows themselves are off by up to {FormatMaxError(_fitted)}.";
         }
 
-        if (rows.Any(one => Math.Abs(one.Error) > tolerance))
+        // ErrorPattern says whether the errors are random scatter or a trend that points to a wrong model.
+        if (rows.Any(prediction => Math.Abs(prediction.Error) > tolerance))
         {
-            yield return new ErrorPattern(scenario, [.. rows.Where(one => !double.IsNaN(one.Error))], tolerance)
-                .Describe();
+            PredictedRow[] simulated = [.. rows.Where(prediction => !double.IsNaN(prediction.Error))];
+            yield return new ErrorPattern(scenario, simulated, tolerance).Describe();
         }
 
         if (!file.HasMarks && rows.Length > 1)
@@ -101,11 +116,10 @@ internal sealed class CalibrationAnswer(
             yield return "No row is marked for the fit, so every second one was fitted; the table shows which.";
         }
 
-        PredictedRow[] repeats =
-            [
-                .. _heldOut.Where(
-                    one => _fitted.Any(seen => (seen.Row.Setup, seen.Row.Metric) == (one.Row.Setup, one.Row.Metric))),
-            ];
+        // A row's setup is its list of changed scenario keys.
+        bool RepeatsFittedRow(PredictedRow heldOut) =>
+            _fitted.Any(fitted => (fitted.Row.Setup, fitted.Row.Metric) == (heldOut.Row.Setup, heldOut.Row.Metric));
+        PredictedRow[] repeats = [.. _heldOut.Where(RepeatsFittedRow)];
         if (repeats.Length > 0)
         {
             yield return $"Held-out rows that repeat a fitted setup test no prediction: {repeats.Length} of "
@@ -116,13 +130,13 @@ internal sealed class CalibrationAnswer(
     private ResultTable BuildCsvTable(int trial) => ResultTable.Of(
         "calibration", Title,
         [
-            new("line", "integer", "Line in the file of measurements.", one => one.Row.Line),
-            new("metric", "string", "What was measured.", one => one.Row.Metric.Name),
-            new("use", "string", "Whether the row was fitted or held out.", one => DescribeUse(one)),
-            new("measured", "number", "The measured value.", one => one.Row.Value),
-            new("simulated", "number", "The mean of the calibrated runs.", one => one.Simulated),
-            new("unit", "string", "Unit of both values.", one => one.Row.Metric.Unit),
-            new("error", "number", "Simulated divided by measured, minus 1.", one => one.Error),
+            new("line", "integer", "Line in the file of measurements.", prediction => prediction.Row.Line),
+            new("metric", "string", "What was measured.", prediction => prediction.Row.Metric.Name),
+            new("use", "string", "Whether the row was fitted or held out.", prediction => DescribeUse(prediction)),
+            new("measured", "number", "The measured value.", prediction => prediction.Row.Value),
+            new("simulated", "number", "The mean of the calibrated runs.", prediction => prediction.Simulated),
+            new("unit", "string", "Unit of both values.", prediction => prediction.Row.Metric.Unit),
+            new("error", "number", "Simulated divided by measured, minus 1.", prediction => prediction.Error),
             new("trial", "integer", "The trial of metrics.csv that has the fitted values.", _ => trial),
         ],
         rows);
@@ -130,37 +144,42 @@ internal sealed class CalibrationAnswer(
     /// <summary>Plots simulated against measured values for rows that have the same unit.</summary>
     private static Figure BuildFigure(IEnumerable<PredictedRow> rows, int index)
     {
+        // Both axes use the unit in which the file gives the first row.
         var first = rows.First().Row;
-        var points = rows.Select(
-            one => (Use: DescribeUse(one), X: first.InOwnUnit(one.Row.Value), Y: first.InOwnUnit(one.Simulated)))
+        var points = rows
+            .Select(prediction => (
+                Use: DescribeUse(prediction),
+                X: first.InOwnUnit(prediction.Row.Value),
+                Y: first.InOwnUnit(prediction.Simulated)))
             .OrderBy(point => point.X).ToArray();
-        var equal = points.Select(point => (point.X, point.X)).Prepend((0, 0)).Distinct();
+        var diagonal = points.Select(point => (point.X, point.X)).Prepend((0, 0)).Distinct();
         var figure = CurveChart.Create(
             index == 0 ? "calibration" : $"calibration-{index + 1}", "Simulated against measured",
             "One point per measurement. On the dashed line, simulation and measurement agree.",
             new("measured", "Measured", first.Unit.Symbol) { Lowest = 0 },
             new("simulated", "Simulated", first.Unit.Symbol) { Lowest = 0 },
-            Points("held out", 0), Points("fitted", 1),
-            CurveChart.Curve("equal", 4, CurveLine.Dashed, equal) with { HasMarkers = false });
+            Points("held out", color: 0), Points("fitted", color: 1),
+            CurveChart.Curve("equal", color: 4, CurveLine.Dashed, diagonal) with { HasMarkers = false });
         return figure with { EstimateWords = "mean over the replications" };
 
-        Curve Points(string use, int color) =>
-            CurveChart.Curve(
-                use, color, CurveLine.Solid, from one in points where one.Use == use select (one.X, one.Y)) with
-            {
-                HasLine = false,
-            };
+        Curve Points(string use, int color)
+        {
+            var selected = points.Where(point => point.Use == use).Select(point => (point.X, point.Y));
+            return CurveChart.Curve(use, color, CurveLine.Solid, selected) with { HasLine = false };
+        }
     }
 
-    private static string DescribeUse(PredictedRow one) => one.Row.IsFitted ? "fitted" : "held out";
+    private static string DescribeUse(PredictedRow prediction) => prediction.Row.IsFitted ? "fitted" : "held out";
 
     private static string FormatRowCount(PredictedRow[] some) => some.Length == 1 ? "1 row" : $"{some.Length} rows";
 
+    /// <summary>Formats the largest error, rounded up to 0.1 % so that it remains an upper bound.</summary>
     private static string FormatMaxError(PredictedRow[] some) =>
-        FormatPercent(Math.Ceiling(some.Max(one => Math.Abs(one.Error)) * 1000) / 1000);
+        FormatPercent(Math.Ceiling(some.Max(prediction => Math.Abs(prediction.Error)) * 1000) / 1000);
 
     private static string FormatPercent(double share) => FormattableString.Invariant($"{share * 100:0.###} %");
 
+    /// <summary>Formats a value in the unit that the file uses for the row. The unit "1" means dimensionless.</summary>
     private static string WithUnit(MeasuredRow row, double value) =>
         row.InOwnUnit(value).ToString(row.InOwnUnit(row.Value) < 10 ? "G3" : "0.0", CultureInfo.InvariantCulture)
         + (row.Unit.Symbol == "1" ? "" : $" {row.Unit.Symbol}");

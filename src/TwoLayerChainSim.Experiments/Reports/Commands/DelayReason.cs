@@ -6,29 +6,42 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>A critical path is the chain of steps whose durations add up to the delay of an episode.</remarks>
 internal static class DelayReason
 {
-    /// <summary>Names the kind of step with the largest extra delay, and a change that would remove it.</summary>
+    /// <summary>
+    /// Names the kind of step on which the slower scheme loses the most time to the faster one. If a known change would
+    /// shorten those steps, adds a sentence with the resulting delay.
+    /// </summary>
     /// <param name="slow">The explanation of the slower scheme's median episode.</param>
     /// <param name="slowPath">The critical path of that episode.</param>
     /// <param name="fastPath">The critical path of the faster scheme's episode; null if it is unknown.</param>
     /// <returns>A phrase that completes "mainly because of", without the final full stop.</returns>
     public static string Describe(Explanation slow, CriticalPath slowPath, CriticalPath? fastPath)
     {
+        // Cause.What is a step's text template, such as "device {0} trained". Steps with one template form a kind.
         var steps = slowPath.Segments
             .GroupBy(segment => segment.Cause.What)
             .MaxBy(kind => SumSeconds(slowPath, kind.Key) - SumSeconds(fastPath, kind.Key))!
             .ToArray();
         var cause = steps[0].Cause;
+
+        // Common kinds have a noun for use in sentences. Other kinds are quoted by example.
         var name = CauseKind.Find(cause)?.Noun ?? $"steps such as '{slow.Names.Describe(cause)}'";
         var stepTime = new SimDuration(steps.Sum(step => step.Time.Nanoseconds));
         var total = slow.Episode.Delay.Total;
         var reason = $"{name} ({Format(stepTime)} of a {Format(total)} median episode)";
 
-        // A saving on another resource would help the faster scheme too. A saving without a resource removes a fault.
+        // A saving is the time gained when the episode is simulated again with one change: either a resource is made
+        // faster, or a fault is removed (then the saving names no resource). Take the largest saving that removes a
+        // fault or speeds up these steps' resource. Speeding up another resource would help the faster scheme too.
         var remedy = slow.Savings.FirstOrDefault(
             saving => saving.Resource.What is null || saving.Resource.What == cause.Resource.What);
-        return remedy is { Time: var saved, Condition: var condition } && saved > SimDuration.Zero
-            ? $"{reason}. {char.ToUpperInvariant(condition[0])}{condition[1..]}, it would take {Format(total - saved)}"
-            : reason;
+        if (remedy is null || remedy.Time <= SimDuration.Zero)
+        {
+            return reason;
+        }
+
+        // For example: "If no MEC node malfunctioned, it would take 1.20 s".
+        var condition = char.ToUpperInvariant(remedy.Condition[0]) + remedy.Condition[1..];
+        return $"{reason}. {condition}, it would take {Format(total - remedy.Time)}";
     }
 
     /// <summary>Returns the time that a path spends on one kind of step.</summary>

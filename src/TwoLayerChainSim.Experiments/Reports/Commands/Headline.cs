@@ -7,16 +7,20 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class Headline
 {
     /// <summary>
-    /// Minimum difference between two ranked shares, such as accuracies. Closer ones swap with the seed.
+    /// The smallest difference between two values in [0, 1], such as accuracies, that counts for the ranking. Values
+    /// that are closer often change order with the random seed.
     /// </summary>
     private const double MinShareDifference = 0.01;
 
-    /// <summary>Ranks the schemes at the end of each figure's x axis.</summary>
+    /// <summary>Ranks the schemes at the end of each figure's x axis, such as after the last episode.</summary>
     /// <remarks>
-    /// "and" joins a scheme to the best of its tier if they do not differ significantly; "then" starts a new tier. The
-    /// test pairs replications and uses simultaneous confidence intervals.
+    /// The schemes are grouped into tiers, as in "Fastest ...: A 1.0 s and B 1.1 s, then C 3.0 s". A scheme stays in
+    /// the current tier unless it differs significantly from the tier's best scheme.
     /// </remarks>
-    /// <param name="figures">Figures that are one of several panels, such as one per task, are skipped.</param>
+    /// <param name="figures">
+    /// The figures. One is skipped if it has no phrases for a ranking (<see cref="Figure.Words"/>), or if it is one of
+    /// several figures of the same comparison, such as one per task.
+    /// </param>
     public static IReadOnlyList<string> Rank(MetricTable table, IReadOnlyList<Figure> figures) =>
     [
         .. from figure in figures
@@ -26,11 +30,12 @@ internal static class Headline
 
     private static string DescribeRanking(MetricTable table, Figure figure)
     {
-        var at = figure.Positions[^1];
+        var lastX = figure.Positions[^1];
         var words = figure.Words!;
-        var place = figure.LastPlace;
-        var curves =
-            figure.Curves.Where(curve => curve.At(at) is not null).OrderBy(curve => curve.At(at)!.Value.Y).ToList();
+
+        // The end of the x axis in words, such as "after episode 30".
+        var position = figure.LastPlace;
+        var curves = figure.Curves.Where(curve => curve.At(lastX) is not null).OrderBy(GetMean).ToList();
         if (!words.IsLessBetter)
         {
             curves.Reverse();
@@ -38,7 +43,7 @@ internal static class Headline
 
         if (curves is [var only])
         {
-            return $"{figure.Y.Title} {place}: {Value(only)}.";
+            return $"{figure.Y.Title} {position}: {FormatMean(only)}.";
         }
 
         var tiers = new List<List<Curve>>();
@@ -55,15 +60,19 @@ internal static class Headline
         }
 
         var ranks = tiers.Select(tier => string.Join(" and ", tier.Select(FormatWithLabel)));
+        var all = string.Join(", ", curves.Select(FormatWithLabel));
+
+        // words.Best is a superlative such as "fastest".
         return tiers.Count == 1
-            ? $"No clear difference in {figure.Y.Column} {place}: {string.Join(", ", curves.Select(FormatWithLabel))}."
-            : $"{char.ToUpperInvariant(words.Best[0])}{words.Best[1..]} {place}: {string.Join(", then ", ranks)}.";
+            ? $"No clear difference in {figure.Y.Column} {position}: {all}."
+            : $"{char.ToUpperInvariant(words.Best[0])}{words.Best[1..]} {position}: {string.Join(", then ", ranks)}.";
 
-        string FormatWithLabel(Curve curve) => $"{curve.Style.Label} {Value(curve)}";
+        string FormatWithLabel(Curve curve) => $"{curve.Style.Label} {FormatMean(curve)}";
 
-        double GetMean(Curve curve) => curve.At(at)!.Value.Y;
+        double GetMean(Curve curve) => curve.At(lastX)!.Value.Y;
 
-        string Value(Curve curve) =>
+        // The unit "1" means dimensionless.
+        string FormatMean(Curve curve) =>
             EstimateText.Significant(GetMean(curve), 3) + (figure.Y.Unit == "1" ? "" : $" {figure.Y.Unit}");
 
         bool DifferSignificantly(Curve one, Curve other)
@@ -73,9 +82,11 @@ internal static class Headline
                 return false;
             }
 
-            var oneValues = SchemeComparisons.Values(table, figure.Rows, at, one.Scheme);
-            var otherValues = SchemeComparisons.Values(table, figure.Rows, at, other.Scheme);
-            var difference = PairedComparison.Compute(oneValues, otherValues, curves.Count - 1).Difference;
+            // Compare replication by replication. The difference is significant if its confidence interval, widened
+            // for the number of comparisons (Bonferroni), excludes 0.
+            var oneValues = SchemeComparisons.Values(table, figure.Rows, lastX, one.Scheme);
+            var otherValues = SchemeComparisons.Values(table, figure.Rows, lastX, other.Scheme);
+            var difference = PairedComparison.Compute(oneValues, otherValues, comparisons: curves.Count - 1).Difference;
             return difference is { Low: > 0 } or { High: < 0 };
         }
     }

@@ -9,11 +9,13 @@ using static TwoLayerChainSim.Experiments.Reports.Swept;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The report of the command <c>map</c>: the winner in each cell of a grid over two keys, its lead and the cause.
+/// The report of the command <c>map</c>: the winner in each cell of a grid over two keys, its lead over the runner-up,
+/// and the reason for the lead.
 /// </summary>
 /// <remarks>
-/// The rivals are the values of a third key, usually the schemes. A place is a value on an axis. A cell has a winner
-/// only if one rival is significantly better than every other.
+/// The rivals are the values of a third key (<see cref="MapStudy.Between"/>), usually the schemes. A place is a value
+/// on an axis, as text. A cell, which the output calls a point, has a winner only if one rival is significantly better
+/// than every other. Helpers such as <c>GetValue</c>, <c>GetUnit</c> and <c>Title</c> come from <see cref="Swept"/>.
 /// </remarks>
 internal sealed class MapReport
 {
@@ -21,6 +23,8 @@ internal sealed class MapReport
     private readonly MapAxis _x;
     private readonly MapAxis _y;
     private readonly string[] _rivals;
+
+    /// <summary>The metric that decides, its direction, and a phrase for the winner, such as "is fastest".</summary>
     private readonly (Metric Metric, bool IsMoreBetter, string Best) _goal;
 
     /// <summary>One entry for each cell that has a winner.</summary>
@@ -34,17 +38,17 @@ internal sealed class MapReport
         _rivals = [.. ListPlaces(study.Between.Key)];
         _goal = goal switch
         {
-            MapGoal.Accuracy => (Metrics.Accuracy, true, "is most accurate"),
-            MapGoal.Energy => (Metrics.Energy, false, "needs the least energy"),
-            MapGoal.Cost => (Metrics.Payment, false, "costs least"),
-            _ => (Metrics.Delay, false, "is fastest"),
+            MapGoal.Accuracy => (Metrics.Accuracy, IsMoreBetter: true, "is most accurate"),
+            MapGoal.Energy => (Metrics.Energy, IsMoreBetter: false, "needs the least energy"),
+            MapGoal.Cost => (Metrics.Payment, IsMoreBetter: false, "costs least"),
+            _ => (Metrics.Delay, IsMoreBetter: false, "is fastest"),
         };
+        var runsByCell = table.Rows.GroupBy(row => row.Run).GroupBy(run => (
+            Column: _x.Places.IndexOf(GetPlace(run.Key, study.X.Key)),
+            Row: _y.Places.IndexOf(GetPlace(run.Key, study.Y.Key))));
         _victories =
         [
-            .. table.Rows.GroupBy(row => row.Run)
-                .GroupBy(run => (
-                    Column: _x.Places.IndexOf(GetPlace(run.Key, study.X.Key)),
-                    Row: _y.Places.IndexOf(GetPlace(run.Key, study.Y.Key))))
+            .. runsByCell
                 .Select(cell => FindVictory(cell.Key, [.. cell])).OfType<Victory>()
                 .OrderBy(victory => Array.IndexOf(_rivals, victory.Best.Name)).ThenBy(victory => victory.Cell),
         ];
@@ -62,6 +66,10 @@ internal sealed class MapReport
 
     private int CellCount => _x.Places.Length * _y.Places.Length;
 
+    /// <summary>
+    /// A sentence on the cells without a winner. "All points together" means that the 95 % confidence holds for all
+    /// cells at once.
+    /// </summary>
     private string Certainty => _victories.Length == CellCount
         ? "Every winner is certain (95 %, all points together)."
         : FormattableString.Invariant($"At {CellCount - _victories.Length} of {CellCount} points no winner is certain ")
@@ -78,10 +86,13 @@ internal sealed class MapReport
         X = new(_study.X.Key, _study.X.Key, GetUnit(_study.X.Key)) { Names = _x.Places },
         CurveAxis = new(_study.Y.Key, _study.Y.Key, GetUnit(_study.Y.Key)) { Names = _y.Places },
         Y = new("lead", $"{Title(_goal.Metric)}: lead over the next best", _goal.Metric.Unit),
+
+        // A curve holds the cells that one rival wins in one row. Columns (X) and rows (Place) count from 1.
         Curves =
         [
             .. _victories.GroupBy(victory => (victory.Best.Name, victory.Cell.Row)).Select(row => new Curve(
-                row.Key.Name, [.. row.Select(victory => new CurvePoint(victory.Cell.Column + 1, victory.Lead, 0))])
+                row.Key.Name,
+                [.. row.Select(victory => new CurvePoint(victory.Cell.Column + 1, victory.Lead, Censored: 0))])
             {
                 Place = row.Key.Row + 1,
                 Style = GetStyle(row.Key.Name),
@@ -100,12 +111,19 @@ internal sealed class MapReport
         ? number.ToString("G12", CultureInfo.InvariantCulture)
         : GetValue(run, key);
 
-    private PlotStyle GetStyle(string rival) => _study.Between.Key == Scheme
-        ? new Legend(_study.Between.Variants).Style(rival)
-        : CurveChart.Curve(
-            CsvNumbers.TryParse(rival) is null ? rival : DescribeValue(_study.Between.Key, rival),
-            Array.IndexOf(_rivals, rival) % SchemeStyle.Colors.Count, CurveLine.Solid,
-            Array.Empty<(double, double)>()).Style;
+    /// <summary>Returns a scheme's or variant's usual style. Any other rival gets a colour by its index.</summary>
+    private PlotStyle GetStyle(string rival)
+    {
+        if (_study.Between.Key == Scheme)
+        {
+            return new Legend(_study.Between.Variants).Style(rival);
+        }
+
+        // A number is labelled with its key, as in "shards 4". The empty curve is built only for its style.
+        var label = CsvNumbers.TryParse(rival) is null ? rival : DescribeValue(_study.Between.Key, rival);
+        var color = Array.IndexOf(_rivals, rival) % SchemeStyle.Colors.Count;
+        return CurveChart.Curve(label, color, CurveLine.Solid, Array.Empty<(double, double)>()).Style;
+    }
 
     /// <summary>Returns the winner of a cell; null unless one rival is significantly better than every other.</summary>
     private Victory? FindVictory((int Column, int Row) cell, IGrouping<RunKey, MetricRow>[] runs)
@@ -119,16 +137,20 @@ internal sealed class MapReport
         ];
         if (ordered.Length < _rivals.Length)
         {
+            // A rival has no results in this cell.
             return null;
         }
 
-        // The winner is chosen after the runs, so the intervals are simultaneous over all pairs in all cells.
+        // The winner is chosen after the results are known, so any pair of rivals in any cell could be the one that is
+        // tested. The confidence intervals are therefore widened for all these pairs (Bonferroni).
         var comparisons = CellCount * _rivals.Length * (_rivals.Length - 1) / 2;
         PairedComparison[] leads =
             [
                 .. ordered.Skip(1)
                     .Select(other => PairedComparison.Compute(other.Losses, ordered[0].Losses, comparisons)),
             ];
+
+        // Each lead must be significant, and no replication may be missing on either side.
         return Array.TrueForAll(leads, lead => lead is { Unpaired: 0, Difference.Low: > 0 })
             ? new Victory(cell, Best: ordered[0], Next: ordered[1], leads[0].Difference)
             : null;
@@ -149,6 +171,8 @@ internal sealed class MapReport
         var range = minimum == maximum ? minimum : $"{minimum} to {maximum}";
         var region =
             Region.Describe([.. won.Select(victory => victory.Cell)], WithUnit(_x, _study.X), WithUnit(_y, _study.Y));
+
+        // For example: "Two-layer is fastest where devices is at least 10, by 0.5 to 2.0 s, because ...".
         return $"{GetStyle(won[0].Best.Name).Label} {_goal.Best} {region}, by {range}{unit}{DescribeReason(won)}.";
 
         static MapAxis WithUnit(MapAxis axis, Axis source)
@@ -160,7 +184,10 @@ internal sealed class MapReport
         }
     }
 
-    /// <summary>Names the stage in which the usual runner-up loses most time; empty unless the goal is delay.</summary>
+    /// <summary>
+    /// Returns a "because" clause that names the stage of an episode in which the most frequent runner-up loses the
+    /// most time to the winner. Returns an empty text unless the goal is delay.
+    /// </summary>
     private string DescribeReason(Victory[] won)
     {
         if (_goal.Metric != Metrics.Delay)
@@ -168,17 +195,21 @@ internal sealed class MapReport
             return "";
         }
 
-        var next = won.GroupBy(victory => victory.Next.Name).MaxBy(behind => behind.Count())!.ToArray();
-        var (stage, seconds) = MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)
+        // Keep the cells that have the most frequent runner-up.
+        var cells = won.GroupBy(victory => victory.Next.Name).MaxBy(sameRunnerUp => sameRunnerUp.Count())!.ToArray();
+        var stageMetrics = MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0);
+        var (stage, seconds) = stageMetrics
             .Select(metric => (
-                metric.Stage, Seconds: next.Average(victory => victory.Next.Mean(metric) - victory.Best.Mean(metric))))
+                metric.Stage, Seconds: cells.Average(victory => victory.Next.Mean(metric) - victory.Best.Mean(metric))))
             .MaxBy(stage => stage.Seconds);
-        var mostly = next.Length < won.Length ? "mostly " : "";
-        return $", because {GetStyle(next[0].Next.Name).Label}, {mostly}the next best, "
+        var mostly = cells.Length < won.Length ? "mostly " : "";
+        return $", because {GetStyle(cells[0].Next.Name).Label}, {mostly}the next best, "
             + $"is {EstimateText.Significant(seconds, 2)} s slower in the stage {stage}";
     }
 
-    /// <summary>A competitor in one cell, with its runs and its loss in each replication.</summary>
+    /// <summary>
+    /// A competitor in one cell, with its runs and its result of <see cref="GetLosses"/> by replication.
+    /// </summary>
     private sealed record Rival(
         string Name, IGrouping<RunKey, MetricRow>[] Runs, IReadOnlyDictionary<int, double> Losses)
     {

@@ -5,12 +5,16 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The answer of a comparison of incentives, as sentences.</summary>
 /// <remarks>
-/// A point (a scheme with an incentive) is dominated if another is at least as good in all drawn quantities and better
-/// in one. The others form the Pareto front.
+/// A point is a scheme with an incentive. A figure stores it as a <see cref="Curve"/> with one value per quantity. The
+/// objectives are the quantities to optimise, such as delay and accuracy. A point is dominated if another is at least
+/// as good in all objectives and better in one. The points that are not dominated form the Pareto front.
 /// </remarks>
 internal static class ParetoAnswer
 {
-    /// <summary>Lists each figure's Pareto front, and the effect of each incentive relative to the first one.</summary>
+    /// <summary>
+    /// Lists each figure's Pareto front. Then compares, within each scheme, every other incentive with the scheme's
+    /// first incentive.
+    /// </summary>
     public static IReadOnlyList<string> Describe(
         MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
             [
@@ -25,24 +29,31 @@ internal static class ParetoAnswer
             string.Join(", ", figure.GetObjectives().Select(quantity => figure.Quantities[quantity].Column));
         var front = figure.Curves.Where(point => figure.IsNotDominated(point, figure.GetObjectives()))
             .Select(point => point.Style.Label);
+
+        // "Together" means in all objectives at once; "by the means", that confidence intervals are ignored.
         return $"Not dominated in {quantities} together, by the means: {string.Join("; ", front)}.";
     }
 
+    /// <summary>
+    /// Returns sentences of the form "incentive against baseline in scheme: differences in each objective".
+    /// </summary>
     private static IEnumerable<string> DescribeChanges(MetricTable table, Figure figure, Legend legend)
     {
         foreach (var scheme in figure.Curves.GroupBy(point => point.Scheme))
         {
-            var first = scheme.First();
+            var baseline = scheme.First();
             foreach (var other in scheme.Skip(1))
             {
                 var changes =
                     from quantity in figure.GetObjectives()
                     let axis = figure.Quantities[quantity]
                     let comparison =
-                        PairedComparison.Compute(GetValues(table, other, axis), GetValues(table, first, axis))
+                        PairedComparison.Compute(GetValues(table, other, axis), GetValues(table, baseline, axis))
                     let unit = axis.Unit == "1" ? "" : $" {axis.Unit}"
                     select $"{axis.Column} {EstimateText.FormatDifference(comparison.Difference)}{unit}";
-                var against = first.Incentive == "none" ? "no incentive" : SchemeStyle.Get(first.Incentive).Label;
+
+                // SchemeStyle has the labels of incentives as well as of schemes.
+                var against = baseline.Incentive == "none" ? "no incentive" : SchemeStyle.Get(baseline.Incentive).Label;
                 yield return $"{SchemeStyle.Get(other.Incentive).Label} against {against} in "
                     + $"{legend.Label(scheme.Key)}: "
                     + $"{string.Join(", ", changes)}.";
@@ -50,7 +61,10 @@ internal static class ParetoAnswer
         }
     }
 
-    /// <summary>Returns the value of each replication: that of the whole run, or else of its last episode.</summary>
+    /// <summary>
+    /// Returns a point's value of one quantity in each replication: the value for the whole run (the row without an
+    /// episode number) if there is one, or else that of the last episode.
+    /// </summary>
     private static Dictionary<(ulong Seed, int Replication), double> GetValues(
         MetricTable table, Curve point, FigureAxis axis) =>
             table.Rows

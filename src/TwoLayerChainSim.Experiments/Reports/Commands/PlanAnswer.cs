@@ -9,7 +9,14 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The report of the command <c>plan</c> for one state of the search: a recommendation with its reasons.
 /// </summary>
-/// <remarks>A candidate is one configuration. It is open while its runs are inconclusive.</remarks>
+/// <remarks>
+/// The command searches for the cheapest candidate (configuration) that meets the user's targets. That candidate is the
+/// answer. Any other is refused (it misses a target), open (its runs are inconclusive), left out (excluded without a
+/// run), or more expensive than the answer. Each run gets a score per target, and a sequential test, called a bet,
+/// decides whether the mean score reaches the required mean. A sensitivity analysis then repeats one candidate with
+/// failed sites (an outage) and with changed assumptions. Formatting helpers such as <c>Names</c>, <c>Number</c> and
+/// <c>Achieved</c> come from <see cref="PlanWords"/>.
+/// </remarks>
 internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 {
     /// <summary>
@@ -17,8 +24,11 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     /// </summary>
     private const int MaxSentences = 3;
 
-    private readonly PlanCandidate? _answer = state.Candidates.FirstOrDefault(one => one.Verdict == PlanVerdict.Answer);
-    private readonly PlanCandidate[] _open = [.. state.Candidates.Where(one => one.Verdict == PlanVerdict.Open)];
+    private readonly PlanCandidate? _answer =
+        state.Candidates.FirstOrDefault(candidate => candidate.Verdict == PlanVerdict.Answer);
+
+    private readonly PlanCandidate[] _open =
+        [.. state.Candidates.Where(candidate => candidate.Verdict == PlanVerdict.Open)];
 
     public PlanTables Tables { get; } = new(study.Targets, state);
 
@@ -37,18 +47,22 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     /// <summary>A short progress text with the best candidate so far.</summary>
     public string SoFar => $"run {state.Runs}, best so far: {(state.Best is { } best ? Names(best) : "none")}";
 
-    /// <summary>The sentences that need no run: chain capacity, left-out candidates and assumptions.</summary>
+    /// <summary>
+    /// The sentences that are known before any run: the capacity of a chain, the left-out candidates, and the study's
+    /// remarks on what it assumes.
+    /// </summary>
     public ImmutableArray<string> Known =>
     [
         .. ChainCapacity,
-        .. state.Candidates.Where(one => one.Verdict == PlanVerdict.LeftOut).GroupBy(one => one.Reason)
+        .. state.Candidates.Where(candidate => candidate.Verdict == PlanVerdict.LeftOut)
+            .GroupBy(candidate => candidate.Reason)
             .Select(same => $"Left out without a run: {Names([.. same])} ({same.Key})."),
         .. study.Remarks,
     ];
 
     private ImmutableArray<StudyFinding> Findings =>
     [
-        new StudyFinding("decision", Importance.Verdict, Decision),
+        new StudyFinding("decision", Importance.Verdict, Recommendation),
         .. StudyFinding.From(
             "best-candidate", Importance.Detail, state.Best is { } best ? DescribeBestCandidate(best) : []),
         .. StudyFinding.From(
@@ -56,10 +70,13 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             _open.Length > 0 ? $"Inconclusive: {Names(_open)} may meet the targets." : ""),
         .. StudyFinding.From("refused-candidate", Importance.Detail, Refused),
         .. StudyFinding.From("lower-bound", Importance.Detail, LowerBound),
+
+        // After an interruption, open candidates are expected, so only those with a failed run get a sentence.
         .. StudyFinding.From(
             "open-candidate",
             Importance.Caveat,
-            _open.Where(one => one.HasFailed || !state.IsInterrupted).Take(MaxSentences).Select(DescribeOpenCandidate)),
+            _open.Where(candidate => candidate.HasFailed || !state.IsInterrupted)
+                .Take(MaxSentences).Select(DescribeOpenCandidate)),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
         .. StudyFinding.From(
             "assumption", Importance.Caveat, state.Assumptions.Take(MaxSentences).Select(DescribeEffect)),
@@ -73,7 +90,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         _ => ".",
     };
 
-    private string Decision => (_answer, state.Best) switch
+    /// <summary>The main sentence. Without an answer, it names the cheapest promising open candidate, if any.</summary>
+    private string Recommendation => (_answer, state.Best) switch
     {
         ({ } answer, _) => $"Use {FullName(answer)}: the cheapest option {(_open.Length > 0 ? "so far " : "")}"
             + "that meets every target (95 % confidence).",
@@ -83,68 +101,79 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     };
 
     /// <summary>
-    /// Sentences on the most expensive rejected candidate below the answer, or else on the closest one.
+    /// Sentences on one refused candidate: the most expensive one that is cheaper than the answer or, if there is no
+    /// answer, the one that came closest to the targets.
     /// </summary>
     private IEnumerable<string> Refused
     {
         get
         {
-            PlanCandidate[] refused =
-                [.. state.Candidates.TakeWhile(one => one != _answer).Where(one => one.Verdict == PlanVerdict.Refused)];
+            var cheaper = state.Candidates.TakeWhile(candidate => candidate != _answer);
+            PlanCandidate[] refused = [.. cheaper.Where(candidate => candidate.Verdict == PlanVerdict.Refused)];
+
+            // Prefer the candidate that the sensitivity analysis used. Otherwise the closest candidate is the one
+            // whose worst target has the highest ratio of mean score to required mean.
             var closest = refused.Contains(state.Varied)
                 ? state.Varied
-                : refused.MaxBy(one => one.Trial!.Bets.Min(bet => bet.Mean / bet.RequiredMean));
-            var next = _answer is not null ? refused.LastOrDefault() : closest;
-            if (next is null)
+                : refused.MaxBy(candidate => candidate.Trial!.Bets.Min(bet => bet.Mean / bet.RequiredMean));
+            var shown = _answer is not null ? refused.LastOrDefault() : closest;
+            if (shown is null)
             {
                 yield break;
             }
 
-            yield return $"Refused: {Names(next)} ({next.Reason}). {DescribeResults(next)}. {DescribeBottleneck(next)}"
-                .TrimEnd();
-            if (next.Reason == PlanCandidate.Impossible
-                && next.LongestStage is (not null, > 0) and var (stage, seconds))
+            var results = $"{DescribeResults(shown)}. {DescribeBottleneck(shown)}";
+            yield return $"Refused: {Names(shown)} ({shown.Reason}). {results}".TrimEnd();
+
+            // "Impossible" means that more chains would not help, because an episode is too slow even without queueing.
+            if (shown.Reason == PlanCandidate.Impossible && shown.LongestStage is ({ } stage, > 0 and var seconds))
             {
-                yield return $"Even an episode that waits for no chain takes {Number(next.AloneSeconds)} s; "
+                yield return $"Even an episode that waits for no chain takes {Number(shown.AloneSeconds)} s; "
                     + $"its longest stage is '{stage.ToLowerInvariant()}' ({Number(seconds)} s on average).";
             }
         }
     }
 
-    /// <summary>A sentence on the capacity of one chain of the best candidate, or else of the cheapest.</summary>
+    /// <summary>
+    /// A sentence that compares the maximum block rate of one chain with the rate that the targets ask for. It
+    /// describes the best candidate, or else the cheapest.
+    /// </summary>
     private IEnumerable<string> ChainCapacity
     {
         get
         {
-            if ((state.Best
-                ?? state.Candidates[0])
-                    is { Bound: { Bound.BlocksPerSecond: > 0 and < double.PositiveInfinity } chain } one)
+            // A candidate's Bound describes its slowest chains; it is null if tasks share no chains.
+            var candidate = state.Best ?? state.Candidates[0];
+            if (candidate.Bound is (_, var members, { BlocksPerSecond: > 0 and < double.PositiveInfinity } capacity))
             {
-                var tasks = study.ScenarioOf(one).Settings.World.Tasks;
-                var tasksPerBlock = chain.Bound.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each";
+                var tasks = study.ScenarioOf(candidate).Settings.World.Tasks;
+                var tasksPerBlock = capacity.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each";
                 var demand = tasks == 1 ? "the task asks" : $"{tasks} tasks ask";
-                yield return $"A chain of {chain.Members} MEC nodes carries at most "
-                    + $"{Number(chain.Bound.BlocksPerSecond)} blocks/s{(tasks == 1 ? "" : tasksPerBlock)}"
-                    + $", bound by {chain.Bound.Binding}; {demand} for {Number(one.Asked)}.";
+
+                // Binding names the bottleneck. Asked is the number of episodes per second that the targets imply.
+                yield return $"A chain of {members} MEC nodes carries at most "
+                    + $"{Number(capacity.BlocksPerSecond)} blocks/s{(tasks == 1 ? "" : tasksPerBlock)}"
+                    + $", bound by {capacity.Binding}; {demand} for {Number(candidate.Asked)}.";
             }
         }
     }
 
     /// <summary>
-    /// A sentence on the minimum number of chains at full utilisation, from the lowest chain time per episode.
+    /// A sentence on the minimum number of chains. By Little's law, it is the required episodes per second times the
+    /// seconds for which an episode occupies a chain. The lowest such time of all candidates is used.
     /// </summary>
     private IEnumerable<string> LowerBound
     {
         get
         {
             // The answer meets the targets, so the required throughput is at most the answer's.
-            var needed = _answer is null ? 0 : Math.Min(_answer.Asked, _answer.EpisodesPerSecond);
-            var least = state.Candidates.Where(one => one.Samples.Count > 0).Select(one => one.ChainSeconds)
-                .DefaultIfEmpty().Min();
-            if (needed * least > 1)
+            var rate = _answer is null ? 0 : Math.Min(_answer.Asked, _answer.EpisodesPerSecond);
+            var seconds = state.Candidates.Where(candidate => candidate.Samples.Count > 0)
+                .Select(candidate => candidate.ChainSeconds).DefaultIfEmpty().Min();
+            if (rate * seconds > 1)
             {
-                yield return $"Lower bound: {Number(needed)} episodes/s, each occupying a chain for {Number(least)} s, "
-                    + $"need at least {Number(Math.Ceiling(needed * least))} chains.";
+                yield return $"Lower bound: {Number(rate)} episodes/s, each occupying a chain for {Number(seconds)} s, "
+                    + $"need at least {Number(Math.Ceiling(rate * seconds))} chains.";
             }
         }
     }
@@ -153,30 +182,38 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     /// <param name="table">The metrics of all runs, including those of the sensitivity analysis.</param>
     public ReportContent BuildContent(MetricTable table)
     {
-        var pieces = new OptionalSections();
-        var asked = new MetricTable(
+        var sections = new OptionalSections();
+
+        // The figures show only the runs of the search, not those of the sensitivity analysis.
+        var searchRuns = new MetricTable(
             [.. table.SweptKeys.Where(key => key != PlanVariation.Column)],
             table.Rows.Where(row => row.Run.GetSweptValue(PlanVariation.Column).Length == 0));
+        var figures = sections.TryBuild(
+            "the figures",
+            () => PlanFigures.Build(searchRuns, study.Axes, study.Targets, state.Candidates),
+            fallback: []);
+
+        // The map shows the best candidate, with the outage if one was simulated.
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
-        return new(
-            pieces.TryBuild(
-                "the figures", () => PlanFigures.Build(asked, study.Axes, study.Targets, state.Candidates), []),
-            Findings)
+        return new(figures, Findings)
         {
             Tables = Tables.All,
-            Map = pieces.TryBuild(
-                "the map", () => WorldMap.Create(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!), null),
-            LeftOut = pieces.LeftOut,
+            Map = sections.TryBuild(
+                "the map",
+                () => WorldMap.Create(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!),
+                fallback: null),
+            LeftOut = sections.LeftOut,
         };
     }
 
-    private static string DescribeBottleneck(PlanCandidate one) =>
-        one.Busiest is { } busy ? $"Bottleneck: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";
+    private static string DescribeBottleneck(PlanCandidate candidate) =>
+        candidate.Busiest is { } busy ? $"Bottleneck: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";
 
     private IEnumerable<string> DescribeBestCandidate(PlanCandidate best)
     {
         if (state.Outage is { } outage)
         {
+            // The results, then the delay during the outage. The first target is the user's deadline.
             yield return $"{DescribeResults(best)}; with {outage.Variation.Words}, {Number(outage.Seconds)} s "
                 + $"({outage.Runs} runs)"
                 + (outage.Seconds > study.Targets[0].LimitSeconds
@@ -192,7 +229,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
                 + (study.Scenario.Settings.Plan.Outages > 0 ? "; outages were not tried." : ".");
         }
 
-        if (best.Samples.Count(run => run.HasLedgerProblem) is > 0 and var troubled)
+        var troubled = best.Samples.Count(run => run.HasLedgerProblem);
+        if (troubled > 0)
         {
             yield return $"Caution: a ledger stalled or diverged in {troubled} of its {best.Samples.Count} runs "
                 + $"(verdicts.csv); "
@@ -210,12 +248,16 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
     }
 
-    private string DescribeResults(PlanCandidate one)
+    private string DescribeResults(PlanCandidate candidate)
     {
-        var text = string.Join("; ", study.Targets.Select(target => Achieved(target, one)));
+        var text = string.Join("; ", study.Targets.Select(target => Achieved(target, candidate)));
         return char.ToUpperInvariant(text[0]) + text[1..];
     }
 
+    /// <summary>
+    /// Says which candidate would be chosen if one assumption changed, and how long an episode of the candidate under
+    /// analysis (<c>state.Varied</c>) would then take.
+    /// </summary>
     private string DescribeEffect(AssumptionEffect effect)
     {
         var change = $"With {effect.Variation.Words}: ";
@@ -229,26 +271,27 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         return $"{change}{choice} ({Names(state.Varied!)} would take about {Number(effect.Seconds)} s).";
     }
 
-    private string DescribeOpenCandidate(PlanCandidate one)
+    private string DescribeOpenCandidate(PlanCandidate candidate)
     {
-        if (one.HasFailed || one.Trial is not { Runs: > 0 } trial)
+        if (candidate.HasFailed || candidate.Trial is not { Runs: > 0 } trial)
         {
-            var reason = one switch
+            var reason = candidate switch
             {
                 { HasFailed: true } => "cannot be judged, because a run failed",
                 { Samples.Count: 0 } => "had no run; raise plan.runs",
                 _ => "had too few runs for a verdict; raise plan.runs",
             };
-            return $"Open: {Names(one)} {reason}.";
+            return $"Open: {Names(candidate)} {reason}.";
         }
 
+        // Report the target that is furthest from being met, and a neutral estimate of the runs that a verdict needs.
         var (bet, target) = trial.Bets.Zip(study.Targets).MinBy(pair => pair.First.Mean / pair.First.RequiredMean);
         var more = trial.RunsToGo(isHopeful: false);
         var advice = double.IsFinite(more)
             ? Invariant($"about {Math.Max(2, more):N0} more runs would settle it (plan.runs)")
             : "too close to call; relax the target a little, or take a more expensive option";
         return Invariant(
-            $"Open: {Names(one)} scored {bet.Mean:0.000} for '{target.Text}', where {target.Least} is needed: ")
+            $"Open: {Names(candidate)} scored {bet.Mean:0.000} for '{target.Text}', where {target.Least} is needed: ")
             + $"{advice}.";
     }
 }

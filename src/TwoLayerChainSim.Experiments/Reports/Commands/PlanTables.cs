@@ -7,76 +7,94 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The tables of the command <c>plan</c>: plan.csv, assumptions.csv and the displayed table of candidates.
 /// </summary>
-/// <remarks>A score rates one run against one target; see <see cref="PlanTarget"/>.</remarks>
+/// <remarks>
+/// A candidate is one configuration, and its samples are its finished runs. Each run gets a score of at most 1 for each
+/// of the user's targets; a target is met if the mean score reaches <see cref="PlanTarget.Least"/>. A station is a
+/// shared resource, such as a chain. <c>Measured</c>, <c>Names</c> and <c>Percent</c> come from
+/// <see cref="PlanWords"/>. In a CSV table, a column has a name, a type, a description and a function for its cells.
+/// </remarks>
 internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState state)
 {
     private const string Title = "Candidates, the cheapest first";
 
+    /// <summary>The scenario keys in which the candidates differ.</summary>
     private readonly ImmutableArray<string> _keys = [.. state.Candidates[0].Key.Swept.Select(swept => swept.Key)];
 
-    public OutcomeTables All => new(state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], [Digest]);
+    /// <summary>The tables for CSV and JSON, and the table for display.</summary>
+    public OutcomeTables All => new(
+        Exact: state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], Digest: [Digest]);
 
-    /// <summary>The table of candidates for the terminal and the page.</summary>
+    /// <summary>The short table of candidates, with rounded values, for the terminal and the report page.</summary>
     public ResultTable Digest => ResultTable.Of(
         "plan", Title,
         [
-            .. _keys.Select((key, i) => new Column<PlanCandidate>(key, one => one.Values[i])),
-            .. state.Candidates.Any(one => one.Price != state.Candidates[0].Price)
-                ? (Column<PlanCandidate>[])[new("price", one => one.Price)] : [],
-            new("verdict", one => one.Verdict switch
+            .. _keys.Select((key, i) => new Column<PlanCandidate>(key, candidate => candidate.Values[i])),
+
+            // The price is shown only if the candidates' prices differ.
+            .. state.Candidates.Any(candidate => candidate.Price != state.Candidates[0].Price)
+                ? (Column<PlanCandidate>[])[new("price", candidate => candidate.Price)] : [],
+            new("verdict", candidate => candidate.Verdict switch
             {
                 PlanVerdict.Dearer => "more expensive",
                 PlanVerdict.LeftOut => "left out",
-                _ => one.Reason.Length > 0 ? one.Reason : FormatVerdict(one),
+                _ => candidate.Reason.Length > 0 ? candidate.Reason : FormatVerdict(candidate),
             }),
+
+            // Two columns per target: the measured value, and the 95 % interval of the mean score. For a target on a
+            // delay percentile, the score is the share of episodes that finish in time.
             .. targets.SelectMany(target => (Column<PlanCandidate>[])
             [
-                new(target.Name, one => one.Samples.Count == 0 ? "" : Measured(target, one)),
-                new(target.IsQuantile ? "in time" : "score", one => Interval(target, one) is var (low, high)
+                new(target.Name, candidate => candidate.Samples.Count == 0 ? "" : Measured(target, candidate)),
+                new(target.IsQuantile ? "in time" : "score", candidate => Interval(target, candidate) is var (low, high)
                     ? FormattableString.Invariant($"{Math.Floor(100 * low)}-{Math.Ceiling(100 * high)} %")
                     : ""),
             ]),
-            new("busiest", one => one.Busiest is { } busy
+
+            // KeyChoice.Word spells an enum member in lower case with hyphens.
+            new("busiest", candidate => candidate.Busiest is { } busy
                 ? $"{KeyChoice.Word($"{busy.Kind}")} {Percent(busy.Share)}"
                 : ""),
-            new("runs", one => one.Samples.Count),
+            new("runs", candidate => candidate.Samples.Count),
         ],
         state.Candidates);
 
     private ResultTable CsvTable => ResultTable.Of(
         "plan", Title,
         [
-            .. _keys.Select(
-                (key, i) => new Column<PlanCandidate>(key, "string", "A key that varies.", one => one.Values[i])),
-            new("price", "number", "What it costs by plan.prices.", one => one.Price),
+            .. _keys.Select((key, i) =>
+                new Column<PlanCandidate>(key, "string", "A key that varies.", candidate => candidate.Values[i])),
+            new("price", "number", "What it costs by plan.prices.", candidate => candidate.Price),
             new("verdict", "string", "What became of the candidate; dearer means more expensive than the answer.",
-                one => FormatVerdict(one)),
-            new("reason", "string", "Why it is not the answer.", one => one.Reason),
-            new("runs", "integer", "Its number of runs.", one => one.Samples.Count),
+                candidate => FormatVerdict(candidate)),
+            new("reason", "string", "Why it is not the answer.", candidate => candidate.Reason),
+            new("runs", "integer", "Its number of runs.", candidate => candidate.Samples.Count),
             .. targets.SelectMany(CreateTargetColumns),
-            new("busiest", "string", "The busiest kind of station.", one =>
-                one.Busiest?.Kind.ToString().ToLowerInvariant()),
-            new("busy", "number", "Utilisation of the busiest station of that kind.", one => one.Busiest?.Share),
+            new("busiest", "string", "The busiest kind of station.", candidate =>
+                candidate.Busiest?.Kind.ToString().ToLowerInvariant()),
+            new("busy", "number", "Utilisation of the busiest station of that kind.",
+                candidate => candidate.Busiest?.Share),
             .. targets.SelectMany(target => (Column<PlanCandidate>[])
             [
-                new(ColumnName(target)
-                    + "_score_low", "number", "Lower end of the score's 95 % interval, from all runs.",
-                    one => Interval(target, one)?.Low),
-                new(ColumnName(target) + "_score_high", "number", "Upper end of that interval.", one =>
-                    Interval(target, one)?.High),
+                new(ColumnName(target) + "_score_low", "number",
+                    "Lower end of the score's 95 % interval, from all runs.",
+                    candidate => Interval(target, candidate)?.Low),
+                new(ColumnName(target) + "_score_high", "number", "Upper end of that interval.", candidate =>
+                    Interval(target, candidate)?.High),
             ]),
         ],
         state.Candidates) with
     { KeyColumns = _keys.Length };
 
+    /// <summary>The sensitivity analysis: one row for each assumption that was changed.</summary>
     private ResultTable Assumptions => ResultTable.Of(
         "assumptions", "Assumptions, the most important first",
         [
-            new(PlanVariation.Column, "string", "The assumption that was changed.", one => one.Variation.Name),
-            new("change", "string", "How it was changed.", one => one.Variation.Words),
-            new("delay_p95_s", "number", "Estimated delay of the best candidate after the change.", one => one.Seconds),
+            new(PlanVariation.Column, "string", "The assumption that was changed.", effect => effect.Variation.Name),
+            new("change", "string", "How it was changed.", effect => effect.Variation.Words),
+            new("delay_p95_s", "number", "Estimated delay of the best candidate after the change.",
+                effect => effect.Seconds),
             new("answer", "string", "The cheapest candidate that then keeps the deadline.",
-                one => one.Choice is null ? "none" : Names(one.Choice)),
+                effect => effect.Choice is null ? "none" : Names(effect.Choice)),
         ],
         state.Assumptions);
 
@@ -84,31 +102,37 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     public ResultTable Work(ImmutableArray<(PlanCandidate Candidate, int Runs, double Seconds)> work) => ResultTable.Of(
         "runs",
         FormattableString.Invariant(
-            $"About {work.Sum(one => one.Runs)} runs, {work.Sum(one => one.Seconds):0} s on one core"),
+            $"About {work.Sum(row => row.Runs)} runs, {work.Sum(row => row.Seconds):0} s on one core"),
         [
             .. _keys.Select((key, i) => new Column<(PlanCandidate Candidate, int Runs, double Seconds)>(
-                key, one => one.Candidate.Values[i])),
-            new("runs", one => one.Runs),
-            new("core_seconds", one => one.Seconds),
+                key, row => row.Candidate.Values[i])),
+            new("runs", row => row.Runs),
+            new("core_seconds", row => row.Seconds),
         ],
         work);
 
-    private static IEnumerable<Column<PlanCandidate>> CreateTargetColumns(PlanTarget target, int place)
+    /// <summary>Creates a target's two CSV columns: the measured value and the mean score.</summary>
+    private static IEnumerable<Column<PlanCandidate>> CreateTargetColumns(PlanTarget target, int targetIndex)
     {
         var unit = target.Unit.Length == 0 ? "" : "_" + target.Unit.Replace("/", "per_", StringComparison.Ordinal);
         yield return new(
             ColumnName(target) + unit, "number", $"Measured over all runs: {target.Name} {target.Unit}".TrimEnd() + ".",
-            one => one.Samples.Count == 0 ? ResultCell.Missing : target.Measure(one.Samples));
+            candidate => candidate.Samples.Count == 0 ? ResultCell.Missing : target.Measure(candidate.Samples));
+
+        // A candidate's trial has one sequential test (a bet) per target. A negative mean score is written as 0.
         yield return new(
             ColumnName(target) + "_score", "number",
             FormattableString.Invariant($"Mean score for '{target.Text}'; {target.Least} is needed."),
-            one => one.Trial is { Runs: > 0 } trial ? Math.Max(0, trial.Bets[place].Mean) : ResultCell.Missing);
+            candidate => candidate.Trial is { Runs: > 0 } trial
+                ? Math.Max(0, trial.Bets[targetIndex].Mean)
+                : ResultCell.Missing);
     }
 
-    private static (double Low, double High)? Interval(PlanTarget target, PlanCandidate one) =>
-        one.Samples.Count == 0 ? null : SequentialMeanTest.Interval([.. one.Samples.Select(target.Score)]);
+    /// <summary>Returns the 95 % confidence interval of a candidate's mean score; null if it has no runs.</summary>
+    private static (double Low, double High)? Interval(PlanTarget target, PlanCandidate candidate) =>
+        candidate.Samples.Count == 0 ? null : SequentialMeanTest.Interval([.. candidate.Samples.Select(target.Score)]);
 
     private static string ColumnName(PlanTarget target) => target.Name.Replace(' ', '_').Replace('.', '_');
 
-    private static string FormatVerdict(PlanCandidate one) => KeyChoice.Word(one.Verdict.ToString());
+    private static string FormatVerdict(PlanCandidate candidate) => KeyChoice.Word(candidate.Verdict.ToString());
 }

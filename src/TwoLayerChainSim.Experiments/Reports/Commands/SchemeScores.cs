@@ -5,17 +5,24 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>A scheme's accuracy, episode delay and time to a target accuracy, all from the same runs.</summary>
-/// <param name="Panel">The task and the swept values; empty if nothing varies.</param>
+/// <param name="Panel">
+/// The learning task and the swept values under which the schemes are compared, as text; empty if nothing varies.
+/// </param>
 /// <param name="Accuracy">The accuracy after the last episode.</param>
 /// <param name="Delay">The median delay of all episodes, in seconds.</param>
 /// <param name="Target">The target accuracy.</param>
-/// <param name="Times">The simulated times at which the runs reached the target.</param>
+/// <param name="Times">
+/// The simulated times at which runs reached the target, and the durations of the runs that never did (censored runs).
+/// </param>
 internal sealed record SchemeScore(
     string Scheme, string Panel, Estimate Accuracy, double? Delay, double Target, TargetTimes Times)
 {
     public required string Label { get; init; }
 
-    /// <summary>The median time to the target in seconds, or "&gt; longest run" if most runs never reach it.</summary>
+    /// <summary>
+    /// The median time to the target in seconds, as text. If most runs never reach the target, the text is "&gt;" and
+    /// the duration of the longest such run.
+    /// </summary>
     public string Time => Times.Median is { } median
         ? EstimateText.Significant(median, 3)
         : $"> {EstimateText.Significant(Times.CensoredDurations.Max(), 3)}";
@@ -38,25 +45,27 @@ internal static class SchemeScores
         var delays = GroupBySeries(table.GetRows(Metrics.Delay).Where(row => row.Measurement.Episode is not null));
         var scores = new List<SchemeScore>();
 
-        // A scenario may set several target accuracies, numbered from 1.
-        for (var targetNumber =
-            1; AccuracyTarget.Create(targetNumber) is var target && table.GetRows(target.Time).Any(); targetNumber++)
+        // A scenario may set several target accuracies, numbered from 1. Each has its own metrics: the accuracy to
+        // reach (Value), the time until it is reached (Time), and a flag for runs that never reach it.
+        for (var targetNumber = 1; table.GetRows(AccuracyTarget.Create(targetNumber).Time).Any(); targetNumber++)
         {
-            scores.AddRange(
-                from series in GroupBySeries(target.Metrics.SelectMany(table.GetRows))
-                let last = accuracies[series.Key].Max(row => row.Measurement.Episode)
-                select new SchemeScore(
-                    series.Key.Scheme,
-                    series.Key.Panel,
-                    Estimate.OfMean(
-                        [.. GetValues(accuracies[series.Key].Where(row => row.Measurement.Episode == last))])
-                        .ClipToRange(Metrics.Accuracy),
-                    new TargetTimes([.. GetValues(delays[series.Key]).Order()], []).Median,
-                    GetValues(series.Where(row => row.Measurement.Metric == target.Value)).First(),
-                    TargetTimes.FromRows(target, series))
+            var target = AccuracyTarget.Create(targetNumber);
+            foreach (var series in GroupBySeries(target.Metrics.SelectMany(table.GetRows)))
+            {
+                var lastEpisode = accuracies[series.Key].Max(row => row.Measurement.Episode);
+                var finalRows = accuracies[series.Key].Where(row => row.Measurement.Episode == lastEpisode);
+                var accuracy = Estimate.OfMean([.. GetValues(finalRows)]).ClipToRange(Metrics.Accuracy);
+
+                // TargetTimes serves here only to compute the median of the sorted delays.
+                var medianDelay = new TargetTimes([.. GetValues(delays[series.Key]).Order()], []).Median;
+                var targetAccuracy = GetValues(series.Where(row => row.Measurement.Metric == target.Value)).First();
+                var times = TargetTimes.FromRows(target, series);
+                var (scheme, panel) = series.Key;
+                scores.Add(new SchemeScore(scheme, panel, accuracy, medianDelay, targetAccuracy, times)
                 {
-                    Label = legend.Label(series.Key.Scheme),
+                    Label = legend.Label(scheme),
                 });
+            }
         }
 
         return
@@ -67,7 +76,10 @@ internal static class SchemeScores
         ];
     }
 
-    /// <summary>Builds tables with one row per scheme and target.</summary>
+    /// <summary>
+    /// Builds two tables with one row per scheme and target: one with exact values for CSV and JSON, and one with
+    /// rounded values for display.
+    /// </summary>
     public static OutcomeTables BuildTables(ImmutableArray<SchemeScore> scores)
     {
         const string Name = "scores", Title = "Final accuracy, median episode, and median time to the target accuracy";
@@ -100,6 +112,8 @@ internal static class SchemeScores
         Column<SchemeScore>[] columns =
         [
             new("Scheme", score => score.Label),
+
+            // The header "of" continues the first column: the scheme "of" a task.
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
             new("Accuracy", score => EstimateText.FormatForTable(score.Accuracy)),
             new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, 3) : null),
@@ -120,26 +134,27 @@ internal static class SchemeScores
             string[] schemes =
                 [.. scores.Where(score => score.Panel == panel.Key).Select(score => score.Scheme).Distinct()
                     .OrderBy(legend.Rank)];
-            var rows = new FigureRows(AccuracyTarget.Create(1).Time, null, panel.Key);
+            // FigureRows serves here only to add the panel to the file name and the title.
+            var rows = new FigureRows(AccuracyTarget.Create(1).Time, XKey: null, panel.Key);
             yield return CurveChart.WithBars(new Figure
             {
                 Id = rows.FileName("time-to-accuracy", panels.Length),
                 Title = rows.Title("Time to an accuracy", panels.Length),
                 Description =
                     "Simulated time until the global model first reaches an accuracy, median over the runs, one bar "
-                        + "per scheme "
-                        + "and accuracy. Whiskers are the shortest and the longest run. A scheme without a bar does "
-                        + "not get there in most "
-                        + "runs.",
+                        + "per scheme and accuracy. Whiskers are the shortest and the longest run. A scheme without a "
+                        + "bar does not get there in most runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
-                X = new FigureAxis("scheme", "Scheme", "1") { Names = [.. schemes.Select(legend.Label)] },
+                X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. schemes.Select(legend.Label)] },
                 Y = FigureAxis.Of(AccuracyTarget.Create(1).Time, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
+
+                // One series of bars per target accuracy. The schemes stand at x = 1, 2 and so on.
                 Curves =
                 [
                     .. panel.GroupBy(score => score.Target).Select((target, i) => CurveChart.Curve(
                         string.Create(CultureInfo.InvariantCulture, $"Accuracy {target.Key}"),
-                        i % SchemeStyle.Colors.Count,
+                        color: i % SchemeStyle.Colors.Count,
                         CurveLine.Solid,
                         target.Select(
                             score => (X: Array.IndexOf(schemes, score.Scheme) + 1.0, GetMedianAndRange(score.Times)))
@@ -149,7 +164,10 @@ internal static class SchemeScores
         }
     }
 
-    /// <summary>Describes the times to the first target in one text; nothing if there are several panels.</summary>
+    /// <summary>
+    /// Ranks the schemes by their time to the lowest target accuracy. Returns one text, or none if there are no scores
+    /// or several panels.
+    /// </summary>
     public static IEnumerable<string> Describe(ImmutableArray<SchemeScore> scores)
     {
         if (scores.IsEmpty || scores.Select(score => score.Panel).Distinct().Count() > 1)
@@ -176,13 +194,14 @@ internal static class SchemeScores
     /// Returns the median time, with the shortest and the longest run in place of an interval.
     /// </summary>
     private static Estimate GetMedianAndRange(TargetTimes times) => new(
-        times.Runs, times.Median, null,
-        times.Runs > 1 ? times.Reached[0] : null,
-        times.Runs > 1 ? times.Reached.Concat(times.CensoredDurations).Max() : null);
+        times.Runs, Mean: times.Median, StandardDeviation: null,
+        Low: times.Runs > 1 ? times.Reached[0] : null,
+        High: times.Runs > 1 ? times.Reached.Concat(times.CensoredDurations).Max() : null);
 
+    /// <summary>Groups rows into series. A series is one scheme in one panel.</summary>
     private static ILookup<(string Scheme, string Panel), MetricRow> GroupBySeries(IEnumerable<MetricRow> rows) =>
         rows.ToLookup(
-            row => (row.Run.Scheme, FigureRows.GetPanel(null, row.Run.Swept, row.Measurement.Task)));
+            row => (row.Run.Scheme, FigureRows.GetPanel(xKey: null, row.Run.Swept, row.Measurement.Task)));
 
     private static IEnumerable<double> GetValues(IEnumerable<MetricRow> rows) =>
         rows.Select(row => row.Measurement.Value).OfType<double>();

@@ -5,21 +5,25 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The detailed answer of the command <c>stress</c>, as sentences.</summary>
 /// <remarks>
 /// The GMUC is the chain of all MEC nodes, and a shard is a committee drawn from them. With b Byzantine nodes, a shard
-/// can fail although the whole GMUC tolerates b.
+/// can fail although the whole GMUC tolerates b. A trial simulates one committee. It fails if the committee makes no
+/// progress, is captured (the Byzantine members get their value decided), or diverges (correct members disagree).
 /// </remarks>
 internal static class StressAnswer
 {
-    /// <summary>Describes how often a shard fails at the largest tolerated b, and the accuracy under attack.</summary>
+    /// <summary>
+    /// Describes how often a shard fails at the largest b that the whole GMUC tolerates, and the accuracy under attack.
+    /// </summary>
     public static IReadOnlyList<string> Describe(StressResults results) =>
         [.. DescribeFailures(results), .. DescribeAccuracy(results)];
 
     private static IEnumerable<string> DescribeFailures(StressResults results)
     {
+        // Points without a size combine several committees and are skipped. The order is that of the figures.
         foreach (var misbehaviour in results.Failures.Where(point => point.Size is not null)
             .GroupBy(point => point.Misbehaviour).OrderBy(points => StressFigures.GetRank(points.Key)))
         {
-            var whole = misbehaviour.Where(point => point.Committee == "gmuc").ToArray();
-            var gmucAtLimit = whole.Where(point => point.ByzantineMecNodes <= point.Tolerated)
+            var gmucPoints = misbehaviour.Where(point => point.Committee == "gmuc").ToArray();
+            var gmucAtLimit = gmucPoints.Where(point => point.ByzantineMecNodes <= point.Tolerated)
                 .MaxBy(point => point.ByzantineMecNodes);
             var shard = misbehaviour.FirstOrDefault(
                 point => point.Committee == "shard" && point.ByzantineMecNodes == gmucAtLimit?.ByzantineMecNodes);
@@ -28,6 +32,8 @@ internal static class StressAnswer
                 continue;
             }
 
+            // "A shard of 4 fails with probability ... at b = 3 of 10 MEC nodes that stay silent (no progress 0.300),
+            // although the GMUC tolerates 3: ...".
             yield return $"A shard of {shard.Size} fails with probability {FormatProbability(shard)} "
                 + $"at b = {shard.ByzantineMecNodes} of {gmucAtLimit.Size} MEC nodes "
                 + $"that {StressFigures.GetVerbPhrase(misbehaviour.Key)}{ListFailureKinds(shard)}, "
@@ -39,13 +45,17 @@ internal static class StressAnswer
         ? $"although the GMUC tolerates {point.Tolerated!.Value}: it failed in none of {point.Trials} trials"
         : $"and the whole GMUC in {point.Failures} of {point.Trials} trials";
 
+    /// <summary>
+    /// Formats the simulated failure probability with its interval, and the hypergeometric probability (the closed
+    /// form) for comparison. For some misbehaviours the latter is only an upper bound.
+    /// </summary>
     private static string FormatProbability(FailurePoint point)
     {
         var (_, mean, _, low, high) = point.Probability;
-        var formula = StressFigures.IsBound(point.Misbehaviour) ? "at most" : "closed form";
+        var closedFormLabel = StressFigures.IsBound(point.Misbehaviour) ? "at most" : "closed form";
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{mean:0.000} (95 % CI {low:0.000} to {high:0.000}, {formula} {point.ClosedForm:0.000})");
+            $"{mean:0.000} (95 % CI {low:0.000} to {high:0.000}, {closedFormLabel} {point.ClosedForm:0.000})");
     }
 
     /// <summary>Lists the share of trials with each kind of failure, in brackets; empty if none failed.</summary>
@@ -61,6 +71,7 @@ internal static class StressAnswer
 
     private static IEnumerable<string> DescribeAccuracy(StressResults results)
     {
+        // Each scheme's accuracy without malicious devices, and at their highest percentage.
         foreach (var figure in StressFigures.BuildAccuracyCurves(results))
         {
             foreach (var x in figure.Positions.Where(x => x == 0 || x == figure.Positions[^1]))
@@ -72,6 +83,7 @@ internal static class StressAnswer
             }
         }
 
+        // Attacks on a chosen group of nodes: for each group, "accuracy (number of misbehaving nodes)" at each point.
         foreach (var figure in StressFigures.BuildTargetedCurves(results))
         {
             var curves = figure.Curves.Select(curve => $"{curve.Style.Label} "
@@ -80,13 +92,16 @@ internal static class StressAnswer
             yield return $"{figure.Title}, by their number: {string.Join("; ", curves)}.";
         }
 
+        // The best and the worst cell of the heat map, as "accuracy (malicious devices, malfunctioning MEC nodes)".
         foreach (var map in StressFigures.BuildAccuracyMap(results))
         {
-            var cells = map.Curves.SelectMany(row => row.Points, (row, cell) => (cell.X, row.Place, cell.Y)).ToArray();
-            var best = cells.MaxBy(cell => cell.Y);
-            var worst = cells.MinBy(cell => cell.Y);
-            var from = FormattableString.Invariant($"{best.Y:0.00} ({best.Place} %, {best.X} nodes)");
-            var to = FormattableString.Invariant($"{worst.Y:0.00} ({worst.Place} %, {worst.X} nodes)");
+            var cells = map.Curves
+                .SelectMany(row => row.Points, (row, cell) => (Nodes: cell.X, Percent: row.Place, Accuracy: cell.Y))
+                .ToArray();
+            var best = cells.MaxBy(cell => cell.Accuracy);
+            var worst = cells.MinBy(cell => cell.Accuracy);
+            var from = FormattableString.Invariant($"{best.Accuracy:0.00} ({best.Percent} %, {best.Nodes} nodes)");
+            var to = FormattableString.Invariant($"{worst.Accuracy:0.00} ({worst.Percent} %, {worst.Nodes} nodes)");
             yield return $"{map.Title}: from {from} to {to}.";
         }
     }
