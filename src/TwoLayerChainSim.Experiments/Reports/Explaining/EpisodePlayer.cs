@@ -19,11 +19,14 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     public const int MaximumDevices = 10_000;
 
     /// <summary>
-    /// The number of ticks in an episode. The data give times as whole ticks since the episode's start.
+    /// The number of equal time steps into which each episode is divided. The JSON data give every time as a whole
+    /// number of these ticks since the episode's start.
     /// </summary>
     private const int Ticks = 1_000_000;
 
-    /// <summary>The number of straight segments that approximate the path of a moving device.</summary>
+    /// <summary>
+    /// The number of straight segments (legs) that approximate the path of a moving device in one episode.
+    /// </summary>
     private const int Legs = 24;
 
     /// <summary>The text of player.js in a CDATA section, so that the page is also valid XML.</summary>
@@ -37,6 +40,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     /// <summary>Appends the player to a page.</summary>
     public void AddSection(Html html)
     {
+        // A recording's Episode is the episode's result, and that result's Episode is its number.
         var settingNote = setting.Length > 0 ? $" ({setting})" : "";
         html.Add($"<section class=\"player\" data-activities=\"{string.Join(' ', Enum.GetNames<Activity>())}\">")
             .Add($"<h2>Episode {recordings[0].Episode.Episode}, step by step</h2>")
@@ -49,6 +53,8 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
             var seconds = EstimateText.Significant(recording.Episode.Delay.Total.TotalSeconds, 3);
             html.Add($"<div class=\"episode\" data-episode=\"{CreateData(recording, events).ToJsonString()}\">")
                 .Add($"<h3>{recording.Label}: {seconds} s</h3>");
+
+            // Seen counts all events of the episode, including those that the recording dropped to stay small.
             if (events.Length < recording.Seen)
             {
                 const string Reason = "the most frequent are thinned out";
@@ -66,7 +72,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     {
         var world = recording.World;
         var snapshots = world.DevicePositions.AreFixed ? 1 : Legs + 1;
-        var places = Enumerable.Range(0, snapshots).Select(leg => EncodePositions(recording, leg));
+        var positions = Enumerable.Range(0, snapshots).Select(leg => EncodePositions(recording, leg));
         var maliciousNodes = world.IsMalicious.Index()
             .Where(device => device.Item)
             .Select(device => world.NodeOfDevice(device.Index));
@@ -78,7 +84,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
             ["ticks"] = Ticks,
             ["cells"] = world.Options.MecNodes,
             ["radius"] = world.Options.Placement.CellRadiusMetres,
-            ["places"] = new JsonArray([.. places]),
+            ["places"] = new JsonArray([.. positions]),
             ["malicious"] = ToJsonArray(maliciousNodes),
             ["blocks"] = new JsonArray([.. blocks]),
             ["path"] = new JsonArray([.. EncodeCriticalPath(recording)]),
@@ -87,7 +93,8 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     }
 
     /// <summary>
-    /// Returns [x, y] in metres of each base station, then of each device, after the given number of legs.
+    /// Returns [x, y] in metres of each base station, then of each device, at the time when the fraction <c>leg /
+    /// Legs</c> of the episode has passed.
     /// </summary>
     private static JsonArray EncodePositions(Recording recording, int leg)
     {
@@ -101,7 +108,10 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     private static JsonArray EncodePosition(Position position) =>
         new(Math.Round(position.XMetres, 1), Math.Round(position.YMetres, 1));
 
-    /// <summary>Returns [end tick, description] for each segment of the episode's critical path.</summary>
+    /// <summary>
+    /// Returns [end tick, description] for each segment of the critical path, the chain of activities that determined
+    /// the episode's delay.
+    /// </summary>
     private static IEnumerable<JsonArray> EncodeCriticalPath(Recording recording)
     {
         var end = recording.Start;

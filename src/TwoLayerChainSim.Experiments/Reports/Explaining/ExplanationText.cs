@@ -5,9 +5,10 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The text and the tables with which the command <c>why</c> explains the delay of an episode.</summary>
 /// <remarks>
-/// The critical path is the chain of activities, called segments, that determined the delay. A segment's runner-up is
-/// the activity that would have determined it next, and its slack is how much earlier that activity ended. A saving is
-/// the time gained when the episode is run again with one change.
+/// The critical path is the chain of activities, called segments, that determined the delay. If a segment was the last
+/// of several awaited activities, its runner-up (<c>Next</c>) is the one that ended before it, and its slack is how
+/// much earlier that one ended. A segment's cause says what happened, and its note is an optional remark; the text
+/// (<c>What</c>) of a missing note is null. A saving is the time gained when the episode is run again with one change.
 /// </remarks>
 internal static class ExplanationText
 {
@@ -18,7 +19,8 @@ internal static class ExplanationText
     private const double ResolutionSeconds = 0.001;
 
     /// <summary>
-    /// Returns the lines for the critical path, then for the savings. The margin of a line holds its time.
+    /// Returns the lines for the critical path, then for the savings. Each line has a left margin, which shows a
+    /// duration or is empty, and the words that follow it.
     /// </summary>
     public static IEnumerable<(string Margin, string Words)> CreateLines(Explanation explanation)
     {
@@ -38,6 +40,7 @@ internal static class ExplanationText
         }
 
         foreach (var saving in shown)
+            // For example: "0.250 s less if no MEC node malfunctioned".
         {
             var seconds = Math.Abs(saving.Time.TotalSeconds);
             var direction = saving.Time > SimDuration.Zero ? "less" : "more";
@@ -66,6 +69,8 @@ internal static class ExplanationText
             new("scheme", row => row.Scheme),
             new("what", row => row.Names.Describe(row.Segment.Cause)),
             new("time_s", row => row.Segment.Time.TotalSeconds),
+
+            // The number of repetitions that the segment merges, and the time lost by sharing the resource with others.
             new("times", row => row.Segment.Times),
             new("due_to_others_s", row => row.Segment.Shared.TotalSeconds),
             new("remark", row => row.Segment.Note.What is null ? null : row.Names.Describe(row.Segment.Note)),
@@ -76,7 +81,8 @@ internal static class ExplanationText
             from explanation in explanations
             from segment in explanation.Path?.Segments ?? []
             select (explanation.Names, explanation.Scheme, Segment: segment);
-        return ResultTable.Of("path", "Critical path", [.. columns.Skip(explanations.Count > 1 ? 0 : 1)], rows);
+        var shownColumns = explanations.Count > 1 ? columns : columns[1..];
+        return ResultTable.Of("path", "Critical path", [.. shownColumns], rows);
     }
 
     /// <summary>Describes a segment by its cause, its number of repetitions and its note.</summary>
@@ -88,7 +94,8 @@ internal static class ExplanationText
             return names.Describe(segment.Cause) + times;
         }
 
-        // The note of a repeated segment describes the last repetition, unless it gives the reason for all of them.
+        // In a repeated segment, a note that starts with "because" explains all repetitions. Any other note describes
+        // only the last repetition, so it is introduced by "ending with".
         var isReason = note.StartsWith("because", StringComparison.Ordinal);
         var prefix = segment.Times > 1 && !isReason ? "ending with " : "";
         return $"{names.Describe(segment.Cause)}{times}, {prefix}{names.Describe(segment.Note)}";
@@ -106,6 +113,7 @@ internal static class ExplanationText
 
         if (segment.Next is { } runnerUp)
         {
+            // A slack below half the resolution would be printed as 0.000 s.
             var slack = runnerUp.Earlier.TotalSeconds < ResolutionSeconds / 2
                 ? "at the same time"
                 : FormattableString.Invariant($"{runnerUp.Earlier.TotalSeconds:0.000} s earlier");
@@ -159,7 +167,10 @@ internal static class ExplanationText
         };
     }
 
-    /// <summary>Names the cause that recurs and takes more than half of the time; empty if there is none.</summary>
+    /// <summary>
+    /// Returns ", mostly: ..." if one cause occurs in several of the segments and takes more than half of their time;
+    /// otherwise an empty text.
+    /// </summary>
     private static string DescribeMainCause(List<PathSegment> segments, CauseNames names)
     {
         var longest = segments

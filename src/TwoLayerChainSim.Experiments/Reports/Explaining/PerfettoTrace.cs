@@ -5,9 +5,10 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The writer of a causal trace in the JSON trace event format, which ui.perfetto.dev displays.</summary>
 /// <remarks>
-/// Each span of the trace becomes a slice on a track (a "thread" of the format). Each kind of resource has a group of
-/// tracks (a "process"). A resource has several tracks if its spans overlap, because the slices of a track must not.
-/// Arrows (flow events) lead from each cause to its effect.
+/// A causal trace is a list of spans: intervals of simulated time, each with the resource that was busy and the span
+/// that caused it. Each span becomes a slice on a track (a "thread" of the format). Each kind of resource has a group
+/// of tracks (a "process"). Slices on one track must not overlap, so a resource with overlapping spans gets several
+/// tracks. Arrows (flow events) lead from each cause to its effect.
 /// </remarks>
 internal static class PerfettoTrace
 {
@@ -16,6 +17,11 @@ internal static class PerfettoTrace
     private const string ArrowStart = "s";
     private const string ArrowEnd = "f";
     private const string Metadata = "M";
+
+    // The order of simultaneous events: a slice must exist before an arrow can attach to it.
+    private const int SliceRank = 0;
+    private const int ArrowStartRank = 1;
+    private const int ArrowEndRank = 2;
 
     /// <summary>The minimum length of a slice, 1 ns. The viewer drops slices of zero length.</summary>
     private static readonly SimDuration MinimumLength = new(1);
@@ -29,8 +35,8 @@ internal static class PerfettoTrace
         var tracks = AssignTracks(trace.Spans);
         WriteNames(json, trace.Spans, tracks);
         var events =
-            from span in Enumerable.Range(0, trace.Spans.Count)
-            from traceEvent in CreateEvents(trace.Spans, tracks, span)
+            from spanIndex in Enumerable.Range(0, trace.Spans.Count)
+            from traceEvent in CreateEvents(trace.Spans, tracks, spanIndex)
             orderby traceEvent.At, traceEvent.Rank
             select traceEvent.Write;
         foreach (var write in events)
@@ -54,11 +60,14 @@ internal static class PerfettoTrace
         void WriteArrowEndFields(Utf8JsonWriter json)
         {
             json.WriteNumber("id", index);
-            json.WriteString("bp", "e"); // The binding point is the enclosing slice.
+            json.WriteString("bp", "e"); // Binding point "enclosing": attach to the slice that is open at this time.
         }
 
         var track = tracks[index];
-        yield return (span.Begin, 0, json => WriteEvent(json, Slice, span.Words, track, span.Begin, WriteSliceFields));
+        yield return (
+            span.Begin, SliceRank, json => WriteEvent(json, Slice, span.Words, track, span.Begin, WriteSliceFields));
+
+        // Follows is the index of the span that caused this one; null if the trace does not have that span.
         if (span.Follows is not { } cause)
         {
             yield break;
@@ -67,9 +76,11 @@ internal static class PerfettoTrace
         // An arrow binds to the slice that is open at its time, so it must start just before the cause's slice ends.
         var start = GetEnd(spans[cause]) - MinimumLength;
         yield return (
-            start, 1, json => WriteEvent(json, ArrowStart, "cause", tracks[cause], start, WriteArrowStartFields));
+            start, ArrowStartRank,
+            json => WriteEvent(json, ArrowStart, name: "cause", tracks[cause], start, WriteArrowStartFields));
         yield return (
-            span.Begin, 2, json => WriteEvent(json, ArrowEnd, "cause", track, span.Begin, WriteArrowEndFields));
+            span.Begin, ArrowEndRank,
+            json => WriteEvent(json, ArrowEnd, name: "cause", track, span.Begin, WriteArrowEndFields));
     }
 
     private static SimTime GetEnd(TraceSpan span) => SimTime.Max(span.End, span.Begin + MinimumLength);
@@ -111,7 +122,7 @@ internal static class PerfettoTrace
     {
         foreach (var (track, span) in tracks.Zip(spans).DistinctBy(pair => pair.First.Group))
         {
-            WriteName(json, "process_name", track.Group, null, span.Kind);
+            WriteName(json, "process_name", track.Group, track: null, span.Kind);
         }
 
         foreach (var (track, span) in tracks.Zip(spans).DistinctBy(pair => pair.First))
