@@ -23,7 +23,10 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
     /// <summary>The incentive under which the scheme ran; empty unless several incentives are compared.</summary>
     public string Incentive { get; init; } = string.Empty;
 
-    /// <summary>The curve's position on <see cref="Figure.CurveAxis"/>, such as the row of a heat map.</summary>
+    /// <summary>
+    /// The value that this curve stands for on <see cref="Figure.CurveAxis"/>. In a heat map, each curve is a row, and
+    /// this is the row's value on the vertical axis.
+    /// </summary>
     public double Place { get; init; }
 
     /// <summary>Whether a line joins the points. Default: true.</summary>
@@ -51,14 +54,15 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     public double Highest { get; init; } = double.PositiveInfinity;
 
     /// <summary>
-    /// Whether larger values are better in a Pareto comparison; null (default) if the quantity is not an objective.
+    /// Whether larger values are better, in a figure that weighs several quantities against each other (a Pareto
+    /// comparison). Null (default) if the quantity is not one of those to optimise.
     /// </summary>
     public bool? IsBetterMore { get; init; }
 
     /// <summary>The category names of the positions 1, 2 and so on; empty (default) for a numeric axis.</summary>
     public ImmutableArray<string> Names { get; init; } = [];
 
-    /// <summary>Creates the axis of a metric. A share is limited to [0, 1], and a time to values from 0.</summary>
+    /// <summary>Creates the axis of a metric. A fraction is limited to [0, 1], and a time cannot be negative.</summary>
     public static FigureAxis Of(Metric metric, string title) => new(metric.Name, title, metric.Unit)
     {
         Lowest = metric.IsShare || metric.Unit == "s" ? 0 : double.NegativeInfinity,
@@ -71,17 +75,19 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     /// <summary>Returns a position as a table cell: the category name, or the number on a numeric axis.</summary>
     public ResultCell Cell(double position) => Names.IsEmpty ? position : Names[(int)position - 1];
 
-    /// <summary>Returns the tick label of a position. A category that is a large number gets a unit prefix.</summary>
+    /// <summary>
+    /// Returns the tick label of a position. If a category's name is a number of a million or more, and the axis has a
+    /// unit, the label is a quantity such as <c>20 Mbit/s</c>.
+    /// </summary>
     public string TextOf(double position)
     {
-        const double prefixFrom = 1e6;
+        const double smallestPrefixedNumber = 1e6;
         if (Cell(position).Text is not { } name)
         {
             return FigureText.FormatTick(position);
         }
 
-        return CsvNumbers.TryParse(name) is { } number and >= prefixFrom && Unit != "1"
-            ? Swept.FormatQuantity(number, Unit)
-            : name;
+        var number = CsvNumbers.TryParse(name);
+        return number >= smallestPrefixedNumber && Unit != "1" ? Swept.FormatQuantity(number.Value, Unit) : name;
     }
 }

@@ -9,7 +9,7 @@ internal enum CurveLine
     /// <summary>Solid with filled markers, for results of a paper's formulas as published.</summary>
     Solid,
 
-    /// <summary>Dashed with open markers, for the exact solution of a game.</summary>
+    /// <summary>Dashed with open markers, for the exact solution of a game-theoretic incentive model.</summary>
     Dashed,
 
     /// <summary>Dotted with open markers, for a baseline such as random strategies.</summary>
@@ -17,14 +17,17 @@ internal enum CurveLine
 }
 
 /// <summary>
-/// Factory methods for figures whose numbers are not in summary.csv: reproduced figures of papers, and games.
+/// Factory methods for figures that are built from given points instead of from a study's summary rows, such as the
+/// reproduced figures of papers.
 /// </summary>
 internal static class CurveChart
 {
     /// <summary>The dash pattern of each <see cref="CurveLine"/>.</summary>
     private static readonly string[] Dashes = ["", "6 2.5", "1.5 2.5"];
 
-    /// <summary>Creates a line chart two journal columns wide, which leaves room for the curve labels.</summary>
+    /// <summary>
+    /// Creates a line chart as wide as two columns of a printed paper, which leaves room for the curve labels.
+    /// </summary>
     /// <param name="curves">The curves, the most important first; those without a point are left out.</param>
     public static Figure Create(
         string id, string title, string description, FigureAxis x, FigureAxis y,
@@ -36,12 +39,14 @@ internal static class CurveChart
             WidthMillimetres = Figure.TwoColumns,
             X = x,
             Y = y,
+
+            // This text explains the numbers in the table that accompanies the figure.
             EstimateWords = "with the half width of the 95 % confidence interval where it is random",
             Curves = [.. curves.Where(curve => curve.Points.Count > 0)],
         };
 
     /// <summary>
-    /// Converts a line chart to a bar chart, for separate items such as clients at x = 1, 2 and so on.
+    /// Converts a line chart to a bar chart. Use it when x = 1, 2 and so on are separate items, such as clients.
     /// </summary>
     public static Figure WithBars(Figure figure) => figure with
     {
@@ -50,10 +55,16 @@ internal static class CurveChart
     };
 
     /// <summary>Creates a curve of exact values.</summary>
-    /// <param name="label">The displayed name. Files use it in lower case with hyphens.</param>
-    /// <param name="color">The index of the colour and the marker, 0 to 4. Use one per quantity.</param>
-    public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, double Y)> points) =>
-        Curve(label, color, line, points.Select(point => (point.X, new Estimate(1, point.Y, null, null, null))));
+    /// <param name="label">The displayed name. In files, it is written in lower case with hyphens.</param>
+    /// <param name="color">
+    /// The index of the colour and the marker, 0 to 4. Curves that show the same quantity should share an index.
+    /// </param>
+    public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, double Y)> points)
+    {
+        static Estimate WithoutInterval(double value) =>
+            new(Count: 1, Mean: value, StandardDeviation: null, Low: null, High: null);
+        return Curve(label, color, line, points.Select(point => (point.X, WithoutInterval(point.Y))));
+    }
 
     /// <summary>Creates a curve of means with confidence intervals.</summary>
     public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, Estimate Y)> points) =>

@@ -5,8 +5,9 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>
-/// A selection of the rows of metrics.csv and summary.csv that a figure shows: one metric against the episode or a
-/// swept key, in one panel. A panel is one combination of the task and the other swept keys.
+/// A selection of the rows of metrics.csv (single runs) and summary.csv (means over runs) that a figure shows: one
+/// metric against the episode or a swept key, in one panel. A swept key is a scenario key that the study varies. A
+/// panel is one combination of the learning task and the other swept keys; each panel becomes a figure of its own.
 /// </summary>
 /// <param name="XKey">The swept key on the x axis; null if the x axis is the episode.</param>
 /// <param name="Panel">
@@ -36,6 +37,7 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
 
     /// <summary>Returns the file name of a figure, with the panel appended if there are several panels.</summary>
     /// <param name="figure">The base name, e.g. <c>fig5b</c>.</param>
+    /// <param name="panels">The number of panels.</param>
     public string FileName(string figure, int panels)
     {
         var words = Panel.Split([' ', '=', ','], StringSplitOptions.RemoveEmptyEntries);
@@ -67,12 +69,15 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
             return episode;
         }
 
-        // Against a swept key, only the rows that summarise a whole run are drawn.
+        // With a swept key on the x axis, only rows without an episode number, which summarise a whole run, count.
         var text = swept.FirstOrDefault(value => value.Key == xKey).Value ?? string.Empty;
         return episode is null ? CsvNumbers.TryParse(text) : null;
     }
 
-    /// <summary>Returns the panel of a row. The study column is ignored, because each figure shows one study.</summary>
+    /// <summary>
+    /// Returns the text that identifies a row's panel. It leaves out the key on the x axis. It also leaves out the
+    /// column that names the sub-study (its purpose), because a figure never mixes sub-studies.
+    /// </summary>
     internal static string GetPanel(string? xKey, IReadOnlyList<SweptValue> swept, string task)
     {
         var parts = swept.Where(value => value.Key != xKey && value.Key != Study.PurposeColumn)

@@ -17,13 +17,16 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
 
     public bool HasVariants => !variants.IsEmpty;
 
-    /// <summary>The table that lists each variant's id, name and settings; empty without variants.</summary>
+    /// <summary>
+    /// A list with one table, which gives each variant's id, name and settings; an empty list without variants.
+    /// </summary>
     public ImmutableArray<ResultTable> Tables => variants.IsEmpty ? [] :
     [
         ResultTable.Of(
             "variants",
             "Variants",
             [
+                // In result files, a variant's id takes the place of the scheme's name, hence the column name.
                 new("scheme", "string", "id of the variant in the other tables", variant => variant.Id),
                 new("name", "string", "its name", variant => variant.Name),
                 new("settings", "string", "the keys that it changes", variant => variant.Settings),
@@ -40,7 +43,8 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             return SchemeStyle.Get(id);
         }
 
-        // There are five colours, dashes and markers. Each further five variants combine them differently.
+        // There are five colours, five dash patterns and five markers, so the colours repeat after five variants. In
+        // each further cycle, the dashes and markers shift against the colours, which keeps the styles distinct.
         const int choices = 5;
         var cycle = index / choices;
         return new PlotStyle(

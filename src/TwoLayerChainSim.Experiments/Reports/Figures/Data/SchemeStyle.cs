@@ -15,20 +15,26 @@ internal static class SchemeStyle
     /// <summary>Colour of the page.</summary>
     public const string White = PlotStyle.White;
 
+    /// <summary>Colour of grid lines.</summary>
     public const string Grid = "#D9D9D9";
 
     /// <summary>The fixed styles, in display order.</summary>
     private static readonly (string Name, PlotStyle Style)[] Known =
     [
         .. SchemeCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
-        ("shard", new("Random shard", PlotStyle.Blue, "", Marker.Circle, false)),
-        ("shard-closed-form", new("Shard, closed form", PlotStyle.Blue, "1.5 2.5", Marker.Square, true)),
-        ("shard-bound", new("Shard, bound", PlotStyle.Blue, "1.5 2.5", Marker.Square, true)),
-        ("shard-captured", new("Shard, captured", PlotStyle.Purple, "9 2", Marker.Diamond, false)),
-        ("gmuc", new("Whole GMUC", PlotStyle.Vermillion, "5 2.5", Marker.Triangle, false)),
-        ("gmuc-closed-form", new("GMUC, closed form", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, true)),
-        ("gmuc-bound", new("GMUC, bound", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, true)),
-        ("gmuc-captured", new("GMUC, captured", PlotStyle.Green, "6 2 1.5 2", Marker.Diamond, true)),
+
+        // The curves of the command "stress", for a random shard and for the whole GMUC: the simulated probability of
+        // failure, its formula (exact as "closed-form", or an upper "bound"), and the probability that the Byzantine
+        // members get their own value decided ("captured"). The third argument is the dash pattern.
+        ("shard", new("Random shard", PlotStyle.Blue, "", Marker.Circle, IsOpen: false)),
+        ("shard-closed-form", new("Shard, closed form", PlotStyle.Blue, "1.5 2.5", Marker.Square, IsOpen: true)),
+        ("shard-bound", new("Shard, bound", PlotStyle.Blue, "1.5 2.5", Marker.Square, IsOpen: true)),
+        ("shard-captured", new("Shard, captured", PlotStyle.Purple, "9 2", Marker.Diamond, IsOpen: false)),
+        ("gmuc", new("Whole GMUC", PlotStyle.Vermillion, "5 2.5", Marker.Triangle, IsOpen: false)),
+        ("gmuc-closed-form",
+            new("GMUC, closed form", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, IsOpen: true)),
+        ("gmuc-bound", new("GMUC, bound", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, IsOpen: true)),
+        ("gmuc-captured", new("GMUC, captured", PlotStyle.Green, "6 2 1.5 2", Marker.Diamond, IsOpen: true)),
         .. IncentiveCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
     ];
 
@@ -45,7 +51,8 @@ internal static class SchemeStyle
             return Known[rank].Style;
         }
 
-        // Take successive digits of the hash: one of 5 colours, 3 dashes, 5 markers and 2 fills.
+        // Read the hash as a mixed-radix number, whose digits choose among 5 colours, 3 dashes, 5 markers and 2 fills.
+        // Each divisor is the product of the earlier counts: 5, then 15, then 75.
         var hash = Engine.StableHash.Of(scheme);
         string[] dashes = ["3 3", "8 3 3 3", "12 3"];
         var color = Colors[(int)(hash % 5)];

@@ -30,6 +30,7 @@ internal sealed class CellFrame
         _left = AxisTitleWidth + RowLabelGap + rows.Max(FigureText.Width);
         Right = figure.WidthPoints - RightMargin;
 
+        // A figure's CurveAxis is the vertical axis here, because each of its curves is one row.
         // Together, the rows must be at least as high as the rotated axis title is long.
         CellHeight = Math.Max(MinimumRowHeight, FigureText.Width(figure.CurveAxis!.TitleWithUnit) / rows.Length);
         CellWidth = (Right - _left) / columns.Length;
@@ -47,7 +48,9 @@ internal sealed class CellFrame
     /// <summary>The x coordinate of the centre of the grid.</summary>
     public double Middle => (_left + Right) / 2;
 
-    /// <summary>Height of the whole figure.</summary>
+    /// <summary>
+    /// The height of the whole figure, including the room below the cells for the labels and the axis title.
+    /// </summary>
     public double Height => Bottom + PlotFrame.Below;
 
     /// <summary>Returns the x coordinate of the centre of a column.</summary>
@@ -77,9 +80,12 @@ internal sealed class CellFrame
     public void DrawLabels(IFigureCanvas canvas)
     {
         const double size = FigureText.Size;
+
+        // The gap in points between the cells and the column labels, and below the title of the x axis.
+        const double gap = 3;
         for (var i = 0; i < _columns.Length; i++)
         {
-            canvas.Text(X(i), Bottom + 3 + size, _figure.X.TextOf(_columns[i]), TextAnchor.Middle);
+            canvas.Text(X(i), Bottom + gap + size, _figure.X.TextOf(_columns[i]), TextAnchor.Middle);
         }
 
         for (var i = 0; i < _rows.Length; i++)
@@ -87,7 +93,7 @@ internal sealed class CellFrame
             canvas.CentredText(_left - RowLabelGap, Y(i), _rows[i], TextAnchor.End);
         }
 
-        canvas.Text(Middle, Height - 3, _figure.X.TitleWithUnit, TextAnchor.Middle);
+        canvas.Text(Middle, Height - gap, _figure.X.TitleWithUnit, TextAnchor.Middle);
         canvas.Text(size, (_top + Bottom) / 2, _figure.CurveAxis!.TitleWithUnit, TextAnchor.Middle, isVertical: true);
     }
 }

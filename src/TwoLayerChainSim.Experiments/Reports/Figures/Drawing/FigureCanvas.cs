@@ -36,7 +36,8 @@ internal interface IFigureCanvas
     void Circle(double x, double y, double radius, string color, string? fill);
 
     /// <summary>
-    /// Assigns the following elements to a curve, so that the report page can hide it. An empty name ends the group.
+    /// Starts a group: all elements drawn from now on belong to the named curve, so that the report page can hide them
+    /// together. An empty name ends the group.
     /// </summary>
     void BeginGroup(string curve);
 
@@ -57,14 +58,15 @@ internal static class CanvasShapes
         this IFigureCanvas canvas, double x, double y, double width, double height, string fill, double opacity = 1) =>
         canvas.Area([(x, y), (x + width, y), (x + width, y + height), (x, y + height)], fill, opacity);
 
-    /// <summary>Draws text whose capital letters are vertically centred on y.</summary>
+    /// <summary>Draws text whose capital letters, about 0.7 font sizes high, are vertically centred on y.</summary>
     public static void CentredText(
         this IFigureCanvas canvas, double x, double y, string text, TextAnchor anchor,
         string color = SchemeStyle.Black) =>
         canvas.Text(x, y + (0.35 * FigureText.Size), text, anchor, color);
 
     /// <summary>
-    /// Draws the marker of a style, centred on a position. The factors give all shapes a similar visual size.
+    /// Draws the marker of a style, centred on a position. Triangles and diamonds reach beyond the radius, so that all
+    /// shapes look about equally large.
     /// </summary>
     public static void Marker(this IFigureCanvas canvas, double x, double y, PlotStyle style)
     {
@@ -75,6 +77,8 @@ internal static class CanvasShapes
             Model.Marker.Square => [(x - r, y - r), (x + r, y - r), (x + r, y + r), (x - r, y + r)],
             Model.Marker.Triangle => [(x, y - (1.25 * r)), (x + (1.2 * r), y + r), (x - (1.2 * r), y + r)],
             Model.Marker.TriangleDown => [(x, y + (1.25 * r)), (x + (1.2 * r), y - r), (x - (1.2 * r), y - r)],
+
+            // The diamond.
             _ => [(x, y - (1.4 * r)), (x + (1.4 * r), y), (x, y + (1.4 * r)), (x - (1.4 * r), y)],
         };
         if (outline.Length == 0)

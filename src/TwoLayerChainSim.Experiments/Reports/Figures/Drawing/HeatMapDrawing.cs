@@ -4,11 +4,12 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The renderer of heat maps. Larger values are darker, and each cell shows its number, so that the map is readable in
 /// greyscale.
 /// </summary>
+/// <remarks>Each curve of the figure is one row of cells, and all values lie in [0, 1].</remarks>
 internal static class HeatMapDrawing
 {
     /// <summary>
-    /// The text colours. They are not pure black and white, because the report's dark mode swaps those two, while the
-    /// cell shades stay the same.
+    /// The text colours. They are not pure black and white, because the report's dark mode would swap those two. It
+    /// does not change the cell shades, so the text on them must not change either.
     /// </summary>
     private const string DarkInk = "#010101";
     private const string LightInk = "#FEFEFE";
@@ -25,6 +26,8 @@ internal static class HeatMapDrawing
     public static (double Low, double High) GetColorRange(Figure figure)
     {
         double[] shares = [.. figure.Curves.SelectMany(row => row.Points).Select(cell => cell.Y)];
+
+        // The limits keep the scale at least one tenth wide, even if all values are equal or are 1.
         var lowTenths = Math.Min(9, Math.Floor(shares.Min() * 10));
         var highTenths = Math.Max(lowTenths + 1, Math.Ceiling(shares.Max() * 10));
         return (lowTenths / 10, highTenths / 10);
@@ -35,6 +38,8 @@ internal static class HeatMapDrawing
         const double size = FigureText.Size;
         var columns = figure.Positions;
         var rows = figure.Curves;
+
+        // The title of the values stands above the cells; its lengths are multiples of the font size.
         var frame = new CellFrame(figure, columns, [.. rows.Select(row => row.Style.Label)], top: 2.2 * size);
         canvas.Begin(figure.WidthPoints, frame.Height);
         canvas.Text(frame.Middle, 1.3 * size, figure.Y.TitleWithUnit, TextAnchor.Middle);
@@ -73,6 +78,8 @@ internal static class HeatMapDrawing
     {
         // At this relative luminance (WCAG 2.1), black and white have the same contrast.
         const double equalContrast = 0.179;
+
+        // The weights of red, green and blue are those of WCAG. The channels start at index 1, 3 and 5 of #RRGGBB.
         var luminance = (0.2126 * ReadChannel(1)) + (0.7152 * ReadChannel(3)) + (0.0722 * ReadChannel(5));
         return luminance < equalContrast ? LightInk : DarkInk;
 
@@ -86,7 +93,9 @@ internal static class HeatMapDrawing
     private static int Interpolate(double from, double to, double share) =>
         (int)Math.Round(from + ((to - from) * Math.Clamp(share, 0, 1)));
 
-    /// <summary>Converts an sRGB channel (0 to 255) to linear intensity.</summary>
+    /// <summary>
+    /// Converts an sRGB channel (0 to 255) to linear intensity, with the constants of the sRGB standard.
+    /// </summary>
     private static double ToLinear(int channel) =>
         channel / 255.0 <= 0.04045 ? channel / 255.0 / 12.92 : Math.Pow(((channel / 255.0) + 0.055) / 1.055, 2.4);
 }

@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal static class LabelPlaces
 {
     /// <summary>
-    /// Moves labels as little as needed. Overlapping labels merge into a block, which is centred on the mean of their
-    /// preferred positions.
+    /// Moves labels apart until none overlap, while keeping them near their preferred positions. Overlapping labels
+    /// merge into a block of evenly spaced labels, which is centred on the mean of their positions.
     /// </summary>
     /// <param name="wanted">The preferred coordinate of each label.</param>
     /// <param name="gap">The minimum distance between two labels.</param>
@@ -26,6 +26,8 @@ internal static class LabelPlaces
             {
                 var (first, second) = (blocks[^2], blocks[^1]);
                 var count = first.Count + second.Count;
+
+                // The mean position of all labels in both blocks.
                 var centre = ((first.Centre * first.Count) + (second.Centre * second.Count)) / count;
                 blocks.RemoveRange(blocks.Count - 2, 2);
                 blocks.Add(new Block(centre, count, gap).Clamp(low, high));
@@ -55,7 +57,9 @@ internal static class LabelPlaces
 
         private double HalfLength => (Count - 1) * Gap / 2;
 
-        /// <summary>Moves the block into a range, or to its middle if the block does not fit.</summary>
+        /// <summary>
+        /// Shifts the block until it lies within a range. A block that is too long is centred on the range.
+        /// </summary>
         public Block Clamp(double low, double high)
         {
             var fits = low + HalfLength <= high - HalfLength;

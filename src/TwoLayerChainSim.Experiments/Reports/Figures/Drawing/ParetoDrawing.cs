@@ -2,14 +2,23 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The renderer of Pareto figures: scatter plots side by side above one legend.</summary>
 /// <remarks>
-/// Each curve of the figure is one design, drawn as a marker. All panels share the first objective as their x axis. A
-/// ring marks a design that no other one dominates in that panel. Lengths are points.
+/// Each "curve" of the figure is one design (a scheme with an incentive) and is drawn as a single marker. Its points
+/// hold the design's value of each quantity. The objectives are the quantities to optimise: the first is the x axis of
+/// all panels, and each other one is the y axis of one panel. A ring marks a design that no other design dominates in
+/// the panel's two objectives. Lengths are in typographic points (1/72 inch).
 /// </remarks>
 internal static class ParetoDrawing
 {
     private const double PanelHeight = 140;
     private const double RingRadius = 5;
-    private const double LegendRow = FigureText.Size + 5;
+    private const double LegendRowHeight = FigureText.Size + 5;
+    private const double GapBetweenPanels = 8;
+
+    /// <summary>The distance from the centre of a legend's marker to its text.</summary>
+    private const double LegendTextOffset = 9;
+
+    /// <summary>The distance from the left edge of a legend column to the centre of its markers.</summary>
+    private const double LegendIndent = 12;
 
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
@@ -17,38 +26,40 @@ internal static class ParetoDrawing
         var xQuantity = objectives[0];
         var yQuantities = objectives[1..];
         var legend = LayOutLegend(figure);
+
+        // From the top: a margin, the panels, room for the labels and titles of the x axes, and the legend.
         var bottom = (0.75 * FigureText.Size) + PanelHeight;
         var legendTop = bottom + (4.4 * FigureText.Size);
-        canvas.Begin(figure.WidthPoints, legendTop + ((legend.Max(entry => entry.Row) + 0.5) * LegendRow));
+        canvas.Begin(figure.WidthPoints, legendTop + ((legend.Max(entry => entry.Row) + 0.5) * LegendRowHeight));
 
         // Draw the panels. The first design is drawn last, on top of the others.
         var width = figure.WidthPoints / yQuantities.Length;
         foreach (var (i, yQuantity) in yQuantities.Index())
         {
             var frame = new PlotFrame(
-                FitAxis(figure, xQuantity), FitAxis(figure, yQuantity), start: i * width, right: ((i + 1) * width) - 8,
-                bottom);
+                FitAxis(figure, xQuantity), FitAxis(figure, yQuantity), start: i * width,
+                right: ((i + 1) * width) - GapBetweenPanels, bottom);
             frame.Draw(canvas);
-            foreach (var point in figure.Curves.Reverse())
+            foreach (var design in figure.Curves.Reverse())
             {
-                DrawPoint(canvas, frame, figure, point, [xQuantity, yQuantity]);
+                DrawDesign(canvas, frame, figure, design, [xQuantity, yQuantity]);
             }
         }
 
         // Draw the legend.
-        foreach (var (point, text, x, row) in legend)
+        foreach (var (design, text, x, row) in legend)
         {
-            var y = legendTop + (row * LegendRow);
-            if (point is null)
+            var y = legendTop + (row * LegendRowHeight);
+            if (design is null)
             {
                 canvas.Circle(x, y, RingRadius, SchemeStyle.Black, fill: null);
             }
             else
             {
-                canvas.Marker(x, y, point.Style);
+                canvas.Marker(x, y, design.Style);
             }
 
-            canvas.CentredText(x + 9, y, text, TextAnchor.Start);
+            canvas.CentredText(x + LegendTextOffset, y, text, TextAnchor.Start);
         }
     }
 
@@ -58,7 +69,7 @@ internal static class ParetoDrawing
         var axis = figure.Quantities[quantity];
         double[] ends =
         [
-            .. figure.Curves.Select(point => point.Points[quantity])
+            .. figure.Curves.Select(design => design.Points[quantity])
                 .SelectMany(value => new[] { value.Y, value.Estimate.Low ?? value.Y, value.Estimate.High ?? value.Y })
                 .Select(end => Math.Clamp(end, axis.Lowest, axis.Highest)),
         ];
@@ -66,27 +77,28 @@ internal static class ParetoDrawing
     }
 
     /// <summary>Arranges the legend in columns. The last entry has no design and explains the ring.</summary>
-    private static List<(Curve? Point, string Text, double X, int Row)> LayOutLegend(Figure figure)
+    private static List<(Curve? Design, string Text, double X, int Row)> LayOutLegend(Figure figure)
     {
-        (Curve? Point, string Text)[] entries =
+        (Curve? Design, string Text)[] entries =
         [
-            .. figure.Curves.Select(point => ((Curve?)point, point.Style.Label)),
+            .. figure.Curves.Select(design => ((Curve?)design, design.Style.Label)),
             (null, "not dominated in the panel"),
         ];
-        var columnWidth = 24 + entries.Max(entry => FigureText.Width(entry.Text));
+        var columnWidth = (2 * LegendIndent) + entries.Max(entry => FigureText.Width(entry.Text));
         var columns = Math.Clamp((int)(figure.WidthPoints / columnWidth), 1, entries.Length);
         return
         [
-            .. entries.Select((entry, i) => (entry.Point, entry.Text, 12 + (i % columns * columnWidth), i / columns)),
+            .. entries.Select((entry, i) =>
+                (entry.Design, entry.Text, X: LegendIndent + (i % columns * columnWidth), Row: i / columns)),
         ];
     }
 
     /// <summary>Draws a design's marker with error bars in both directions.</summary>
-    private static void DrawPoint(IFigureCanvas canvas, PlotFrame frame, Figure figure, Curve point, int[] quantities)
+    private static void DrawDesign(IFigureCanvas canvas, PlotFrame frame, Figure figure, Curve design, int[] quantities)
     {
-        var style = point.Style;
-        var xEstimate = point.Points[quantities[0]].Estimate;
-        var yEstimate = point.Points[quantities[1]].Estimate;
+        var style = design.Style;
+        var xEstimate = design.Points[quantities[0]].Estimate;
+        var yEstimate = design.Points[quantities[1]].Estimate;
         var x = frame.X(xEstimate.Mean!.Value);
         var y = frame.Y(yEstimate.Mean!.Value);
         if (xEstimate is { Low: { } left, High: { } right })
@@ -100,7 +112,7 @@ internal static class ParetoDrawing
         }
 
         canvas.Marker(x, y, style);
-        if (figure.IsNotDominated(point, quantities))
+        if (figure.IsNotDominated(design, quantities))
         {
             canvas.Circle(x, y, RingRadius, SchemeStyle.Black, fill: null);
         }

@@ -3,10 +3,14 @@ using TwoLayerChainSim.Model;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>
-/// The renderer of a map of winners. Each cell shows the tint, the marker and the lead of the best design, and borders
-/// separate regions with different winners.
+/// The renderer of a map of winners. Each cell shows the tint and the marker of the best design, and its lead over the
+/// second best. Borders separate regions with different winners.
 /// </summary>
-/// <remarks>The tints differ in lightness and the markers in shape, so that the map is readable in greyscale.</remarks>
+/// <remarks>
+/// Each curve of the figure holds the cells that one design wins in one row: its <c>Place</c> is the row, and each of
+/// its points has the column as X and the lead as Y. The tints differ in lightness and the markers in shape, so that
+/// the map is readable in greyscale.
+/// </remarks>
 internal static class WinnerDrawing
 {
     private const double MaximumOpacity = 0.5;
@@ -21,6 +25,8 @@ internal static class WinnerDrawing
         string[] rows = [.. figure.CurveAxis!.Names.Select((_, row) => figure.CurveAxis.TextOf(row + 1))];
         double[] columns = [.. Enumerable.Range(1, figure.X.Names.Length).Select(column => (double)column)];
         PlotStyle[] winners = [.. figure.Curves.Select(curve => curve.Style).Distinct()];
+
+        // The title and the legend stand above the cells, at heights that are multiples of the font size.
         var frame = new CellFrame(figure, columns, rows, top: 3.6 * size);
         canvas.Begin(figure.WidthPoints, frame.Height);
         canvas.Text(frame.Middle, 1.3 * size, figure.Y.TitleWithUnit, TextAnchor.Middle);
@@ -38,7 +44,9 @@ internal static class WinnerDrawing
                 if (winner is not null)
                 {
                     frame.Fill(canvas, i, j, winner.Color, GetOpacity(winners, winner));
-                    var lead = EstimateText.Significant(curve!.At(i + 1)!.Value.Y, 2);
+
+                    // Centre the marker and the number together. The marker takes the left half of MarkerWidth.
+                    var lead = EstimateText.Significant(curve!.At(i + 1)!.Value.Y, digits: 2);
                     var start = frame.X(i) - ((MarkerWidth + FigureText.Width(lead)) / 2);
                     canvas.Marker(start + (MarkerWidth / 4), frame.Y(j), winner);
                     canvas.CentredText(start + MarkerWidth, frame.Y(j), lead, TextAnchor.Start);
@@ -64,9 +72,11 @@ internal static class WinnerDrawing
     }
 
     /// <summary>Returns the opacity of a winner's tint, which falls evenly from the first winner to the last.</summary>
-    private static double GetOpacity(PlotStyle[] winners, PlotStyle winner) =>
-        MaximumOpacity - ((MaximumOpacity - MinimumOpacity) * Array.IndexOf(winners, winner) / Math.Max(
-            1, winners.Length - 1));
+    private static double GetOpacity(PlotStyle[] winners, PlotStyle winner)
+    {
+        var steps = Math.Max(1, winners.Length - 1);
+        return MaximumOpacity - ((MaximumOpacity - MinimumOpacity) * Array.IndexOf(winners, winner) / steps);
+    }
 
     private static void DrawBorder(IFigureCanvas canvas, params (double X, double Y)[] ends) =>
         canvas.Curve(ends, SchemeStyle.Black, strokeWidth: 1.5, dash: "");
@@ -74,15 +84,16 @@ internal static class WinnerDrawing
     /// <summary>Draws the legend in one centred line above the cells.</summary>
     private static void DrawLegend(IFigureCanvas canvas, CellFrame frame, PlotStyle[] winners)
     {
-        const double size = FigureText.Size, gap = 14, swatch = 16;
-        double MeasureEntry(PlotStyle winner) => swatch + 4 + FigureText.Width(winner.Label) + gap;
+        // An entry is a tinted rectangle (the swatch), a small gap, the label, and the gap to the next entry.
+        const double size = FigureText.Size, gap = 14, swatch = 16, labelGap = 4;
+        double MeasureEntry(PlotStyle winner) => swatch + labelGap + FigureText.Width(winner.Label) + gap;
         var x = frame.Middle - ((winners.Sum(MeasureEntry) - gap) / 2);
         var y = 2.6 * size;
         foreach (var winner in winners)
         {
             canvas.Rectangle(x, y - (size / 2), swatch, size, winner.Color, GetOpacity(winners, winner));
             canvas.Marker(x + (swatch / 2), y, winner);
-            canvas.CentredText(x + swatch + 4, y, winner.Label, TextAnchor.Start);
+            canvas.CentredText(x + swatch + labelGap, y, winner.Label, TextAnchor.Start);
             x += MeasureEntry(winner);
         }
     }

@@ -20,15 +20,23 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     /// </summary>
     private const int HeaderLength = 33;
 
-    /// <summary>The PNG chunk pHYs for 300 dots per inch (11811 per metre) in both directions.</summary>
+    /// <summary>The PNG chunk pHYs, which declares a resolution of 300 dots per inch.</summary>
     private static readonly byte[] Resolution =
-        [0, 0, 0, 9, 112, 72, 89, 115, 0, 0, 46, 35, 0, 0, 46, 35, 1, 120, 165, 63, 118];
+    [
+        0, 0, 0, 9, // The length of the data.
+        112, 72, 89, 115, // "pHYs"
+        0, 0, 46, 35, // 11811 pixels per unit in x.
+        0, 0, 46, 35, // 11811 pixels per unit in y.
+        1, // The unit is the metre.
+        120, 165, 63, 118, // The CRC.
+    ];
 
     /// <summary>The preferred fonts: those that the SVG files name, then their common substitutes.</summary>
     private static readonly string[] Fonts = ["Helvetica", "Arial", "Liberation Sans", "DejaVu Sans"];
 
     /// <summary>
-    /// Whether SkiaSharp's native library and a font are available. The .NET tool package omits the library.
+    /// Whether SkiaSharp's native library and a font are available, found by drawing a tiny image. The library is
+    /// missing when the simulator is installed as a .NET tool.
     /// </summary>
     public static bool IsAvailable => Paint(canvas =>
     {
@@ -60,7 +68,9 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
         _size = ((int)Math.Round(width * PixelsPerPoint), (int)Math.Round(height * PixelsPerPoint));
         _plot.Layout.Frameless();
         _plot.HideAxesAndGrid();
-        _plot.Axes.SetLimits(0, width, height, 0);
+
+        // The y axis points down, as in SVG.
+        _plot.Axes.SetLimits(left: 0, right: width, bottom: height, top: 0);
         _plot.FigureBackground.Color = _plot.DataBackground.Color = Colors.White;
     }
 
@@ -108,6 +118,7 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     /// <summary>Renders and encodes the image; null if no font can show the labels.</summary>
     public byte[]? Finish()
     {
+        // The font is chosen only now, because it must have the characters of all labels.
         using var typeface = (fontWith ?? FindFont)(string.Concat(_labels.Select(label => label.Text)));
         if (typeface is null)
         {
@@ -156,7 +167,8 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     }
 
     /// <summary>
-    /// Text positioned by its baseline, as in SVG. ScottPlot's own labels are positioned by the font's descent.
+    /// A text whose y coordinate is its baseline, as in SVG. ScottPlot's own labels cannot be used, because they are
+    /// positioned by the bottom of letters such as "g", which differs from font to font.
     /// </summary>
     private sealed class Label(Coordinates at, string text, TextAnchor anchor, SKColor color, bool isVertical)
         : IPlottable

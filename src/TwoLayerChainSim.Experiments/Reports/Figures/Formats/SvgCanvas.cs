@@ -24,35 +24,39 @@ internal sealed class SvgCanvas(string id, string title, string description, int
             ("viewBox", $"0 0 {FormatNumber(width)} {FormatNumber(height)}"),
             ("role", "img"), ("aria-labelledby", $"{id}-title {id}-desc"),
             ("font-family", "Helvetica, Arial, sans-serif")));
+
+        // Screen readers find the title and the description through the ids in aria-labelledby.
         Add("title", title, ("id", $"{id}-title"));
         Add("desc", description, ("id", $"{id}-desc"));
         this.Rectangle(0, 0, width, height, SchemeStyle.White);
     }
 
     public void Area(IEnumerable<(double X, double Y)> outline, string fill, double opacity) =>
-        Add("path", null, ("d", FormatPath(outline) + " Z"), ("fill", fill),
+        Add("path", content: null, ("d", FormatPath(outline) + " Z"), ("fill", fill),
             ("fill-opacity", opacity < 1 ? opacity : null));
 
     public void Line(double x1, double y1, double x2, double y2, string color) =>
-        Add("line", null, ("x1", x1), ("y1", y1), ("x2", x2), ("y2", y2), ("stroke", color), ("stroke-width", 0.75));
+        Add("line", content: null,
+            ("x1", x1), ("y1", y1), ("x2", x2), ("y2", y2), ("stroke", color), ("stroke-width", 0.75));
 
     public void Curve(IEnumerable<(double X, double Y)> points, string color, double strokeWidth, string dash) =>
-        Add("path", null,
+        Add("path", content: null,
             ("d", FormatPath(points)), ("fill", "none"), ("stroke", color), ("stroke-width", strokeWidth),
             ("stroke-linejoin", "round"),
             ("stroke-dasharray", FormatDash(dash)));
 
     public void Shape(IEnumerable<(double X, double Y)> outline, string color, string fill, string dash) =>
-        Add("path", null,
+        Add("path", content: null,
             ("d", FormatPath(outline) + " Z"), ("fill", fill), ("stroke", color), ("stroke-width", 1.0),
             ("stroke-dasharray", FormatDash(dash)));
 
     public void Circle(double x, double y, double radius, string color, string? fill) =>
-        Add("circle", null,
+        Add("circle", content: null,
             ("cx", x), ("cy", y), ("r", radius), ("fill", fill ?? "none"), ("stroke", color), ("stroke-width", 1.0));
 
     public void BeginGroup(string curve)
     {
+        // An empty name ends the group; adding null to the root does nothing.
         _group = curve.Length == 0 ? null : new XElement(Svg + "g", new XAttribute("data-curve", curve));
         _root.Add(_group);
     }

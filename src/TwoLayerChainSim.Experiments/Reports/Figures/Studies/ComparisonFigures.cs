@@ -3,7 +3,10 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>A value of the setting <c>delays</c>, which selects the delays that count, and its wording.</summary>
+/// <summary>
+/// One value of the setting <c>delays</c>, with the words that figures use for it. The setting selects which activities
+/// take simulated time: only those that the paper by Feng et al. states, or all.
+/// </summary>
 /// <param name="Value">The value of the setting.</param>
 /// <param name="IdSuffix">The suffix of the figure's file name.</param>
 /// <param name="Name">The phrase for titles and sentences.</param>
@@ -22,9 +25,9 @@ internal static class ComparisonFigures
     /// <summary>The delay models in the order of their figures.</summary>
     public static ImmutableArray<DelayModel> DelayModels { get; } =
     [
-        new("stated", "", "as Feng et al. count time",
+        new(Value: "stated", IdSuffix: "", Name: "as Feng et al. count time",
             "Only what they state takes time: propagation, storing a block, and sending in a band without limit."),
-        new("all", "-edge", "with all delays", "Radio, links and processors take time."),
+        new(Value: "all", IdSuffix: "-edge", Name: "with all delays", "Radio, links and processors take time."),
     ];
 
     /// <summary>Builds the accuracy and the delay figures.</summary>
@@ -38,27 +41,37 @@ internal static class ComparisonFigures
         title: "Accuracy by episode",
         description: "Share of the test set that the global model classifies correctly, against the episode, "
             + "one curve per scheme. Bands are 95 % confidence intervals of the mean over replications.",
-        x: new FigureAxis("episode", "Episode", "1"),
+        x: new FigureAxis("episode", "Episode", Unit: "1"),
         y: FigureAxis.Of(Metrics.Accuracy, "Test accuracy (fraction)"),
-        new FigureWords("after episode {0}", "more accurate", "less accurate", "most accurate", IsLessBetter: false));
+        new FigureWords(
+            At: "after episode {0}", More: "more accurate", Less: "less accurate", Best: "most accurate",
+            IsLessBetter: false));
 
     /// <summary>Builds the figures of episode delay by devices per MEC node; none if that key is not swept.</summary>
-    /// <param name="edge">The measured environment that is compared with the paper's; null if there is none.</param>
+    /// <param name="edge">
+    /// The name of the environment (a preset of measured values) that the study compares with the paper's conditions;
+    /// null if there is none.
+    /// </param>
     public static IReadOnlyList<Figure> BuildDelays(IReadOnlyList<SummaryRow> summary, string? edge = null)
     {
         var panels = FigureRows.GroupIntoPanels(summary, Metrics.Delay, DevicesPerMec);
         var figures = new List<Figure>();
         foreach (var model in edge is null ? DelayModels : NameByEnvironment(edge))
         {
+            // A panel's text lists its swept keys as "key = value".
             var setting = $"delays = {model.Value}";
             var matching = panels.Where(panel => panel.Rows.Panel.Contains(setting, StringComparison.Ordinal));
             figures.AddRange(BuildDelay([.. matching], model));
         }
 
+        // No panel names a delay model if the setting "delays" is not swept.
         return figures.Count > 0 ? figures : [.. BuildDelay(panels, model: null)];
     }
 
-    /// <summary>Returns the delay models, worded as the paper's conditions and a measured environment.</summary>
+    /// <summary>
+    /// Returns the two delay models with other wording: "stated" as the paper's conditions, and "all" by the name of
+    /// the measured environment.
+    /// </summary>
     private static ImmutableArray<DelayModel> NameByEnvironment(string edge) =>
     [
         DelayModels[0] with
@@ -70,10 +83,12 @@ internal static class ComparisonFigures
         DelayModels[1] with { Name = $"in {edge}" },
     ];
 
+    /// <summary>Builds one delay figure for each of the panels.</summary>
     /// <param name="model">The delay model of the panels; null if the setting <c>delays</c> is not swept.</param>
     private static IEnumerable<Figure> BuildDelay(
         IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> panels, DelayModel? model)
     {
+        // A format string; {0} is replaced later by the number of devices.
         var position =
             model is null ? "with {0} devices per MEC node" : $"with {{0}} devices per MEC node {model.Name}";
         var figures = BuildPerPanel(
@@ -83,12 +98,13 @@ internal static class ComparisonFigures
             description: "Simulated time of an episode against the number of devices per MEC node, one curve per "
                 + "scheme. Bands are 95 % confidence intervals of the mean over replications."
                 + (model is null ? "" : $" {model.Explanation}"),
-            x: new FigureAxis("devices_per_mec", "Devices per MEC node", "1"),
+            x: new FigureAxis("devices_per_mec", "Devices per MEC node", Unit: "1"),
             y: FigureAxis.Of(Metrics.Delay, "Delay of an episode"),
-            new FigureWords(position, "slower", "faster", "fastest", IsLessBetter: true));
+            new FigureWords(At: position, More: "slower", Less: "faster", Best: "fastest", IsLessBetter: true));
         return figures.Select(UseLogarithmicAxisIfWide);
     }
 
+    /// <summary>Switches to a logarithmic y axis if the means span too wide a range for a linear one.</summary>
     private static Figure UseLogarithmicAxisIfWide(Figure figure)
     {
         var means = figure.Curves.SelectMany(curve => curve.Points).Select(point => point.Y);

@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The figures that weigh delay, accuracy, energy and payment against each other when devices are paid.
 /// </summary>
 /// <remarks>
-/// Each combination of a scheme and an incentive is one scatter point. It is stored as a <see cref="Curve"/> whose
-/// points are the values of <see cref="Figure.Quantities"/>.
+/// Each design (a scheme with an incentive) is one point of a scatter plot. It is stored as a <see cref="Curve"/> with
+/// one entry for each of <see cref="Figure.Quantities"/>, so a parameter <c>Curve point</c> is a whole design.
 /// </remarks>
 internal static class ParetoFigures
 {
@@ -18,7 +18,8 @@ internal static class ParetoFigures
     public const string Incentive = "incentive";
 
     /// <summary>
-    /// The quantities to report. Those with a direction are objectives; the others appear only in the table.
+    /// The quantities to report. Those with a value for <c>IsBetterMore</c> are objectives and are plotted. The others
+    /// appear only in the figure's table.
     /// </summary>
     private static readonly (Metric Metric, string Title, bool? IsBetterMore)[] Quantities =
     [
@@ -34,6 +35,7 @@ internal static class ParetoFigures
     /// <summary>Builds one figure per task; none if no device was paid and no incentives are compared.</summary>
     public static IReadOnlyList<Figure> From(IReadOnlyList<SummaryRow> summary, Legend? legend = null)
     {
+        // Keep the rows in which no key is swept except the incentive. (The purpose column only names the sub-study.)
         var rows =
             summary.Where(row => row.Swept.All(value => value.Key is Incentive or Study.PurposeColumn)).ToArray();
         var hasPayments = rows.Any(row =>
@@ -58,7 +60,8 @@ internal static class ParetoFigures
 
     /// <summary>
     /// Returns whether a point is Pareto-optimal by its means: no other point is better in one of the quantities and
-    /// at least as good in the rest. The ideal reference is never Pareto-optimal and dominates no point.
+    /// at least as good in the rest. A reference scheme (see <see cref="IsReference"/>) is never Pareto-optimal and
+    /// dominates no point.
     /// </summary>
     /// <param name="quantities">Indices in <see cref="Figure.Quantities"/>.</param>
     internal static bool IsNotDominated(this Figure figure, Curve point, int[] quantities)
@@ -72,7 +75,8 @@ internal static class ParetoFigures
     }
 
     /// <summary>
-    /// Returns whether a point is the ideal reference, which runs without attackers and so is not a real option.
+    /// Returns whether a point belongs to a reference scheme, which ignores all attacks to show the best possible
+    /// result. It is not a real option. The caption calls it the "upper reference".
     /// </summary>
     internal static bool IsReference(Curve point) =>
         SchemeCatalog.Entries.Any(entry => entry.Name == point.Scheme && entry.IgnoresAttacks);
@@ -82,7 +86,7 @@ internal static class ParetoFigures
         point.Incentive.Length == 0 ? point.Scheme : $"{point.Scheme}-{point.Incentive}";
 
     /// <summary>Builds the figure of one task; null if fewer than two objectives were measured.</summary>
-    private static Figure? Build(SummaryRow[] rows, int tasks, Legend legend)
+    private static Figure? Build(SummaryRow[] rows, int taskCount, Legend legend)
     {
         var designs = rows.GroupBy(row => (row.Scheme, Incentive: row.GetSweptValue(Incentive)))
             .Where(design => FindEstimate(design, Metrics.Payment) is not null)
@@ -91,6 +95,8 @@ internal static class ParetoFigures
             .ThenBy(design => SchemeStyle.Rank(design.Key.Incentive))
             .ThenBy(design => design.Key.Incentive, StringComparer.Ordinal)
             .ToArray();
+
+        // Keep the quantities for which every design has a value.
         var measured = Quantities
             .Where(quantity => Array.TrueForAll(designs, design => FindEstimate(design, quantity.Metric) is not null))
             .ToArray();
@@ -110,16 +116,18 @@ internal static class ParetoFigures
         ];
         return new Figure
         {
-            Id = tasks == 1 ? "pareto" : $"pareto-task-{rows[0].Task}",
-            Title = "Delay, accuracy, energy and payment" + (tasks == 1 ? string.Empty : $", task {rows[0].Task}"),
+            Id = taskCount == 1 ? "pareto" : $"pareto-task-{rows[0].Task}",
+            Title =
+                "Delay, accuracy, energy and payment" + (taskCount == 1 ? string.Empty : $", task {rows[0].Task}"),
             Description =
                 "Each point is a scheme under an incentive: mean over the replications with a cross of 95 % confidence "
                     + "intervals. Delay, energy and payment are means of an episode, accuracy is that of the last one. "
-                    + "In each panel "
-                    + "the points with a ring are not dominated by another one in its two quantities; the upper "
-                    + "reference is left out.",
+                    + "In each panel the points with a ring are not dominated by another one in its two quantities; "
+                    + "the upper reference is left out.",
             WidthMillimetres = Figure.TwoColumns,
             Form = FigureForm.Panels,
+
+            // These three axes describe the figure's table, not the plots: a column per quantity, a row per design.
             X = new("quantity", "Quantity", "1") { Names = [.. axes.Select(axis => axis.TitleWithUnit)] },
             Y = new("mean", "Mean", "1"),
             CurveAxis = new("point", "Scheme, incentive", "1"),
@@ -129,8 +137,8 @@ internal static class ParetoFigures
                 .. designs.Select(design => new Curve(
                     design.Key.Scheme,
                     [
-                        .. measured.Select(
-                            (quantity, i) => new CurvePoint(i + 1, FindEstimate(design, quantity.Metric)!.Value, 0)),
+                        .. measured.Select((quantity, i) =>
+                            new CurvePoint(i + 1, FindEstimate(design, quantity.Metric)!.Value, Censored: 0)),
                     ])
                 {
                     Incentive = design.Key.Incentive,
@@ -141,7 +149,8 @@ internal static class ParetoFigures
     }
 
     /// <summary>
-    /// Combines the scheme's colour with the incentive's marker. If only one varies, returns its style.
+    /// Combines the scheme's colour with the incentive's marker. If only the schemes differ, or only the incentives,
+    /// returns the plain style of the scheme or of the incentive.
     /// </summary>
     private static PlotStyle CombineStyles(PlotStyle schemeStyle, string incentive, bool hasOneScheme)
     {

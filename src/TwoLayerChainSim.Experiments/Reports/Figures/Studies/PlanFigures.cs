@@ -9,7 +9,10 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The figures of the command <c>plan</c>: delay and throughput of the candidate deployments, utilisation of their
 /// stations, and the probability that Byzantine nodes capture a chain.
 /// </summary>
-/// <remarks>The knee is the first x value beyond which the delay improves by little.</remarks>
+/// <remarks>
+/// A station is a shared resource, such as a chain or a cell's uplink. A chain is captured if it has more Byzantine
+/// members than it tolerates. The knee is the first x value beyond which the delay improves only a little.
+/// </remarks>
 internal static class PlanFigures
 {
     /// <summary>Maximum ratio of the delay at the knee to the minimum delay.</summary>
@@ -26,15 +29,20 @@ internal static class PlanFigures
         ImmutableArray<PlanCandidate> candidates)
     {
         string[] keys = [.. axes.OrderByDescending(axis => axis.Values.Length).Select(axis => axis.Key)];
+
+        // A target on a delay percentile names its metric in Shown. DelayOfMost is the 95th percentile.
         Metric[] targetMetrics = [.. targets.Select(target => target.Shown).OfType<Metric>().Distinct()];
         var delays = targetMetrics.Append(LoadMetrics.DelayOfMost).DistinctBy(metric => metric.Name);
-        var speed = DrawSweep(table.Rows, [.. delays, LoadMetrics.Throughput]);
-        if (speed.Length < 2)
+        var speedFigures = DrawSweep(table.Rows, [.. delays, LoadMetrics.Throughput]);
+
+        // Percentiles are measured only when tasks share the MEC nodes. Without them, draw the mean delay.
+        if (speedFigures.Length < 2)
         {
             return DrawSweep(table.Rows, [Metrics.Delay, LoadMetrics.Throughput]);
         }
 
-        // A candidate that was left out has no runs, but its capture probabilities are known in closed form.
+        // A candidate that was left out has no runs, but a formula gives its capture probabilities. Add them as rows.
+        // There is one capture metric each for 1, 2, 3 and 4 Byzantine nodes.
         var leftOutCaptures =
             from candidate in candidates
             where candidate.Verdict == PlanVerdict.LeftOut
@@ -44,22 +52,28 @@ internal static class PlanFigures
         ImmutableArray<Figure> supporting =
         [
             .. Merge(
-                "busy", "How busy the busiest station of each kind is", "Busy share",
-                DrawSweep(table.Rows, LoadMetrics.Busy), kind => Enum.GetName((StationKind)kind)!),
+                id: "busy", title: "How busy the busiest station of each kind is", yTitle: "Busy share",
+                DrawSweep(table.Rows, LoadMetrics.Busy), getLabel: index => Enum.GetName((StationKind)index)!),
             .. Merge(
-                "capture", "Probability that Byzantine MEC nodes capture a chain", "Probability",
+                id: "capture", title: "Probability that Byzantine MEC nodes capture a chain", yTitle: "Probability",
                 DrawSweep(table.Rows.Concat(leftOutCaptures), LoadMetrics.Captures),
-                number => $"{number + 1} Byzantine"),
+                getLabel: index => $"{index + 1} Byzantine"),
         ];
-        return FindKnee(speed[0]) is not { } knee ? [.. speed, .. supporting] :
+        if (FindKnee(speedFigures[0]) is not { } knee)
+        {
+            return [.. speedFigures, .. supporting];
+        }
+
+        return
         [
-            .. speed.Concat(supporting).Select(figure => figure with
+            .. speedFigures.Concat(supporting).Select(figure => figure with
             {
                 Mark = knee,
                 Description = figure.Description + " From the knee on, no more than a tenth of the delay is gained.",
             }),
         ];
 
+        // Draws metrics against the searched keys, as the command "sweep" does. Unmeasured metrics get no figure.
         ImmutableArray<Figure> DrawSweep(IEnumerable<MetricRow> rows, IEnumerable<Metric> metrics)
         {
             var report =
@@ -69,11 +83,14 @@ internal static class PlanFigures
     }
 
     /// <summary>
-    /// Labels a figure in the operator's terms. File names and CSV columns keep the names of keys and metrics.
+    /// Replaces a figure's technical titles by plain ones, such as "Delay by number of shards". Heat maps stay as
+    /// they are. File names and CSV columns keep the names of keys and metrics.
     /// </summary>
     private static Figure Relabel(Figure figure)
     {
         var x = PlanWords.Axis(figure.X.Column);
+
+        // The caption of a delay percentile starts with the metric's definition.
         var (y, meaning) = LoadMetrics.DelayNamed(figure.Y.Column) is { } delay
             ? (figure.Y.Title.Replace("Load delay", "Delay", StringComparison.Ordinal), $"{delay.Meaning} ")
             : (figure.Y.Title, "");
@@ -93,7 +110,7 @@ internal static class PlanFigures
     /// </summary>
     /// <param name="getLabel">Returns the label for the figure with the given index.</param>
     private static IEnumerable<Figure> Merge(
-        string id, string title, string share, ImmutableArray<Figure> figures, Func<int, string> getLabel)
+        string id, string title, string yTitle, ImmutableArray<Figure> figures, Func<int, string> getLabel)
     {
         var highest = figures.MaxBy(figure => figure.Curves.Max(curve => curve.Points.Max(point => point.Y)));
         if (highest is null)
@@ -101,19 +118,21 @@ internal static class PlanFigures
             yield break;
         }
 
-        var y = new FigureAxis(id, share, "1") { Lowest = 0, Highest = 1 };
+        var y = new FigureAxis(id, yTitle, Unit: "1") { Lowest = 0, Highest = 1 };
         yield return figures.Any(figure => figure.Curves.Count > 1)
             ? highest with { Y = y, Title = $"{title}: {getLabel(figures.IndexOf(highest)).ToLowerInvariant()}" }
             : highest with
             {
+                // Keep the end of the id, from "by-" on, which names the x axis.
                 Id = $"{id}-{highest.Id[highest.Id.IndexOf("by-", StringComparison.Ordinal)..]}",
                 Title = title,
                 Description = $"{title}, by {highest.X.Title.ToLowerInvariant()}.",
                 Y = y,
                 Curves =
                 [
+                    // Each curve gets its own colour, and the three line styles alternate.
                     .. figures.Select((figure, i) => CurveChart.Curve(
-                        getLabel(i), i, (CurveLine)(i % 3),
+                        getLabel(i), color: i, (CurveLine)(i % 3),
                         figure.Curves[0].Points.Select(point => (point.X, point.Estimate)))),
                 ],
             };

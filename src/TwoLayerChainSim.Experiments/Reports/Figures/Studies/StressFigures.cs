@@ -9,6 +9,11 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The figures of the command <c>stress</c>: failure probability of consensus and accuracy under attack, as curves and
 /// as heat maps.
 /// </summary>
+/// <remarks>
+/// A committee fails if it makes no progress, is captured (its Byzantine members get their value decided), or diverges
+/// (correct members decide differently). The closed form is the hypergeometric probability that a committee has enough
+/// Byzantine members to fail. In a heat map, each curve is a row, and its <c>Place</c> is the row's y value.
+/// </remarks>
 internal static class StressFigures
 {
     private static readonly FigureAxis ByzantineNodes = new("byzantine_mec_nodes", "Byzantine MEC nodes", "1");
@@ -25,7 +30,10 @@ internal static class StressFigures
         .. BuildFailureMap(results),
     ];
 
-    /// <summary>Returns the position of a misbehaviour in the catalogue.</summary>
+    /// <summary>
+    /// Returns the sort key of a misbehaviour: its position in the catalogue. Results name a misbehaviour by its
+    /// entry's <c>Verb</c>, such as "silent".
+    /// </summary>
     internal static int GetRank(string misbehaviour) =>
         MisbehaviourCatalog.OfTrials.ToList().FindIndex(entry => entry.Verb == misbehaviour);
 
@@ -34,6 +42,7 @@ internal static class StressFigures
         misbehaviour == SilentReplica.Entry.Verb ? $"stay {misbehaviour}" : misbehaviour;
 
     /// <summary>Builds one figure per misbehaviour: failure probability by the number of Byzantine MEC nodes.</summary>
+    /// <remarks>Points without a committee size describe whole episodes and belong to the failure map.</remarks>
     private static IEnumerable<Figure> BuildFailureCurves(StressResults results) =>
         from point in results.Failures
         where point.Size is not null
@@ -45,16 +54,16 @@ internal static class StressFigures
             Title = $"Failure of consensus when Byzantine MEC nodes {GetVerbPhrase(figure.Key)}",
             Description =
                 "Share of simulated committees without progress, captured or diverged, against the Byzantine "
-                    + "ones among all "
-                    + "MEC nodes: for a shard drawn at random and for all MEC nodes in one committee. Bands are exact "
-                    + "95 % intervals. Open "
-                    + "markers with dots: hypergeometric probability that enough members are Byzantine"
+                    + "ones among all MEC nodes: for a shard drawn at random and for all MEC nodes in one committee. "
+                    + "Bands are exact 95 % intervals. "
+                    + "Open markers with dots: hypergeometric probability that enough members are Byzantine"
                     + (IsBound(figure.Key) ? ", an upper bound here, since only a leader can equivocate." : "."),
             X = ByzantineNodes,
             Y = Failure,
             EstimateWords = "share [exact 95 % confidence interval]",
             Curves =
             [
+                // The descending order puts "shard" before "gmuc".
                 .. figure.GroupBy(point => point.Committee)
                     .OrderByDescending(curve => curve.Key, StringComparer.Ordinal)
                     .SelectMany(curve => BuildCommitteeCurves(curve.Key, [.. curve], IsBound(figure.Key))),
@@ -66,10 +75,11 @@ internal static class StressFigures
     /// </summary>
     private static IEnumerable<Curve> BuildCommitteeCurves(string committee, FailurePoint[] points, bool isBound)
     {
+        // A curve's name selects its label and style in SchemeStyle.
         yield return new Curve(committee, ToPoints(point => point.Probability));
         yield return new Curve(
             committee + (isBound ? "-bound" : "-closed-form"),
-            ToPoints(point => new Estimate(0, point.ClosedForm, null, null, null)));
+            ToPoints(point => new(Count: 0, Mean: point.ClosedForm, StandardDeviation: null, Low: null, High: null)));
         if (points.Any(point => point.Captured > 0))
         {
             yield return new Curve(committee + "-captured", ToPoints(point => point.CaptureProbability));
@@ -88,9 +98,12 @@ internal static class StressFigures
     internal static bool IsBound(string misbehaviour) => misbehaviour == EquivocatingReplica.Entry.Verb;
 
     /// <summary>
-    /// Builds the figure of accuracy by malicious devices, at the number of malfunctioning MEC nodes with which the
-    /// most schemes ran.
+    /// Builds the figure of accuracy against the percentage of malicious devices; none without results.
     /// </summary>
+    /// <remarks>
+    /// The figure needs one fixed number of malfunctioning MEC nodes. It uses the number that has results for the most
+    /// schemes.
+    /// </remarks>
     internal static IEnumerable<Figure> BuildAccuracyCurves(StressResults results) => results.Accuracies
         .GroupBy(row => StressResults.ReadInteger(row, StressPlan.ByzantineMecNodes))
         .OrderByDescending(rows => rows.DistinctBy(row => row.Scheme).Count()).Take(1)
@@ -101,8 +114,7 @@ internal static class StressFigures
             Description =
                 "Share of the test set that the global model classifies correctly after the last episode, against the "
                     + $"malicious devices, with {rowsAtCount.Key} malfunctioning MEC nodes in each episode. Bands are "
-                    + $"95 % confidence "
-                    + "intervals of the mean over replications.",
+                    + "95 % confidence intervals of the mean over replications.",
             X = MaliciousDevices,
             Y = Accuracy,
             Curves =
@@ -118,6 +130,10 @@ internal static class StressFigures
     /// <summary>
     /// Builds one figure per misbehaviour for targeted attacks, with a curve per targeted group of nodes.
     /// </summary>
+    /// <remarks>
+    /// In a targeted (aimed) attack, the attacker controls some nodes of a chosen group. The x axis is their number
+    /// (<see cref="StressPlan.Taken"/>), and the labels call them the "chosen ones".
+    /// </remarks>
     internal static IEnumerable<Figure> BuildTargetedCurves(StressResults results) => results.Aimed
         .GroupBy(row => row.GetSweptValue(StressPlan.Misbehaviours)).OrderBy(rows => GetRank(rows.Key))
         .Select(figure => new Figure
@@ -128,8 +144,8 @@ internal static class StressFigures
                     + $"{GetVerbPhrase(figure.Key)}",
             Description =
                 "Share of the test set that the global model classifies correctly after the last episode, against "
-                    + "the number of "
-                    + "those who misbehave. Bands are 95 % confidence intervals of the mean over replications.",
+                    + "the number of those who misbehave. "
+                    + "Bands are 95 % confidence intervals of the mean over replications.",
             X = new("taken", "Chosen ones that misbehave", "1"),
             Y = Accuracy,
             Curves =
@@ -147,7 +163,8 @@ internal static class StressFigures
         });
 
     /// <summary>
-    /// Builds the accuracy heat map of the scheme that ran with several numbers of malfunctioning MEC nodes.
+    /// Builds the accuracy heat map of the first scheme that ran with several numbers of malfunctioning MEC nodes; none
+    /// if there is no such scheme.
     /// </summary>
     internal static IEnumerable<Figure> BuildAccuracyMap(StressResults results) => results.Accuracies
         .GroupBy(row => row.Scheme)
@@ -184,9 +201,8 @@ internal static class StressFigures
             Title = $"Failure of some committee of an episode when Byzantine validators {GetVerbPhrase(figure.Key)}",
             Description =
                 "Share of simulated episodes in which the shard, drawn at random, or a local chain of one of its MEC "
-                    + "nodes came "
-                    + "to no decision, was captured or diverged. Malicious devices are validators of their local "
-                    + "chains. Darker is worse.",
+                    + "nodes came to no decision, was captured or diverged. Malicious devices are validators of their "
+                    + "local chains. Darker is worse.",
             Form = FigureForm.Cells,
             X = ByzantineNodes,
             CurveAxis = MaliciousDevices,
@@ -196,7 +212,7 @@ internal static class StressFigures
                 .. figure.GroupBy(point => point.MaliciousPercent!.Value).OrderBy(row => row.Key)
                     .Select(row => new Curve(
                         $"{row.Key}",
-                        [.. row.Select(cell => new CurvePoint(cell.ByzantineMecNodes, cell.Probability, 0))])
+                        [.. row.Select(cell => new CurvePoint(cell.ByzantineMecNodes, cell.Probability, Censored: 0))])
                     {
                         Place = row.Key,
                     }),

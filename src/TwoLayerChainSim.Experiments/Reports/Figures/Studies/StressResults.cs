@@ -5,6 +5,10 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The trial outcomes of one kind of committee at one point of the <c>stress</c> sweep.</summary>
+/// <remarks>
+/// A trial simulates one decision of a committee. It fails if the committee makes no progress, is captured (its
+/// Byzantine members get their value decided), or diverges. The base record holds these counts.
+/// </remarks>
 /// <param name="Committee">
 /// <c>shard</c>, <c>gmuc</c> (all MEC nodes), or <c>episode</c> (a shard and the local chains of its MEC nodes).
 /// </param>
@@ -42,22 +46,26 @@ internal sealed record StressResults(
 
     public static StressResults From(IReadOnlyList<SummaryRow> summary)
     {
-        // Group the rows by the point of the sweep.
+        // Group the rows by the point of the sweep. For committee trials, the scheme column holds the kind of
+        // committee.
         var points = summary.GroupBy(row => (
             row.Scheme,
             Misbehaviour: row.GetSweptValue(StressPlan.Misbehaviours),
             Target: row.GetSweptValue(StressPlan.Targets),
-            Taken: ReadInteger(row, StressPlan.Taken),
-            Mec: ReadInteger(row, StressPlan.ByzantineMecNodes),
-            Devices: ReadInteger(row, StressPlan.MaliciousDevices))).ToArray();
+            AttackedNodes: ReadInteger(row, StressPlan.Taken),
+            ByzantineNodes: ReadInteger(row, StressPlan.ByzantineMecNodes),
+            MaliciousPercent: ReadInteger(row, StressPlan.MaliciousDevices))).ToArray();
 
-        // Points with a trial count are committee trials.
+        // Points with a trial count are committee trials. All trials of a point form one run, so each "mean" is simply
+        // that run's count.
         var failures =
             from point in points
             where point.Key.Misbehaviour.Length > 0
             let means = point.DistinctBy(row => row.Metric).ToDictionary(row => row.Metric, row => row.Estimate.Mean)
             where means.GetValueOrDefault(TrialMetrics.Trials) is not null
-            select new FailurePoint(point.Key.Scheme, point.Key.Misbehaviour, point.Key.Mec!.Value, point.Key.Devices)
+            select new FailurePoint(
+                Committee: point.Key.Scheme, point.Key.Misbehaviour, point.Key.ByzantineNodes!.Value,
+                point.Key.MaliciousPercent)
             {
                 Trials = (int)means[TrialMetrics.Trials]!.Value,
                 NoProgress = (int)means[TrialMetrics.NoProgress]!.Value,
@@ -68,9 +76,10 @@ internal sealed record StressResults(
                 Tolerated = (int?)means.GetValueOrDefault(TrialMetrics.Tolerated),
             };
 
-        // The other points are training runs, with or without a targeted attack.
+        // The other points are training runs: with a targeted attack, or with only a percentage of malicious devices.
         var finalAccuracies = points
-            .Where(point => point.Key.Taken is not null || point.Key is { Misbehaviour: "", Devices: not null })
+            .Where(point => point.Key.AttackedNodes is not null
+                || point.Key is { Misbehaviour: "", MaliciousPercent: not null })
             .Select(point => point.Where(IsAccuracyOfFirstTask).MaxBy(row => row.Episode))
             .OfType<SummaryRow>()
             .ToArray();
@@ -80,7 +89,7 @@ internal sealed record StressResults(
             Aimed: [.. finalAccuracies.Where(IsTargeted)]);
 
         static bool IsAccuracyOfFirstTask(SummaryRow row) =>
-            row.Metric == Metrics.Accuracy && row.Task is "" or "0" && row.Estimate.Mean is not null;
+            row.Metric == Metrics.Accuracy && (row.Task is "" or "0") && row.Estimate.Mean is not null;
 
         static bool IsTargeted(SummaryRow row) => row.GetSweptValue(StressPlan.Taken).Length > 0;
     }
