@@ -4,7 +4,8 @@ using TwoLayerChainSim.Experiments.Measurements;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// A builder of optional report sections. A section that fails is omitted and named, and the rest is kept.
+/// A builder of optional report sections. If building a section throws, the report goes on without it, and
+/// <see cref="LeftOut"/> says why it is missing.
 /// </summary>
 /// <remarks>Only a disk error or a lack of memory is rethrown. The class is thread-safe.</remarks>
 internal sealed class OptionalSections
@@ -23,6 +24,7 @@ internal sealed class OptionalSections
         {
             return build();
         }
+        // The filter is the one that runs use: it is false for a disk error or a lack of memory.
         catch (Exception exception) when (ReplicationResult.EndsOnlyItsRun(exception))
         {
             _leftOut.Add($"Left out: {description} ({exception.Message.TrimEnd('.')}).");

@@ -7,15 +7,19 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class ReportAnswer
 {
     /// <summary>
-    /// Describes each figure: the values at the end of its x axis, and how the first scheme compares there. If the x
-    /// axis is a swept key, it adds the values at the start and the growth factor.
+    /// Describes each figure: the schemes' values at the end of its x axis, and how the first scheme differs from each
+    /// other scheme there. If the x axis is a swept key rather than the episode, also gives the values at its start and
+    /// the factor by which they grow.
     /// </summary>
     public static IReadOnlyList<string> Describe(
         MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
             [.. figures.SelectMany(figure => DescribeFigure(table, figure, legend ?? Legend.OfSchemes)
                 .Select(sentence => GetPanelPrefix(figure, figures) + sentence))];
 
-    /// <summary>Returns a prefix such as <c>Task 1: </c> if each task has its own figure; otherwise "".</summary>
+    /// <summary>
+    /// Returns a prefix such as <c>Task 1: </c> if a comparison is split into several figures (panels), such as one per
+    /// task; otherwise an empty text.
+    /// </summary>
     public static string GetPanelPrefix(Figure figure, IReadOnlyList<Figure> figures)
     {
         var panel = figure.Rows!.Panel;
@@ -28,6 +32,8 @@ internal static class ReportAnswer
         var first = figure.Positions[0];
         var last = figure.Positions[^1];
         var quantity = figure.Y.TitleWithUnit;
+
+        // The figure's phrases for comparisons, such as "slower" (More) and "faster" (Less).
         var words = figure.Words!;
         if (figure.Rows!.XKey is null || first == last)
         {
@@ -44,6 +50,8 @@ internal static class ReportAnswer
         foreach (var (scheme, other, comparison) in comparisons)
         {
             var difference = comparison.Difference;
+
+            // A difference is significant if its confidence interval, Low to High, excludes 0.
             var relation = difference switch
             {
                 { Low: null } => "cannot be compared statistically with",
@@ -51,6 +59,8 @@ internal static class ReportAnswer
                 { High: < 0 } => $"is {words.Less} than",
                 _ => "does not differ significantly from",
             };
+
+            // "Without a partner" counts the replications that only one of the two schemes finished.
             var unpaired = comparison.Unpaired > 0 ? $", without a partner {comparison.Unpaired}" : string.Empty;
             yield return $"{legend.Label(scheme)} {relation} {legend.Label(other)} {DescribePosition(figure, last)}: "
                 + $"difference {EstimateText.FormatDifference(difference, comparisons.Count)}, "
@@ -70,7 +80,7 @@ internal static class ReportAnswer
         from curve in figure.Curves
         let factor = curve.At(last)?.Y / curve.At(first)?.Y
         where factor is not null && curve.At(first) is { Y: > 0 }
-        select $"{curve.Style.Label} {EstimateText.Significant(factor.Value, 2)}");
+        select $"{curve.Style.Label} {EstimateText.Significant(factor.Value, digits: 2)}");
 }
 
 /// <summary>Paired comparisons of schemes on one number, such as the accuracy after the last episode.</summary>
@@ -82,9 +92,12 @@ internal static class SchemeComparisons
     public static IReadOnlyList<(string First, string Other, PairedComparison Comparison)> Compare(
         MetricTable table, FigureRows rows, double x, Legend? legend = null)
     {
-        var schemes =
-            table.GetRows(rows.Metric).Where(row => rows.IsAt(x, row)).Select(row => row.Run.Scheme).Distinct()
-                .OrderBy((legend ?? Legend.OfSchemes).Rank).ThenBy(scheme => scheme, StringComparer.Ordinal).ToArray();
+        var schemes = table.GetRows(rows.Metric).Where(row => rows.IsAt(x, row))
+            .Select(row => row.Run.Scheme).Distinct()
+            .OrderBy((legend ?? Legend.OfSchemes).Rank).ThenBy(scheme => scheme, StringComparer.Ordinal)
+            .ToArray();
+
+        // The confidence intervals are widened for this number of comparisons (Bonferroni).
         var comparisonCount = schemes.Length - 1;
         return
         [

@@ -9,25 +9,33 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>Limitations of a study that follow from its runs and results, such as too few replications.</summary>
 internal static class ReportLimitations
 {
-    /// <summary>Minimum sample size for a confidence interval that does not rely on normal values.</summary>
+    /// <summary>
+    /// The number of replications below which a confidence interval relies on normally distributed values.
+    /// </summary>
     private const int FewReplications = 30;
 
-    /// <summary>Predicates for the sample sizes that need a note: a single replication, and a few.</summary>
+    /// <summary>
+    /// One predicate on the number of replications for each note of <see cref="List"/> about small samples.
+    /// </summary>
     public static ImmutableArray<Func<int, bool>> NotableSampleSizes { get; } = [IsSingle, IsFew];
 
     /// <summary>
-    /// Returns a caveat if only some of the compared schemes validate updates with clean reference data.
+    /// Returns a caveat if only some of the compared schemes check updates against clean reference data (validation
+    /// samples). Such a check gives a scheme an advantage that is not due to its design.
     /// </summary>
     public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs)
     {
-        var checksByUseOfSamples = runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)
+        // Find each scheme's quality check. Reference schemes, which ignore attacks, need none and are left out.
+        var checks = runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)
             .Select(settings => (Scheme: SchemeCatalog.Find(settings.Scheme), Settings: settings))
             .Where(run => !run.Scheme.IgnoresAttacks)
             .Select(run => (run.Scheme.Name, Check: run.Scheme.Check(run.Settings.World, run.Settings.Schemes)))
-            .Distinct()
-            .ToLookup(
-                used => QualityOptions.HasSamples(used.Check),
-                used => $"{SchemeStyle.Get(used.Name).Label} (check: {KeyChoice.Word(used.Check.ToString())})");
+            .Distinct();
+
+        // Split descriptions such as "FLchain (check: none)" by whether the check uses validation samples.
+        var checksByUseOfSamples = checks.ToLookup(
+            scheme => QualityOptions.HasSamples(scheme.Check),
+            scheme => $"{SchemeStyle.Get(scheme.Name).Label} (check: {KeyChoice.Word(scheme.Check.ToString())})");
         if (checksByUseOfSamples.Count < 2)
         {
             return [];
@@ -45,6 +53,7 @@ internal static class ReportLimitations
     /// <summary>Returns notes about small samples and missing values in the rows of summary.csv.</summary>
     public static IEnumerable<string> List(IReadOnlyList<SummaryRow> summary)
     {
+        // The metric Completed is 1 for a finished run and 0 for any other, so its mean is the share that finished.
         int[] counts = [.. summary.Where(row => row.Metric != Metrics.Completed).Select(row => row.Estimate.Count)];
         if (counts.Any(IsSingle))
         {

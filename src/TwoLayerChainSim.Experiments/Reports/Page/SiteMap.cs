@@ -20,7 +20,8 @@ internal interface IReportMap
 }
 
 /// <summary>
-/// A map for worlds that are too large to show devices: sites, their shards, the backbone links and outages.
+/// A map that shows sites, their shards, the backbone links and outages, but no devices. It is used for large worlds,
+/// for worlds with outages, and for sites at real geographic positions.
 /// </summary>
 /// <remarks>
 /// A site is a base station with its MEC node. When a site is down, each of its devices is taken over by the best site
@@ -32,11 +33,12 @@ internal sealed class SiteMap : IReportMap
     private const double Height = 320;
     private const double Margin = 14;
 
-    private static readonly PlotStyle Up = new("site", SchemeStyle.Black, "", Marker.Circle, IsOpen: false);
+    // The markers of the three states of a site.
+    private static readonly PlotStyle Up = new("site", SchemeStyle.Black, Dash: "", Marker.Circle, IsOpen: false);
     private static readonly PlotStyle TakenOver =
-        new("down, devices taken over", SchemeStyle.Black, "", Marker.Square, IsOpen: true);
+        new("down, devices taken over", SchemeStyle.Black, Dash: "", Marker.Square, IsOpen: true);
     private static readonly PlotStyle CutOff =
-        new("down, devices cut off", SchemeStyle.Black, "", Marker.Triangle, IsOpen: false);
+        new("down, devices cut off", SchemeStyle.Black, Dash: "", Marker.Triangle, IsOpen: false);
 
     private readonly SimulatedWorld _world;
     private readonly int _episode;
@@ -47,8 +49,8 @@ internal sealed class SiteMap : IReportMap
     {
         var cells = world.Topology.Cells;
         _world = world;
-        _episode =
-            Enumerable.Range(1, episodes).FirstOrDefault(episode => cells.Any(cell => IsDown(cell.Id, episode)), 1);
+        _episode = Enumerable.Range(1, episodes)
+            .FirstOrDefault(episode => cells.Any(cell => IsDown(cell.Id, episode)), defaultValue: 1);
         var tasksOfCells = FederatedTask.TasksOfCells(world.Options);
         int[][] runningCellsOfTasks =
         [
@@ -91,6 +93,9 @@ internal sealed class SiteMap : IReportMap
         var graph = _world.Topology.Backbone;
         var width = Figure.PointsOf(Figure.TwoColumns);
         var top = 3.5 * FigureText.Size;
+
+        // If the cells lie at the geographic positions of backbone nodes, project those nodes onto the plane to draw
+        // their links. A node with an unknown position is null. Cells on a synthetic grid get no links.
         var nodes = _world.Options.HasCellsAtSites ? SiteLayout.Project(graph) : [];
         var area = Area.Around(
             [.. _sites.Select(site => site.Cell.BaseStation), .. nodes.OfType<Position>()],
@@ -98,6 +103,7 @@ internal sealed class SiteMap : IReportMap
         var scale = Math.Min((width - (2 * Margin)) / area.WidthMetres, Height / area.HeightMetres);
         var canvas = new SvgCanvas(WorldMap.Id, WorldMap.Title, Description, Figure.TwoColumns);
 
+        // Converts metres to points on the canvas, whose y axis points down.
         (double X, double Y) Place(Position at) => (
             (width / 2) + ((at.XMetres - area.Centre.XMetres) * scale),
             top + (Height / 2) - ((at.YMetres - area.Centre.YMetres) * scale));
@@ -114,6 +120,7 @@ internal sealed class SiteMap : IReportMap
             }
         }
 
+        // Sites that are down are drawn last, on top, with a line to each site that takes over some of their devices.
         canvas.BeginGroup("sites");
         foreach (var site in _sites.OrderBy(site => site.IsDown))
         {
@@ -158,6 +165,7 @@ internal sealed class SiteMap : IReportMap
             + (site.IsDown ? $"; down: {site.TakenOver} devices taken over, {site.CutOff} cut off" : ""));
     }
 
+    /// <summary>Draws the markers with their labels in one line, followed by a scale bar.</summary>
     /// <param name="scale">Points per metre.</param>
     private void DrawLegend(SvgCanvas canvas, double scale)
     {
@@ -172,21 +180,31 @@ internal sealed class SiteMap : IReportMap
         // The scale bar is the largest power of ten in metres that fits into 100 points.
         var metres = Math.Pow(10, Math.Floor(Math.Log10(100 / scale)));
         canvas.Line(x, FigureText.Size, x + (metres * scale), FigureText.Size, SchemeStyle.Black);
-        canvas.CentredText(x + (metres * scale)
-            + 4, FigureText.Size, FormattableString.Invariant($"{metres / 1000} km"), TextAnchor.Start);
+        canvas.CentredText(
+            x + (metres * scale) + 4, FigureText.Size, FormattableString.Invariant($"{metres / 1000} km"),
+            TextAnchor.Start);
     }
 
     private bool IsDown(int cell, int episode) => _world.Faults.IsDown(cell, episode, SimTime.Zero);
 
-    /// <summary>Returns the shard of a cell's MEC node; 0 if all nodes share one chain under load.</summary>
+    /// <summary>Returns the number of the shard to which a cell's MEC node belongs.</summary>
     private int FindShard(int cell) => _world.Options switch
     {
+        // Tasks do not share nodes: consecutive cells form a shard, and any cells left over get one further number.
         { Load.Tasks: 0 } options => Math.Min(cell / options.ShardSize, options.Shards),
+
+        // Tasks share nodes, and the cells are divided evenly into areas with one chain each.
         { Gmuc.Chains: ChainMembers.Area } options => cell * options.Shards / options.MecNodes,
+
+        // Each task has its own chain, so a node belongs to no single shard.
         _ => 0,
     };
 
-    /// <param name="Hosts">The substitute cell of each device of a site that is down; empty if it is up.</param>
+    /// <summary>A site in the episode that the map shows.</summary>
+    /// <param name="Hosts">
+    /// If the site is down, the cell that takes over each of its devices, or <see cref="CellularNetwork.Nowhere"/> for
+    /// a device that is cut off. Empty if the site is up.
+    /// </param>
     private sealed record Site(Cell Cell, int Shard, bool IsDown, ImmutableArray<int> Hosts)
     {
         public int CutOff => Hosts.Count(host => host == CellularNetwork.Nowhere);

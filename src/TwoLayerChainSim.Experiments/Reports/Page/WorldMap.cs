@@ -28,7 +28,9 @@ internal sealed class WorldMap : IReportMap
     private static readonly double _width = Figure.PointsOf(Figure.TwoColumns);
 
     private readonly SimulatedWorld _world;
-    private readonly ImmutableArray<ImmutableArray<int>> _tasks;
+
+    /// <summary>The tasks of each cell. Unless tasks share nodes, a task's number is also that of its shard.</summary>
+    private readonly ImmutableArray<ImmutableArray<int>> _tasksOfCells;
     private readonly (int One, int Other)[] _links;
 
     /// <summary>Points per metre.</summary>
@@ -41,10 +43,12 @@ internal sealed class WorldMap : IReportMap
     {
         _world = world;
         _links = links;
-        _tasks = FederatedTask.TasksOfCells(world.Options);
+        _tasksOfCells = FederatedTask.TasksOfCells(world.Options);
         var stations = world.Topology.Cells.Select(cell => cell.BaseStation).ToArray();
         var radius = world.Options.Placement.CellRadiusMetres;
         _corner = new Position(stations.Min(at => at.XMetres) - radius, stations.Max(at => at.YMetres) + radius);
+
+        // Use the largest scale at which all cells fit into both the width and the height.
         _scale = Math.Min(
             (_width - (2 * Margin)) / (stations.Max(at => at.XMetres) + radius - _corner.XMetres),
             Height / (_corner.YMetres - stations.Min(at => at.YMetres) + radius));
@@ -61,13 +65,16 @@ internal sealed class WorldMap : IReportMap
     private bool HasSharedNodes => _world.Options.Load.Tasks > 0;
 
     /// <summary>
-    /// Returns the map of a scenario; null if it would be unreadable. Worlds with outages or real sites get a
-    /// <see cref="SiteMap"/>.
+    /// Returns the map of a scenario; null if it would have too many elements to read. A world with outages, or with
+    /// cells at real geographic positions, gets a <see cref="SiteMap"/>, which shows no devices. So does a large world
+    /// whose backbone comes from a file.
     /// </summary>
     public static IReportMap? Create(ResolvedScenario scenario)
     {
         var options = scenario.Settings.World;
         var isLarge = options.Tasks * options.CellsPerTask * options.DevicesPerMec > MaxElements;
+
+        // An outage is a fault of MEC nodes that lasts whole episodes.
         var hasOutages =
             options.Faults.Faults.Any(fault => fault is { Kind.LastsEpisodes: true, On: FaultTarget.MecNodes });
         if (isLarge && !hasOutages && options.BackboneFile is null)
@@ -75,12 +82,13 @@ internal sealed class WorldMap : IReportMap
             return null;
         }
 
-        var world = new RunFactory(scenario, null).CreateWorld(0);
+        var world = new RunFactory(scenario, data: null).CreateWorld(replication: 0);
         if (isLarge || hasOutages || world.Options.HasCellsAtSites)
         {
             return new SiteMap(world, scenario.Settings.Episodes);
         }
 
+        // One link more than the limit is enough to tell that there are too many.
         var links = options.D2d.Enabled ? ListLinks(world).Take(MaxElements + 1).ToArray() : [];
         return world.Topology.Devices.Length + links.Length > MaxElements ? null : new WorldMap(world, links);
     }
@@ -95,7 +103,8 @@ internal sealed class WorldMap : IReportMap
             new("malicious", row => row.IsMalicious ? 1 : 0),
         ],
         [
-            .. _world.Topology.Cells.Select(cell => ("mec-node", cell.Id, cell.Id, cell.BaseStation, false)),
+            .. _world.Topology.Cells.Select(
+                cell => (Kind: "mec-node", cell.Id, Cell: cell.Id, At: cell.BaseStation, IsMalicious: false)),
             .. _world.Topology.Devices.Select(device =>
                 ("device", device.Id, device.Cell, device.Position, _world.IsMalicious[device.Id])),
         ]).ToCsv();
@@ -105,6 +114,8 @@ internal sealed class WorldMap : IReportMap
         var canvas = new SvgCanvas(Id, Title, Description, Figure.TwoColumns);
         var top = 2.5 * FigureText.Size;
         canvas.Begin(_width, top + Height + Margin);
+
+        // Converts metres to points on the canvas, whose y axis points down.
         (double X, double Y) Place(Position at) =>
             (Margin + ((at.XMetres - _corner.XMetres) * _scale), top + ((_corner.YMetres - at.YMetres) * _scale));
 
@@ -177,6 +188,7 @@ internal sealed class WorldMap : IReportMap
             x += 24 + FigureText.Width(text);
         }
 
+        // The scale bar is as long as the radius of a cell.
         var radius = _world.Options.Placement.CellRadiusMetres;
         canvas.Line(x, FigureText.Size, x + (radius * _scale), FigureText.Size, SchemeStyle.Black);
         canvas.CentredText(
@@ -191,9 +203,11 @@ internal sealed class WorldMap : IReportMap
     private PlotStyle GetStyle(Device device) =>
         CreateStyle(GetColor(device.Cell), _world.IsMalicious[device.Id] ? Marker.Triangle : Marker.Circle);
 
-    private string GetColor(int cell) => HasSharedNodes || _tasks[cell].IsEmpty
+    /// <summary>Returns the colour of a cell's shard; black if the cell has no single shard.</summary>
+    private string GetColor(int cell) => HasSharedNodes || _tasksOfCells[cell].IsEmpty
         ? SchemeStyle.Black
-        : SchemeStyle.Colors[_tasks[cell][0] % SchemeStyle.Colors.Count];
+        : SchemeStyle.Colors[_tasksOfCells[cell][0] % SchemeStyle.Colors.Count];
 
-    private string FormatTasks(int cell) => _tasks[cell].IsEmpty ? "none" : string.Join(' ', _tasks[cell]);
+    private string FormatTasks(int cell) =>
+        _tasksOfCells[cell].IsEmpty ? "none" : string.Join(' ', _tasksOfCells[cell]);
 }
