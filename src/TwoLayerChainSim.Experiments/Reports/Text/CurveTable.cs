@@ -15,7 +15,11 @@ internal static class CurveTable
     {
         List<Column<Curve>> columns =
         [
+            // The first column has the curves' labels. Its header is the title of the axis along which the curves
+            // differ or, if there is none, of the x axis, whose values head the other columns.
             new Column<Curve>((figure.CurveAxis ?? figure.X).TitleWithUnit, curve => curve.Style.Label),
+
+            // On a long x axis, PositionsOfTable is an even sample of the positions.
             .. figure.PositionsOfTable.Select(x => new Column<Curve>(figure.X.TextOf(x), curve => FormatAt(curve, x))),
         ];
         if (hasCounts)
@@ -33,6 +37,7 @@ internal static class CurveTable
             return Missing;
         }
 
+        // Censored counts the replications that gave no value.
         return EstimateText.FormatForTable(point.Estimate) + (point.Censored > 0 ? "†" : string.Empty);
     }
 

@@ -3,8 +3,8 @@ using TwoLayerChainSim.Experiments.Measurements;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The formatting of estimates for readers. The half width of the confidence interval gets one or two significant
-/// digits, and the mean gets as many decimals.
+/// The formatting of estimates (means with confidence intervals) for display. The half width of the interval is rounded
+/// to one or two significant digits, and the mean is rounded to the same decimal place.
 /// </summary>
 internal static class EstimateText
 {
@@ -20,28 +20,32 @@ internal static class EstimateText
 
         if (estimate.HalfWidth is not { } half)
         {
-            return $"{Significant(mean, 4)} (one run)";
+            return $"{Significant(mean, digits: 4)} (one run)";
         }
 
         if (estimate is { StandardDeviation: null, Low: { } low, High: { } high })
         {
-            // The interval of a share is not symmetric.
+            // An interval without a standard deviation, such as the exact interval of a proportion, is not symmetric.
             return $"{FormatBound(mean)} [{FormatBound(low)}, {FormatBound(high)}]";
 
-            string FormatBound(double value) => high <= 1 ? FormatFixed(value, 3) : Significant(value, 3);
+            string FormatBound(double value) =>
+                high <= 1 ? FormatFixed(value, decimals: 3) : Significant(value, digits: 3);
         }
 
-        var decimals = IsRoundingNoise(half, mean) ? CountDecimals(mean, 4) : CountUncertaintyDecimals(half);
+        var decimals = IsRoundingNoise(half, mean) ? CountDecimals(mean, digits: 4) : CountUncertaintyDecimals(half);
 
-        // An interval that was clipped to the metric's range is no longer symmetric.
-        var isCut = estimate is { Low: 0 } or { High: 1 } && !IsRoundingNoise(half, mean);
-        return isCut
+        // A bound of exactly 0 or 1 means that the interval was clipped to the metric's range and is not symmetric.
+        var isClipped = (estimate.Low == 0 || estimate.High == 1) && !IsRoundingNoise(half, mean);
+        return isClipped
             ? $"{FormatFixed(mean, decimals)} [{FormatFixed(estimate.Low!.Value, decimals)}, "
                 + $"{FormatFixed(estimate.High!.Value, decimals)}]"
             : $"{FormatFixed(mean, decimals)} ± {FormatFixed(half, decimals)}";
     }
 
-    /// <summary>Formats an estimate for a table, which has its own column for the number of replications.</summary>
+    /// <summary>
+    /// Formats an estimate like <see cref="Format"/>, but without the remark "(one run)": a table has its own column
+    /// for the number of replications.
+    /// </summary>
     public static string FormatForTable(Estimate estimate) =>
         estimate is { Mean: { } mean, HalfWidth: null } ? Significant(mean, 4) : Format(estimate);
 
@@ -51,6 +55,7 @@ internal static class EstimateText
     {
         if (difference is not { Mean: { } mean, Low: { } low, High: { } high })
         {
+            // A difference has no interval if there is at most one pair of runs, or if a few pairs all differ equally.
             var pairs = difference.Count == 1 ? "one pair" : "the same in each pair";
             return difference.Mean is { } only ? $"{FormatSigned(only, CountDecimals(only, 3))} ({pairs})" : "no pair";
         }
@@ -78,6 +83,7 @@ internal static class EstimateText
 
     /// <summary>Formats the interval that goes with <see cref="FormatChange"/>, in brackets.</summary>
     public static string FormatChangeInterval(Estimate difference) => difference switch
+        // The phrase "falls by" is followed by a positive number, so the bounds of a decrease are negated too.
     {
         { Low: { } low, High: { } high and < 0 } => $" (95 % CI {Significant(-high, 2)} to {Significant(-low, 2)})",
         { Low: { } low, High: { } high } => $" (95 % CI {Significant(low, 2)} to {Significant(high, 2)})",
@@ -91,7 +97,8 @@ internal static class EstimateText
     private static bool IsRoundingNoise(double half, double mean) => half <= 1e-12 * Math.Max(1, Math.Abs(mean));
 
     /// <summary>
-    /// Applies the Particle Data Group's rule: two digits if the leading two are 10 to 35, otherwise one.
+    /// Returns the number of decimals for a half width, by the Particle Data Group's rounding rule: keep two
+    /// significant digits if the first two are 10 to 35, and otherwise one.
     /// </summary>
     private static int CountUncertaintyDecimals(double half)
     {
@@ -99,6 +106,9 @@ internal static class EstimateText
         return CountDecimals(half, leadingDigits < 35.5 ? 2 : 1);
     }
 
+    /// <summary>
+    /// Returns the number of decimals (0 to 12) that shows a value with the given significant digits.
+    /// </summary>
     private static int CountDecimals(double value, int digits) => value == 0
         ? 0
         : Math.Clamp(digits - 1 - (int)Math.Floor(Math.Log10(Math.Abs(value))), 0, 12);

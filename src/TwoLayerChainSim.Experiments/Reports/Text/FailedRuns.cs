@@ -19,15 +19,21 @@ internal static class FailedRuns
     public static string? Summarise(IReadOnlyList<string> errors, int runs) =>
         errors.Count == 0 ? null : $"{errors.Count} of {runs} runs failed; {errors[0]}";
 
-    /// <summary>Returns one warning for each scheme or variant and error, which quotes the first run with it.</summary>
-    /// <param name="results">The runs that have ended. A run skipped for overload is a result, not a failure.</param>
+    /// <summary>
+    /// Returns one warning for each distinct error of each scheme or variant. It gives the number of runs with that
+    /// error and quotes the message of the first.
+    /// </summary>
+    /// <param name="results">
+    /// The runs that have ended. A run that was skipped because the simulated system is overloaded is no failure.
+    /// </param>
     public static IEnumerable<StudyFinding> ListWarnings(IEnumerable<ReplicationResult> results, Legend legend) =>
         results.GroupBy(result => result.Run.Scheme).SelectMany(scheme =>
             StudyFinding.From(FindingId, Importance.Warning, DescribeErrors(legend.Label(scheme.Key), [.. scheme])));
 
     private static IEnumerable<string> DescribeErrors(string label, ReplicationResult[] runs)
     {
-        // A reason has the form "scenario, scheme, swept values, replication, seed: error".
+        // CensoredBecause is the reason why a run has no measurements, or null if it finished. A reason has the form
+        // "scenario, scheme, swept values, replication, seed: error". Group the reasons by the error after the colon.
         var errors = runs.Select(run => run.CensoredBecause).OfType<string>()
             .Where(reason => !Overload.IsReason(reason))
             .GroupBy(reason => reason.Split(": ", count: 2)[^1])

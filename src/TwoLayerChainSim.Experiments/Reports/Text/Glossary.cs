@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The definitions of abbreviations that may appear in an answer.</summary>
+/// <summary>
+/// The definitions of abbreviations that may appear in the text that a command prints about its results.
+/// </summary>
 internal static class Glossary
 {
     private static readonly (string Short, string Long)[] Words =

@@ -3,7 +3,11 @@ using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>Warnings about attacks and defences that the scenario sets but that acted in no run of a point.</summary>
+/// <summary>Warnings about attacks and defences that a scenario configures but that never took effect.</summary>
+/// <remarks>
+/// Each run counts what actually happened, such as the devices that changed labels (<c>Counts</c> has one entry per
+/// run). A setting is inactive at a point of the study if its count is 0 in all runs of that point.
+/// </remarks>
 internal static class InactiveSettings
 {
     /// <summary>The maximum number of schemes or points that one warning names.</summary>
@@ -11,17 +15,21 @@ internal static class InactiveSettings
 
     private static readonly string DefaultRule = new AggregationOptions().Rule;
 
-    /// <summary>Returns one warning for each inactive setting and cause. Points without counts give none.</summary>
+    /// <summary>
+    /// Returns one warning for each inactive setting and cause. Points whose runs stored no counts are skipped.
+    /// </summary>
     public static IEnumerable<StudyFinding> ListWarnings(ImmutableArray<ObservedPoint> points)
     {
-        // Beside other schemes, a scheme that ignores attacks is a deliberate reference.
+        // A scheme that ignores attacks needs no warning when it is compared with schemes that are attacked: it is then
+        // the attack-free reference.
         var hasAttackedScheme = points.Any(point => !point.Scheme.IgnoresAttacks);
         return
             from point in points
             where !point.Counts.IsEmpty && !(hasAttackedScheme && point.Scheme.IgnoresAttacks)
             from inactive in FindInactiveAttacks(point).Concat(FindInactiveDefences(point))
             group point by inactive into affected
-            let text = $"The {affected.Key.Setting} never acted in {Name([.. affected], points)}: {affected.Key.Cause}."
+            let names = ListNames([.. affected], points)
+            let text = $"The {affected.Key.Setting} never acted in {names}: {affected.Key.Cause}."
             select new StudyFinding("inactive-setting", Importance.Warning, text);
     }
 
@@ -52,6 +60,7 @@ internal static class InactiveSettings
             yield return new Inactive($"update attack ({attacks.UpdateAttack})", cause);
         }
 
+        // A "timed" attack is one in a timing-only run, which has no real labels or updates to change.
         if (point.HasTimedAttack && FindWhyNoDeviceAttacked(point) is { } timedCause)
         {
             yield return new Inactive("attack by devices", timedCause);
@@ -59,6 +68,7 @@ internal static class InactiveSettings
 
         if (point.HasMalfunction && point.Counts.All(run => run.MalfunctioningNodes == 0))
         {
+            // The hint is for users who wrote a scheme: malfunctions act only on data passed through that API.
             yield return new Inactive(
                 $"malfunction of MEC nodes ({attacks.Malfunction})",
                 "nothing passed through a malfunctioning node (a scheme of your own must use episode.Forwarding)");
@@ -67,6 +77,7 @@ internal static class InactiveSettings
 
     private static IEnumerable<Inactive> FindInactiveDefences(ObservedPoint point)
     {
+        // Check returns the quality check that the scheme uses under these settings.
         var check = point.Scheme.Check(point.Settings.World, point.Settings.Schemes);
         if (check != QualityCheck.None && point.Counts.All(run => run.Checks.Count == 0))
         {
@@ -96,13 +107,14 @@ internal static class InactiveSettings
             return null;
         }
 
+        // In an on-off attack, a device acts honestly until its reputation reaches StrikeReputation.
         return point.Attacks.StrikeReputation > 0
             ? "no malicious device computed an update after reaching attacks.strike-reputation"
             : "no malicious device computed an update";
     }
 
     /// <summary>Names a scheme if all of its points are affected, and otherwise each affected point.</summary>
-    private static string Name(ObservedPoint[] affected, ImmutableArray<ObservedPoint> all)
+    private static string ListNames(ObservedPoint[] affected, ImmutableArray<ObservedPoint> all)
     {
         var partlyAffected = all.Except(affected).Select(point => point.Label).ToHashSet();
         string[] names =

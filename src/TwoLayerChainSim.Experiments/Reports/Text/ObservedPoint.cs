@@ -13,7 +13,10 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </summary>
 /// <param name="Label">The display name of the scheme or variant.</param>
 /// <param name="Run">Any run of the point.</param>
-/// <param name="Counts">The counts of each run. Empty if an earlier release, which kept none, made all runs.</param>
+/// <param name="Counts">
+/// For each finished run, the counts of attackers, checks and so on. Empty if all runs were stored by an earlier
+/// release of the simulator, which did not record counts.
+/// </param>
 internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArray<RunActivity> Counts)
 {
     public ScenarioSettings Settings => Run.Scenario.Settings;
@@ -32,7 +35,12 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     public bool HasUpdateAttack =>
         Run.Trains && Attacks is { MaliciousFraction: > 0, UpdateStrength: > 0 } && IsAttack(Attacks.UpdateAttack);
 
-    /// <summary>True if the scenario asks for attackers without training, where checks draw their results.</summary>
+    /// <summary>True if the scenario asks for attackers in a timing-only run.</summary>
+    /// <remarks>
+    /// Such a run has no real updates, so whether a quality check catches an attacker is drawn at random.
+    /// <c>SpoilsUpdates</c> says that a label or update attack is set, and <c>StrikesUntrained</c> that attackers also
+    /// act without training.
+    /// </remarks>
     public bool HasTimedAttack =>
         !Run.Trains && Attacks is { MaliciousFraction: > 0, SpoilsUpdates: true, StrikesUntrained: true };
 
@@ -40,10 +48,10 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     public bool HasMalfunction =>
         Attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 } && IsAttack(Attacks.Malfunction);
 
-    /// <summary>Returns the points on which the answer rests and that have a finished run.</summary>
+    /// <summary>Returns the points from which the study's conclusions are drawn and that have a finished run.</summary>
     /// <remarks>
-    /// These are the points that train, or all points if none trains. What-if runs, which only test the answer, and
-    /// trials of isolated committees are left out.
+    /// These are the points that train a model, or all points if none does. Two kinds of run are left out: what-if
+    /// runs, which only test whether the conclusion is robust, and trials, which simulate one committee on its own.
     /// </remarks>
     /// <param name="planned">At least one run of each point.</param>
     public static ImmutableArray<ObservedPoint> Collect(
@@ -52,6 +60,8 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         PlannedRun[] points =
             [.. planned.Where(run => run.Trials is null && !run.IsWhatIf).DistinctBy(run => Identify(run.Key))];
         var anyTrains = points.Any(point => point.Trains);
+
+        // A run has finished if there is no reason why its measurements are missing (censored).
         var finished = results.Where(result => result.CensoredBecause is null).ToLookup(result => Identify(result.Run));
         return
         [
@@ -62,6 +72,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         ];
     }
 
+    /// <summary>Returns a text that is equal for all runs of a point: the scheme and the swept values.</summary>
     private static string Identify(RunKey run) => $"{run.Scheme}: {string.Join(", ", run.Swept)}";
 
     private static bool IsAttack(string name) => name != LearningAttack.None.Name;

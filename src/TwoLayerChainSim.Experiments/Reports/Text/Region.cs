@@ -1,26 +1,34 @@
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>An axis of a winner map: its name and the display text of each value (place).</summary>
+/// <summary>
+/// An axis of a winner map: its name and the display text of each of its values (places), in axis order.
+/// </summary>
 internal sealed record MapAxis(string Name, ImmutableArray<string> Places);
 
-/// <summary>The description in words of a set of cells in a winner map.</summary>
+/// <summary>
+/// The description in words of a set of cells in a winner map, the grid over two settings that shows which design is
+/// best in each cell.
+/// </summary>
 internal static class Region
 {
-    /// <summary>Maximum number of ranges in a readable sentence.</summary>
+    /// <summary>The maximum number of alternatives, joined by "or", that a readable sentence can have.</summary>
     private const int MaxRanges = 3;
 
     private const string Or = " or ";
 
     /// <summary>Describes cells with a phrase such as <c>where devices is at least 10 and nodes is 4</c>.</summary>
     /// <remarks>
-    /// Adjacent rows or columns with the same cells are merged. If too many ranges remain, the cells are only counted.
+    /// The cells are described row by row and also column by column, and the description with fewer alternatives is
+    /// used. If even that has too many, the phrase only gives the number of cells.
     /// </remarks>
     /// <param name="cells">The column and row of each cell; at least one.</param>
     public static string Describe(IReadOnlyCollection<(int Column, int Row)> cells, MapAxis x, MapAxis y)
     {
-        var byRow = DescribeBlocks([.. cells.Select(cell => (cell.Row, cell.Column))], y, x);
-        var byColumn = DescribeBlocks(cells, x, y);
+        var byRow = DescribeBlocks([.. cells.Select(cell => (cell.Row, cell.Column))], lines: y, places: x);
+        var byColumn = DescribeBlocks(cells, lines: x, places: y);
         var parts = CountRanges(byRow) <= CountRanges(byColumn) ? byRow : byColumn;
+
+        // A single empty condition means that the cells cover both axes completely.
         if (parts is [""])
         {
             return "everywhere";
@@ -33,7 +41,12 @@ internal static class Region
 
     private static int CountRanges(string[] parts) => parts.Sum(part => part.Split(Or).Length);
 
-    /// <summary>Returns one condition for each block of adjacent lines (rows or columns) with equal places.</summary>
+    /// <summary>
+    /// Returns one condition for each block of cells. A line is a row or a column, and a place is a position along it.
+    /// Adjacent lines form a block if they contain the same places.
+    /// </summary>
+    /// <param name="lines">The axis whose values select a line.</param>
+    /// <param name="places">The axis that runs along each line.</param>
     private static string[] DescribeBlocks(
         IReadOnlyCollection<(int Line, int Place)> cells, MapAxis lines, MapAxis places)
     {
@@ -42,6 +55,7 @@ internal static class Region
         var parts = new List<(List<int> Lines, string Places)>();
         foreach (var (line, range) in found)
         {
+            // Extend the last block if this line follows it directly and has the same places.
             if (parts is [.., var last] && last.Places == range && last.Lines[^1] == line - 1)
             {
                 last.Lines.Add(line);
@@ -65,6 +79,7 @@ internal static class Region
     /// </summary>
     private static string DescribePlaces(IEnumerable<int> places, MapAxis axis)
     {
+        // Merge consecutive indices into spans.
         var spans = new List<(int First, int Last)>();
         foreach (var place in places.Order())
         {

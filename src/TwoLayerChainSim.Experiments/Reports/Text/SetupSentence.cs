@@ -2,20 +2,25 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>
-/// The "Setup:" sentence below an answer. Its attacks and checks come from counts taken in the runs, not from the
-/// scenario. A count that varies is given as a range, and a scheme in which it is always 0 is named as an exception.
-/// </summary>
+/// <summary>The "Setup:" sentence that follows a study's conclusions and says what was simulated.</summary>
+/// <remarks>
+/// For example: "Setup: environment ...; 30 % of devices tamper with their labels (...); no MEC node malfunctions; the
+/// data split is ...; all updates are checked alike (...)." The attacks and quality checks are described from counts
+/// taken in the runs, not from the scenario. A count that varies is given as a range. A scheme in which a count is
+/// always 0 is named as an exception.
+/// </remarks>
 internal static class SetupSentence
 {
     /// <summary>Returns the sentence; empty if no run finished, or if nothing trains and no attack is set.</summary>
     public static string Describe(ImmutableArray<ObservedPoint> points)
     {
+        // A "timed" attack is an attack in a timing-only run.
         if (!points.Any(point => point.Run.Trains || point.HasTimedAttack || point.HasMalfunction))
         {
             return string.Empty;
         }
 
+        // Either all of the given points train or none does. A clause that is null is left out below.
         var trains = points[0].Run.Trains;
         var environment = DescribeIfEqual(points, point => $"environment {point.Settings.Environment}");
         var data = trains ? DescribeIfEqual(points, DescribeDataSplit) : "timing only, without training";
@@ -38,7 +43,8 @@ internal static class SetupSentence
     {
         if (!trains)
         {
-            return MeasureAttack(points, run => run.Attackers, _ => "check results are drawn") is { } attack
+            // Without training, an attack has no name. Its only effect is that checks reject updates at random.
+            return MeasureAttack(points, run => run.Attackers, getName: _ => "check results are drawn") is { } attack
                 ? $"{attack.Percent} % of devices count as attackers ({attack.Names}){attack.Exceptions}"
                 : "no device attacks";
         }
@@ -48,7 +54,8 @@ internal static class SetupSentence
         (DeviceAttack? Attack, string Action)[] kinds =
             [(labels, "tamper with their labels"), (updates, "falsify their updates")];
 
-        // Attacks with the same extent share a subject: "30 % of devices tamper ... and falsify ...".
+        // Attacks with the same percentage and exceptions are joined into one clause, as in "30 % of devices tamper
+        // with their labels (...) and falsify their updates (...)".
         var clauses =
             from kind in kinds
             where kind.Attack is not null
@@ -93,7 +100,7 @@ internal static class SetupSentence
 
     private static string DescribeChecks(ImmutableArray<ObservedPoint> points)
     {
-        // A reference scheme without attacks needs no check, so it does not make a comparison unequal.
+        // Leave out reference schemes, which ignore attacks and so need no check, unless there are no other schemes.
         if (points.Any(point => !point.Scheme.IgnoresAttacks))
         {
             points = points.RemoveAll(point => point.Scheme.IgnoresAttacks);
@@ -102,16 +109,21 @@ internal static class SetupSentence
         static IEnumerable<string> ListChecks(ObservedPoint point) => point.Counts.SelectMany(run => run.Checks);
         var (checking, exceptions) = SplitBySchemes(points, point => ListChecks(point).Any());
         string[] names = [.. checking.SelectMany(point => ListChecks(point).DefaultIfEmpty("none")).Distinct()];
-        return (names.Length, exceptions.Length) switch
+        if (names.Length == 0)
         {
-            (0, _) => "no update is checked",
-            (1, 0) => $"all updates are checked alike ({names[0]})",
-            _ => $"updates are checked ({JoinNames(names)}){exceptions}",
-        };
+            return "no update is checked";
+        }
+
+        return names.Length == 1 && exceptions.Length == 0
+            ? $"all updates are checked alike ({names[0]})"
+            : $"updates are checked ({JoinNames(names)}){exceptions}";
     }
 
-    /// <summary>Splits the schemes into those in which something acted at any point, and the others.</summary>
-    /// <returns>All points of the former, and a phrase that names the latter (empty if there are none).</returns>
+    /// <summary>Separates the schemes that have a point for which <paramref name="hasActed"/> is true.</summary>
+    /// <returns>
+    /// All points of those schemes, and a phrase such as ", except in FLchain" that names the other schemes (empty if
+    /// there are none).
+    /// </returns>
     private static (ObservedPoint[] Affected, string Exceptions) SplitBySchemes(
         ImmutableArray<ObservedPoint> points, Func<ObservedPoint, bool> hasActed)
     {

@@ -9,7 +9,7 @@ internal enum Importance
     /// <summary>A sign that the study did not run as configured, such as failed runs.</summary>
     Warning,
 
-    /// <summary>A condition that could make the verdict wrong, such as unequal terms or missing runs.</summary>
+    /// <summary>A condition that could make the verdict wrong, such as an unfair comparison or missing runs.</summary>
     Caveat,
 
     /// <summary>A description of the simulated system.</summary>
@@ -19,7 +19,10 @@ internal enum Importance
     Detail,
 }
 
-/// <summary>One statement about the results of a study, typed so that an answer can rank and filter it.</summary>
+/// <summary>
+/// One statement about the results of a study. Its id and importance let a command sort its statements and choose which
+/// to print.
+/// </summary>
 /// <param name="Id">The kind of statement, such as <c>ranking</c>. Several findings may share an id.</param>
 /// <param name="Importance">The role of the statement in the answer.</param>
 /// <param name="Text">One or more complete sentences, as plain text.</param>

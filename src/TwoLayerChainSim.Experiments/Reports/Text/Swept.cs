@@ -6,13 +6,16 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>Helpers that read and label the values of a study's axes.</summary>
-/// <remarks>An axis is a swept key, or several keys that vary together, written <c>a+b</c>.</remarks>
+/// <remarks>
+/// An axis is a scenario key that the study varies (sweeps), or several keys that vary together, written <c>a+b</c>.
+/// </remarks>
 internal static class Swept
 {
     public const string Scheme = "scheme";
 
     /// <summary>
-    /// Returns a run's value on an axis. Values of several keys are joined by "+", without any "none".
+    /// Returns a run's value on an axis. On an axis of several keys, their values are joined by "+". Values that are
+    /// "none" are then left out, and the result is "none" only if all are.
     /// </summary>
     public static string GetValue(RunKey run, string axis)
     {
@@ -25,7 +28,10 @@ internal static class Swept
     public static string GetPoint(RunKey run, IEnumerable<string> axes) =>
         string.Join(", ", axes.Select(axis => GetValue(run, axis)));
 
-    /// <summary>Returns a metric for the whole run, or else for its last episode, averaged over the tasks.</summary>
+    /// <summary>
+    /// Returns a run's value of a metric, averaged over its tasks. For each task, it takes the value for the whole run
+    /// (the row without an episode number) if there is one, or else that of the last episode.
+    /// </summary>
     public static double? GetValue(IEnumerable<MetricRow> run, Metric metric) => run
         .Select(row => row.Measurement).Where(measurement => measurement.Metric == metric)
         .GroupBy(measurement => measurement.Task)
@@ -40,8 +46,11 @@ internal static class Swept
         string.Join("-", axis.Split('+').Select(key => key[(key.LastIndexOf('.') + 1)..]));
 
     /// <summary>Returns the SI unit of an axis; <c>1</c> for dimensionless numbers and for words.</summary>
-    public static string GetUnit(string axis) =>
-        ScenarioKeys.IndexOf(axis) is >= 0 and var index ? ScenarioKeys.All[index].Dimension?.SiUnit ?? "1" : "1";
+    public static string GetUnit(string axis)
+    {
+        var keyIndex = ScenarioKeys.IndexOf(axis);
+        return keyIndex < 0 ? "1" : ScenarioKeys.All[keyIndex].Dimension?.SiUnit ?? "1";
+    }
 
     /// <summary>Returns a metric's name with a capital letter and spaces.</summary>
     public static string Title(Metric metric) =>
@@ -52,8 +61,10 @@ internal static class Swept
     /// </summary>
     public static string FormatQuantity(double value, string unit)
     {
-        var thousands = unit is "bit/s" or "Hz" or "bit" && value >= 1 ? Math.Min(3, (int)Math.Log10(value) / 3) : 0;
-        var number = (value / Math.Pow(1000, thousands)).ToString("G12", CultureInfo.InvariantCulture);
-        return unit == "1" ? number : $"{number} {new[] { "", "k", "M", "G" }[thousands]}{unit}";
+        string[] prefixes = ["", "k", "M", "G"];
+        var hasPrefix = (unit is "bit/s" or "Hz" or "bit") && value >= 1;
+        var powerOfThousand = hasPrefix ? Math.Min(prefixes.Length - 1, (int)Math.Log10(value) / 3) : 0;
+        var number = (value / Math.Pow(1000, powerOfThousand)).ToString("G12", CultureInfo.InvariantCulture);
+        return unit == "1" ? number : $"{number} {prefixes[powerOfThousand]}{unit}";
     }
 }
