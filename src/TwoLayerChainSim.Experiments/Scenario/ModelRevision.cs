@@ -29,6 +29,10 @@ internal static partial class ModelRevision
         new(1, "multicasts under ergodic fading", "radio.fading=ergodic"),
         new(1, "very slow runs in plan", "plan.targets!=none"),
         new(2, "zeros, headings and missing names in latency tables", "backbone.round-trips!=none"),
+        new(2, "ports, link choice, processing and energy in measured environments", "environment!=feng2022"),
+        new(2, "D2D channels that exceed the uplink band",
+            "radio.uplink-bandwidth!=20 or d2d.channel-bandwidth!=1 or d2d.channels!=20 and d2d.enabled=true"),
+        new(2, "the reference update after a malfunction", "two-layer.reference-trainer=mec-node"),
     ];
 
     /// <summary>The comment with which config.yaml names the revision of this build.</summary>

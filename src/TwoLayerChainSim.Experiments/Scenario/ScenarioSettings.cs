@@ -110,6 +110,8 @@ internal sealed record ScenarioSettings
             World = world with
             {
                 TimeUnit = unit,
+                IsMeasured = settings.Environment != EnvironmentCatalog.Feng2022.Name,
+                MecCpuHz = settings.Schemes.TwoLayer.MecCpuHz,
                 Learning =
                     world.Learning with { ProgramFacts = program?.Command == world.Learning.Program ? program : null },
                 Gmuc = settings.Schemes.TwoLayer.Gmuc,

@@ -57,6 +57,12 @@ internal static class EnvironmentCatalog
             "Median of 18 commits in public logs of Hyperledger Fabric peers, 2019 to 2023"),
         new("two-layer.reference-trainer", "mec-node",
             "[P] the samples are its own; a phone would take as long as for training"),
+        new("backbone.port", "shared", "[P] a server has one network card; a router of backbone.file has one per link")
+        {
+            Unless = ["backbone.file"],
+        },
+        new("devices.energy-coefficient", "0", "Selects the currents in Google's power profile of the Pixel 3a, 2019"),
+        new("blockfl.mining-rate", "0 Hz", "[P] an operator tunes the difficulty to the blocks and the training time"),
     ];
 
     /// <summary>

@@ -66,13 +66,16 @@ public sealed class BladeFlScheme : IScheme
         var selected = SelectClients(episode);
         var blockRateHz = 1 / _options.BlockTime.TotalSeconds;
         var updates = episode.ComputeUpdates(
-            Model, selected, consensusCycles: _ => ExpectedWork.OfRace(_world, blockRateHz, members: 1));
+            Model,
+            selected,
+            consensusCycles: _ => ExpectedWork.OfRace(_world, blockRateHz, members: 1),
+            check: _world.Options.Aggregation.Check);
         ImmutableArray<int> clients = [.. selected.Where(client => !episode.Participation.IsOut(client))];
         var peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
         var pool = await TrainAndSpread(episode, new Gossip(_world, episode, peers), updates);
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.
-        var aggregate = episode.Aggregate(Model, pool, judge: _task.Cells[0]);
+        var aggregate = await episode.AggregateOnDevices(clients, Model, pool, samplesOf: _task.Cells[0]);
         ImmutableArray<int> miners = [.. clients.Except(episode.Work.Refused)];
         Block? block = null;
         if (await Mine(episode, peers, miners, GetBlockBits(episode, clients.Length)) is { } winner)

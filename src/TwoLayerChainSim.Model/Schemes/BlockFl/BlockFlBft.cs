@@ -70,7 +70,9 @@ public sealed class BlockFlBft : IScheme
         if (await Decide(episode, updates) is { } recorded)
         {
             // Every device aggregates the updates of the block locally (Kim et al. 2020, step 7).
-            var aggregate = episode.Aggregate(Model, recorded);
+            var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, recorded);
+            await episode.Processing.AggregateOnDevices(
+                _task.Cells.SelectMany(cell => episode.DevicesIn(cell)), recorded);
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
         }

@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 /// </remarks>
 public sealed record BlockFlOptions
 {
-    [Setting("Blocks that one miner finds per second", "Kim 2020, Fig. 3a (0.04 to 0.17 Hz)", "0.000001 Hz", "1 MHz")]
+    [Setting(
+        "Blocks that one miner finds per second; 0 Hz takes the rate with the shortest expected episode",
+        "Kim 2020, Fig. 3a (0.04 to 0.17 Hz)", "0 Hz", "1 MHz")]
     public double MiningRateHz { get; init; } = 0.1;
 
     [Setting("Minimum time from the start of an attempt to the start of mining",

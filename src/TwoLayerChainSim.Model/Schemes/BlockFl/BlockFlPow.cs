@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
@@ -23,6 +24,9 @@ public sealed class BlockFlPow : IScheme
         TrainsAll = true,
         Cost = plan => EstimateAttempts(plan) * EpisodeCost.Relaying(plan),
     };
+
+    /// <summary>Lower rates are raised to this one, so that a race ends within the range of the clock.</summary>
+    private const double MinimumRateHz = 1e-6;
 
     private readonly SimulatedWorld _world;
     private readonly FederatedTask _task;
@@ -66,7 +70,7 @@ public sealed class BlockFlPow : IScheme
         if (await _chain.AppendMined(episode, block, _chain.ListSubmitted(collected)) is not null)
         {
             // Every device aggregates the updates of the block locally (Kim et al. 2020, step 7).
-            var aggregate = episode.Aggregate(Model, collected);
+            var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, collected);
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
         }
@@ -75,6 +79,11 @@ public sealed class BlockFlPow : IScheme
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
             previousModel, _world.Options.BlockBits(collected.Length, _task.Learning.ParameterCount));
+        await episode.Processing.AggregateOnDevices(_task.Cells.SelectMany(cell => episode.DevicesIn(cell)), collected);
+
+        // The devices' aggregation counts to the download that it follows.
+        var hadToRetry = episode.Clock.Parts().Recovery > SimDuration.Zero;
+        episode.Clock.Finish(hadToRetry ? Stage.SecondDownload : Stage.Download);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
     }
 
@@ -102,6 +111,12 @@ public sealed class BlockFlPow : IScheme
             // The waiting time counts from the beginning of the attempt (Kim et al. 2020, Sec. II-B).
             earliestStart = _world.Simulator.Now + _options.Wait;
             collected = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: true);
+            if (_world.Options.IsMeasured)
+            {
+                // Miners draw no power while they wait for the updates.
+                earliestStart = SimTime.Max(earliestStart, _world.Simulator.Now);
+            }
+
             return [.. _task.Cells.Select(_ => SimTime.Max(earliestStart, _world.Simulator.Now))];
         }
 
@@ -125,7 +140,7 @@ public sealed class BlockFlPow : IScheme
         }
 
         var options = plan.Schemes.BlockFl;
-        var blockBits = world.BlockBits(plan.Devices / world.Tasks, plan.ParameterCount);
+        var blockBits = GetMinedBits(world, plan.Devices / world.Tasks, plan.ParameterCount);
         var propagationSeconds = world.Backbone.Delay.MeanSeconds + (blockBits / world.Backbone.RateBitsPerSecond);
         var otherMinersRateHz = options.MiningRateHz * (world.CellsPerTask - 1);
         return Math.Min(options.AttemptsMax, Math.Exp(otherMinersRateHz * propagationSeconds));
@@ -135,16 +150,66 @@ public sealed class BlockFlPow : IScheme
     private int? Attacker => _options.AttackerShare > 0 && _task.Cells.Length > 1 ? 0 : null;
 
     /// <summary>Returns a miner's blocks per second. The honest miners share what the attacker leaves.</summary>
-    private double GetRateHz(int miner)
+    private double GetRateHz(int miner, double meanRateHz)
     {
         if (Attacker is null)
         {
-            return _options.MiningRateHz;
+            return meanRateHz;
         }
 
         var miners = _task.Cells.Length;
         var share = miner == Attacker ? _options.AttackerShare : (1 - _options.AttackerShare) / (miners - 1);
-        return _options.MiningRateHz * miners * share;
+        return meanRateHz * miners * share;
+    }
+
+    /// <summary>
+    /// Returns the size of a block between miners. In a measured environment it names by digest the updates that they
+    /// have already exchanged.
+    /// </summary>
+    private static long GetMinedBits(WorldOptions world, int updateCount, int parameterCount) => world.IsMeasured
+        ? world.Chain.BlockHeaderBits + ((long)updateCount * Transaction.RecordBits)
+        : world.BlockBits(updateCount, parameterCount);
+
+    /// <summary>Returns the rate per miner that minimises the expected duration of an episode.</summary>
+    /// <remarks>
+    /// With n miners of rate λ, an attempt takes T + 1/(nλ), where T is the time before mining. It is free of forks
+    /// with probability exp(-aλ), where a is the sum of the block's delays to the other miners. The expected duration
+    /// (T + 1/(nλ)) exp(aλ) has its minimum where n a T λ² + a λ = 1.
+    /// </remarks>
+    private double TuneRateHz(Episode episode, long blockBits)
+    {
+        const double maximumRateHz = 1000;
+        var stream = _world.Streams.Stream("mining-rate", _task.Index, episode.Number);
+        var miners = _task.Cells.Length;
+        var delaySumSeconds =
+            Enumerable.Range(1, miners - 1).Sum(miner => SampleDelay(0, miner, blockBits, stream).TotalSeconds);
+        var secondsBeforeMining = episode.Work.Updates
+            .Select(update => episode.Participation.TrainingTime(update.Device).TotalSeconds)
+            .Append(_options.Wait.TotalSeconds)
+            .Max();
+
+        // This form of the quadratic's positive root stays valid when T is 0.
+        var discriminant = delaySumSeconds * (delaySumSeconds + (4 * miners * secondsBeforeMining));
+        var rateHz = 2 / (delaySumSeconds + Math.Sqrt(discriminant));
+        return Math.Min(rateHz, maximumRateHz);
+    }
+
+    /// <summary>
+    /// Draws a block's delay between two miners. In a measured environment, copies queue at the port.
+    /// </summary>
+    private SimDuration SampleDelay(int finder, int receiver, long blockBits, RandomStream stream)
+    {
+        var miners = _task.Cells.Length;
+        var backbone = _world.Options.Backbone;
+
+        // The finder serves the miners in order, starting with its successor.
+        var earlierCopies = _world.Options.IsMeasured && backbone.Port == PortSharing.Shared
+            ? (receiver - finder - 1 + miners) % miners
+            : 0;
+        return SimDuration.FromSeconds(earlierCopies * blockBits / backbone.RateBitsPerSecond)
+            + _world.Backbone.SampleTime(
+                _world.BackboneNode(_task.Cells[finder]), _world.BackboneNode(_task.Cells[receiver]), blockBits,
+                stream);
     }
 
     /// <summary>Returns each miner's block rate and random stream, and the propagation delays among them.</summary>
@@ -153,15 +218,14 @@ public sealed class BlockFlPow : IScheme
         ImmutableArray<RandomStream> CreateStreams(string name) =>
             [.. _task.Cells.Select(cell => _world.Streams.Stream(name, cell, episode.Number))];
 
-        var blockBits = _world.Options.BlockBits(updateCount, _task.Learning.ParameterCount);
+        var blockBits = GetMinedBits(_world.Options, updateCount, _task.Learning.ParameterCount);
         var propagationStreams = CreateStreams("block-propagation");
-        SimDuration SampleDelay(int finder, int receiver) => _world.Backbone.SampleTime(
-            _world.BackboneNode(_task.Cells[finder]),
-            _world.BackboneNode(_task.Cells[receiver]),
-            blockBits,
-            propagationStreams[receiver]);
-
+        var rateHz = _options.MiningRateHz > 0
+            ? Math.Max(_options.MiningRateHz, MinimumRateHz)
+            : TuneRateHz(episode, blockBits);
         return new PowMiners(
-            [.. _task.Cells.Select((_, miner) => GetRateHz(miner))], SampleDelay, CreateStreams("mining"));
+            [.. _task.Cells.Select((_, miner) => GetRateHz(miner, rateHz))],
+            (finder, receiver) => SampleDelay(finder, receiver, blockBits, propagationStreams[receiver]),
+            CreateStreams("mining"));
     }
 }

@@ -6,12 +6,18 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 internal static class BlockFlSharing
 {
     /// <summary>Lets devices train and upload. Each MEC node then sends its updates to every other one.</summary>
+    /// <remarks>In a measured environment it sends each update on arrival, otherwise all at the end.</remarks>
     /// <param name="uplinksAreIdle">False if other traffic may share the uplinks meanwhile.</param>
     /// <returns>The updates that every MEC node then holds, ordered by cell.</returns>
     public static async Task<LocalUpdate[]> CollectAndExchange(
         SimulatedWorld world, Episode episode, bool uplinksAreIdle)
     {
         var collection = episode.Collect(uplinksAreIdle);
+        var broadcasts = world.Options.IsMeasured
+            ? episode.Task.Cells.ToDictionary(
+                cell => cell, cell => new UpdateBroadcast(episode, cell, episode.Task.Cells))
+            : null;
+        collection.Arrived = cell => broadcasts?[cell].Offer(episode.UpdateBits);
         var held = new ImmutableArray<LocalUpdate>[world.Options.MecNodes];
         await world.ForEach(Enumerable.Range(0, held.Length), async cell =>
         {
@@ -26,8 +32,11 @@ internal static class BlockFlSharing
             from receiver in episode.Task.Cells
             where sender != receiver
             select (sender, receiver);
-        await world.ForEach(pairs, pair => episode.SendBetweenMecNodes(
-            pair.sender, pair.receiver, held[pair.sender].Length * episode.UpdateBits));
+        long GetBits(int cell) => held[cell].Length * episode.UpdateBits;
+        await (broadcasts is null
+            ? world.ForEach(
+                pairs, pair => episode.SendBetweenMecNodes(pair.sender, pair.receiver, GetBits(pair.sender)))
+            : world.ForEach(episode.Task.Cells, cell => broadcasts[cell].Finish(GetBits(cell))));
         episode.Clock.Finish(Stage.CrossChain);
         return [.. held.SelectMany(updates => updates)];
     }

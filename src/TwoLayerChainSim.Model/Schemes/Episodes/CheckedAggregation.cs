@@ -7,33 +7,105 @@ namespace TwoLayerChainSim.Model.Schemes;
 public static class CheckedAggregation
 {
     /// <summary>Computes the next global model from the updates that pass <c>aggregation.check</c>.</summary>
-    /// <remarks>Each MEC node validates the updates of its own devices. This takes no simulated time.</remarks>
+    /// <remarks>
+    /// Each MEC node validates the updates of its own devices, and the task's MEC nodes aggregate. In a measured
+    /// environment this work occupies their processors, and <see cref="EpisodeTransfers.Distribute"/> waits for it.
+    /// </remarks>
     /// <param name="episode">The episode, which records the rejected updates.</param>
     /// <param name="model">The global model from which the updates start.</param>
     /// <param name="updates">The updates that reached the aggregator.</param>
     public static AggregatedModel Aggregate(
-        this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates) =>
-            episode.Aggregate(model, updates, judge: null);
+        this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates)
+    {
+        var accepted = episode.Validate(model, updates, judge: null, episode.MecNodesUp);
+        episode.Processing.Aggregate(episode.MecNodesUp, updates);
+        return episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
+    }
 
-    /// <summary>Computes the next global model from the updates that pass the check at a given MEC node.</summary>
+    /// <summary>Validates and aggregates the updates, and waits until the MEC nodes have done so.</summary>
+    /// <param name="aggregators">The MEC nodes that hold all updates, verify them and aggregate them.</param>
     /// <param name="judge">The MEC node that validates all updates; null if each validates its own devices'.</param>
-    internal static AggregatedModel Aggregate(
-        this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int? judge)
+    internal static async Task<AggregatedModel> AggregateAt(
+        this Episode episode,
+        IReadOnlyList<int> aggregators,
+        GlobalModel model,
+        IReadOnlyList<LocalUpdate> updates,
+        int? judge = null)
+    {
+        var accepted = episode.Validate(model, updates, judge, aggregators);
+        await episode.Processing.WaitFor(episode.MecNodesUp);
+        episode.Processing.Aggregate(aggregators, updates);
+        await episode.Processing.WaitFor(aggregators);
+        return episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
+    }
+
+    /// <summary>Lets each of some devices validate and aggregate the updates, and waits for the slowest.</summary>
+    /// <param name="samplesOf">The MEC node whose validation samples the devices use.</param>
+    internal static async Task<AggregatedModel> AggregateOnDevices(
+        this Episode episode,
+        IEnumerable<int> devices,
+        GlobalModel model,
+        IReadOnlyList<LocalUpdate> updates,
+        int samplesOf)
+    {
+        var accepted = episode.Validate(model, updates, samplesOf, holders: null);
+        await episode.Processing.AggregateOnDevices(devices, updates, episode.World.Options.Aggregation.Check);
+        return episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
+    }
+
+    /// <summary>
+    /// Returns the MEC node whose verdicts count. In a measured environment those of a malfunctioning node do not: the
+    /// task's next working node that holds the updates validates them again.
+    /// </summary>
+    /// <returns>Null if there is no such node, so that the updates pass unchecked.</returns>
+    private static int? FindValidator(Episode episode, int node, IReadOnlyList<int> holders)
+    {
+        if (!episode.World.Options.IsMeasured || !episode.Forwarding[node].Malfunctions)
+        {
+            return node;
+        }
+
+        // The search starts after the malfunctioning node and wraps around.
+        int[] working = [.. holders.Intersect(episode.MecNodesUp).Where(id => !episode.Forwarding[id].Malfunctions)];
+        return working.Length == 0 ? null : working.FirstOrDefault(other => other > node, defaultValue: working[0]);
+    }
+
+    /// <summary>Runs the check, queues its cost, and records the rejections in the episode.</summary>
+    /// <param name="holders">
+    /// The MEC nodes that hold all updates; null if devices validate instead of MEC nodes.
+    /// </param>
+    /// <returns>The updates that passed.</returns>
+    private static IReadOnlyList<LocalUpdate> Validate(
+        this Episode episode,
+        GlobalModel model,
+        IReadOnlyList<LocalUpdate> updates,
+        int? judge,
+        IReadOnlyList<int>? holders)
     {
         var world = episode.World;
-        var learning = episode.Task.Learning;
         var check = world.Options.Aggregation.Check;
         if (check == QualityCheck.None)
         {
-            return learning.Aggregate(model, updates).ExpandMeans(updates);
+            return updates;
         }
 
         // Each validating MEC node sees its updates in order of arrival, which tells an original from its copy.
         var rejectedSenders = new HashSet<int>();
         foreach (var group in updates.GroupBy(update => judge ?? world.CellOf(update)))
         {
+            var trustedNode = holders is null ? group.Key : FindValidator(episode, group.Key, holders);
+            if (trustedNode is not { } validator)
+            {
+                continue;
+            }
+
             LocalUpdate[] arrived = [.. group.OrderBy(update => episode.Arrivals.IndexOf(update.Device))];
-            var passed = learning.Judge(check, group.Key, model, arrived, episode.Number);
+            if (holders is not null)
+            {
+                episode.Processing.Validate(validator, check, arrived.Length);
+            }
+
+            var passed = episode.Task.Learning.Judge(check, validator, model, arrived, episode.Number);
             rejectedSenders.UnionWith(arrived.Where((_, i) => !passed[i]).Select(update => update.Device));
         }
 
@@ -46,7 +118,6 @@ public static class CheckedAggregation
             RejectedMalicious = episode.Work.Updates.Count(
                 update => devices.BinarySearch(update.Device) >= 0 && world.IsMalicious[update.Device]),
         };
-        LocalUpdate[] accepted = [.. updates.Where(update => !rejectedSenders.Contains(update.Device))];
-        return learning.Aggregate(model, accepted).ExpandMeans(accepted);
+        return [.. updates.Where(update => !rejectedSenders.Contains(update.Device))];
     }
 }

@@ -1,30 +1,38 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>
-/// The processors' energy use in one episode. A cycle at frequency f costs κ f² joules, where κ is
-/// <see cref="DeviceOptions.EnergyCoefficient"/> (Li et al. 2020).
-/// </summary>
-internal sealed class EnergyMeter(DeviceOptions options)
+/// <summary>The processors' energy use in one episode.</summary>
+/// <remarks>
+/// A cycle at frequency f costs κ f² joules, where κ is <see cref="DeviceOptions.EnergyCoefficient"/> (Li et al. 2020).
+/// In a measured environment, κ = 0 selects the powers of <see cref="MeasuredHardware"/> instead.
+/// </remarks>
+internal sealed class EnergyMeter(WorldOptions options)
 {
+    private readonly double _coefficient = options.Devices.EnergyCoefficient;
+
     /// <summary>Energy used by the devices' processors so far.</summary>
     public double DeviceJoules { get; private set; }
 
-    /// <summary>Energy used by MEC nodes so far, for consensus, mining and training reference updates.</summary>
+    /// <summary>Energy used by the MEC nodes' processors so far.</summary>
     public double MecJoules { get; private set; }
 
+    private bool UsesMeasuredPower => options.IsMeasured && _coefficient == 0;
+
     /// <summary>Adds the energy of a computation on a device.</summary>
-    public void Compute(double cycles, double frequencyHz) =>
-        DeviceJoules += options.EnergyCoefficient * cycles * frequencyHz * frequencyHz;
+    /// <param name="fullSpeedHz">The device's own speed. Below it, power falls with the cube of the frequency.</param>
+    public void Compute(double cycles, double frequencyHz, double fullSpeedHz) => DeviceJoules += UsesMeasuredPower
+        ? MeasuredHardware.ComputingWatts * Math.Pow(Math.Min(1, frequencyHz / fullSpeedHz), 3) * cycles / frequencyHz
+        : _coefficient * cycles * frequencyHz * frequencyHz;
 
     /// <summary>Adds the energy of a computation on a MEC node.</summary>
-    public void ComputeAtMec(double cycles, double frequencyHz) =>
-        MecJoules += options.EnergyCoefficient * cycles * frequencyHz * frequencyHz;
+    public void ComputeAtMec(double cycles, double frequencyHz) => MecJoules += UsesMeasuredPower
+        ? MeasuredHardware.ServerWatts * cycles / frequencyHz
+        : _coefficient * cycles * frequencyHz * frequencyHz;
 
     /// <summary>Adds the energy of processing messages or mining, given as time at the reference frequency.</summary>
     public void Process(double deviceSeconds, double mecSeconds)
     {
-        var watts = options.EnergyCoefficient * Math.Pow(options.ReferenceFrequencyHz, 3);
-        DeviceJoules += watts * deviceSeconds;
-        MecJoules += watts * mecSeconds;
+        var watts = _coefficient * Math.Pow(options.Devices.ReferenceFrequencyHz, 3);
+        DeviceJoules += (UsesMeasuredPower ? MeasuredHardware.ComputingWatts : watts) * deviceSeconds;
+        MecJoules += (UsesMeasuredPower ? MeasuredHardware.ServerWatts : watts) * mecSeconds;
     }
 }

@@ -15,6 +15,7 @@ public sealed class Episode
 {
     private readonly IReadOnlyList<int> _devices;
     private readonly SimDuration _airtimeBefore;
+    private readonly double _receivingSecondsBefore;
     private Tokens _paid;
 
     /// <summary>Starts an episode now and attaches the task's devices to their cells.</summary>
@@ -28,12 +29,14 @@ public sealed class Episode
         StartedAt = world.Simulator.Now;
         _devices = world.DevicesOf(task);
         _airtimeBefore = world.UplinkAirtime(_devices);
+        _receivingSecondsBefore = world.Cellular.Receptions?.SumSeconds(_devices) ?? 0;
         Handovers = new Handovers(world, task, number);
         Clock = new EpisodeClock(world.Simulator);
         Participation = new Participation(world, task, number);
         var activity = (task.Learning as ICountsActivity)?.Activity ?? new ActivityCounter();
         Attacks = new DeviceAttacks(world, number, previous, activity);
-        Energy = new EnergyMeter(world.Options.Devices);
+        Energy = new EnergyMeter(world.Options);
+        Processing = new UpdateProcessing(world, task.Learning, Participation, Energy, SizeOf);
         Work = new EpisodeWork(number, [], []);
         Forwarding = CountedMalfunction.Wrap(world.Forwarding(number, previous), activity);
         ModelBits = ChainOptions.ModelBits(task.Learning.ParameterCount);
@@ -104,6 +107,9 @@ public sealed class Episode
     /// <summary>Energy of processors so far.</summary>
     internal EnergyMeter Energy { get; }
 
+    /// <summary>The work of signing, validating and aggregating updates.</summary>
+    internal UpdateProcessing Processing { get; }
+
     /// <summary>The counts of devices, updates and consensus events so far.</summary>
     public EpisodeCounts Counts { get; set; } = new();
 
@@ -143,6 +149,11 @@ public sealed class Episode
 
         var malicious = participants.Count(terms => World.IsMalicious[terms.Device]);
         Counts = Counts with { Selected = participants.Count, SelectedMalicious = malicious };
+        if (check is null)
+        {
+            // A scheme that passes its own check also arranges the training of that check's reference update.
+            Processing.StartReferences(MecNodesUp, World.Options.Aggregation.Check);
+        }
 
         // Train, add noise and watermarks, let attackers tamper, and compress.
         var trainees = participants.Select(terms => new Trainee(terms.Device, terms.TrainingShare)
@@ -244,7 +255,9 @@ public sealed class Episode
             return (wait, EpisodeCauses.Waited(device));
         }
 
-        var duration = Compute(Participation.CyclesTrained(device), Participation.TrainingHz(device));
+        var signingCycles = Participation.IsLate(device) ? 0 : Processing.CountSigningCycles(UpdateBits);
+        var cycles = Participation.CyclesTrained(device) + signingCycles;
+        var duration = Compute(device, cycles, Participation.TrainingHz(device));
         return (duration, EpisodeCauses.Trained(device));
     }
 
@@ -263,12 +276,13 @@ public sealed class Episode
     /// </summary>
     public DelayAwaitable Judge(int device, double operations) =>
         World.Simulator.Delay(
-            Compute(Participation.Cycles(operations), Participation.ConsensusHz(device)), EpisodeCauses.Judged(device));
+            Compute(device, Participation.Cycles(operations), Participation.ConsensusHz(device)),
+            EpisodeCauses.Judged(device));
 
     /// <summary>Counts the energy of a computation on a device and returns its duration.</summary>
-    private SimDuration Compute(double cycles, double frequencyHz)
+    private SimDuration Compute(int device, double cycles, double frequencyHz)
     {
-        Energy.Compute(cycles, frequencyHz);
+        Energy.Compute(cycles, frequencyHz, World.FrequencyHz(device));
         return SimDuration.FromSeconds(cycles / frequencyHz);
     }
 
@@ -283,6 +297,16 @@ public sealed class Episode
         var transmitWatts = Decibel.ToRatio(World.Options.Radio.DevicePowerDbm) * wattsPerMilliwatt;
         var uplinkAirtime = World.UplinkAirtime(_devices) - _airtimeBefore;
         var airtime = uplinkAirtime.TotalSeconds + Traffic.D2dAirtime.TotalSeconds;
+        var radioAndIdleJoules = transmitWatts * airtime;
+        if (World.Cellular.Receptions is { } receptions)
+        {
+            // A measured environment counts the whole power of a phone, not only the radiated part.
+            var awakeSeconds = Counts.Selected * (World.Simulator.Now - StartedAt).TotalSeconds;
+            radioAndIdleJoules = (MeasuredHardware.GetSendingWatts(transmitWatts) * airtime)
+                + (MeasuredHardware.ReceivingWatts * (receptions.SumSeconds(_devices) - _receivingSecondsBefore))
+                + (MeasuredHardware.IdleWatts * awakeSeconds);
+        }
+
         return new Effort(
             Traffic.UplinkBits,
             Traffic.DownlinkBits,
@@ -290,7 +314,7 @@ public sealed class Episode
             Traffic.BackboneBits,
             Traffic.LocalChainMessages,
             Traffic.GlobalChainMessages,
-            Energy.DeviceJoules + (transmitWatts * airtime),
+            Energy.DeviceJoules + radioAndIdleJoules,
             Energy.MecJoules);
     }
 }

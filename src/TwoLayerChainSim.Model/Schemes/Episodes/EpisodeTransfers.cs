@@ -65,6 +65,8 @@ public static class EpisodeTransfers
             return;
         }
 
+        // A MEC node cannot send a model that it is still computing.
+        await episode.Processing.WaitFor([cell]);
         var copies = episode.World.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : devices.Count;
         episode.Traffic.DownlinkBits += copies * sizeBits;
         var done = new Completion(episode.World.Simulator);

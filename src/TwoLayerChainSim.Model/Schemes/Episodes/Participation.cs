@@ -108,7 +108,7 @@ public sealed class Participation
 
     /// <summary>Returns the frequency in Hz at which a device validates, including any slow-down by a fault.</summary>
     public double ConsensusHz(int device) =>
-        (_terms[device].ConsensusHz ?? _world.FrequencyHz(device)) / Slowness(device);
+        (_terms.GetValueOrDefault(device)?.ConsensusHz ?? _world.FrequencyHz(device)) / Slowness(device);
 
     /// <summary>
     /// Returns a device's processing time per consensus message relative to a MEC node's. It combines the scenario's

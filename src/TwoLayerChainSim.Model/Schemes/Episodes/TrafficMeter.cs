@@ -28,6 +28,9 @@ public sealed class TrafficMeter
     /// <summary>The part of <see cref="BackboneBits"/> that carried models from one shard to another.</summary>
     public long CrossingBits { get; set; }
 
+    /// <summary>Size of the updates that all members of the chain have received ahead of their block.</summary>
+    internal long SpreadBits { get; set; }
+
     /// <summary>Consensus messages of local chains.</summary>
     public long LocalChainMessages { get; private set; }
 

@@ -70,6 +70,9 @@ public sealed class UpdateCollection : IEventHandler
         AtServer,
     }
 
+    /// <summary>Called with the cell whenever an update reaches its MEC node. Optional.</summary>
+    internal Action<int>? Arrived { get; set; }
+
     /// <summary>Waits until every update for a MEC node has arrived or is lost.</summary>
     /// <returns>The updates that arrived: at a server in order of arrival, otherwise in order of devices.</returns>
     public async Task<IReadOnlyList<LocalUpdate>> At(int mecNode)
@@ -210,6 +213,7 @@ public sealed class UpdateCollection : IEventHandler
     private void OnArrivedAtMecNode(int index, int device, int cell)
     {
         _episode.Arrivals.Add(device);
+        Arrived?.Invoke(cell);
         _episode.Clock.Finish(Stage.Upload);
         if (_server is not { } server)
         {

@@ -37,6 +37,9 @@ public abstract class FlChainChannel : IScheme
     /// </summary>
     public GlobalTransfer Transfer { get; init; } = GlobalTransfer.Block;
 
+    /// <summary>True if <see cref="Combine"/> changes nothing, so that each update can leave on arrival.</summary>
+    internal bool ForwardsEveryUpdate { get; init; }
+
     /// <summary>The simulated world.</summary>
     protected SimulatedWorld World { get; }
 
@@ -73,11 +76,18 @@ public abstract class FlChainChannel : IScheme
     {
         episode.ComputeUpdates(Model, SelectDevices(episode));
         var collection = episode.Collect();
+        var broadcasts = World.Options.IsMeasured && ForwardsEveryUpdate
+            ? episode.MecNodesUp.ToDictionary(cell => cell, cell => new UpdateBroadcast(episode, cell, _mecNodes))
+            : null;
+        collection.Arrived = cell => broadcasts?[cell].Offer(episode.UpdateBits);
         var collected = new List<LocalUpdate>();
         await World.ForEach(episode.MecNodesUp, async cell =>
         {
             var uploaded = await collection.At(cell);
-            collected.AddRange(await Forward(episode, cell, Combine(cell, [.. uploaded]), leader));
+            var updates = Combine(cell, [.. uploaded]);
+            collected.AddRange(await (broadcasts is null
+                ? Forward(episode, cell, updates, leader)
+                : Spread(episode, cell, updates, broadcasts[cell])));
         });
         return collected;
     }
@@ -96,9 +106,15 @@ public abstract class FlChainChannel : IScheme
     private async Task<bool> Record(Episode episode, IReadOnlyList<LocalUpdate> collected)
     {
         // Only a device's own MEC node has seen its original update, so a corrupted copy enters the block unnoticed.
-        var (next, used) = episode.Aggregate(Model, collected);
+        int[] members = [.. _mecNodes.Where(node => !World.Faults.IsDown(node, episode.Number, episode.StartedAt))];
+        var (next, used) = await episode.AggregateAt(members, Model, collected);
         var payments = episode.Participation.Payments(episode.Work with { Used = used });
-        var payloadBits = collected.Sum(episode.SizeOf) + payments.Sum(payment => payment.PayloadBits);
+
+        // Updates that the members already hold appear in the proposal only as digests.
+        var updateBits = collected.Sum(episode.SizeOf);
+        var areSpread = World.Options.IsMeasured && episode.Traffic.SpreadBits >= updateBits;
+        var payloadBits = (areSpread ? (long)collected.Count * Transaction.RecordBits : updateBits)
+            + payments.Sum(payment => payment.PayloadBits);
         var content = new ModelBlock(
             Entries: [.. _channel.CreateUpdateEntries(collected, episode), .. payments],
             SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,
@@ -121,11 +137,30 @@ public abstract class FlChainChannel : IScheme
     }
 
     /// <summary>Sends a MEC node's updates to the leader of the next block.</summary>
+    /// <remarks>In a measured environment they go to all MEC nodes, so that the leader need not resend them.</remarks>
     /// <returns>The updates as they arrive; a malfunctioning MEC node corrupts them.</returns>
     protected static async Task<ImmutableArray<LocalUpdate>> Forward(
         Episode episode, int cell, ImmutableArray<LocalUpdate> updates, int leader)
     {
+        var options = episode.World.Options;
+        if (options.IsMeasured)
+        {
+            var broadcast = new UpdateBroadcast(episode, cell, Enumerable.Range(0, options.MecNodes));
+            return await Spread(episode, cell, updates, broadcast);
+        }
+
         await episode.SendBetweenMecNodes(cell, leader, updates.Sum(episode.SizeOf));
+        episode.Clock.Finish(Stage.CrossChain);
+        return episode.Forwarding[cell].Forward(updates);
+    }
+
+    /// <summary>Completes the broadcast of a MEC node's updates and returns them as they arrive.</summary>
+    private static async Task<ImmutableArray<LocalUpdate>> Spread(
+        Episode episode, int cell, ImmutableArray<LocalUpdate> updates, UpdateBroadcast broadcast)
+    {
+        var sizeBits = updates.Sum(episode.SizeOf);
+        await broadcast.Finish(sizeBits);
+        episode.Traffic.SpreadBits += sizeBits;
         episode.Clock.Finish(Stage.CrossChain);
         return episode.Forwarding[cell].Forward(updates);
     }

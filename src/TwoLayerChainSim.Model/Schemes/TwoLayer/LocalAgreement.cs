@@ -69,7 +69,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var protocol = ConsensusCatalog.FindCommittee(options.LocalConsensus);
         var messages = protocol.MaxMessagesReceived(CountMembers(round.Selection));
         var slowdown = Math.Max(1, round.FullDevices.Max(round.Episode.Participation.ProcessingFactor));
-        var load = new DecisionLoad(messages * slowdown, proposalBits, world.Options.D2d.ChannelBandwidthHz);
+        var load = new DecisionLoad(messages * slowdown, proposalBits, world.GetD2dOptions(cell).ChannelBandwidthHz);
         var chainOptions = options.ApplyLocalTimeout(world.Options.Chain, world.DevicePositions.AreFixed);
         return chainOptions.Committee(options.LocalConsensus, world.Options.TimeUnit, load) with
         {
@@ -118,7 +118,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         ImmutableArray<RandomStream> CreateStreams(string name) =>
             [.. minerIds.Select(id => world.Streams.Stream(name, id, episode.Number))];
 
-        var airtime = SimDuration.FromSeconds(ToProposal(block).SizeBits / world.Options.D2d.ChannelBandwidthHz);
+        var airtime =
+            SimDuration.FromSeconds(ToProposal(block).SizeBits / world.GetD2dOptions(cell).ChannelBandwidthHz);
         var propagationStreams = CreateStreams("lmuc-propagation");
         var deviceRatesHz = round.FullDevices.Select(
             device => options.LocalMiningRateHz / episode.Participation.MiningFactor(device));

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// <remarks>
 /// One device-to-device (D2D) broadcast reaches all devices in range. A device out of range is reached over one
 /// relaying device, if relays are enabled, or else through the base station. The MEC node is reached by the cellular
-/// uplink.
+/// uplink. In a measured environment, devices use D2D only where it is faster; see <see cref="LinkChoice"/>.
 /// </remarks>
 internal sealed class LocalRadio
 {
@@ -15,6 +15,7 @@ internal sealed class LocalRadio
     private readonly TrafficMeter _traffic;
     private readonly ImmutableArray<int> _devices;
     private readonly D2dNetwork? _d2d;
+    private readonly LinkChoice? _linkChoice;
     private readonly Dictionary<int, int> _relayedMessagesByDevice = [];
 
     /// <summary>Schedules the D2D channels of the selected devices and of the idle devices that may relay.</summary>
@@ -28,7 +29,9 @@ internal sealed class LocalRadio
             : selection.Selected;
         if (world.Options.D2d.Enabled)
         {
-            _d2d = world.ScheduleD2d(cell, _devices, episode.Number);
+            var schedule = world.AssignD2dChannels(cell, _devices, episode.Number);
+            _d2d = world.CreateD2d(cell, schedule, episode.Number);
+            _linkChoice = world.Options.IsMeasured ? new LinkChoice(world, cell, selection, schedule) : null;
         }
     }
 
@@ -86,7 +89,8 @@ internal sealed class LocalRadio
 
         var isForMec = to.Contains(Mec);
         int[] devices = [.. to.Where(member => member != Mec)];
-        var reached = SendD2d(from, devices, sizeBits, onDelivered);
+        var usesD2d = _linkChoice is null || (devices.Length > 0 && _linkChoice.ChooseD2d(from, sizeBits, isForMec));
+        var reached = usesD2d ? SendD2d(from, devices, sizeBits, onDelivered) : [];
         int[] far = reached.Count == devices.Length ? [] : [.. devices.Where(member => !reached.Contains(member))];
         if (far.Length > 0 || isForMec)
         {

@@ -14,7 +14,7 @@ public enum ReferenceTrainer
 
     [Choice(
         "The MEC node, while the devices train. Each full device tests that reference on a tenth of the samples "
-            + "and trains its own if it fails",
+            + "and fetches a neighbouring node's if it fails",
         "[P] the samples are those of the MEC node")]
     MecNode,
 }

@@ -4,34 +4,28 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// The cost of a cell's reference update: an update trained on clean samples, with which the quality check compares the
 /// devices' updates. Either each full device (a voter of the local chain) trains it, or the MEC node does so once.
 /// </summary>
+/// <remarks>
+/// Devices test a MEC node's reference before they use it. If it is corrupt, they download that of the task's nearest
+/// other MEC node. They train their own only if every MEC node in reach malfunctions.
+/// </remarks>
 internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOptions options)
 {
-    private bool IsTrainedByMecNode => options.ReferenceTrainer == ReferenceTrainer.MecNode;
-
     /// <summary>Returns the arithmetic operations that one full device needs to validate the cell's updates.</summary>
-    /// <param name="isMecCorrect">False if the MEC node malfunctions, so that its reference is unusable.</param>
-    public double CountValidationOperations(ILearningTask learning, int updateCount, bool isMecCorrect)
+    /// <param name="hasReference">True if a MEC node has provided a correct reference.</param>
+    public double CountValidationOperations(ILearningTask learning, int updateCount, bool hasReference)
     {
         var withOwnReference = learning.JudgingOperations(options.QualityCheck, updateCount);
-        var referenceTraining = learning.ReferenceOperations(options.QualityCheck);
-        if (!IsTrainedByMecNode || updateCount == 0 || referenceTraining == 0)
-        {
-            return withOwnReference;
-        }
-
-        // The device tests the MEC node's reference first, and trains its own only if the test fails.
-        var afterTest = isMecCorrect ? withOwnReference - referenceTraining : withOwnReference;
-        return learning.ReferenceTrialOperations + afterTest;
+        return hasReference && updateCount > 0
+            ? learning.ReferenceTrialOperations + withOwnReference - learning.ReferenceOperations(options.QualityCheck)
+            : withOwnReference;
     }
 
     /// <summary>Lets the MEC node start to train the reference and send it to the full devices.</summary>
     /// <returns>A signal that all full devices have it; already complete if the MEC node trains none.</returns>
     public Completion StartTraining(LocalRound round)
     {
-        var episode = round.Episode;
-        var operations = episode.Task.Learning.ReferenceOperations(options.QualityCheck);
         var ready = new Completion(world.Simulator);
-        if (!IsTrainedByMecNode || operations == 0)
+        if (!IsTrainedByMecNode(round.Episode))
         {
             ready.Complete();
             return ready;
@@ -39,12 +33,64 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
 
         world.Simulator.Spawn(async () =>
         {
-            var cycles = episode.Participation.Cycles(operations);
-            episode.Energy.ComputeAtMec(cycles, options.MecCpuHz);
-            var trainingTime = SimDuration.FromSeconds(cycles / options.MecCpuHz);
-            await world.Simulator.Delay(trainingTime, EpisodeCauses.ReferenceTrained(cell));
-            round.Radio.SendToAll(LocalRadio.Mec, round.FullDevices, episode.ModelBits, ready);
+            await WaitForTraining(round.Episode, cell);
+            round.Radio.SendToAll(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits, ready);
         });
         return ready;
+    }
+
+    /// <summary>
+    /// Replaces a corrupt reference: after each failed test, all full devices download that of the next MEC node.
+    /// </summary>
+    /// <param name="testers">The full devices that spend time on the failed tests.</param>
+    /// <returns>The MEC node whose reference the devices use; null if they have to train their own.</returns>
+    public async Task<int?> FindCorrectReference(LocalRound round, IReadOnlyList<int> testers)
+    {
+        var episode = round.Episode;
+        if (!IsTrainedByMecNode(episode))
+        {
+            return null;
+        }
+
+        foreach (var node in ListProviders(episode))
+        {
+            if (node != cell)
+            {
+                await WaitForTraining(episode, node);
+                var download = episode.Distribute(node, round.FullDevices, episode.ModelBits);
+                await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
+            }
+
+            if (!episode.Forwarding[node].Malfunctions)
+            {
+                // The test that passes is counted later, as part of the validation.
+                return node;
+            }
+
+            var testOperations = episode.Task.Learning.ReferenceTrialOperations;
+            await world.ForEach(testers, async device => await episode.Judge(device, testOperations));
+        }
+
+        return null;
+    }
+
+    /// <summary>Lists the cell's own MEC node and then, only when needed, its neighbours in the task.</summary>
+    private IEnumerable<int> ListProviders(Episode episode)
+    {
+        yield return cell;
+        foreach (var neighbour in world.Neighbours(cell).Where(episode.MecNodesUp.Contains))
+        {
+            yield return neighbour;
+        }
+    }
+
+    private bool IsTrainedByMecNode(Episode episode) => options.ReferenceTrainer == ReferenceTrainer.MecNode
+        && episode.Task.Learning.ReferenceOperations(options.QualityCheck) > 0;
+
+    private DelayAwaitable WaitForTraining(Episode episode, int node)
+    {
+        var remaining = episode.Processing.TrainReference(node, options.QualityCheck) - world.Simulator.Now;
+        return world.Simulator.Delay(
+            SimDuration.Max(remaining, SimDuration.Zero), EpisodeCauses.ReferenceTrained(node));
     }
 }

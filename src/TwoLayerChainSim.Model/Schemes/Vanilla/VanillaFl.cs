@@ -44,7 +44,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
 
         // If the server's MEC node malfunctions, it publishes a corrupt model instead of the aggregate.
         var previousModel = Model;
-        var aggregate = episode.Aggregate(Model, received);
+        var aggregate = await episode.AggregateAt([_server], Model, received);
         Model = episode.Forwarding[_server].Publish(previousModel, aggregate.Model);
         episode.Clock.Finish(Stage.GlobalChain);
 

@@ -31,7 +31,7 @@ public static class StatedDelays
             AccessMeanUnits = 0,
             AccessDeviationUnits = 0,
         },
-        D2d = world.D2d with { ChannelBandwidthHz = 1e10 },
+        D2d = world.D2d with { ChannelBandwidthHz = 1e10, HasUnlimitedSpectrum = true },
         Chain = world.Chain with { ProcessingUnits = 0 },
     };
 }

@@ -63,7 +63,8 @@ public sealed record DeviceOptions
     public double CyclesPerOperation { get; init; } = 1;
 
     [Setting(
-        "Computing energy in J is this coefficient times cycles times frequency (Hz) squared",
+        "Computing energy in J is this coefficient times cycles times frequency (Hz) squared; in a measured "
+            + "environment, 0 takes measured power",
         "Hieu 2020 (released code)",
         0, 1)]
     public double EnergyCoefficient { get; init; } = 1e-28;

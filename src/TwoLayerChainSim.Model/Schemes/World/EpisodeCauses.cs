@@ -26,6 +26,12 @@ internal static class EpisodeCauses
 
     public static Cause Judged(int device) => new("device {0} judged updates", device, With: Processor);
 
+    public static Cause Aggregated(int device) =>
+        new("device {0} verified and aggregated updates", device, With: Processor);
+
+    public static Cause Processed(int cell) =>
+        new("MEC node {0} validated and aggregated updates", cell, With: "the processor of MEC node {0}");
+
     public static Cause ReferenceTrained(int cell) =>
         new("MEC node {0} trained the reference", cell, With: "the processor of MEC node {0}");
 

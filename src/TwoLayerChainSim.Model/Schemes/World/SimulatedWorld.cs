@@ -49,8 +49,15 @@ public sealed class SimulatedWorld
 
         // Networks and the resources of nodes.
         Checkers = new EntryCheckers(simulator, options);
-        Cellular = new CellularNetwork(simulator, Topology, options.Radio, streams, DevicePositions);
-        Backbone = new BackboneNetwork(simulator, Topology.Backbone, streams, options.Backbone.Port);
+        Cellular = new CellularNetwork(simulator, Topology, options.Radio, streams, DevicePositions)
+        {
+            Receptions = options.IsMeasured ? new ReceptionTimes(simulator, Topology.Devices.Length) : null,
+        };
+        Backbone = new BackboneNetwork(simulator, Topology.Backbone, streams, options.Backbone.Port)
+        {
+            LimitsReceiving = options.IsMeasured,
+        };
+        Processors = new MecProcessors(simulator, options.MecNodes);
         Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
         _linkBudget = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
         Keys = new KeyRing(streams.Key("signing-keys"));
@@ -107,6 +114,9 @@ public sealed class SimulatedWorld
     /// behind.
     /// </summary>
     public double LastingCheckerShare => Checkers.BackgroundUtilisation;
+
+    /// <summary>The processors on which MEC nodes train, validate and aggregate.</summary>
+    internal MecProcessors Processors { get; }
 
     /// <summary>The workers that check block entries at each node.</summary>
     internal EntryCheckers Checkers { get; }
@@ -218,13 +228,41 @@ public sealed class SimulatedWorld
     public int BackboneNode(int cell) => Topology.Cells[cell].BackboneNode;
 
     /// <summary>Assigns device-to-device (D2D) channels to some of a cell's devices for one episode.</summary>
-    public D2dNetwork ScheduleD2d(int cell, ImmutableArray<int> devices, int episode)
+    public D2dNetwork ScheduleD2d(int cell, ImmutableArray<int> devices, int episode) =>
+        CreateD2d(cell, AssignD2dChannels(cell, devices, episode), episode);
+
+    /// <summary>Returns the D2D settings of one task in a cell, with channels that fit into their band.</summary>
+    /// <remarks>
+    /// In a measured world, the cell's tasks divide the band, and the uplink keeps its minimum share.
+    /// </remarks>
+    internal D2dOptions GetD2dOptions(int cell)
+    {
+        var d2d = Options.D2d;
+        var uplinkHz = Options.Radio.UplinkBandwidthHz;
+        var lendableHz = Options.IsMeasured ? uplinkHz * (1 - RadioChannel.MinimumAvailableFraction) : uplinkHz;
+        var bandHz = d2d.Spectrum == D2dSpectrumUse.Uplink ? lendableHz : d2d.Channels * d2d.ChannelBandwidthHz;
+
+        // Each task has its own DevicesPerMec devices in the cell, so their number gives the number of tasks.
+        var tasks = Options.IsMeasured ? Math.Max(1, Topology.DevicesOf(cell).Length / Options.DevicesPerMec) : 1;
+        return d2d.FitInto(bandHz / tasks);
+    }
+
+    /// <summary>Computes the D2D schedule of some of a cell's devices for one episode.</summary>
+    internal D2dSchedule AssignD2dChannels(int cell, ImmutableArray<int> devices, int episode)
     {
         var group = new D2dGroup(devices, Options.D2d.RangeMetres, _linkBudget);
-        var schedule = new D2dScheduler(Options.D2d).Assign(group, Streams.Stream("d2d-scheduling", cell, episode));
+        return new D2dScheduler(GetD2dOptions(cell)).Assign(group, Streams.Stream("d2d-scheduling", cell, episode));
+    }
+
+    /// <summary>Creates the D2D network that follows a schedule.</summary>
+    internal D2dNetwork CreateD2d(int cell, D2dSchedule schedule, int episode)
+    {
         var sharedUplink = Options.D2d.Spectrum == D2dSpectrumUse.Uplink ? Cellular.Uplink(cell) : null;
         return new D2dNetwork(
-            Simulator, Topology, schedule, Options.Radio, Options.D2d, Streams, episode, sharedUplink);
+            Simulator, Topology, schedule, Options.Radio, GetD2dOptions(cell), Streams, episode, sharedUplink)
+        {
+            Receptions = Cellular.Receptions,
+        };
     }
 
     /// <summary>Returns the ledger's node number of a MEC node.</summary>

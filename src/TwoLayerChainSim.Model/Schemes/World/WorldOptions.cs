@@ -147,6 +147,17 @@ public sealed record WorldOptions
     /// <summary>The scheduled faults, such as crashes and partitions. Default none.</summary>
     public FaultPlan Faults { get; init; } = FaultPlan.None;
 
+    /// <summary>True in the measured environments; false under the papers' conditions, the default.</summary>
+    /// <remarks>
+    /// A measured world counts all processing of updates, incoming traffic at ports and the whole power of phones. Its
+    /// schemes also use the scarce resources as an implementation would: blocks name updates by digest, devices take
+    /// the faster link, and no MEC node is trusted to validate what it has corrupted.
+    /// </remarks>
+    internal bool IsMeasured { get; init; }
+
+    /// <summary>Processor speed of a MEC node in Hz; a copy of the key <c>two-layer.mec-cpu</c>.</summary>
+    internal double MecCpuHz { get; init; } = 10e9;
+
     /// <summary>Returns the transmitted size of one update in bits, including its signature.</summary>
     public long UpdateBits(int parameterCount) => Compression.SizeBits(parameterCount) + Chain.SignatureSizeBits;
 

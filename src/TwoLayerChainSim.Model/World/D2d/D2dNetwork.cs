@@ -69,7 +69,10 @@ public sealed class D2dNetwork : IEventHandler
                     simulator,
                     channel,
                     spectrum?.CreateListener(schedule.Channels[member]),
-                    sent: (sender, airtime) => _airtimes[sender] += airtime);
+                    sent: (sender, airtime) => _airtimes[sender] += airtime)
+                {
+                    Received = (path, airtime) => Receptions?.Add(path, airtime),
+                };
         }
 
         _inRange = [.. _hearers.Select(hearers => hearers.Select(member => members[member]).ToImmutableArray())];
@@ -77,6 +80,9 @@ public sealed class D2dNetwork : IEventHandler
         _createDelayStream =
             (from, to) => streams.Stream("d2d-propagation", GetPairKey(topology, members[from], members[to]), episode);
     }
+
+    /// <summary>The record of the time that devices spend receiving; null, the default, to keep none.</summary>
+    internal ReceptionTimes? Receptions { get; init; }
 
     /// <summary>Returns the devices that a device's broadcasts reach, in group order.</summary>
     public ImmutableArray<int> InRange(int device) => _inRange[_memberOf[device]];

@@ -67,7 +67,8 @@ public sealed record D2dOptions
     public D2dRelays Relays { get; init; } = D2dRelays.None;
 
     [Setting(
-        "D2D channels per cell", "[P] the uplink spectrum in parts of 1 MHz", 1, 10_000, When = "d2d.enabled=true")]
+        "D2D channels per cell; in the uplink band, only as many as fit", "[P] the uplink spectrum in parts of 1 MHz",
+        1, 10_000, When = "d2d.enabled=true")]
     public int Channels { get; init; } = 20;
 
     [Setting("Bandwidth of a D2D channel", "[P] the uplink spectrum in parts of 1 MHz", "1 kHz", "10 GHz",
@@ -101,6 +102,23 @@ public sealed record D2dOptions
     {
         get => field ?? PropagationIn(DelayDistribution.UsualUnit, Truncation.Resample);
         init;
+    }
+
+    /// <summary>True in an idealised world in which the channels need not fit into any band.</summary>
+    internal bool HasUnlimitedSpectrum { get; init; }
+
+    /// <summary>
+    /// Returns a copy whose channels fit into a band: fewer of them, and narrowed to fill it exactly.
+    /// </summary>
+    internal D2dOptions FitInto(double bandHz)
+    {
+        if (HasUnlimitedSpectrum || Channels * ChannelBandwidthHz <= bandHz)
+        {
+            return this;
+        }
+
+        var channels = Math.Max(1, Rounding.Up(bandHz / ChannelBandwidthHz));
+        return this with { Channels = channels, ChannelBandwidthHz = bandHz / channels };
     }
 
     /// <summary>Returns the delay distribution that the settings describe.</summary>

@@ -45,7 +45,7 @@ public sealed class CellularNetwork
             .. topology.Cells.Select(
                 cell => new RadioChannel(simulator, CreateUplinkOptions(cell.Id), _uplinkUse[cell.Id], AddAirtime)),
         ];
-        _downlinks = [.. topology.Cells.Select(_ => new RadioChannel(simulator, downlink))];
+        _downlinks = [.. topology.Cells.Select(_ => new RadioChannel(simulator, downlink) { Received = AddReception })];
         _airtimes = new SimDuration[topology.Devices.Length];
         _cellOfDevice = [.. topology.Devices.Select(device => device.Cell)];
         _uplinkPaths = new RadioPath?[_cellOfDevice.Length];
@@ -120,6 +120,9 @@ public sealed class CellularNetwork
 
     /// <summary>Returns the total duration of a device's completed uplink transfers, in any cell.</summary>
     public SimDuration Airtime(int device) => _airtimes[device];
+
+    /// <summary>The record of the time that devices spend receiving; null, the default, to keep none.</summary>
+    internal ReceptionTimes? Receptions { get; init; }
 
     /// <summary>Returns the busy time of each cell's uplink so far.</summary>
     public IEnumerable<SimDuration> UplinkTimes() => _uplinkUse.Select(use => use.BusyTime);
@@ -230,6 +233,8 @@ public sealed class CellularNetwork
     }
 
     private void AddAirtime(int device, SimDuration airtime) => _airtimes[device] += airtime;
+
+    private void AddReception(RadioPath path, SimDuration airtime) => Receptions?.Add(path, airtime);
 
     private DelayAwaitable WaitForAccess(int device) =>
         _simulator.Delay(DrawAccessDelay(device), DescribeAccess(device));

@@ -22,7 +22,8 @@ public sealed class RadioChannel(
     IOccupancyListener? listener = null,
     Action<int, SimDuration>? sent = null) : IEventHandler
 {
-    private const double MinimumAvailableFraction = 0.05;
+    /// <summary>The share of the bandwidth that cannot be lent.</summary>
+    internal const double MinimumAvailableFraction = 0.05;
 
     private readonly TransferQueues _waiting = new();
 
@@ -41,6 +42,9 @@ public sealed class RadioChannel(
 
     /// <summary>The earliest time at which a current transmission ends or changes its rate.</summary>
     private SimTime _nextChange = SimTime.MaxValue;
+
+    /// <summary>Called with the path and the airtime of each completed transfer. Optional.</summary>
+    internal Action<RadioPath, SimDuration>? Received { get; init; }
 
     /// <summary>Number of senders that are sending now.</summary>
     public int ActiveSenders => _active.Count;
@@ -145,6 +149,7 @@ public sealed class RadioChannel(
 
             var transfer = transmission.Transfer;
             sent?.Invoke(transfer.Sender, now - transmission.StartedAt);
+            Received?.Invoke(transfer.Path, now - transmission.StartedAt);
             transmission.CausedBy =
                 causes?.Ended(transmission.CausedBy!, transfer.Path.Name, transmission.GetContentionDelay(now));
             if (transfer.Done is IEventHandler handler)

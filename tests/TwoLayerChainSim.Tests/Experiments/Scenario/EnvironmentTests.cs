@@ -109,7 +109,7 @@ public class EnvironmentTests
 
     /// <summary>A reference that takes as long as the training of a device.</summary>
     [Fact]
-    public void A_reference_that_the_mec_node_trains_saves_that_time_unless_the_node_malfunctions()
+    public void A_reference_that_the_mec_node_trains_saves_that_time_unless_all_nodes_malfunction()
     {
         string[] heavy =
         [
@@ -121,8 +121,12 @@ public class EnvironmentTests
 
         Assert.InRange(Delays(heavy)[0], 2 * Training, (2 * Training) + 10);
         Assert.InRange(Delays(trained)[0], 1.05 * Training, 1.1 * Training);
+
+        // After one malfunction the devices test a second reference, a neighbour's. After three they train their own.
         Assert.InRange(
-            Delays([.. trained, "attacks.malfunctioning-mec-nodes=1"])[0], 2.05 * Training, (2.1 * Training) + 10);
+            Delays([.. trained, "attacks.malfunctioning-mec-nodes=1"])[0], 1.1 * Training, 1.2 * Training);
+        Assert.InRange(
+            Delays([.. trained, "attacks.malfunctioning-mec-nodes=3"])[0], 2.05 * Training, 2.3 * Training);
     }
 
     private static double[] Delays(string[] settings) =>

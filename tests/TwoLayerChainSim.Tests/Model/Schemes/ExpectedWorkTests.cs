@@ -35,14 +35,15 @@ public class ExpectedWorkTests
     [Fact]
     public void Energy_is_power_times_time()
     {
-        var meter = new EnergyMeter(new() { CpuMinHz = 1e9, CpuMaxHz = 3e9, EnergyCoefficient = 0.8 / 8e27 });
+        var devices = new DeviceOptions { CpuMinHz = 1e9, CpuMaxHz = 3e9, EnergyCoefficient = 0.8 / 8e27 };
+        var meter = new EnergyMeter(new WorldOptions { Devices = devices });
         meter.Process(deviceSeconds: 3, mecSeconds: 5);
         Assert.Equal((2.4, 4.0), (Math.Round(meter.DeviceJoules, 9), Math.Round(meter.MecJoules, 9)));
 
-        meter.Compute(cycles: 3 * 2e9, frequencyHz: 2e9);
+        meter.Compute(cycles: 3 * 2e9, frequencyHz: 2e9, fullSpeedHz: 2e9);
         Assert.Equal(4.8, meter.DeviceJoules, 1e-9);
 
-        meter.Compute(cycles: 3 * 1e9, frequencyHz: 1e9);
+        meter.Compute(cycles: 3 * 1e9, frequencyHz: 1e9, fullSpeedHz: 2e9);
         Assert.Equal(5.1, meter.DeviceJoules, 1e-9);
     }
 }

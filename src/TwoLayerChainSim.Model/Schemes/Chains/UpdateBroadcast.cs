@@ -1,0 +1,100 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>
+/// The spreading of one MEC node's updates to all members of a chain, ahead of the block that names them by digest.
+/// Each member receives each update once, and no leader has to send the whole block.
+/// </summary>
+/// <remarks>
+/// Updates leave as they arrive; those that arrive during a transfer form the next batch. If most members have no
+/// devices in the task, a batch is split among the members, and each echoes its part to the others. All ports then
+/// share the work.
+/// </remarks>
+/// <param name="source">The MEC node that collects the updates.</param>
+/// <param name="members">The MEC nodes of the chain. Those that are down receive nothing.</param>
+internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<int> members)
+{
+    /// <summary>
+    /// The other members, starting after the source, so that sources serve different members at once.
+    /// </summary>
+    private readonly int[] _receivers =
+    [
+        .. members
+            .Where(node => node != source && !episode.World.Faults.IsDown(node, episode.Number, episode.StartedAt))
+            .OrderBy(node => node < source)
+            .ThenBy(node => node),
+    ];
+
+    private long _offeredBits;
+    private long _waitingBits;
+    private int _partsSent;
+
+    /// <summary>Signals that all offered data have arrived; null while nothing is being sent.</summary>
+    private Completion? _idle;
+
+    /// <summary>Starts to spread further data.</summary>
+    public void Offer(long sizeBits)
+    {
+        _offeredBits += sizeBits;
+        _waitingBits += sizeBits;
+        if (_idle is null && _waitingBits > 0)
+        {
+            var idle = _idle = new Completion(episode.World.Simulator);
+            _ = episode.World.Simulator.Spawn(() => SendBatches(idle));
+        }
+    }
+
+    /// <summary>Spreads the data that have not been offered yet, and waits until every member has everything.</summary>
+    /// <param name="totalBits">The size of all updates, including those offered before.</param>
+    public async Task Finish(long totalBits)
+    {
+        Offer(Math.Max(0, totalBits - _offeredBits));
+        if (_idle is { } idle)
+        {
+            await idle;
+        }
+    }
+
+    private async Task SendBatches(Completion idle)
+    {
+        while (_waitingBits > 0)
+        {
+            var batchBits = _waitingBits;
+            _waitingBits = 0;
+
+            // The task's own MEC nodes are busy sending their updates; only the other members can help.
+            var hasIdlePorts = _receivers.Length >= 2 * episode.MecNodesUp.Length;
+            await (hasIdlePorts ? Disperse(batchBits) : episode.SendBetweenMecNodes(source, _receivers, batchBits));
+        }
+
+        _idle = null;
+        idle.Complete();
+    }
+
+    /// <summary>Splits a batch into parts of at least one update, which the members echo in turn.</summary>
+    private Task Disperse(long batchBits)
+    {
+        var parts = (int)Math.Clamp(batchBits / episode.UpdateBits, 1, _receivers.Length);
+        var partBits = (batchBits + parts - 1) / parts;
+        var firstTurn = _partsSent;
+        _partsSent += parts;
+        return episode.World.ForEach(Enumerable.Range(firstTurn, parts), turn => Echo(turn, partBits));
+    }
+
+    /// <summary>
+    /// Sends a part to one member, which passes it to the others. The copies of a malfunctioning member do not match
+    /// their digest, so the source then sends the part itself.
+    /// </summary>
+    /// <param name="turn">The running number of the part, which selects the member.</param>
+    private async Task Echo(int turn, long partBits)
+    {
+        var index = turn % _receivers.Length;
+        int[] others = [.. _receivers[(index + 1)..], .. _receivers[..index]];
+        await episode.SendBetweenMecNodes(source, _receivers[index], partBits);
+        await episode.SendBetweenMecNodes(_receivers[index], others, partBits);
+        if (episode.Forwarding[_receivers[index]].Malfunctions)
+        {
+            await episode.World.Simulator.Because(
+                EpisodeCauses.NotVerified(_receivers[index]), episode.SendBetweenMecNodes(source, others, partBits));
+        }
+    }
+}

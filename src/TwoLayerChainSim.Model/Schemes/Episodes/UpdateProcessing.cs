@@ -1,0 +1,164 @@
+using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>
+/// The time and energy that one episode spends on signatures, validation and aggregation. All schemes use these
+/// prices, so that none gets such work for free.
+/// </summary>
+/// <remarks>
+/// Jobs at MEC nodes are queued first and awaited with <see cref="WaitFor"/>. Except for
+/// <see cref="TrainReference"/>, these costs are zero under the papers' conditions; see
+/// <see cref="WorldOptions.IsMeasured"/>.
+/// </remarks>
+/// <param name="sizeOf">Returns the size of an update in bits.</param>
+internal sealed class UpdateProcessing(
+    SimulatedWorld world,
+    ILearningTask learning,
+    Participation participation,
+    EnergyMeter energy,
+    Func<LocalUpdate, long> sizeOf)
+{
+    /// <summary>The name of the default aggregation rule, which computes the weighted mean.</summary>
+    public static readonly string AveragingRule = new AggregationOptions().Rule;
+
+    /// <summary>For each MEC node, the time at which it has trained the reference update of the check.</summary>
+    private readonly Dictionary<int, SimTime> _referenceReadyAt = [];
+
+    /// <summary>For each MEC node, the end of its last job of validation or aggregation.</summary>
+    private readonly Dictionary<int, SimTime> _doneAt = [];
+
+    private bool IsCounted => world.Options.IsMeasured;
+
+    /// <summary>Queues a computation at a MEC node, counts its energy, and returns the time of its end.</summary>
+    public SimTime Queue(int node, double cycles, double frequencyHz)
+    {
+        energy.ComputeAtMec(cycles, frequencyHz);
+        return world.Processors.Queue(node, SimDuration.FromSeconds(cycles / frequencyHz));
+    }
+
+    /// <summary>Lets a MEC node train the reference update of a check, at most once per episode.</summary>
+    /// <returns>The time at which the reference is ready, which may have passed.</returns>
+    public SimTime TrainReference(int node, QualityCheck check)
+    {
+        if (!_referenceReadyAt.TryGetValue(node, out var readyAt))
+        {
+            var cycles = participation.Cycles(learning.ReferenceOperations(check));
+            readyAt = Queue(node, cycles, world.Options.MecCpuHz);
+            _referenceReadyAt.Add(node, readyAt);
+        }
+
+        return readyAt;
+    }
+
+    /// <summary>Lets MEC nodes train their references now, while the devices train.</summary>
+    public void StartReferences(IEnumerable<int> nodes, QualityCheck check)
+    {
+        if (IsCounted && check == QualityCheck.Reference)
+        {
+            foreach (var node in nodes)
+            {
+                TrainReference(node, check);
+            }
+        }
+    }
+
+    /// <summary>Queues the quality check of a number of updates at a MEC node.</summary>
+    public void Validate(int node, QualityCheck check, int updateCount)
+    {
+        if (IsCounted && updateCount > 0)
+        {
+            TrainReference(node, check);
+            var operations = learning.JudgingOperations(check, updateCount) - learning.ReferenceOperations(check);
+            QueueAwaited(node, participation.Cycles(operations));
+        }
+    }
+
+    /// <summary>Queues, at each of some MEC nodes, the verification and aggregation of all updates.</summary>
+    /// <param name="rule">The aggregation rule; null for that of the scenario.</param>
+    public void Aggregate(IEnumerable<int> nodes, IReadOnlyList<LocalUpdate> updates, string? rule = null)
+    {
+        if (IsCounted)
+        {
+            var cycles = participation.Cycles(CountOperations(updates, rule))
+                + (updates.Count * SignatureSeconds * world.Options.MecCpuHz);
+            foreach (var node in nodes)
+            {
+                QueueAwaited(node, cycles);
+            }
+        }
+    }
+
+    /// <summary>Waits until some MEC nodes have finished validating and aggregating for this episode.</summary>
+    public async Task WaitFor(IEnumerable<int> nodes)
+    {
+        if (_doneAt.Count == 0)
+        {
+            return;
+        }
+
+        var slowest = nodes.DefaultIfEmpty(-1).MaxBy(node => _doneAt.GetValueOrDefault(node));
+        if (_doneAt.GetValueOrDefault(slowest) > world.Simulator.Now)
+        {
+            await world.Simulator.Delay(_doneAt[slowest] - world.Simulator.Now, EpisodeCauses.Processed(slowest));
+        }
+    }
+
+    /// <summary>Waits while each of some devices verifies and aggregates all updates.</summary>
+    /// <param name="check">A quality check that each device runs in addition, with a reference of its own.</param>
+    public async Task AggregateOnDevices(
+        IEnumerable<int> devices, IReadOnlyList<LocalUpdate> updates, QualityCheck check = QualityCheck.None)
+    {
+        if (!IsCounted)
+        {
+            return;
+        }
+
+        var operations = CountOperations(updates, rule: null) + learning.JudgingOperations(check, updates.Count);
+        var cycles = participation.Cycles(operations) + (updates.Count * DeviceSignatureCycles);
+        var slowest = (Device: -1, Time: SimDuration.Zero);
+        foreach (var device in devices)
+        {
+            var frequencyHz = participation.ConsensusHz(device);
+            energy.Compute(cycles, frequencyHz, world.FrequencyHz(device));
+            var time = SimDuration.FromSeconds(cycles / frequencyHz);
+            slowest = time > slowest.Time ? (device, time) : slowest;
+        }
+
+        if (slowest.Time > SimDuration.Zero)
+        {
+            await world.Simulator.Delay(slowest.Time, EpisodeCauses.Aggregated(slowest.Device));
+        }
+    }
+
+    /// <summary>Returns the processor cycles for a device to verify one update and add it to a mean.</summary>
+    public double CountAveragingCycles(LocalUpdate update) =>
+        participation.Cycles(CountOperations([update], AveragingRule)) + DeviceSignatureCycles;
+
+    /// <summary>Returns the processor cycles for a device to hash and sign an update.</summary>
+    public double CountSigningCycles(long sizeBits) => IsCounted
+        ? participation.Cycles(sizeBits * MeasuredHardware.HashOperationsPerBit) + DeviceSignatureCycles
+        : 0;
+
+    /// <summary>A signature takes as long as a consensus message, whose cost is that of its signature.</summary>
+    private double SignatureSeconds => world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
+
+    /// <summary>Cycles of a signature on a device, which is slower than a MEC node by a given factor.</summary>
+    private double DeviceSignatureCycles =>
+        SignatureSeconds * world.Options.Chain.DeviceProcessing * world.Options.Devices.ReferenceFrequencyHz;
+
+    /// <summary>Queues a job that <see cref="WaitFor"/> will wait for.</summary>
+    private void QueueAwaited(int node, double cycles) => _doneAt[node] = Queue(node, cycles, world.Options.MecCpuHz);
+
+    /// <summary>Counts the arithmetic operations to hash updates and to combine them by an aggregation rule.</summary>
+    private double CountOperations(IReadOnlyList<LocalUpdate> updates, string? rule)
+    {
+        var ruleName = rule ?? world.Options.Aggregation.Rule;
+        var passes = AggregationCatalog.Entries.First(entry => entry.Name == ruleName).CountPasses(updates.Count);
+        var operationsPerPass = 2.0 * learning.ParameterCount * updates.Count; // A multiply-add is two operations.
+        var hashOperations = updates.Sum(sizeOf) * MeasuredHardware.HashOperationsPerBit;
+        return hashOperations + (passes * operationsPerPass);
+    }
+}

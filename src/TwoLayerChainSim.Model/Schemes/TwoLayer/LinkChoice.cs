@@ -1,0 +1,110 @@
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+/// <summary>
+/// The choice between device-to-device (D2D) and cellular links in one cell (Feng et al. 2022 allow both). Each message
+/// takes the link on which it is expected to reach the voters of the local chain first.
+/// </summary>
+/// <remarks>
+/// The estimate treats the uplink, the downlink and each D2D channel as a queue that works at its mean rate, and keeps
+/// the time at which each will be free. A busy D2D channel borrows its bandwidth from the uplink, so it adds to the
+/// uplink's queue too. A device that cannot reach all voters over D2D always uses the base station, whose multicast
+/// also serves the near voters. All times are simulated seconds.
+/// </remarks>
+internal sealed class LinkChoice
+{
+    private readonly Simulator _simulator;
+    private readonly Dictionary<int, D2dLink> _d2dLinkByDevice = [];
+    private readonly Dictionary<int, double> _uplinkSecondsPerBitByDevice;
+    private readonly double _downlinkSecondsPerBit;
+    private readonly double _d2dLatency;
+    private readonly double _cellularLatency;
+
+    /// <summary>The share of the uplink band that one busy D2D channel takes; 0 if D2D has its own band.</summary>
+    private readonly double _borrowedShare;
+
+    /// <summary>Indexed by turn set: the devices that share a D2D channel and send one after the other.</summary>
+    private readonly double[] _turnSetFreeAt;
+    private double _uplinkFreeAt;
+    private double _downlinkFreeAt;
+
+    /// <summary>Estimates the rates of both kinds of link from the devices' current positions.</summary>
+    public LinkChoice(SimulatedWorld world, int cell, CellSelection selection, D2dSchedule schedule)
+    {
+        var radio = world.Options.Radio;
+        var d2d = world.GetD2dOptions(cell);
+        var voters = selection.FullDevices;
+        _simulator = world.Simulator;
+        _d2dLatency = d2d.Propagation.MeanSeconds;
+        _cellularLatency = 2 * (radio.Access?.MeanSeconds ?? 0); // One access delay up and one down.
+        _borrowedShare = d2d.Spectrum == D2dSpectrumUse.Uplink ? d2d.ChannelBandwidthHz / radio.UplinkBandwidthHz : 0;
+        _turnSetFreeAt = new double[schedule.Group.Members.Length];
+
+        double GetSecondsPerBit(RadioPath path, double bandwidthHz) => 1 / (radio.Fading == FadingMode.None
+            ? ShannonRate.BitsPerSecond(bandwidthHz, path.WorstMeanSnr(bandwidthHz))
+            : ShannonRate.RayleighMeanBitsPerSecond(bandwidthHz, path.MeanWorstSnr(bandwidthHz)));
+        double GetDownlinkSecondsPerBit(IReadOnlyList<int> devices) =>
+            GetSecondsPerBit(world.Cellular.MulticastPath(cell, devices), radio.DownlinkBandwidthHz);
+
+        _uplinkSecondsPerBitByDevice = selection.Selected.ToDictionary(
+            device => device,
+            device => GetSecondsPerBit(world.Cellular.UplinkPath(device, cell), radio.UplinkBandwidthHz));
+        _downlinkSecondsPerBit = radio.Downlink == DownlinkMode.Multicast
+            ? GetDownlinkSecondsPerBit(voters)
+            : voters.Sum(voter => GetDownlinkSecondsPerBit([voter]));
+
+        // The schedule numbers devices by their index in its group.
+        var group = schedule.Group;
+        int[] voterIndices = [.. voters.Select(voter => group.Members.IndexOf(voter))];
+        foreach (var device in selection.Selected)
+        {
+            var sender = group.Members.IndexOf(device);
+            int[] outOfRange = [.. voterIndices.Except(group.Hearers[sender]).Where(voter => voter != sender)];
+
+            // Two devices that are out of range conflict if they have a common neighbour, which can then relay.
+            var canRelay = d2d.Relays != D2dRelays.None && outOfRange.All(voter => group.Conflict(sender, voter));
+            if (schedule.BroadcastPaths[sender] is { } path && (outOfRange.Length == 0 || canRelay))
+            {
+                var hops = outOfRange.Length == 0 ? 1 : 2;
+                _d2dLinkByDevice[device] =
+                    new D2dLink(schedule.Turns[sender], hops * GetSecondsPerBit(path, d2d.ChannelBandwidthHz));
+            }
+        }
+    }
+
+    /// <summary>Chooses the link for a device's message to the voters, and adds the message to its queues.</summary>
+    /// <param name="isForMec">True if the MEC node needs the message too, so that it is uploaded in any case.</param>
+    /// <returns>True for D2D, false for the base station.</returns>
+    public bool ChooseD2d(int device, long sizeBits, bool isForMec)
+    {
+        var now = (_simulator.Now - SimTime.Zero).TotalSeconds;
+        var uplinkStart = Math.Max(now, _uplinkFreeAt);
+        var uploadTime = sizeBits * _uplinkSecondsPerBitByDevice[device];
+        var downloadTime = sizeBits * _downlinkSecondsPerBit;
+        var cellularEnd = Math.Max(uplinkStart + uploadTime, _downlinkFreeAt) + downloadTime;
+        if (_d2dLinkByDevice.TryGetValue(device, out var link))
+        {
+            var broadcastTime = sizeBits * link.SecondsPerBit;
+            var broadcastEnd = Math.Max(now, _turnSetFreeAt[link.TurnSet]) + broadcastTime;
+            var uplinkTimeWithD2d = (isForMec ? uploadTime : 0) + (_borrowedShare * broadcastTime);
+            var d2dEnd = Math.Max(broadcastEnd, uplinkStart + uplinkTimeWithD2d);
+
+            // A message must not gain by taking so much of the uplink that the cell as a whole carries less.
+            var keepsThroughput = uplinkTimeWithD2d <= Math.Max(uploadTime, downloadTime);
+            if (keepsThroughput && d2dEnd + _d2dLatency < cellularEnd + _cellularLatency)
+            {
+                _turnSetFreeAt[link.TurnSet] = broadcastEnd;
+                _uplinkFreeAt = uplinkStart + uplinkTimeWithD2d;
+                return true;
+            }
+        }
+
+        _uplinkFreeAt = uplinkStart + uploadTime;
+        _downlinkFreeAt = cellularEnd;
+        return false;
+    }
+
+    /// <summary>A device's D2D path to all voters.</summary>
+    private readonly record struct D2dLink(int TurnSet, double SecondsPerBit);
+}

@@ -1,0 +1,38 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>
+/// The costs of real phones and servers that the measured environments count and the papers leave out.
+/// </summary>
+/// <remarks>
+/// Phone powers are the currents in Google's power profile of the Pixel 3a (power_profile.xml in the Android device
+/// tree, 2019) at its modem voltage of 3.7 V. "[P]" marks an assumption of this project.
+/// </remarks>
+internal static class MeasuredHardware
+{
+    /// <summary>Power of a phone that is awake and waits: 5.25 mA suspended plus 5.25 mA in the idle loop.</summary>
+    public const double IdleWatts = 10.5 * WattsPerMilliampere;
+
+    /// <summary>
+    /// Additional power of computing: 21.89 mA for the processor, 5.29 mA for its fast cluster, and 153.09 mA for each
+    /// of the two fast cores at full speed. The number of busy cores is [P].
+    /// </summary>
+    public const double ComputingWatts = (21.89 + 5.29 + (2 * 153.09)) * WattsPerMilliampere;
+
+    /// <summary>Additional power of a modem that receives: 116 mA.</summary>
+    public const double ReceivingWatts = 116 * WattsPerMilliampere;
+
+    /// <summary>Power of a MEC node that computes [P].</summary>
+    public const double ServerWatts = 100;
+
+    /// <summary>Arithmetic operations to hash one bit for a signature [P]: 300 MB/s on a phone of 0.6 GHz.</summary>
+    public const double HashOperationsPerBit = 0.25;
+
+    private const double WattsPerMilliampere = 3.7e-3;
+
+    /// <summary>
+    /// Returns the additional power of a modem that sends: 122 mA at its lowest level and 377 mA at its highest. The
+    /// highest level is taken as 200 mW (23 dBm), and the current as linear in the radiated power [P].
+    /// </summary>
+    public static double GetSendingWatts(double radiatedWatts) =>
+        (122 + ((377 - 122) * radiatedWatts / 0.2)) * WattsPerMilliampere;
+}
