@@ -12,7 +12,9 @@ public class ExperimentLayeringTests
 
     /// <summary>Each subfolder may use only those before it. "." stands for the files of the folder itself.</summary>
     [Theory]
-    [InlineData("Studies", "Inputs", "Design", "Programs", "Running", "Explaining", "Calibration", "Planning", ".")]
+    [InlineData(
+        "Studies", "Inputs", "Design", "Programs", "Running", "Explaining", "Calibration", "Assumptions", "Planning",
+        ".")]
     [InlineData("Reports", "Text", "Explaining", "Page", "Commands")]
     public void A_subfolder_uses_only_the_subfolders_before_it(string folder, params string[] order)
     {

@@ -100,7 +100,7 @@ public sealed record ChainOptions
     [Setting("How base stations relay a device's broadcast in blockfl-bft", "[P]", Before = "each")]
     public RelayedCopies Relay { get; init; } = RelayedCopies.Once;
 
-    // "pos" is proof of stake and "dpos" delegated proof of stake. A skew of 0 gives all members equal stakes.
+    // The protocols are proof of stake (pos) and its delegated form (dpos). A skew of 0 gives all members equal stakes.
     [Setting(
         "Stake inequality in pos and dpos: member k, from 0, holds (k+1)^-skew; a local chain's MEC node comes last",
         "[P] Zipf's law", 0, 5,

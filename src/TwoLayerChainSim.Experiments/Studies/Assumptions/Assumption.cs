@@ -1,0 +1,118 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
+namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+
+/// <summary>The results that a setting can change.</summary>
+[Flags]
+internal enum Affects
+{
+    /// <summary>The duration of an episode, which timing-only runs measure.</summary>
+    Delay = 1,
+
+    /// <summary>The accuracy of the model, which needs runs that train.</summary>
+    Accuracy = 2,
+
+    Both = Delay | Accuracy,
+}
+
+/// <summary>The direction in which a numeric setting makes episodes longer.</summary>
+internal enum SlowerWhen
+{
+    /// <summary>The direction depends on the scenario, or the setting is a design choice.</summary>
+    Unknown,
+
+    Lower,
+
+    Higher,
+}
+
+/// <summary>The declaration of the plausible alternatives to one setting.</summary>
+/// <remarks>A choice or a Boolean without <see cref="Values"/> has all its other values as alternatives.</remarks>
+/// <param name="Key">The scenario key.</param>
+/// <param name="Reason">The reason why the alternatives are plausible.</param>
+internal sealed record Assumption(string Key, string Reason)
+{
+    /// <summary>
+    /// Alternatives as multiples of the scenario's value: the low one, the high one, then any others.
+    /// </summary>
+    public ImmutableArray<double> Factors { get; init; } = [];
+
+    /// <summary>Alternatives as differences from the scenario's value, for levels in decibels.</summary>
+    public ImmutableArray<double> Offsets { get; init; } = [];
+
+    /// <summary>Alternatives as fixed values, in scenario syntax.</summary>
+    public ImmutableArray<string> Values { get; init; } = [];
+
+    /// <summary>A key that is scaled by the same factor, such as the deviation of a mean; null for none.</summary>
+    public string? Companion { get; init; }
+
+    public Affects Affects { get; init; } = Affects.Delay;
+
+    /// <summary>The adverse direction of a fact about the deployment. <c>plan</c> tries those that have one.</summary>
+    public SlowerWhen SlowerWhen { get; init; }
+
+    /// <summary>A condition for the setting to act, in addition to the condition of its key.</summary>
+    public Func<ResolvedScenario, bool> Condition { get; init; } = _ => true;
+
+    /// <summary>Returns false if the setting is known to have no effect in a scenario.</summary>
+    public bool ActsIn(ResolvedScenario scenario) =>
+        ScenarioKeys.Get(Key).When.HoldsIn(scenario) && Condition(scenario);
+
+    /// <summary>Returns the value of a numeric setting in SI units.</summary>
+    public double GetNumber(ResolvedScenario scenario) => Key == "learning.parameters"
+        ? ScenarioWork.Parameters(scenario.Settings.World.Learning) // The key's value 0 means the model's own size.
+        : scenario[Key].Value.Number;
+
+    /// <summary>Returns the scenario's own value as text.</summary>
+    public string FormatCurrent(ResolvedScenario scenario) => SettingText.IsNumeric(Key)
+        ? SettingText.Format(Key, GetNumber(scenario), digits: 12)
+        : scenario[Key].Value.Yaml;
+
+    /// <summary>Lists the alternatives that differ from the scenario's value. Some may be invalid there.</summary>
+    public IEnumerable<Alternative> ListAlternatives(ResolvedScenario scenario)
+    {
+        var current = GetNumber(scenario);
+        var relative = Factors.Select(factor => current * factor).Concat(Offsets.Select(offset => current + offset))
+            .Where(number => number != current)
+            .Select(number => CreateAlternative(scenario, number));
+        var listed = ListFixedValues().Select(value => new Alternative(this, value, [Override(Key, value)]));
+        return relative.Concat(listed)
+            .Where(alternative => alternative.Value != FormatCurrent(scenario))
+            .DistinctBy(alternative => alternative.Value);
+    }
+
+    /// <summary>Creates the alternative with a number in SI units, rounded for display.</summary>
+    public Alternative CreateAlternative(ResolvedScenario scenario, double number)
+    {
+        var value = SettingText.Format(Key, number);
+        var current = GetNumber(scenario);
+        ImmutableArray<ScenarioOverride> changes = [Override(Key, value)];
+        if (Companion is not null && current != 0 && scenario[Companion].Value.Number is > 0 and var companion)
+        {
+            changes = changes.Add(Override(Companion, SettingText.Format(Companion, companion * number / current)));
+        }
+
+        return new Alternative(this, value, changes);
+    }
+
+    private static ScenarioOverride Override(string key, string value) => new(key, value, "--assumptions");
+
+    private IEnumerable<string> ListFixedValues() => ScenarioKeys.Get(Key) switch
+    {
+        _ when !Values.IsEmpty => Values,
+        { Kind: KeyKind.Boolean } => ["true", "false"],
+        { Kind: KeyKind.Choice } key => key.Choices.Select(choice => choice.Name),
+        _ => [],
+    };
+}
+
+/// <summary>One other value of a setting.</summary>
+/// <param name="Value">The value in scenario syntax.</param>
+/// <param name="Changes">The overrides that apply it: the setting itself, and its companion if it has one.</param>
+internal sealed record Alternative(Assumption Assumption, string Value, ImmutableArray<ScenarioOverride> Changes)
+{
+    public string Key => Assumption.Key;
+
+    public override string ToString() => $"{Key} = {Value}";
+}

@@ -1,0 +1,88 @@
+namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+
+/// <summary>The settings that a review of assumptions does not vary, grouped by the reason.</summary>
+/// <remarks>Most are part of the question. Every scenario key is here or in <see cref="AssumptionCatalog"/>.</remarks>
+internal static class FixedSettings
+{
+    /// <summary>The groups. Each reason completes a sentence that starts with "The setting".</summary>
+    public static ImmutableArray<(string Reason, string[] Keys)> Groups { get; } =
+    [
+        ("is a label or a record, and changes no result",
+        [
+            "name", "description", "input-files", "learning.data-name", "learning.data-sha256",
+            "learning.program-sha256", "learning.program-timeout", "consensus.fidelity", "expect.verdicts",
+        ]),
+        ("sets the length and the random numbers of a study",
+        [
+            "seed", "episodes", "replications", "learning.mode", "learning.train-samples", "learning.test-samples",
+        ]),
+        ("says what a command compares, measures or searches",
+        [
+            "scheme", "incentive", "delays", "time-unit", "compare.accuracy-schemes", "compare.partition",
+            "compare.paper-episodes", "compare.delay-schemes",
+            "compare.incentives", "compare.target-accuracy", "compare.delay-replications", "compare.delay-episodes",
+            "compare.delay-devices", "compare.delay-mec-nodes", "compare.stated-delays", "compare.variants",
+            "compare.edge", "compare.what-if", "sweep.axes", "sweep.metrics", "map.x", "map.y", "map.between", "map.by",
+            "plan.devices", "plan.sites", "plan.deadline", "plan.outages", "plan.model-size", "plan.vary",
+            "plan.prices", "plan.targets", "plan.byzantine-mec-nodes", "plan.runs", "stress.byzantine-mec-nodes",
+            "stress.malicious-devices", "stress.misbehaviours", "stress.targets", "stress.taken", "stress.trials",
+            "stress.schemes", "stress.replications", "consensus.client", "consensus.replies",
+        ]),
+        ("describes the user's own network, devices, data or model",
+        [
+            "backbone.file", "backbone.sites", "backbone.site-names", "backbone.cells-at-sites",
+            "backbone.largest-component", "backbone.missing-position", "backbone.regions", "backbone.round-trips",
+            "devices.cpu-shares", "movement.trace-file", "movement.trace-offset", "learning.data",
+            "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
+        ]),
+        ("changes the work that an episode does, so that delays would not be comparable",
+        [
+            "load.tasks", "load.task-cells", "gmuc.shards", "gmuc.strategy", "learning.deadline",
+            "two-layer.selected-devices", "flchain.mode", "flchain.block-share", "blade-fl.clients",
+            "consensus.views-max", "consensus.patience", "crowdsensing.datum-samples",
+            "crowdsensing.submission-deadline", "crowdsensing.max-rounds",
+        ]),
+        ("states a privacy requirement",
+        [
+            "privacy.noise", "privacy.epsilon", "privacy.delta", "privacy.protects", "privacy.formula", "privacy.decay",
+        ]),
+        ("defines a specific attack; the command stress varies attacks",
+        [
+            "faults", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
+            "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
+        ]),
+        ("scales together with its mean",
+        [
+            "backbone.delay-deviation", "radio.access-deviation", "d2d.delay-deviation",
+        ]),
+        ("acts like radio.noise-density", ["radio.bs-noise-figure", "radio.device-noise-figure"]),
+        ("acts like consensus.device-processing", ["devices.consensus-cpu"]),
+        ("is set by compare.defence", ["aggregation.check"]),
+        ("refines a model whose main parameter is varied",
+        [
+            "network.min-distance", "network.device-spacing", "network.hot-spot-distance-min", "backbone.truncation",
+            "movement.speed-spread", "movement.pause", "movement.memory", "reputation.kappa",
+            "reputation.slot-interactions", "reputation.success-probability-min", "reputation.success-probability-max",
+        ]),
+        ("changes energy, which is not ranked", ["devices.energy-coefficient"]),
+        ("defines the incentive mechanism under study",
+        [
+            "blade-fl.stake", "blade-fl.sample-cost", "blade-fl.block-reward", "blade-fl.deposit",
+            "crowdsensing.reward", "crowdsensing.leakage-slope", "crowdsensing.leakage-constant",
+            "crowdsensing.max-value", "crowdsensing.max-profit", "crowdsensing.sensing-cost",
+            "crowdsensing.loss-per-value", "crowdsensing.value-weight", "crowdsensing.solution",
+            "crowdsensing.server-capital", "payment-game.leader", "payment-game.chi", "payment-game.phi",
+            "payment-game.requestor", "payment-game.adaptation-rate", "payment-game.first-q1", "payment-game.first-q2",
+            "payment-game.defection-share", "payment-game.budget", "payment-game.learning-reward",
+            "payment-game.aggregation-reward", "payment-game.block-reward", "stackelberg.leader", "stackelberg.client",
+            "stackelberg.rho", "stackelberg.budget", "stackelberg.mining-budget", "stackelberg.xi",
+            "stackelberg.model-value", "stackelberg.model-value-devices", "stackelberg.deadline", "stackelberg.pace",
+            "stackelberg.margin", "stackelberg.shapley-reading", "stackelberg.contribution-target",
+            "stackelberg.work-share-min", "contract.types", "contract.clustering", "contract.rounds",
+            "contract.reputation-min", "contract.accuracy-low", "contract.accuracy-high", "contract.logarithm",
+            "contract.longest-time", "contract.budget-per-device", "contract.satisfaction", "contract.reward-cost",
+            "contract.energy-coefficient", "contract.frequency-unit", "contract.reward-unit", "contract.patience",
+            "contract.block-reward", "contract.relay-reward",
+        ]),
+    ];
+}

@@ -1,0 +1,92 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using static TwoLayerChainSim.Experiments.Studies.Assumptions.AssumptionCatalog;
+
+namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+
+/// <summary>The alternatives to the settings of the physical world: sites, links, radio and devices.</summary>
+/// <remarks>
+/// Each line names a scenario key and says why its alternatives are plausible. <c>Scale</c> gives a low and a high
+/// factor, <c>Shift</c> a difference in decibels, and <c>Choose</c> gives values or, without any, all other choices.
+/// <c>AsCost</c> and <c>AsCapacity</c> say whether more or less is slower. See <see cref="AssumptionCatalog"/>.
+/// </remarks>
+internal static class WorldAssumptions
+{
+    private const string OtherModel = "another common model";
+
+    public static IEnumerable<Assumption> All => [.. Network, .. Backbone, .. Devices, .. Radio, .. D2d, .. Movement];
+
+    private static Assumption[] Network =>
+    [
+        Choose("environment", "the other measured deployments", "metro-5g", "rural-lte", "wide-area", "campus"),
+        Scale("network.mec-nodes", 1 / 3.0, 2, "from a few sites to a large city"),
+        Scale("network.devices-per-mec", 0.2, 1.5, "from a few volunteers to a busy cell"),
+        Scale("network.cell-radius", 0.4, 3, "from small cells to suburban cells"),
+        Choose("network.placement", "devices may gather or spread over the cell"),
+        Scale("network.hot-spot-radius", 0.4, 2, "from a building to a square"),
+        Scale("network.hot-spot-distance-max", 0.5, 1.1, "the crowd may be near the mast or at the cell edge"),
+        Choose("load.placement", "a task's cells need not be neighbours"),
+    ];
+
+    private static Assumption[] Backbone =>
+    [
+        Scale("backbone.delay-mean", 0.1, 10, "from one building to a region").AsCost() with
+        {
+            Companion = "backbone.delay-deviation",
+        },
+        Scale("backbone.rate", 0.1, 10, "adjacent Ethernet generations differ tenfold").AsCapacity(),
+        Choose("backbone.port", "a server has one port; only a router has one for each link", "shared"),
+        Scale("backbone.reach-radii", 0.5, 2, "terrain decides how far a neighbouring site reaches"),
+    ];
+
+    private static Assumption[] Devices =>
+    [
+        Scale("devices.cpu-min", 0.5, 1.5, "older or newer slow devices") with { Condition = HasUniformSpeeds },
+        Scale("devices.cpu-max", 0.5, 2, "older or newer fast devices") with { Condition = HasUniformSpeeds },
+        Choose("devices.cpu-spread", "identical or very different devices", "0", "0.5"),
+        Scale("devices.cycles-per-operation", 0.1, 10, "from an accelerator to unoptimised code").AsCost(),
+    ];
+
+    private static Assumption[] Radio =>
+    [
+        Scale("radio.uplink-bandwidth", 0.25, 4, "from a shared low band to a mid band").AsCapacity(),
+        Scale("radio.downlink-bandwidth", 0.25, 4, "from a shared low band to a mid band").AsCapacity(),
+        Shift("radio.bs-power", 6, "base stations differ in power and antenna gain"),
+        Shift("radio.device-power", 3, "the adjacent power classes of devices"),
+        Shift("radio.noise-density", 6, "interference from other cells acts like noise"),
+        Choose("radio.path-loss", OtherModel),
+        Choose("radio.shadowing", "open ground or a dense city", "0 dB", "8 dB"),
+        Choose("radio.fading", OtherModel),
+        Scale("radio.coherence-time", 0.2, 10, "from a car to a device at rest"),
+        Shift("radio.outage-gain", 5, "receivers differ in sensitivity"),
+        Choose("radio.contention", "schedulers differ", "equal-share", "fifo"),
+        Choose("radio.downlink", "many networks do not offer multicast"),
+        Scale("radio.access-mean", 0.25, 4, "from a private network to a loaded one").AsCost() with
+        {
+            Companion = "radio.access-deviation",
+        },
+    ];
+
+    private static Assumption[] D2d =>
+    [
+        Choose("d2d.enabled", "few phones support device-to-device links"),
+        Scale("d2d.range", 0.25, 2, "from indoors to line of sight"),
+        Choose("d2d.relays", "devices may relay for each other"),
+        Scale("d2d.channels", 0.25, 2, "the operator decides how much spectrum D2D gets"),
+        Scale("d2d.channel-bandwidth", 0.2, 10, "from a narrow sidelink channel to Wi-Fi Direct"),
+        Choose("d2d.spectrum", "sidelink uses the uplink band, and Wi-Fi Direct its own"),
+        Choose("d2d.path-loss", OtherModel),
+        Scale("d2d.delay-mean", 0.25, 4, "from Wi-Fi to a loaded sidelink") with { Companion = "d2d.delay-deviation" },
+        Choose("d2d.scheduling", "schedulers differ"),
+    ];
+
+    private static Assumption[] Movement =>
+    [
+        Choose("movement.model", "devices may rest or move", "none", "random-waypoint"),
+        Scale("movement.speed", 0.5, 10, "from walking to driving"),
+        Choose("movement.handover", "a network may or may not forward after a handover"),
+        Choose("movement.churn", "from dedicated devices to volunteers", "0", "0.3").WithAccuracy(),
+    ];
+
+    private static bool HasUniformSpeeds(ResolvedScenario scenario) =>
+        scenario["devices.cpu-shares"].Value.Items.IsEmpty;
+}
