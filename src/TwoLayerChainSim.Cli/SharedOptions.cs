@@ -93,6 +93,11 @@ internal static class SharedOptions
     public static Option<string> Engine { get; } = CreateChoiceOption(
         "--engine", "Event engine; does not affect results (simsharp is slower)", EngineChoice.Names);
 
+    public static Option<bool> Verbose { get; } = new("--verbose")
+    {
+        Description = "Print all findings and tables instead of the short answer",
+    };
+
     public static Option<string> Format { get; } =
         CreateChoiceOption("--format", "Format of standard output", "table", "json", "csv");
 
@@ -209,7 +214,7 @@ internal static class SharedOptions
     /// </summary>
     private static ImmutableArray<string> GetPortableArguments(ParseResult parsed)
     {
-        Option[] localOptions = [Part, Output, Force, Resume, Threads, Progress, Format, Engine];
+        Option[] localOptions = [Part, Output, Force, Resume, Threads, Progress, Format, Verbose, Engine];
         var words = ImmutableArray.CreateBuilder<string>();
         for (var i = 0; i < parsed.Tokens.Count; i++)
         {

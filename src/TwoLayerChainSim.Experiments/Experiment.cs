@@ -8,6 +8,13 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
+/// <summary>Builds the verdict of a study; returns null if the results allow none.</summary>
+/// <param name="table">The rows of metrics.csv.</param>
+/// <param name="figures">The figures of the report.</param>
+/// <param name="blockchains">The ids of the schemes or variants whose runs kept a ledger.</param>
+internal delegate Conclusion? ConclusionBuilder(
+    MetricTable table, IReadOnlyList<Figure> figures, IReadOnlySet<string> blockchains);
+
 /// <summary>
 /// A study whose runs are all known in advance, together with the way its results are reported. Each command creates
 /// one with its own factory method; <see cref="ExperimentRunner"/> runs it.
@@ -44,6 +51,9 @@ internal sealed record Experiment
     /// <summary>The function that builds the figures and the answer.</summary>
     internal ContentBuilder BuildContent { get; private init; } = ComparisonReport.BuildPlain;
 
+    /// <summary>The function that builds the verdict; null if <see cref="BuildContent"/> supplies it.</summary>
+    internal ConclusionBuilder? Conclude { get; private init; }
+
     /// <summary>A collector of the means that <see cref="BuildTables"/> needs; null if it needs none.</summary>
     internal RunMeans? Means { get; private init; }
 
@@ -75,6 +85,8 @@ internal sealed record Experiment
         var report = new ComparisonReport(compare, secondEnvironment, runs);
         return new Experiment(scenario, runs)
         {
+            Conclude = (table, figures, blockchains) =>
+                new ComparisonConclusion(table, runs, blockchains, CreateLegend(scenario)).Build(figures),
             BuildContent = report.Build,
             DrawDelays = report.DrawDelays,
             HasPlayer = true,
@@ -90,6 +102,7 @@ internal sealed record Experiment
             [.. Metrics.Shown, .. Metrics.ShownOfIncentives, .. schemeMetrics, .. Metrics.SetUp, .. LoadMetrics.All]);
         return new Experiment(scenario, Study.FromScenario(scenario).PlanRuns())
         {
+            Conclude = (table, _, _) => RunConclusion.Build(table, Legend.OfSchemes.Label(scenario.Settings.Scheme)),
             Means = means,
             HasPlayer = true,
             BuildTables = (_, ledgers) => BuildSchemeTables(scenario.Settings, means, ledgers),

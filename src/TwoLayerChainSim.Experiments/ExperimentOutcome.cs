@@ -32,6 +32,15 @@ public sealed record ExperimentOutcome
     /// <summary>False if a verdict differs from the one that the scenario expects. Defaults to true.</summary>
     public bool IsAsExpected { get; init; } = true;
 
+    /// <summary>The study's own verdict and small table; null if they are taken from the findings.</summary>
+    internal Conclusion? Conclusion { get; init; }
+
     /// <summary>The <see cref="Findings"/> with their ids and importance.</summary>
     internal ImmutableArray<StudyFinding> TypedFindings { get; init; } = [];
+
+    /// <summary>A sentence on the simulated system for the short answer; empty if there is none.</summary>
+    internal string BriefSetup { get; init; } = string.Empty;
+
+    /// <summary>Selects the answer that fits one screen.</summary>
+    internal ShortAnswer Summarise() => ShortAnswer.Select(TypedFindings, Digest, Conclusion, BriefSetup);
 }

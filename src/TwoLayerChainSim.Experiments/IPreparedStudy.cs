@@ -72,4 +72,7 @@ internal sealed record StudyAnalysis(ExperimentFacts Facts, ContentBuilder Build
     /// its failures.
     /// </summary>
     public string? Failure { get; init; }
+
+    /// <summary>A sentence on the simulated system for the short answer. The pipeline sets it.</summary>
+    public string BriefSetup { get; init; } = string.Empty;
 }

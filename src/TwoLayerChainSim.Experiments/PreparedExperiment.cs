@@ -121,8 +121,11 @@ internal sealed class PreparedExperiment : IPreparedStudy
         var optional = new OptionalSections();
         var map = optional.TryBuild("the map of the scenario", () => WorldMap.Create(_experiment.Scenario), null);
         var player = canReplay ? optional.TryBuild("the episode player", () => RecordEpisodes(folder), null) : null;
-        ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
-            _experiment.BuildContent(table, summary).WithLegend(_experiment.Legend) with { Map = map, Player = player };
+        ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary)
+        {
+            var content = _experiment.BuildContent(table, summary).WithLegend(_experiment.Legend);
+            return AddConclusion(content, table, ledgers) with { Map = map, Player = player };
+        }
 
         // A remark describes a single run, so it would mislead in a study with several points.
         var remarks = results.Select(result => result.Remark)
@@ -147,6 +150,20 @@ internal sealed class PreparedExperiment : IPreparedStudy
             ],
             Failure = FailedRuns.Summarise(errors, results.Count),
         };
+    }
+
+    /// <summary>Adds the verdict of a command that builds it separately from its report.</summary>
+    private ReportContent AddConclusion(ReportContent content, MetricTable table, LedgerVerdicts ledgers)
+    {
+        if (_experiment.Conclude is not { } conclude)
+        {
+            return content;
+        }
+
+        var blockchains = ledgers.Rows.Select(row => row.Run.Scheme).ToHashSet();
+        var optional = new OptionalSections();
+        var conclusion = optional.TryBuild("the verdict", () => conclude(table, content.Figures, blockchains), null);
+        return content with { Conclusion = conclusion, LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
     }
 
     private EpisodePlayer? RecordEpisodes(ResultFolder folder)

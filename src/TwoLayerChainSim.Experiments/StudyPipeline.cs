@@ -81,15 +81,29 @@ internal sealed class StudyPipeline(
                 Setting = SetupSentence.Describe(points),
                 Notes = [.. inactiveSettings.Select(warning => warning.Text), .. analysis.Facts.Notes],
             },
+            BriefSetup = BriefSetup.Describe(points),
             Warnings = [.. FailedRuns.ListWarnings(ended, study.Legend), .. inactiveSettings],
         };
     }
 
     private static ExperimentOutcome Publish(ResultFolder folder, StudyAnalysis analysis)
     {
-        var facts = analysis.Facts;
+        // The page opens with the answer that the terminal prints, so both derive it from the same outcome.
         var content = Publication.Write(
-            folder, facts, analysis.BuildContent, analysis.FindReasons, analysis.Means, analysis.Warnings);
+            folder,
+            analysis.Facts,
+            analysis.BuildContent,
+            analysis.FindReasons,
+            analysis.Means,
+            analysis.Warnings,
+            summarise: written => CreateOutcome(folder, analysis, written).Summarise());
+        return CreateOutcome(folder, analysis, content);
+    }
+
+    /// <summary>Gathers the findings and tables of a study in the order in which the terminal prints them.</summary>
+    private static ExperimentOutcome CreateOutcome(ResultFolder folder, StudyAnalysis analysis, ReportContent content)
+    {
+        var facts = analysis.Facts;
         var optional = new OptionalSections();
         var tables = optional.TryBuild(
             "the tables on the screen", () => analysis.BuildTables(content), new OutcomeTables([], []));
@@ -105,6 +119,8 @@ internal sealed class StudyPipeline(
                 .. analysis.Closing,
                 .. analysis.Warnings,
             ],
+            Conclusion = content.Conclusion,
+            BriefSetup = analysis.BriefSetup,
             Tables = tables.Exact,
             Digest = tables.Digest,
             Failure = analysis.Failure,

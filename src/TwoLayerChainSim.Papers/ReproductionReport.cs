@@ -17,9 +17,9 @@ internal static class ReproductionReport
     .beside p { margin: 0; font-size: .9rem; }
     .beside table { width: 100%; table-layout: fixed; }
     .beside th, .beside td { text-align: left; vertical-align: top; white-space: normal; overflow-wrap: break-word; }
-    .verdict { display: block; border-left: .3rem solid var(--soft); padding-left: .3rem; }
-    .verdict.Reproduced { border-color: #009E73; }
-    .verdict.Contradicted { border-color: #D55E00; }
+    .beside .verdict { display: block; border-left: .3rem solid var(--soft); padding-left: .3rem; }
+    .beside .verdict.Reproduced { border-color: #009E73; }
+    .beside .verdict.Contradicted { border-color: #D55E00; }
     @media (max-width: 60rem) { .beside { display: block; } .beside td { padding: .25rem; font-size: .8rem; } }
     """);
 
@@ -47,9 +47,15 @@ internal static class ReproductionReport
             .Add($"This run: {Describe(settings)}.")
             // The recorded verdicts were computed with the default settings.
             .Add($"The built-in record: {Describe(new ReproductionSettings())}.</p>")
-            .Add($"</header><main><p class=\"answer\">{VerdictTables.Headline(runs, record)}</p>");
-        // Warnings: missing figures, and verdicts that differ from the recorded ones.
-        AddList(html, [.. missing, .. runs.SelectMany(record.Changes)]);
+            .Add($"</header><main>");
+        var conclusion = VerdictTables.Conclude(runs, record, missing);
+        var answer = ShortAnswer.Select(findings: [], tables: [], conclusion, briefSetup: string.Empty);
+
+        // The first figure appears again beside its claims, so this copy needs an id of its own.
+        var first = runs.SelectMany(run => run.Result.Figures).FirstOrDefault();
+        AnswerSection.Add(html, answer, first is null ? null : first with { Id = $"summary-{first.Id}" });
+        html.Add($"<h2>Overview</h2>");
+        AddList(html, [.. answer.Caveats.Skip(ShortAnswer.MaxCaveats).Select(caveat => caveat.Text)]);
         html.Add($"<p>{new Markup(Legend)}</p>");
         AddList(html, [.. Verdicts.Select(entry => $"{VerdictTables.GetName(entry.Verdict)}: {entry.Meaning}")]);
         AddOverview(html, runs, record);
@@ -78,7 +84,8 @@ internal static class ReproductionReport
         return html.Add($"</main><script>{ReportScript.Text}</script></body></html>").ToString();
     }
 
-    private static string Describe(ReproductionSettings settings) =>
+    /// <summary>Returns the seed, the number of replications and the source of the images.</summary>
+    public static string Describe(ReproductionSettings settings) =>
         $"seed {settings.Seed}, up to {settings.Replications} replications. {settings.Images}";
 
     private static void AddOverview(Html html, IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record)

@@ -51,6 +51,9 @@ public sealed class ReproductionRunner(TimeProvider clock)
                 $"{VerdictTables.Headline(runs, RecordedVerdicts.OfThisVersion)} {ReportPage.FileName} shows "
                     + $"each claim.",
             ],
+            Conclusion =
+                VerdictTables.Conclude(runs, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted)),
+            BriefSetup = $"Simulated: {ReproductionReport.Describe(settings)}.",
             Tables = [verdicts, points],
             Digest = isBrief ? [] : [.. runs.Select(VerdictTables.CreateDisplayTable)],
             Failure = FailedRuns.Summarise(leftOut, reproductions.Count),
@@ -92,8 +95,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
         tables.AddRange(runs.SelectMany(run => run.Result.Figures).Select(figure => figure.WriteTo(folder)));
         folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, []));
         folder.Write(ReportPage.FileName, ReproductionReport.Write(
-            runs, settings, RecordedVerdicts.OfThisVersion,
-            isInterrupted ? ["Interrupted: figures are missing.", .. leftOut] : leftOut));
+            runs, settings, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted)));
         var facts = new ExperimentFacts
         {
             Title = "Reproduction of published figures",
@@ -115,6 +117,10 @@ public sealed class ReproductionRunner(TimeProvider clock)
         };
         folder.Finish(facts);
     }
+
+    /// <summary>Returns the sentences on the figures that failed (<paramref name="leftOut"/>) or did not run.</summary>
+    private static IReadOnlyList<string> ListMissing(IReadOnlyList<string> leftOut, bool isInterrupted) =>
+        isInterrupted ? ["Interrupted: figures are missing.", .. leftOut] : leftOut;
 
     private static string FormatConfiguration(
         IReadOnlyList<Reproduction> reproductions, ReproductionSettings settings) => string.Create(

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Papers;
 
@@ -52,6 +53,38 @@ internal static class VerdictTables
             0 => "Every verdict matches the record.",
             1 => "1 verdict differs from the record.",
             _ => $"{changed} verdicts differ from the record.",
+        };
+    }
+
+    /// <summary>
+    /// Creates the short answer: the headline, the number of checks by verdict, and as caveats the missing figures and
+    /// the verdicts that differ from the record.
+    /// </summary>
+    /// <param name="missing">One sentence for each figure that failed or did not run.</param>
+    public static Conclusion Conclude(
+        IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record, IEnumerable<string> missing)
+    {
+        // The figures of several papers are counted by paper, so that the table fits a screen.
+        static string GetPaper(ReproductionRun run) => run.Reproduction.Id.Split('/')[0];
+        var isByPaper = runs.DistinctBy(GetPaper).Count() > 1;
+        var checks = runs.SelectMany(run => run.Findings, (run, row) => (Run: run, row.Finding.Verdict)).ToArray();
+
+        // A row holds the verdicts of one paper or figure. Each verdict that occurs gets a column that counts it.
+        var rows = checks.GroupBy(
+            check => isByPaper ? GetPaper(check.Run) : check.Run.Reproduction.Id, check => check.Verdict);
+        static Column<IGrouping<string, ClaimVerdict>> CreateCountColumn(ClaimVerdict counted) =>
+            new(GetName(counted), row => row.Count(verdict => verdict == counted));
+        var countColumns = checks.Select(check => check.Verdict).Distinct().Order().Select(CreateCountColumn);
+        var table = ResultTable.Of(
+            "answer", "Checks by verdict", [new(isByPaper ? "paper" : "figure", row => row.Key), .. countColumns],
+            rows);
+        return new Conclusion(Headline(runs, record), table)
+        {
+            Caveats =
+            [
+                .. StudyFinding.From("missing-figure", Importance.Caveat, missing),
+                .. StudyFinding.From("changed-verdict", Importance.Caveat, runs.SelectMany(record.Changes)),
+            ],
         };
     }
 

@@ -27,9 +27,8 @@ internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
             "calibrate examples/etcd/measured.csv examples/etcd/etcd.yaml", measured,
             [
                 Fit, Within, SharedOptions.Set, SharedOptions.Seed, SharedOptions.Replications, SharedOptions.Format,
-                SharedOptions.Threads,
-                SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume, SharedOptions.Progress,
-                SharedOptions.Engine,
+                SharedOptions.Verbose, SharedOptions.Threads, SharedOptions.Output, SharedOptions.Force,
+                SharedOptions.Resume, SharedOptions.Progress, SharedOptions.Engine,
             ]);
         command.Arguments.Add(file);
         command.SetAction(parsed => Run(parsed.GetRequiredValue(measured), parsed.GetRequiredValue(file)!, parsed));

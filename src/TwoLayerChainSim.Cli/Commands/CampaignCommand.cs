@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Swarm;
 using TwoLayerChainSim.Swarm.Shrinking;
 
@@ -61,7 +62,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
             "campaign", "Tests consensus protocols against randomly drawn faults",
             example: "campaign --scenarios 2000 --progress off", argument: null,
             [_scenarios, _seed, _protocols, _twins, _every, SharedOptions.Threads, _output, SharedOptions.Part,
-                SharedOptions.Format, SharedOptions.Progress]);
+                SharedOptions.Format, SharedOptions.Verbose, SharedOptions.Progress]);
         command.Add(CreateReplay());
         command.SetAction(parsed => parsed.GetValue(_twins)
             ? TwinsAction.Run(
@@ -119,14 +120,19 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
                 new CountedProgress(reporter, options.Scenarios, "scenarios"), interruption.Token);
         }
 
-        Print(report, stopwatch.Elapsed, parsed.GetValue(SharedOptions.Format)!);
+        var shortAnswer = parsed.GetValue(SharedOptions.Verbose)
+            ? null
+            : CampaignAnswer.Build(report, options.Seed, isInterrupted: interruption.ExitCode is not null);
+        Print(report, shortAnswer, stopwatch.Elapsed, parsed.GetValue(SharedOptions.Format)!);
         SaveFailures(report, parsed.GetValue(_output) ?? $"output/campaign-{options.Seed}");
         var testedTooLittle = report.Scenarios >= MinimumScenariosForShare && report.UnknownShare >= UnknownShareLimit;
         return interruption.ExitCode
             ?? (report.Unexpected == 0 && !testedTooLittle ? ExitCodes.Done : ExitCodes.NotAsExpected);
     }
 
-    private static void Print(CampaignReport report, TimeSpan elapsed, string format)
+    /// <summary>Prints the results to standard output, and the speed of the campaign to standard error.</summary>
+    /// <param name="shortAnswer">The answer for the text format; null to print all tables instead.</param>
+    private static void Print(CampaignReport report, ShortAnswer? shortAnswer, TimeSpan elapsed, string format)
     {
         // A probe is a rare situation in which bugs are likely; the probe table shows which ones the campaign reached.
         // The trace hash is a checksum of all simulated events: equal options must give an equal hash.
@@ -152,6 +158,12 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
             + $"{100 * report.UnknownShare:0.0} % tested nothing, hash {report.TraceHash:x16}");
         TableWriter.Write(format, document, csvTable: tables[0], writeText: () =>
         {
+            if (shortAnswer is not null)
+            {
+                ShortAnswerText.Write(shortAnswer);
+                return;
+            }
+
             TableWriter.WriteAsText(tables);
             TableWriter.WriteSentence(summary);
         });

@@ -30,7 +30,7 @@ internal sealed class CollectCommand : ICliCommand
             "Merges the parts of a study (--part) into one result folder",
             "collect parts --output results",
             _folders,
-            [_output, _data, SharedOptions.Format, SharedOptions.Progress]);
+            [_output, _data, SharedOptions.Format, SharedOptions.Verbose, SharedOptions.Progress]);
         command.SetAction(CollectAsync);
         return command;
     }
@@ -63,6 +63,7 @@ internal sealed class CollectCommand : ICliCommand
             "--output", output,
             "--format", parsed.GetValue(SharedOptions.Format)!,
             "--progress", parsed.GetValue(SharedOptions.Progress)!,
+            .. parsed.GetValue(SharedOptions.Verbose) ? [SharedOptions.Verbose.Name] : Array.Empty<string>(),
         ];
         var resume = parsed.RootCommandResult.Command.Parse(arguments, parsed.Configuration);
         return resume.Errors is [var error, ..]

@@ -27,7 +27,7 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
                 .. extraOptions, .. SharedOptions.ScenarioOptions, SharedOptions.Threads, SharedOptions.Output,
                 SharedOptions.Force,
                 SharedOptions.Resume, SharedOptions.Part, SharedOptions.Progress, SharedOptions.Engine,
-                SharedOptions.DryRun,
+                SharedOptions.DryRun, SharedOptions.Verbose,
             ]);
         command.SetAction((parsed, _) => RunAsync(parsed.GetValue(file), parsed, createExperiment));
         return command;

@@ -12,7 +12,11 @@ internal sealed class GameCommand : ICliCommand
         var command = new CommandWithExample(
             "game", "Plays an incentive game without a network and plots the result",
             "game topologies/games/stackelberg.yaml",
-            file, [SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume, SharedOptions.Format]);
+            file,
+            [
+                SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume, SharedOptions.Format,
+                SharedOptions.Verbose,
+            ]);
         command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
         return command;
     }

@@ -43,7 +43,7 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
             "plan", "Finds the cheapest configuration that meets your targets, with 95 % confidence", Example, file,
             [
                 .. QuestionOptions.Select(entry => entry.Option), Time, SharedOptions.Set, SharedOptions.Seed,
-                SharedOptions.Format,
+                SharedOptions.Format, SharedOptions.Verbose,
                 SharedOptions.Threads, SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume,
                 SharedOptions.Progress,
                 SharedOptions.Engine, DryRun,

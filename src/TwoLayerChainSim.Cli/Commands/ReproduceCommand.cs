@@ -44,7 +44,7 @@ internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
             [
                 _all, _seed, _quick, _full, SharedOptions.Data, SharedOptions.Threads, SharedOptions.Output,
                 SharedOptions.Force,
-                SharedOptions.Resume, SharedOptions.Format, SharedOptions.Progress,
+                SharedOptions.Resume, SharedOptions.Format, SharedOptions.Verbose, SharedOptions.Progress,
             ]);
         command.SetAction(Run);
         return command;

@@ -22,6 +22,7 @@ internal static class TwinsAction
     {
         var rows = ImmutableArray.CreateBuilder<ImmutableArray<ResultCell>>();
         var violations = 0L;
+        var schedules = 0L;
         foreach (var protocol in protocols.Where(_ => !interruption.Token.IsCancellationRequested))
         {
             if (ConsensusCatalog.Find(protocol).FaultModel != FaultModel.Byzantine)
@@ -45,6 +46,7 @@ internal static class TwinsAction
             // Broken counts the schedules with a violation. AllDecided and SomeDecided count those in which all, or
             // only some, of the correct replicas decided a block.
             violations += report.Broken;
+            schedules += report.Schedules;
             rows.Add([protocol, report.Schedules, report.AllDecided, report.SomeDecided, report.Broken, report.Events]);
             Console.Error.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
@@ -59,7 +61,18 @@ internal static class TwinsAction
         var table = new ResultTable(
             "twins", Title: "", ["protocol", "schedules", "all_decided", "some_decided", "violations", "events"],
             rows.DrainToImmutable());
-        TableWriter.Write(table, parsed.GetValue(SharedOptions.Format)!);
+        var format = parsed.GetValue(SharedOptions.Format)!;
+        TableWriter.Write(format, TableWriter.ToJson(table), csvTable: table, writeText: () =>
+        {
+            TableWriter.WriteSentence(DescribeVerdict(violations, schedules));
+            Console.Out.WriteLine();
+            TableWriter.WriteAsText([table]);
+        });
         return interruption.ExitCode ?? (violations == 0 ? ExitCodes.Done : ExitCodes.NotAsExpected);
     }
+
+    private static string DescribeVerdict(long violations, long schedules) => violations == 0
+        ? FormattableString.Invariant($"No protocol lost safety in {schedules:N0} schedules with a twin.")
+        : FormattableString.Invariant(
+            $"Safety was violated in {violations:N0} of {schedules:N0} schedules with a twin.");
 }

@@ -45,8 +45,8 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             file,
             [
                 Episode, SharedOptions.Scheme, SharedOptions.Variant, SharedOptions.Beside, Play, Trace, TraceNodes,
-                SharedOptions.Set,
-                SharedOptions.Seed, SharedOptions.Threads, SharedOptions.Format,
+                SharedOptions.Set, SharedOptions.Seed, SharedOptions.Threads, SharedOptions.Format,
+                SharedOptions.Verbose,
             ]);
         command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
         return command;
@@ -56,7 +56,10 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
     {
         // The command explains delays only, so no model is trained.
         var timingOnly = new ScenarioOverride("learning.mode", "timing-only", Option: "why");
-        if (ScenarioSource.ReadAndPrintDiagnostics(file, parsed, timingOnly) is not { } scenario)
+        var read = ScenarioSource.Read(file, parsed, timingOnly);
+        var hasFaults = read.Scenario?.Settings.World.Faults.Faults.Any() ?? false;
+        ScenarioSource.PrintDiagnostics([.. read.Diagnostics.Where(item => hasFaults || !item.IsOnlyForFaults)]);
+        if (read.Scenario is not { } scenario)
         {
             return ExitCodes.BadInput;
         }
@@ -79,7 +82,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             explanations.Add(explanation with { Scheme = subject.Name });
         }
 
-        Print(explanations, parsed.GetValue(SharedOptions.Format)!);
+        Print(explanations, subjects, parsed);
         if (parsed.GetValue(Trace) is { } path)
         {
             WriteTrace(
@@ -145,7 +148,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             : throw new InputException($"--play: found '{path}'; allowed: a file name that ends in .html");
     }
 
-    private static void Print(List<Explanation> explanations, string format)
+    private static void Print(List<Explanation> explanations, Subject[] subjects, ParseResult parsed)
     {
         var document = ToJson(explanations[0]);
         if (explanations.Count > 1)
@@ -153,9 +156,20 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             document["beside"] = new JsonArray([.. explanations.Skip(1).Select(ToJson)]);
         }
 
-        var text = string.Join("\n\n", explanations.Select(explanation => string.Join('\n', WrapLines(explanation))));
-        TableWriter.Write(
-            format, document, ExplanationText.CreatePathTable(explanations), () => Console.Out.WriteLine(text));
+        var format = parsed.GetValue(SharedOptions.Format)!;
+        TableWriter.Write(format, document, csvTable: ExplanationText.CreatePathTable(explanations), writeText: () =>
+        {
+            if (parsed.GetValue(SharedOptions.Verbose))
+            {
+                var texts = explanations.Select(explanation => string.Join('\n', WrapLines(explanation)));
+                Console.Out.WriteLine(string.Join("\n\n", texts));
+                return;
+            }
+
+            var labelled = explanations.Select((explanation, i) => explanation with { Scheme = subjects[i].Label });
+            var settings = subjects.Select(subject => subject.Scenario.Settings);
+            ShortAnswerText.Write(ExplanationAnswer.Build([.. labelled], [.. settings]));
+        });
     }
 
     /// <summary>
@@ -212,6 +226,6 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         Console.Error.WriteLine(path);
     }
 
-    /// <summary>A scheme or variant to explain, with its name for tables and its label for the player page.</summary>
+    /// <summary>A scheme or variant to explain, with its name for data and its label for readers.</summary>
     private sealed record Subject(string Name, string Label, ResolvedScenario Scenario);
 }

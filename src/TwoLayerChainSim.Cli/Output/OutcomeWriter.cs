@@ -10,7 +10,8 @@ namespace TwoLayerChainSim.Cli.Output;
 internal static class OutcomeWriter
 {
     /// <summary>
-    /// Prints the findings and summary tables as text, everything as JSON, or the first table as CSV.
+    /// Prints an outcome in the requested format. Text is the short answer, or all findings and tables with --verbose.
+    /// JSON has everything, and CSV has the first table.
     /// </summary>
     public static void Print(ExperimentOutcome outcome, ParseResult parsed)
     {
@@ -24,8 +25,24 @@ internal static class OutcomeWriter
             ["tables"] = TableWriter.ToJson(outcome.Tables),
         };
         var format = parsed.GetValue(SharedOptions.Format)!;
+
+        // An outcome without results only says how to continue. It is printed in full, so its command can be copied.
+        var hasResults = outcome.Conclusion is not null || outcome.Digest.Any(table => !table.Rows.IsEmpty);
         TableWriter.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
         {
+            if (hasResults && !parsed.GetValue(SharedOptions.Verbose))
+            {
+                var shortAnswer = outcome.Summarise();
+                ShortAnswerText.Write(shortAnswer, FindReport(outcome.Folder));
+                if (!Console.IsOutputRedirected && !Console.IsErrorRedirected)
+                {
+                    // Both streams share one screen, so a warning that was shown as a caveat is not repeated.
+                    warnings = [.. warnings.Except(shortAnswer.Caveats.Take(ShortAnswer.MaxCaveats))];
+                }
+
+                return;
+            }
+
             foreach (var finding in answer)
             {
                 TableWriter.WriteSentence(finding.Text);
@@ -51,6 +68,14 @@ internal static class OutcomeWriter
         }
 
         PrintFolder(outcome.Folder);
+    }
+
+    /// <summary>Returns the path of report.html, relative if that is shorter; null if the folder has none.</summary>
+    private static string? FindReport(string folder)
+    {
+        var path = Path.Combine(folder, ReportPage.FileName);
+        var relative = Path.GetRelativePath(Environment.CurrentDirectory, path);
+        return File.Exists(path) ? new[] { path, relative }.MinBy(candidate => candidate.Length) : null;
     }
 
     /// <summary>

@@ -20,16 +20,21 @@ internal static class TextTable
 
     /// <summary>Returns the lines of a table; a table without rows has none.</summary>
     /// <param name="width">The line width in characters, at least 40.</param>
-    public static IEnumerable<string> ToLines(ResultTable table, int width)
+    /// <param name="avoidsWrappedHeaders">True to keep each header on one line if the table then still fits.</param>
+    public static IEnumerable<string> ToLines(ResultTable table, int width, bool avoidsWrappedHeaders = false)
     {
         if (table.Rows.Length == 0)
         {
             return [];
         }
 
-        var columns = table.Columns
-            .Select((column, i) => TextColumn.Create(column.Name, [.. table.Rows.Select(row => row[i])]))
-            .ToArray();
+        var columns = CreateColumns(table);
+        var unwrappedWidth = columns.Sum(column => column.FullWidth + Gap + Border) + Border;
+        if (avoidsWrappedHeaders && unwrappedWidth <= width)
+        {
+            columns = [.. columns.Select(column => column with { MinimumWidth = column.FullWidth })];
+        }
+
         var title = table.Title.Length > 0 ? Render(new Text(table.Title), width) : [];
 
         // The title precedes the first block, and an empty line precedes each further block.
@@ -39,6 +44,21 @@ internal static class TextTable
 
     /// <summary>Returns the lines of a word-wrapped sentence.</summary>
     public static IEnumerable<string> ToLines(string sentence, int width) => Render(new Text(sentence), width);
+
+    /// <summary>Returns a copy of a table with only the leading columns that fit side by side.</summary>
+    public static ResultTable KeepColumnsThatFit(ResultTable table, int width)
+    {
+        if (table.Rows.Length == 0)
+        {
+            return table;
+        }
+
+        var count = SplitIntoBlocks(CreateColumns(table), table.KeyColumns, width).First().Count;
+        return table with { Columns = table.Columns[..count], Rows = [.. table.Rows.Select(row => row[..count])] };
+    }
+
+    private static TextColumn[] CreateColumns(ResultTable table) =>
+        [.. table.Columns.Select((column, i) => TextColumn.Create(column.Name, [.. table.Rows.Select(row => row[i])]))];
 
     /// <summary>Splits the columns into blocks, each with the key columns and as many other columns as fit.</summary>
     private static IEnumerable<IReadOnlyList<TextColumn>> SplitIntoBlocks(
@@ -99,9 +119,12 @@ internal static class TextTable
     private sealed record TextColumn(string Header, string[] Cells, bool IsNumeric)
     {
         /// <summary>The minimum width in characters. Numbers never wrap; headers and texts may.</summary>
-        public int MinimumWidth => IsNumeric
+        public int MinimumWidth { get; init; } = IsNumeric
             ? Math.Max(Cells.Max(cell => cell.Length), Header.Split(' ').Max(word => word.Length))
             : Math.Min(MinimumTextWidth, Cells.Append(Header).Max(cell => cell.Length));
+
+        /// <summary>The width in characters at which neither the header nor any cell wraps.</summary>
+        public int FullWidth => Cells.Append(Header).Max(text => text.Length);
 
         public static TextColumn Create(string name, ResultCell[] cells)
         {
@@ -109,10 +132,13 @@ internal static class TextTable
             return new TextColumn(name.Replace('_', ' '), texts, texts.All(IsNumber));
         }
 
-        /// <summary>Returns whether a cell is empty or starts with a number, as in "3.1 ± 0.2".</summary>
-        private static bool IsNumber(string cell) =>
-            cell.Length == 0
-                || double.TryParse(cell.Split(' ')[0].Replace('−', '-'), CultureInfo.InvariantCulture, out _);
+        /// <summary>Returns whether a cell is empty or starts with a number, as in "3.1 ± 0.2" or "> 3".</summary>
+        private static bool IsNumber(string cell)
+        {
+            var firstWord = cell.TrimStart('>', ' ').Split(' ')[0];
+            return cell.Length == 0
+                || double.TryParse(firstWord.Replace('−', '-'), CultureInfo.InvariantCulture, out _);
+        }
     }
 }
 

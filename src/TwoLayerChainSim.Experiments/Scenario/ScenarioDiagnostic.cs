@@ -34,6 +34,9 @@ public sealed record ScenarioDiagnostic(
     /// <summary>The scheme to which the diagnostic applies; null if it applies to all schemes.</summary>
     internal string? Scheme { get; init; }
 
+    /// <summary>True if a command that injects no consensus faults may omit this warning.</summary>
+    internal bool IsOnlyForFaults { get; init; }
+
     /// <summary>Problem, allowed values and suggestion in one line.</summary>
     public string Message =>
         Problem

@@ -15,6 +15,12 @@ internal sealed class CliRunner : IDisposable
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Compiling = TimeSpan.FromMinutes(5);
 
+    private static readonly string[] CommandsWithShortAnswer =
+    [
+        "compare", "run", "sweep", "stress", "map", "plan", "calibrate", "reproduce", "game", "collect", "why",
+        "campaign",
+    ];
+
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("tlc-");
 
     /// <summary>The working directory of the calls.</summary>
@@ -46,7 +52,14 @@ internal sealed class CliRunner : IDisposable
     }
 
     /// <summary>Starts the program.</summary>
-    public Process Start(params string[] arguments) => StartProgram("dotnet", [Program, .. arguments]);
+    public Process Start(params string[] arguments) => StartProgram("dotnet", [Program, .. AddVerbose(arguments)]);
+
+    /// <summary>Adds --verbose to a command with a short answer, because most tests check the details.</summary>
+    public static string[] AddVerbose(string[] arguments) =>
+        arguments is [var command, ..] and not ["campaign", "replay", ..] && CommandsWithShortAnswer.Contains(command)
+            && !arguments.Contains("--verbose")
+            ? [arguments[0], "--verbose", .. arguments[1..]]
+            : arguments;
 
     /// <summary>Calls another program in the same way.</summary>
     public CliResult Execute(string program, params string[] arguments)

@@ -12,10 +12,14 @@ internal static class InProcessCli
     public const string Collection = "console";
 
     /// <summary>Calls it with an experiment that does what the study's description says.</summary>
-    public static CliResult Run(params string[] arguments) => Run(new ScriptedProgram(), arguments);
+    public static CliResult Run(params string[] arguments) =>
+        Run(new ScriptedProgram(), CliRunner.AddVerbose(arguments));
 
     /// <summary>Calls it with the real experiments.</summary>
-    public static CliResult RunReal(params string[] arguments) =>
+    public static CliResult RunReal(params string[] arguments) => RunAsTyped(CliRunner.AddVerbose(arguments));
+
+    /// <summary>Calls it with the real experiments and without adding --verbose.</summary>
+    public static CliResult RunAsTyped(params string[] arguments) =>
         Run(new ExperimentRunner(TimeProvider.System), arguments);
 
     private static CliResult Run(IExperimentRunner runner, string[] arguments)

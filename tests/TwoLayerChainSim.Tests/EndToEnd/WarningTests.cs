@@ -11,7 +11,7 @@ public class WarningTests(TinyStudy study)
     private const string Warning = "The label attack (flip) never acted in FLchain";
 
     [Fact]
-    public void An_inactive_attack_is_reported_on_standard_error_and_above_the_answer()
+    public void An_inactive_attack_is_reported_on_standard_error_and_as_the_first_caveat()
     {
         var folder = study.NewFolder();
 
@@ -19,7 +19,7 @@ public class WarningTests(TinyStudy study)
 
         Assert.Equal(0, result.ExitCode);
         Assert.StartsWith($"warning: {Warning}", result.Error, StringComparison.Ordinal);
-        Assert.Matches($"<main>\n<section><h2>Warnings</h2>.*\n<li[^>]*>{Regex.Escape(Warning)}", ReadPage(folder));
+        Assert.Matches($"<ul class=\"caveats\".*\n<li>{Regex.Escape(Warning)}", ReadPage(folder));
         Assert.Contains(Warning, File.ReadAllText(Path.Combine(folder, "manifest.json")), StringComparison.Ordinal);
     }
 

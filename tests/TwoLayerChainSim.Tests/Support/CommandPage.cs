@@ -19,8 +19,8 @@ internal static class CommandPage
                 ? Path.Combine(SourceTree.Root, word)
                 : word);
 
-        var expected =
-            GeneratedSection.Replace(text, $"```text\n{InProcessCli.RunReal([.. arguments, .. options]).Out}```\n\n")!;
+        var output = InProcessCli.RunAsTyped([.. arguments, .. options]).Out;
+        var expected = GeneratedSection.Replace(text, $"```text\n{output}```\n\n")!;
 
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
         {

@@ -78,10 +78,23 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             _open.Where(candidate => candidate.HasFailed || !state.IsInterrupted)
                 .Take(MaxSentences).Select(DescribeOpenCandidate)),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
-        .. StudyFinding.From(
-            "assumption", Importance.Caveat, state.Assumptions.Take(MaxSentences).Select(DescribeEffect)),
+        .. state.Assumptions.Take(MaxSentences).Select(effect => new StudyFinding(
+            "assumption",
+            state.Best is not null && effect.Choice == state.Best ? Importance.Detail : Importance.Caveat,
+            DescribeEffect(effect))),
         new StudyFinding("run-count", Importance.Setup, RunCount),
     ];
+
+    /// <summary>The decision, the numbers behind it, and the rows of the candidates nearest to it.</summary>
+    private Conclusion Conclusion
+    {
+        get
+        {
+            var evidence = state.Best is { } best ? DescribeBestCandidate(best) : Refused;
+            var verdict = string.Join(' ', evidence.Take(1).Prepend(Recommendation));
+            return new Conclusion(verdict, Tables.ExcerptAround(state.Best ?? state.Varied ?? state.Candidates[0]));
+        }
+    }
 
     private string RunCount => Invariant($"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}") + state switch
     {
@@ -197,6 +210,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
         return new(figures, Findings)
         {
+            Conclusion = Conclusion,
             Tables = Tables.All,
             Map = sections.TryBuild(
                 "the map",

@@ -18,6 +18,9 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     private const string Title = "Candidates, the cheapest first";
 
     /// <summary>The scenario keys in which the candidates differ.</summary>
+    /// <summary>The number of rows before and after the main candidate in the table of the short answer.</summary>
+    private const int Neighbours = 2;
+
     private readonly ImmutableArray<string> _keys = [.. state.Candidates[0].Key.Swept.Select(swept => swept.Key)];
 
     /// <summary>The tables for CSV and JSON, and the table for display.</summary>
@@ -97,6 +100,24 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
                 effect => effect.Choice is null ? "none" : Names(effect.Choice)),
         ],
         state.Assumptions);
+
+    /// <summary>Returns the rows of <see cref="Digest"/> for one candidate and its neighbours in price.</summary>
+    public ResultTable ExcerptAround(PlanCandidate candidate)
+    {
+        const int Size = (2 * Neighbours) + 1;
+        var all = Digest;
+        if (all.Rows.Length <= Size)
+        {
+            return all;
+        }
+
+        var start = Math.Clamp(state.Candidates.IndexOf(candidate) - Neighbours, 0, all.Rows.Length - Size);
+        return all with
+        {
+            Title = $"Candidates {start + 1} to {start + Size} of {all.Rows.Length}, the cheapest first",
+            Rows = all.Rows.Slice(start, Size),
+        };
+    }
 
     /// <summary>Builds the table of <c>--dry-run</c>: the expected runs and seconds of each candidate.</summary>
     public ResultTable Work(ImmutableArray<(PlanCandidate Candidate, int Runs, double Seconds)> work) => ResultTable.Of(

@@ -13,8 +13,10 @@ internal static class StressReport
         var results = StressResults.From(summary) with { Legend = legend };
         var figures = optional.TryBuild("the figures", () => StressFigures.From(results), []);
         var answer = optional.TryBuild("the answer in words", () => StressAnswer.Describe(results), []);
+        var conclusion = optional.TryBuild("the verdict", () => StressConclusion.Build(results), null);
         return new ReportContent(figures, [.. StudyFinding.From("stress", Importance.Verdict, answer)])
         {
+            Conclusion = conclusion,
             LeftOut = optional.LeftOut,
         };
     }

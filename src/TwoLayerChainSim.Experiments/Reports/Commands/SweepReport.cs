@@ -7,11 +7,16 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The report of the command <c>sweep</c>: metrics over the first axis, a curve per other value.</summary>
 /// <remarks>An axis is a swept key. A place is a value of the first axis; a point has a value on every axis.</remarks>
+/// <param name="table">The rows of metrics.csv.</param>
+/// <param name="axes">The swept keys, the horizontal axis first.</param>
 /// <param name="planned">The runs, in the order in which the user gave the values.</param>
 /// <param name="names">The display names of variants; null for those of the schemes.</param>
 internal sealed class SweepReport(
     MetricTable table, IReadOnlyList<string> axes, IEnumerable<RunKey> planned, Legend? names = null)
 {
+    /// <summary>The maximum number of metrics in the verdict.</summary>
+    private const int MaxVerdictMetrics = 2;
+
     private readonly Legend _legend = names ?? Legend.OfSchemes;
     private readonly string[] _places = [.. planned.Select(run => GetValue(run, axes[0])).Distinct()];
     private readonly string[] _points = [.. planned.Select(run => GetPoint(run, axes)).Distinct()];
@@ -24,7 +29,9 @@ internal sealed class SweepReport(
     public ReportContent Build(IEnumerable<Metric> metrics)
     {
         var measured = metrics.Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
-            .Where(one => one.Curves.Length > 0);
+            .Where(one => one.Curves.Length > 0)
+            .ToArray();
+        var ranges = measured.Take(MaxVerdictMetrics).Select(one => DescribeRange(one.Metric, one.Curves));
         var differences = measured
             .SelectMany(one => one.Curves.Select(runs => DescribeChange(one.Metric, runs, one.Curves.Length)))
             .OfType<string>();
@@ -34,8 +41,56 @@ internal sealed class SweepReport(
                     ? DrawHeatMaps(one.Metric, one.Curves)
                     : [DrawFigure(one.Metric, [.. one.Curves.Select((runs, i) => DrawCurve(one.Metric, runs, i))])]),
             ],
-            [.. StudyFinding.From("trend", Importance.Verdict, differences)]);
+            [.. StudyFinding.From("trend", Importance.Verdict, differences)])
+        {
+            Conclusion = measured.Length == 0 ? null : new Conclusion(string.Join(' ', ranges)),
+        };
     }
+
+    /// <summary>Describes the points with the lowest and the highest mean of a metric.</summary>
+    private string DescribeRange(Metric metric, SweptRun[][] curves)
+    {
+        var points = curves.SelectMany(runs => runs).Where(run => run.Value is not null)
+            .GroupBy(run => GetPoint(run.Key, axes))
+            .Select(point => point.ToArray())
+            .OrderBy(point => point.Average(run => run.Value))
+            .ToArray();
+        var lowest = points[0];
+        var highest = points[^1];
+        if (points.Length == 1)
+        {
+            return $"{Title(metric)} is {Describe(lowest)}.";
+        }
+
+        // The extremes are chosen after the runs, so the interval is simultaneous over all pairs of points.
+        var pairs = points.Length * (points.Length - 1) / 2;
+        var difference = PairedComparison.Compute(GetValues(highest), GetValues(lowest), pairs).Difference;
+        var doubt = difference switch
+        {
+            { Low: > 0 } => string.Empty,
+            { Count: 1 } => " (one replication)",
+            _ => " (no significant difference)",
+        };
+        return difference.Mean == 0
+            ? $"{Title(metric)} is {FormatMean(lowest)} at every point."
+            : $"{Title(metric)} ranges from {Describe(lowest)} to {Describe(highest)}{doubt}.";
+
+        // The unit "1" marks a metric without a unit.
+        string FormatMean(SweptRun[] point) =>
+            EstimateText.Significant(point.Average(run => run.Value!.Value), digits: 3)
+            + (metric.Unit == "1" ? string.Empty : $" {metric.Unit}");
+        string Describe(SweptRun[] point) => $"{FormatMean(point)} with {DescribePoint(point[0].Key)}";
+        static Dictionary<int, double> GetValues(SweptRun[] point) =>
+            point.ToDictionary(run => run.Key.Replication, run => run.Value!.Value);
+    }
+
+    /// <summary>Names a run's value on every axis, with units.</summary>
+    private string DescribePoint(RunKey run) => string.Join(" and ", axes.Select(axis =>
+    {
+        var value = GetValue(run, axis);
+        var number = axis == Scheme ? null : CsvNumbers.TryParse(value);
+        return DescribeValue(axis, number is null ? value : FormatQuantity(number.Value, GetUnit(axis)), _legend);
+    }));
 
     /// <summary>True if the first two axes are both categorical, so that shares are drawn as heat maps.</summary>
     private bool HasCategoricalAxes => !HasNumbers && axes.Count > 1

@@ -19,7 +19,8 @@ internal static class Publication
     /// <summary>Writes all files. A figure or sentence that cannot be computed is left out and named.</summary>
     /// <param name="findReasons">Extends the answer; runs while the files are written. Null for no reasons.</param>
     /// <param name="means">Receives the numbers of each run as they are written; null if no table needs them.</param>
-    /// <param name="warnings">Findings for the top of the page, shown even if the content cannot be built.</param>
+    /// <param name="warnings">Findings such as failed runs, shown even if the content cannot be built.</param>
+    /// <param name="summarise">Selects the answer that opens the page; null for a page without one.</param>
     /// <returns>The content as it was published.</returns>
     /// <exception cref="ResultFolderException">A file cannot be written.</exception>
     public static ReportContent Write(
@@ -28,7 +29,8 @@ internal static class Publication
         ContentBuilder buildContent,
         ReasonFinder? findReasons = null,
         RunMeans? means = null,
-        IReadOnlyList<StudyFinding>? warnings = null)
+        IReadOnlyList<StudyFinding>? warnings = null,
+        Func<ReportContent, ShortAnswer>? summarise = null)
     {
         var optional = new OptionalSections();
         var reasons = Task.Run(
@@ -64,6 +66,7 @@ internal static class Publication
             Warnings = warnings ?? [],
             LeftOut = [.. content.LeftOut, .. optional.LeftOut],
         };
+        content = content with { ShortAnswer = summarise?.Invoke(content) };
         content = WritePage(folder, facts, metrics, summary, content);
         folder.Finish(facts);
         return content;

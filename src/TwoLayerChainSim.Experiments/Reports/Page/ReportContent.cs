@@ -14,7 +14,13 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>The texts of <see cref="Findings"/>.</summary>
     public IReadOnlyList<string> Answer => [.. Findings.Select(finding => finding.Text)];
 
-    /// <summary>Findings that appear above everything else, such as failed runs.</summary>
+    /// <summary>The study's own verdict and small table; null if they are taken from the findings.</summary>
+    public Conclusion? Conclusion { get; init; }
+
+    /// <summary>The answer that opens the page; null if the page has only the detailed findings.</summary>
+    public ShortAnswer? ShortAnswer { get; init; }
+
+    /// <summary>Findings about a study that did not run as configured, such as failed runs.</summary>
     public IReadOnlyList<StudyFinding> Warnings { get; init; } = [];
 
     /// <summary>Findings that appear in small print below the answer.</summary>
@@ -38,7 +44,7 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>Returns the small print below the answer: the setup, the remarks and a glossary.</summary>
     public IEnumerable<StudyFinding> ListFootnotes(ExperimentFacts facts) =>
     [
-        .. StudyFinding.From("setup", Importance.Setup, facts.Setting),
+        .. StudyFinding.From(SetupSentence.FindingId, Importance.Setup, facts.Setting),
         .. Remarks,
         .. StudyFinding.From("glossary", Importance.Detail, Glossary.Define(Answer)),
     ];

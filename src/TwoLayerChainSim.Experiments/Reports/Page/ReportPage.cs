@@ -9,9 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The writer of report.html, a self-contained page whose content security policy forbids network access.
 /// </summary>
-/// <remarks>
-/// The page begins with the answer. Only warnings and unexpected results of checked claims precede it.
-/// </remarks>
+/// <remarks>The page begins with the short answer and one figure. The details follow under headings.</remarks>
 internal static class ReportPage
 {
     public const string FileName = "report.html";
@@ -58,6 +56,7 @@ internal static class ReportPage
             facts.Title, content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script]);
         AddHeader(html, plan, facts, table);
         html.Add($"<main>");
+        var mainFigure = AddShortAnswer(html, content);
         AddWarnings(html, content.Warnings);
         var isAsExpected = facts.Verdicts.All(verdict => verdict.IsAsExpected != false);
         if (!isAsExpected)
@@ -66,7 +65,7 @@ internal static class ReportPage
         }
 
         AddAnswer(html, facts, content);
-        AddFigures(html, content);
+        AddFigures(html, content with { Figures = [.. content.Figures.Where(figure => figure != mainFigure)] });
         content.Player?.AddSection(html);
         if (isAsExpected)
         {
@@ -95,6 +94,20 @@ internal static class ReportPage
         html.Add($"<header><h1>{facts.Title}</h1>");
         html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.")
             .Add($"{state}{share} {completed.Length} planned runs completed.</p></header>");
+    }
+
+    /// <summary>Appends the first screen, and returns the figure that it shows; null if it shows none.</summary>
+    private static Figure? AddShortAnswer(Html html, ReportContent content)
+    {
+        if (content.ShortAnswer is not { Verdict.Length: > 0 } answer)
+        {
+            return null;
+        }
+
+        var figure = content.Figures.FirstOrDefault(candidate => candidate.Id == content.Conclusion?.FigureId)
+            ?? content.Figures.ElementAtOrDefault(0);
+        AnswerSection.Add(html, answer, figure);
+        return figure;
     }
 
     private static void AddWarnings(Html html, IReadOnlyList<StudyFinding> warnings)
@@ -141,13 +154,17 @@ internal static class ReportPage
 
     private static void AddAnswer(Html html, ExperimentFacts facts, ReportContent content)
     {
-        if (content.Answer.Count == 0)
+        // The first screen has room for only some of the caveats.
+        var otherCaveats = (content.ShortAnswer?.Caveats ?? []).Skip(ShortAnswer.MaxCaveats)
+            .Except([.. content.Findings, .. content.Warnings]);
+        string[] sentences = [.. content.Answer, .. otherCaveats.Select(caveat => caveat.Text)];
+        if (sentences.Length == 0)
         {
             return;
         }
 
-        html.Add($"<section><h2>Answer</h2>");
-        foreach (var sentence in content.Answer)
+        html.Add($"<section><h2>Findings</h2>");
+        foreach (var sentence in sentences)
         {
             html.Add($"<p class=\"answer\">{sentence}</p>");
         }

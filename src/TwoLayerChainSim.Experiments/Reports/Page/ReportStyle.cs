@@ -16,8 +16,9 @@ internal static class ReportStyle
         * { box-sizing: border-box; }
         body { margin: 0; background: var(--page); color: var(--ink); }
         body { font: 16px/1.5 system-ui, "Segoe UI", Roboto, Helvetica, Arial, sans-serif; }
-        header, main { max-width: 72rem; margin: 0 auto; padding: 0 1rem; }
-        h1 { font-size: 1.6rem; line-height: 1.25; margin: 1.5rem 0 .25rem; }
+        header, main { max-width: 76rem; margin: 0 auto; padding: 0 1rem; }
+        h1 { font-size: 1.6rem; line-height: 1.25; margin: 1rem 0 0; }
+        header p { margin: .25rem 0 1rem; }
         h2 { font-size: 1.2rem; margin: 2rem 0 .5rem; border-bottom: 1px solid var(--line); }
         .soft, figcaption { color: var(--soft); }
         .verdicts { list-style: none; padding: 0; }
@@ -32,7 +33,17 @@ internal static class ReportStyle
         figure.wide svg { max-width: 60rem; }
         figure:first-child:nth-last-child(odd of :not(.wide)) { grid-column: 1 / -1; }
         figure svg { display: block; width: 100%; height: auto; max-width: 40rem; }
-        .answer { font-size: 1.1rem; margin: .5rem 0; max-width: 60rem; }
+        .brief { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 28rem), 1fr)); gap: 0 2rem; }
+        .brief > * { min-width: 0; max-width: 50rem; }
+        .brief .verdict { font-size: 1.2rem; font-weight: 600; line-height: 1.35; margin: 0 0 .5rem; }
+        .brief table { width: 100%; margin: 0; }
+        .brief caption { font-weight: 400; color: var(--soft); }
+        .brief .soft, .brief figcaption { font-size: .85rem; }
+        .brief > figure.wide { grid-column: auto; }
+        .brief figure svg { max-height: 32rem; }
+        .caveats { list-style: none; padding: 0; margin: .75rem 0; font-size: .9rem; line-height: 1.35; }
+        .caveats li { border-left: .25rem solid #D55E00; padding-left: .6rem; margin: .4rem 0; }
+        .answer { margin: .5rem 0; max-width: 60rem; }
         button { font: inherit; font-size: .8rem; margin: .25rem .25rem 0 0; padding: .15rem .5rem; cursor: pointer; }
         button { color: inherit; background: var(--card); border: 1px solid var(--line); border-radius: 1rem; }
         .curves [aria-pressed="false"] { text-decoration: line-through; opacity: .6; }

@@ -64,7 +64,7 @@ internal static class ReportTables
 
     /// <summary>Appends a scrollable table whose first column holds the row headers.</summary>
     /// <param name="label">The name that screen readers announce.</param>
-    private static void AddTable(Html html, string label, ResultTable table)
+    public static void AddTable(Html html, string label, ResultTable table)
     {
         html.Add($"<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"{label}\">")
             .Add($"<table><caption>{table.Title}</caption>").Add($"<tr>");

@@ -11,6 +11,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </remarks>
 internal static class SetupSentence
 {
+    /// <summary>The id of the finding that holds the sentence.</summary>
+    public const string FindingId = "setup";
+
     /// <summary>Returns the sentence; empty if no run finished, or if nothing trains and no attack is set.</summary>
     public static string Describe(ImmutableArray<ObservedPoint> points)
     {

@@ -15,9 +15,16 @@ internal static class IneffectiveSettings
         string[] schemes =
             [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
         ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
+
+        // A run with trials injects faults into isolated committees; other runs inject those under the key "faults".
+        var injectsFaults = runs.Any(run => run.Trials is not null)
+            || points.Any(point => point.Settings.World.Faults.Faults.Any());
+        bool IsRelevant(ScenarioDiagnostic diagnostic) =>
+            (diagnostic.Scheme is null || schemes.Contains(diagnostic.Scheme))
+            && (injectsFaults || !diagnostic.IsOnlyForFaults);
         return
         [
-            .. read.Diagnostics.Where(diagnostic => diagnostic.Scheme is null || schemes.Contains(diagnostic.Scheme)),
+            .. read.Diagnostics.Where(IsRelevant),
             .. FaultWarnings.Collect(read.Scenario!, schemes),
             .. WarnOfIneffectiveKeys(read.Scenario!, points),
             .. points.SelectMany(ProgramRules.WarnOfIgnoredKeys).Except(read.Diagnostics),

@@ -12,6 +12,15 @@ public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Ch
     private string Report => Path.Combine(study.Baseline, "report.html");
 
     [BrowserFact]
+    public async Task The_short_answer_and_its_figure_need_no_scrolling_on_a_laptop()
+    {
+        await using var page = await chromium.OpenAsync(Report);
+
+        string[] parts = [".brief .verdict", ".brief table", ".brief svg", ".brief > div", "main > :last-child"];
+        Assert.Equal(["main > :last-child"], await page.FindHiddenAsync(width: 1280, height: 800, parts));
+    }
+
+    [BrowserFact]
     public async Task The_player_of_a_report_runs_between_play_and_pause()
     {
         await using var page = await chromium.OpenAsync(Report);

@@ -65,6 +65,22 @@ internal sealed class PhonePage(IPage page) : IAsyncDisposable
     /// <summary>Expands all collapsed sections and describes each element that does not fit the window.</summary>
     public Task<string[]> FindOverflowAsync() => page.EvaluateFunctionAsync<string[]>(FindOverflow);
 
+    /// <summary>
+    /// Resizes the window and returns the selectors whose first element is missing or needs scrolling.
+    /// </summary>
+    public async Task<string[]> FindHiddenAsync(int width, int height, string[] selectors)
+    {
+        await page.SetViewportAsync(new ViewPortOptions { Width = width, Height = height });
+        return await page.EvaluateFunctionAsync<string[]>(
+            """
+            list => list.split(",").filter(selector => {
+              const box = document.querySelector(selector)?.getBoundingClientRect();
+              return !box || box.bottom > innerHeight || box.right > innerWidth;
+            })
+            """,
+            string.Join(',', selectors));
+    }
+
     /// <summary>Clicks the player's button with the given text.</summary>
     public Task ClickAsync(string text) => page.EvaluateFunctionAsync(
         "text => [...document.querySelectorAll('.player button')].find(button => button.textContent === text).click()",

@@ -23,7 +23,7 @@ public class CalibrateTests : ResultScratch
         var results = new List<CliResult>();
         var page = Regex.Replace(File.ReadAllText(path), @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*", command =>
         {
-            results.Add(InProcessCli.RunReal([.. command.Groups[2].Value.Split(' ').Select(word =>
+            results.Add(InProcessCli.RunAsTyped([.. command.Groups[2].Value.Split(' ').Select(word =>
                 word.StartsWith("examples/", StringComparison.Ordinal) ? Path.Combine(SourceTree.Root, word)
                 : word.Replace("output/", Scratch + "/", StringComparison.Ordinal))]));
             return command.Groups[1].Success

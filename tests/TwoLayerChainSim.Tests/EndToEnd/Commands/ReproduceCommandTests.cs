@@ -75,8 +75,10 @@ public sealed class ReproduceCommandTests : IDisposable
 
         var page = File.ReadAllText(Path.Combine(_folder.Folder, "a", "report.html"));
         Assert.Equal(5, page.Split("<section id=\"wang2022/").Length - 1);
+
+        // The first figure also stands beside the verdict.
         Assert.Equal(
-            Directory.GetFiles(Path.Combine(_folder.Folder, "a", "figures"), "*.svg").Length,
+            Directory.GetFiles(Path.Combine(_folder.Folder, "a", "figures"), "*.svg").Length + 1,
             page.Split("<figure").Length - 1);
         Assert.DoesNotContain("<mark>", page, StringComparison.Ordinal);
     }

@@ -52,7 +52,7 @@ public class ReportPageTests
         var page = Parse(Page(SampleExperiment.Facts));
 
         Assert.Equal(
-            ["Answer", "Figures", "Verdicts", "Tables", "Configuration", "Limitations"],
+            ["Findings", "Figures", "Verdicts", "Tables", "Configuration", "Limitations"],
             page.Descendants("h2").Select(h => h.Value));
     }
 

@@ -1,0 +1,73 @@
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Swarm;
+using static System.FormattableString;
+
+namespace TwoLayerChainSim.Cli.Output;
+
+/// <summary>The short answer of the command <c>campaign</c>: whether any consensus protocol failed.</summary>
+/// <remarks>
+/// A protocol fails a scenario if it ends worse than the injected faults can explain. A stall or a safety violation
+/// under more faults than the protocol tolerates is expected, and is no failure.
+/// </remarks>
+internal static class CampaignAnswer
+{
+    private static readonly SwarmVerdict[] Failures =
+        [SwarmVerdict.Violation, SwarmVerdict.NotLive, SwarmVerdict.Limit, SwarmVerdict.Crash];
+
+    private static readonly SwarmVerdict[] ExpectedProblems =
+        [SwarmVerdict.StalledAsExpected, SwarmVerdict.BrokenAsExpected];
+
+    /// <summary>Builds the answer.</summary>
+    /// <param name="isInterrupted">True if the user stopped the campaign before its end.</param>
+    public static ShortAnswer Build(CampaignReport report, ulong seed, bool isInterrupted)
+    {
+        // Each entry of report.Verdicts is a protocol's name with its number of scenarios for each verdict.
+        string[] failed =
+            [.. report.Verdicts.Where(entry => Count(entry.Value, Failures) > 0).Select(entry => entry.Key)];
+        var scenarios = Invariant($"{report.Scenarios:N0} {(report.Scenarios == 1 ? "scenario" : "scenarios")}");
+        var verdict = failed.Length == 0
+            ? $"No protocol failed in {scenarios} with random faults."
+            : Invariant(
+                $"{string.Join(", ", failed)} failed in {report.Unexpected:N0} of {scenarios} with random faults.");
+        var table = ResultTable.Of(
+            "answer",
+            title: string.Empty,
+            [
+                new("Protocol", entry => entry.Key),
+                new("Failed", entry => Count(entry.Value, Failures)),
+                new("Safe and live", entry => Count(entry.Value, SwarmVerdict.SafeLive)),
+                new("Too many faults", entry => Count(entry.Value, ExpectedProblems)),
+                new("Inconclusive", entry => Count(entry.Value, SwarmVerdict.Unknown)),
+            ],
+            report.Verdicts.OrderByDescending(entry => Count(entry.Value, Failures)));
+        StudyFinding[] caveats = [.. StudyFinding.From("coverage", Importance.Caveat, ListGaps(report, isInterrupted))];
+        var setup = Invariant($"Simulated: {report.Events:N0} events with seed {seed}; hash {report.TraceHash:x16}.");
+        return new ShortAnswer(verdict, table, caveats, setup);
+    }
+
+    /// <summary>Lists the reasons why the campaign may have missed a bug.</summary>
+    private static IEnumerable<string> ListGaps(CampaignReport report, bool isInterrupted)
+    {
+        if (isInterrupted)
+        {
+            yield return "Interrupted: the remaining scenarios were not run.";
+        }
+
+        if (report.UnknownShare > 0)
+        {
+            var percent = EstimateText.Significant(100 * report.UnknownShare, digits: 2);
+            yield return $"{percent} % of the scenarios tested nothing, because no replica decided.";
+        }
+
+        // A probe is a rare situation in which bugs are likely, such as two faulty leaders in a row.
+        var missedProbes = report.Probes.Count(probe => probe.Count == 0);
+        if (missedProbes > 0)
+        {
+            yield return $"{missedProbes} of the {report.Probes.Length} rare situations in which bugs are likely "
+                + "never occurred.";
+        }
+    }
+
+    private static long Count(long[] scenariosByVerdict, params SwarmVerdict[] verdicts) =>
+        verdicts.Sum(verdict => scenariosByVerdict[(int)verdict]);
+}

@@ -1,0 +1,59 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>
+/// The verdict of the command <c>run</c>: the delay of an episode, its stages and the final accuracy.
+/// </summary>
+internal static class RunConclusion
+{
+    /// <summary>Builds the verdict and the table of stages; null if no run measured a delay.</summary>
+    /// <param name="label">The display name of the scheme.</param>
+    public static Conclusion? Build(MetricTable table, string label)
+    {
+        var delays = GetValues(table, Metrics.Delay);
+        if (delays.Length == 0)
+        {
+            return null;
+        }
+
+        // A metric with a stage name measures one part of the delay. Stages that take no time are omitted.
+        var total = delays.Average();
+        (string Name, double Seconds)[] stages =
+        [
+            .. from metric in MetricCatalog.EpisodeMetrics
+               where metric.Stage.Length > 0
+               let seconds = GetValues(table, metric).DefaultIfEmpty().Average()
+               where seconds > 0
+               select (metric.Stage, seconds),
+        ];
+        string FormatShare(double seconds) => FormattableString.Invariant($"{100 * seconds / total:0} %");
+
+        var verdict = $"An episode of {label} takes {EstimateText.Significant(total, digits: 3)} s on average";
+        if (stages.Length > 0)
+        {
+            var longest = stages.MaxBy(stage => stage.Seconds);
+            verdict += $"; the longest stage is '{longest.Name}' ({FormatShare(longest.Seconds)})";
+        }
+
+        var accuracies = GetValues(table, Metrics.Accuracy);
+        verdict += accuracies.Length == 0
+            ? "."
+            : $". The final accuracy is {EstimateText.Significant(accuracies.Average(), digits: 3)}.";
+        var stageTable = ResultTable.Of(
+            "answer",
+            delays.Length == 1 ? "Mean episode of one replication" : $"Mean episode of {delays.Length} replications",
+            [
+                new("Stage", stage => stage.Name),
+                new("Time", stage => $"{EstimateText.Significant(stage.Seconds, digits: 3)} s"),
+                new("Share", stage => FormatShare(stage.Seconds)),
+            ],
+            stages);
+        return new Conclusion(verdict, stages.Length > 0 ? stageTable : null);
+    }
+
+    /// <summary>Returns a metric's value in each run that measured it.</summary>
+    private static double[] GetValues(MetricTable table, Metric metric) =>
+        [.. table.GetRows(metric).GroupBy(row => row.Run).Select(run => Swept.GetValue(run, metric)).OfType<double>()];
+}

@@ -1,0 +1,77 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>
+/// The short answer of the command <c>why</c>: an episode's longest step and the changes that save time.
+/// </summary>
+/// <remarks>
+/// A step is a segment of the critical path, the chain of activities that determined the episode's delay. A saving is
+/// the time gained when the episode is simulated again with one change.
+/// </remarks>
+internal static class ExplanationAnswer
+{
+    /// <summary>The share of the episode below which a saving is too small to mention.</summary>
+    private const double MinSavingShare = 0.001;
+
+    /// <summary>Builds the answer. The verdict concerns the first design; further designs add a comparison.</summary>
+    /// <param name="explanations">One episode of each scheme or variant, with display names in <c>Scheme</c>.</param>
+    /// <param name="scenarios">The settings with which the episodes were simulated.</param>
+    public static ShortAnswer Build(IReadOnlyList<Explanation> explanations, ScenarioSettings[] scenarios)
+    {
+        var first = explanations[0];
+        var verdict = $"Episode {first.Episode.Episode} of {first.Scheme} took {FormatSeconds(GetDelay(first))}.";
+        if (first.Path?.Segments.MaxBy(segment => segment.Time) is { } longest)
+        {
+            var step = ExplanationText.DescribeSegment(longest, first.Names);
+            verdict += $" Its longest step ({FormatSeconds(longest.Time.TotalSeconds)}): {step}.";
+        }
+
+        if (FindLargestSaving(first) is { } saving)
+        {
+            verdict += $" It would take {FormatSeconds(saving.Time.TotalSeconds)} less {saving.Condition}.";
+        }
+
+        var caveat = new StudyFinding(
+            "one-episode", Importance.Caveat, "This is one episode of one run; others can have other causes.");
+        var environments = string.Join(" and ", scenarios.Select(scenario => scenario.Environment).Distinct());
+        var setup = $"Simulated: timing only; {environments} with {BriefSetup.DescribeSize(scenarios)}.";
+        var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
+        return new ShortAnswer(verdict, table, [caveat], setup);
+    }
+
+    private static ResultTable BuildSavingTable(Explanation explanation) => ResultTable.Of(
+        "answer",
+        "The same episode with one change at a time",
+        [
+            new("Change", saving => saving.Condition),
+            new("Episode", saving => FormatSeconds(GetDelay(explanation) - saving.Time.TotalSeconds)),
+            new("Saving", saving => FormatSeconds(saving.Time.TotalSeconds)),
+        ],
+        ListNotableSavings(explanation));
+
+    private static ResultTable BuildDesignTable(IReadOnlyList<Explanation> explanations) => ResultTable.Of(
+        "answer",
+        "The same episode in each design",
+        [
+            new("Design", explanation => explanation.Scheme),
+            new("Episode", explanation => FormatSeconds(GetDelay(explanation))),
+            new("Best change", explanation => FindLargestSaving(explanation)?.Condition ?? "none found"),
+            new("Saving", explanation =>
+                FindLargestSaving(explanation) is { } saving ? FormatSeconds(saving.Time.TotalSeconds) : string.Empty),
+        ],
+        explanations);
+
+    /// <summary>Returns the changes that noticeably shorten or lengthen an episode, the largest saving first.</summary>
+    private static IEnumerable<Saving> ListNotableSavings(Explanation explanation) => explanation.Savings
+        .Where(saving => Math.Abs(saving.Time.TotalSeconds) > MinSavingShare * GetDelay(explanation));
+
+    private static Saving? FindLargestSaving(Explanation explanation) =>
+        ListNotableSavings(explanation).FirstOrDefault(saving => saving.Time > SimDuration.Zero);
+
+    private static double GetDelay(Explanation explanation) => explanation.Episode.Delay.Total.TotalSeconds;
+
+    private static string FormatSeconds(double seconds) => $"{EstimateText.Significant(seconds, digits: 3)} s";
+}

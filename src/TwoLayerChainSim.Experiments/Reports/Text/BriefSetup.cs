@@ -1,0 +1,75 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The "Simulated:" sentence of a <see cref="ShortAnswer"/>, short enough for two lines.</summary>
+/// <remarks>
+/// The numbers of attackers were counted in the runs. A number that varies between runs is given as a range.
+/// <see cref="SetupSentence"/> is the long form, which also names the attacks and the checks of each scheme.
+/// </remarks>
+internal static class BriefSetup
+{
+    /// <summary>Returns the sentence; empty if no run finished.</summary>
+    /// <param name="points">The points of the study. Either all of them train, or none does.</param>
+    public static string Describe(ImmutableArray<ObservedPoint> points)
+    {
+        if (points.IsEmpty)
+        {
+            return string.Empty;
+        }
+
+        var environments = string.Join(" and ", points.Select(point => point.Settings.Environment).Distinct());
+        var size = DescribeSize([.. points.Select(point => point.Settings)]);
+        var splits = string.Join(" or ", points.Select(DescribeData).Distinct());
+        var activity = points[0].Run.Trains ? $"training on {splits}" : "timing only";
+        string[] clauses = [activity, $"{environments} with {size}", .. DescribeAttackers(points)];
+        return $"Simulated: {string.Join("; ", clauses)}.";
+    }
+
+    /// <summary>Returns the size of the network in one or more scenarios, e.g. "3 MEC nodes × 10 devices".</summary>
+    public static string DescribeSize(params ScenarioSettings[] scenarios)
+    {
+        var nodes = Count(scenarios.Select(scenario => scenario.World.MecNodes), "MEC node");
+        var devices = Count(scenarios.Select(scenario => scenario.World.DevicesPerMec), "device");
+        return $"{nodes} × {devices}";
+    }
+
+    private static string DescribeData(ObservedPoint point) => point.ProgramLoadsOwnData
+        ? "the program's own data"
+        : $"{KeyChoice.Word(point.Settings.World.Learning.Partition.ToString())} data";
+
+    /// <summary>Returns one clause for malicious devices and one for malfunctioning MEC nodes, if any acted.</summary>
+    private static IEnumerable<string> DescribeAttackers(ImmutableArray<ObservedPoint> points)
+    {
+        // A reference scheme that is never attacked would extend every range to zero.
+        var runs = points.Where(point => !point.Scheme.IgnoresAttacks).SelectMany(point => point.Counts).ToArray();
+        var trains = points[0].Run.Trains;
+        int CountMalicious(RunActivity run) =>
+            trains ? Math.Max(run.LabelTamperers, run.UpdateFalsifiers) : run.Attackers;
+
+        if (runs.Any(run => CountMalicious(run) > 0))
+        {
+            var percentages = runs.Select(run => 100.0 * CountMalicious(run) / run.Devices);
+            yield return $"{FormatRange(percentages)} % malicious devices";
+        }
+
+        if (runs.Any(run => run.MalfunctioningNodes > 0))
+        {
+            yield return Count(runs.Select(run => run.MalfunctioningNodes), "malfunctioning MEC node");
+        }
+    }
+
+    /// <summary>Returns the range of some counts followed by a noun, which is plural unless all counts are 1.</summary>
+    private static string Count(IEnumerable<int> counts, string noun)
+    {
+        var range = FormatRange(counts.Select(count => (double)count));
+        return range == "1" ? $"1 {noun}" : $"{range} {noun}s";
+    }
+
+    private static string FormatRange(IEnumerable<double> values)
+    {
+        string[] texts = [.. values.Order().Select(value => value.ToString("0.#", CultureInfo.InvariantCulture))];
+        return texts[0] == texts[^1] ? texts[0] : $"{texts[0]} to {texts[^1]}";
+    }
+}
