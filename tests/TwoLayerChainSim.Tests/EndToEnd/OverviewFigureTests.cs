@@ -118,6 +118,17 @@ public class OverviewFigureTests(TinyStudy study)
         Assert.Empty(StageFigures.Colors.Intersect(SchemeStyle.Colors));
     }
 
+    [Fact]
+    public void The_radio_download_of_BlockFL_has_its_own_stage_label()
+    {
+        var bars = ReadFigure(study.Baseline, "fig5b-stages").ToLookup(row => row["scheme"] == "BlockFL (BFT)");
+
+        Assert.True(Parse(bars[true].Single()["download_of_all_updates_time_s"]) > 0);
+        Assert.Equal(0, Parse(bars[true].Single()["delay_cross_chain_time_s"]));
+        Assert.True(Parse(bars[true].Single()["delay_cross_chain_share"]) > 0);
+        Assert.All(bars[false], bar => Assert.Equal(0, Parse(bar["download_of_all_updates_time_s"])));
+    }
+
     private static IEnumerable<IReadOnlyDictionary<string, string>> ReadFigure(string folder, string id) =>
         ResultFolderCheck.Rows(Path.Combine(folder, "figures", $"{id}.csv"));
 

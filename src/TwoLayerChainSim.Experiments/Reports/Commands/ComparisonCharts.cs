@@ -2,7 +2,6 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -14,15 +13,18 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="runs">The planned runs of the command <c>compare</c>; empty for other commands.</param>
 internal sealed class ComparisonCharts(CompareSettings settings, string? edge, IReadOnlyList<PlannedRun> runs)
 {
-    /// <summary>The dash patterns that distinguish the bars of several target accuracies.</summary>
-    private static readonly string[] TargetDashes = ["", "", "3 2", "1 1.5"];
-
     private readonly Legend _legend = new(settings.Variants);
 
     /// <summary>The settings of a run of the accuracy study; null if there is none.</summary>
     private readonly ScenarioSettings? _training = runs
-        .FirstOrDefault(
-            run => run.Key.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)?.Scenario.Settings;
+        .Where(run => run.Key.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
+        .Select(run => run.Scenario.Settings)
+        .FirstOrDefault();
+
+    /// <summary>The name of each design's scheme, by the design's id.</summary>
+    private readonly Dictionary<string, string> _schemeOfDesign = runs
+        .DistinctBy(run => run.Key.Scheme)
+        .ToDictionary(run => run.Key.Scheme, run => run.Scenario.Settings.Scheme);
 
     /// <summary>
     /// Draws the figures. A figure that fails is recorded in <paramref name="optional"/> and omitted.
@@ -38,19 +40,25 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         var curves = optional.TryBuild("the curves of the schemes", () => DrawCurves(summary), []);
         Figure[] delays = [.. curves.Where(IsDelayFigure)];
         var stages = optional.TryBuild<Figure[]>(
-            "the stages of the delay", () => [.. StageFigures.Build(delays, summary)], []);
+            "the stages of the delay", () => [.. StageFigures.Build(delays, summary, _schemeOfDesign)], []);
         var byTime = optional.TryBuild("accuracy by time", () => DrawAccuracyByTime(curves.Except(delays), table), []);
         var paper =
             optional.TryBuild("accuracy under the paper's conditions", () => DrawPaperAccuracy(fullSummary), []);
 
-        // The last delay figures count all delays; any before them count only those that the paper states.
+        // The last delay figures count all delays; any before them count only those that the paper states. The two
+        // groups differ in their phrases (Words).
         Figure[] allDelays = [.. delays.Where(figure => figure.Words == delays[^1].Words)];
         var added = optional.TryBuild("the time that the chain adds", () => DrawAddedDelays(allDelays, table), []);
 
-        // The overview has room for one task.
-        Figure[] overview = edge is not null && (paper, byTime, delays) is ([_], [_], [_, _])
-            ? [OverviewFigure.Build(paper[0], delays[0], byTime[0], added.FirstOrDefault(delays[1]), _training!)]
-            : [];
+        // The overview needs accuracy and delay in both environments, and has room for only one learning task.
+        var hasFourPanels = edge is not null && paper.Length == 1 && byTime.Length == 1 && delays.Length == 2;
+        Figure[] overview = [];
+        if (hasFourPanels)
+        {
+            var measuredDelay = added.FirstOrDefault(defaultValue: delays[1]);
+            overview = [OverviewFigure.Build(paper[0], paperDelay: delays[0], byTime[0], measuredDelay, _training!)];
+        }
+
         return new Drawn(curves, stages, pareto)
         {
             Overview = [.. overview.Select(NoteStandIn)],
@@ -63,7 +71,7 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
     public IReadOnlyList<Figure> Arrange(Drawn drawn, IEnumerable<Figure> scores)
     {
         var curves = drawn.Curves.OrderBy(figure => edge is not null && !IsDelayFigure(figure));
-        var bars = scores.Select(ColorByDesign).Select(NoteStandIn);
+        var bars = scores.Select(NoteStandIn);
         return [.. drawn.Overview, .. curves, .. drawn.Further, .. bars, .. drawn.Stages, .. drawn.Pareto];
     }
 
@@ -75,13 +83,13 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
     private IReadOnlyList<Figure> DrawCurves(IReadOnlyList<SummaryRow> summary)
     {
         var hasIncentives = summary.Any(row => row.GetSweptValue(ParetoFigures.Incentive).Length > 0);
-        return hasIncentives
-            ? []
-            :
-            [
-                .. ComparisonFigures.BuildAccuracy(summary).Select(_legend.Apply).Select(NoteStandIn),
-                .. DrawDelays(summary),
-            ];
+        if (hasIncentives)
+        {
+            return [];
+        }
+
+        var accuracies = ComparisonFigures.BuildAccuracy(summary).Select(_legend.Apply).Select(NoteStandIn);
+        return [.. accuracies, .. DrawDelays(summary)];
     }
 
     private Figure[] DrawAccuracyByTime(IEnumerable<Figure> accuracies, MetricTable table)
@@ -94,12 +102,11 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         ];
     }
 
+    /// <summary>Draws the time that the chain adds to plain federated learning, for each delay figure.</summary>
     private Figure[] DrawAddedDelays(Figure[] delays, MetricTable table)
     {
         string[] plainSchemes = [VanillaFl.Ideal.Name, VanillaFl.Plain.Name];
-        var plainDesigns = runs.Where(run => plainSchemes.Contains(run.Scenario.Settings.Scheme))
-            .Select(run => run.Key.Scheme)
-            .ToHashSet();
+        var plainDesigns = _schemeOfDesign.Keys.Where(id => plainSchemes.Contains(_schemeOfDesign[id])).ToHashSet();
         return
         [
             .. delays.Select(figure => TimeFigures.BuildAddedDelay(figure, table, plainDesigns, delays.Length))
@@ -118,6 +125,8 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
                 Id = figure.Rows!.FileName("fig5a-paper", figures.Count),
                 Title = figure.Rows.Title("Accuracy by episode, under the paper's conditions", figures.Count),
                 Description = $"{figure.Description} Each design uses only its own defence.",
+
+                // Without rows and phrases, the figure takes no part in the ranking.
                 Rows = null,
                 Words = null,
             }),
@@ -132,37 +141,13 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
             return figure;
         }
 
+        // Without the two overrides, the size is that of the network that is really trained.
         var trained = (learning with { Parameters = 0, Operations = 0 }).SizeOfModel().ParameterCount;
         var kind = trained < learning.Parameters && learning.Program.IsNone ? "smaller" : "different";
         var size = learning.Parameters.ToString("N0", CultureInfo.InvariantCulture);
         var note = $" Times in {_training.Environment} are for a model of {size} parameters; "
             + $"a {kind} model stands in for it in training.";
         return trained == learning.Parameters ? figure : figure with { Description = figure.Description + note };
-    }
-
-    /// <summary>Gives each bar the colour of its design. The bars of further targets are outlined.</summary>
-    private Figure ColorByDesign(Figure bars)
-    {
-        var styles = runs.Select(run => run.Key.Scheme).Distinct().Select(_legend.Style).ToArray();
-        if (styles.Length == 0)
-        {
-            return bars;
-        }
-
-        var curves = bars.Curves.Select((curve, i) => curve with
-        {
-            Style = curve.Style with
-            {
-                Color = PlotStyle.Black,
-                Dash = TargetDashes[i % TargetDashes.Length],
-                IsOpen = i > 0,
-            },
-        });
-        return bars with
-        {
-            Curves = [.. curves],
-            BarColors = [.. bars.X.Names.Select(name => styles.First(style => style.Label == name).Color)],
-        };
     }
 
     /// <summary>Tells a delay figure, whose x axis is a swept key, from an accuracy figure over episodes.</summary>

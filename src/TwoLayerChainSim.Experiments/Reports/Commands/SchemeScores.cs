@@ -146,6 +146,7 @@ internal static class SchemeScores
                         + "bar does not get there in most runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
                 X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. schemes.Select(legend.Label)] },
+                BarColors = [.. schemes.Select(scheme => legend.Style(scheme).Color)],
                 Y = FigureAxis.Of(AccuracyTarget.Create(1).Time, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
 

@@ -102,6 +102,8 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     private static ResultTable BuildDigest(Figure figure) => figure.Form switch
     {
         FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
+        FigureForm.Stacks => CurveTable.Build(
+            figure, $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}", hasCounts: false),
         FigureForm.Winners => FigureTable.BuildWinnerTable(figure),
         FigureForm.Cells => ResultTable.Of(
             figure.Id,
@@ -117,7 +119,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             figure.Id,
             $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}",
             [
-                new(figure.X.TitleWithUnit, figure.X.Cell),
+                new(figure.X.TitleWithUnit, x => figure.X.HasUnitPrefixes ? figure.X.TextOf(x) : figure.X.Cell(x)),
                 .. figure.Curves.Select(curve => new Column<double>(
                     curve.Style.Label,
                     x => curve.At(x) is { } point ? EstimateText.FormatForTable(point.Estimate) : "")),

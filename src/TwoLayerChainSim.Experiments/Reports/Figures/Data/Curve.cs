@@ -54,8 +54,8 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     public double Highest { get; init; } = double.PositiveInfinity;
 
     /// <summary>
-    /// Whether larger values are better, in a figure that weighs several quantities against each other (a Pareto
-    /// comparison). Null (default) if the quantity is not one of those to optimise.
+    /// Whether larger values are better. Heat maps use it to draw worse values darker, and Pareto comparisons to weigh
+    /// quantities against each other. Null (default) if the quantity is not one of those to optimise.
     /// </summary>
     public bool? IsBetterMore { get; init; }
 
@@ -76,18 +76,26 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     public ResultCell Cell(double position) => Names.IsEmpty ? position : Names[(int)position - 1];
 
     /// <summary>
-    /// Returns the tick label of a position. If a category's name is a number of a million or more, and the axis has a
-    /// unit, the label is a quantity such as <c>20 Mbit/s</c>.
+    /// Makes a vertical axis symmetric-logarithmic, so that it can show zero and negative values: the scale is nearly
+    /// linear up to this magnitude, a power of ten, and logarithmic beyond it. Default: null, an ordinary axis.
+    /// </summary>
+    internal double? LinearLimit { get; init; }
+
+    /// <summary>Whether the tick labels carry the unit with a prefix, as in <c>20 Mbit/s</c>.</summary>
+    internal bool HasUnitPrefixes => Unit is "bit/s" or "Hz" or "bit";
+
+    /// <summary>
+    /// Returns the tick label of a position. Rates, frequencies and sizes are quantities such as <c>20 Mbit/s</c>.
     /// </summary>
     public string TextOf(double position)
     {
-        const double smallestPrefixedNumber = 1e6;
-        if (Cell(position).Text is not { } name)
+        var name = Cell(position).Text;
+        var number = name is null ? position : CsvNumbers.TryParse(name);
+        if (HasUnitPrefixes && number is not null)
         {
-            return FigureText.FormatTick(position);
+            return Swept.FormatQuantity(number.Value, Unit);
         }
 
-        var number = CsvNumbers.TryParse(name);
-        return number >= smallestPrefixedNumber && Unit != "1" ? Swept.FormatQuantity(number.Value, Unit) : name;
+        return name ?? FigureText.FormatTick(position);
     }
 }

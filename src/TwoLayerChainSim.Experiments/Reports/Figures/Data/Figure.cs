@@ -105,7 +105,9 @@ public sealed record Figure
     /// <summary>The colour of the bars at x = 1, 2 and so on. Default: bars have the colour of their curve.</summary>
     internal ImmutableArray<string> BarColors { get; init; } = [];
 
-    /// <summary>The same data in another unit. Its columns come first in the CSV file. Default: none.</summary>
+    /// <summary>
+    /// A figure with this figure's data in another unit. It is not drawn, but its columns come first in the CSV file.
+    /// </summary>
     internal Figure? Companion { get; init; }
 
     /// <summary>Whether the tables of the page and the terminal include the figure. Default: true.</summary>
@@ -116,6 +118,21 @@ public sealed record Figure
     /// </summary>
     internal bool IsAlone(IEnumerable<Figure> figures) =>
         figures.Count(other => other.Rows?.Metric == Rows!.Metric && other.Words == Words) == 1;
+
+    /// <summary>The description, with a note if dots for single runs replace confidence intervals.</summary>
+    internal string Caption
+    {
+        get
+        {
+            var points = Subplots.Prepend(this).SelectMany(chart => chart.Curves).SelectMany(curve => curve.Points);
+            var hasDots = Form is FigureForm.Lines or FigureForm.Bars
+                && points.Any(point => point.GetDrawnRuns().Length > 0);
+            return hasDots ? $"{Description} With only two runs, dots show the runs instead." : Description;
+        }
+    }
+
+    /// <summary>Returns the opacity of a curve's bars in the <see cref="BarColors"/>; later curves are paler.</summary>
+    internal double GetBarOpacity(int curveIndex) => 1 - ((double)curveIndex / Curves.Count);
 
     /// <summary>The end of the x axis in words, such as <c>after episode 30</c>.</summary>
     internal string LastPlace =>
@@ -139,7 +156,7 @@ public sealed record Figure
             const int maximumUnsampled = 8;
             const int samples = 7;
             var all = Positions;
-            var isNumeric = Form is FigureForm.Lines or FigureForm.Bars or FigureForm.Stacks && X.Names.IsEmpty;
+            var isNumeric = (Form is FigureForm.Lines or FigureForm.Bars or FigureForm.Stacks) && X.Names.IsEmpty;
             return isNumeric && all.Length > maximumUnsampled
                 ? [.. Enumerable.Range(0, samples).Select(i => all[i * (all.Length - 1) / (samples - 1)])]
                 : all;
@@ -149,7 +166,7 @@ public sealed record Figure
     /// <summary>Renders the figure as SVG text.</summary>
     public string ToSvg()
     {
-        var canvas = new SvgCanvas(Id, Title, Description, WidthMillimetres);
+        var canvas = new SvgCanvas(Id, Title, Caption, WidthMillimetres);
         Draw(canvas);
         return canvas.ToString();
     }

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>
-/// The renderer of heat maps. Larger values are darker, and each cell shows its number, so that the map is readable in
+/// The renderer of heat maps. Worse values are darker, and each cell shows its number, so that the map is readable in
 /// greyscale.
 /// </summary>
 /// <remarks>Each curve of the figure is one row of cells, and all values lie in [0, 1].</remarks>
@@ -17,8 +17,13 @@ internal static class HeatMapDrawing
     private static readonly (double Red, double Green, double Blue) Lightest = (247, 251, 255);
     private static readonly (double Red, double Green, double Blue) Darkest = (8, 48, 107);
 
-    /// <summary>The lightest and the darkest shade as a pgfplots colormap.</summary>
-    public static string TexShades => $"{FormatTexColor(Lightest)} {FormatTexColor(Darkest)}";
+    /// <summary>Returns whether low values are the dark ones, as for an accuracy.</summary>
+    public static bool AreLowValuesDark(Figure figure) => figure.Y.IsBetterMore == true;
+
+    /// <summary>Returns the shades of the lowest and the highest value as a pgfplots colormap.</summary>
+    public static string GetTexShades(Figure figure) => AreLowValuesDark(figure)
+        ? $"{FormatTexColor(Darkest)} {FormatTexColor(Lightest)}"
+        : $"{FormatTexColor(Lightest)} {FormatTexColor(Darkest)}";
 
     /// <summary>
     /// Returns the range of the colour scale: the range of the values, rounded outward to multiples of 0.1.
@@ -50,7 +55,8 @@ internal static class HeatMapDrawing
             {
                 if (rows[j].At(columns[i]) is { Y: var value })
                 {
-                    var (shade, ink) = GetCellColors((value - low) / (high - low));
+                    var distanceFromBest = AreLowValuesDark(figure) ? high - value : value - low;
+                    var (shade, ink) = GetCellColors(distanceFromBest / (high - low));
                     frame.Fill(canvas, i, j, shade);
                     canvas.CentredText(
                         frame.X(i), frame.Y(j), value.ToString("0.00", CultureInfo.InvariantCulture), TextAnchor.Middle,

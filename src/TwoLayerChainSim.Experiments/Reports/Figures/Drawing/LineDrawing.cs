@@ -22,6 +22,7 @@ internal sealed class LineDrawing
 
     private const double LabelHeight = FigureText.Size + 2;
     private const int MaximumMarkers = 8;
+    private const double RunRadius = 1;
 
     private readonly IFigureCanvas _canvas;
     private readonly IReadOnlyList<Curve> _curves;
@@ -41,11 +42,16 @@ internal sealed class LineDrawing
         var height = isNarrow ? 0.66 * width : 0.48 * width;
         var labelWidth = _curves.Max(curve => FigureText.Width(curve.Style.Label));
         var areLabelsBelow = labelWidth > MaximumLabelShare * width || (isNarrow && figure.Form == FigureForm.Bars);
+        var xTicks = FigureTicks.ChooseX(figure);
+
+        // The last tick label is centred on the end of the axis, so a long one needs room beside the plot.
+        var tickOverhang = figure.X.HasUnitPrefixes ? FigureText.Width(figure.X.TextOf(xTicks.Major[^1])) / 2 : 0;
+        var rightMargin = Math.Max(tickOverhang, areLabelsBelow ? 2 : labelWidth + LeaderLength) + 6;
         _frame = new PlotFrame(
-            (figure.X, FigureTicks.ChooseX(figure)),
+            (figure.X, xTicks),
             (figure.Y, FigureTicks.ChooseY(figure)),
             start: 0,
-            right: width - (areLabelsBelow ? 2 : labelWidth + LeaderLength) - 6,
+            right: width - rightMargin,
             bottom: height - PlotFrame.Below);
         height += _frame.WrappedHeight;
         _legendTop = areLabelsBelow ? height + 2 : null;
@@ -60,13 +66,17 @@ internal sealed class LineDrawing
         _frame = frame;
     }
 
+    /// <summary>The x coordinate of the markers that precede the curve labels.</summary>
+    private double LabelMarkerX => _legendTop is null ? _frame.Right + LeaderLength : _frame.Left;
+
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
         var drawing = new LineDrawing(canvas, figure);
         drawing._frame.Draw(canvas);
         if (figure.Form != FigureForm.Lines)
         {
-            drawing.DrawBars(figure.Form == FigureForm.Stacks);
+            drawing.DrawBars(areStacked: figure.Form == FigureForm.Stacks);
+            drawing.DrawTargets();
         }
         else
         {
@@ -108,59 +118,101 @@ internal sealed class LineDrawing
     private void DrawBars(bool areStacked)
     {
         var width = BarGroupWidth / (areStacked ? 1 : _curves.Count);
-        var tops = new Dictionary<double, double>();
-        for (var i = 0; i < _curves.Count; i++)
+        var stackHeights = new Dictionary<double, double>();
+        foreach (var (index, curve) in _curves.Index())
         {
-            var style = _curves[i].Style;
-            foreach (var point in _curves[i].Points)
+            foreach (var point in curve.Points)
             {
-                var start = point.X - (BarGroupWidth / 2) + (areStacked ? 0 : i * width);
-                var below = areStacked ? tops.GetValueOrDefault(point.X) : 0;
-                tops[point.X] = below + point.Y;
-                var foot = _frame.Y(below);
-                var end = _frame.Y(below + point.Y);
+                var start = point.X - (BarGroupWidth / 2) + (areStacked ? 0 : index * width);
                 var left = _frame.X(start);
                 var right = _frame.X(start + width);
-                var bar = _figure.BarColors.IsEmpty
-                    ? style
-                    : style with { Color = _figure.BarColors[(int)point.X - 1] };
                 if (areStacked)
                 {
-                    // An outline would make an empty segment visible.
-                    _canvas.Rectangle(left, end, right - left, foot - end, bar.Color);
+                    var below = stackHeights.GetValueOrDefault(point.X);
+                    stackHeights[point.X] = below + point.Y;
+                    DrawSegment(curve.Style, left, right, top: _frame.Y(below + point.Y), bottom: _frame.Y(below));
                 }
                 else
                 {
-                    (double, double)[] outline = [(left, foot), (left, end), (right, end), (right, foot)];
-                    _canvas.Shape(outline, bar.Color, bar.Fill, bar.Dash);
-                }
-
-                if (point.Estimate is { Low: { } low, High: { } high })
-                {
-                    DrawWhisker((left + right) / 2, Math.Min(3, (right - left) / 4), _frame.Y(low), _frame.Y(high));
-                }
-
-                // Label a stacked segment if the text fits inside it.
-                if (areStacked && foot - end > FigureText.Size && FigureText.Width(style.Label) < right - left)
-                {
-                    _canvas.CentredText(
-                        (left + right) / 2, (foot + end) / 2, style.Label, TextAnchor.Middle,
-                        style.IsOpen ? SchemeStyle.Black : HeatMapDrawing.ChooseTextColor(style.Color));
+                    DrawBar(index, point, left, right);
+                    DrawBarSpread(point, left, right);
                 }
             }
 
-            var row = areStacked ? _curves.Count - 1 - i : i;
-            DrawLabel((_legendTop ?? _frame.Top) + ((row + 0.5) * LabelHeight), style);
+            var row = areStacked ? _curves.Count - 1 - index : index;
+            DrawBarLabel(index, y: (_legendTop ?? _frame.Top) + ((row + 0.5) * LabelHeight));
         }
 
         _canvas.Line(_frame.Left, _frame.Y(0), _frame.Right, _frame.Y(0), SchemeStyle.Black);
     }
 
-    private void DrawWhisker(double x, double cap, double low, double high)
+    /// <summary>Draws one part of a stacked bar, with its label if the text fits inside it.</summary>
+    private void DrawSegment(PlotStyle style, double left, double right, double top, double bottom)
     {
-        _canvas.Line(x, low, x, high, SchemeStyle.Black);
-        _canvas.Line(x - cap, low, x + cap, low, SchemeStyle.Black);
-        _canvas.Line(x - cap, high, x + cap, high, SchemeStyle.Black);
+        // An outline would make an empty segment visible.
+        _canvas.Rectangle(left, top, right - left, bottom - top, style.Color);
+        if (bottom - top > FigureText.Size && FigureText.Width(style.Label) < right - left)
+        {
+            var textColor = HeatMapDrawing.ChooseTextColor(style.Color);
+            _canvas.CentredText((left + right) / 2, (top + bottom) / 2, style.Label, TextAnchor.Middle, textColor);
+        }
+    }
+
+    private void DrawBar(int curveIndex, CurvePoint point, double left, double right)
+    {
+        var bottom = _frame.Y(0);
+        var top = _frame.Y(point.Y);
+        (double, double)[] outline = [(left, bottom), (left, top), (right, top), (right, bottom)];
+        if (_figure.BarColors.IsEmpty)
+        {
+            var style = _curves[curveIndex].Style;
+            _canvas.Shape(outline, style.Color, style.Fill, style.Dash);
+        }
+        else
+        {
+            _canvas.Area(outline, _figure.BarColors[(int)point.X - 1], _figure.GetBarOpacity(curveIndex));
+        }
+    }
+
+    /// <summary>Draws the uncertainty of a bar: a whisker for its interval, or a dot for each run.</summary>
+    private void DrawBarSpread(CurvePoint point, double left, double right)
+    {
+        var x = (left + right) / 2;
+        foreach (var run in point.GetDrawnRuns())
+        {
+            _canvas.Circle(x, _frame.Y(run), 1.5 * RunRadius, SchemeStyle.Black, fill: SchemeStyle.White);
+        }
+
+        if (point.HasDrawnInterval())
+        {
+            var halfCap = Math.Min(3, (right - left) / 4);
+            var low = _frame.Y(point.Estimate.Low!.Value);
+            var high = _frame.Y(point.Estimate.High!.Value);
+            _canvas.Line(x, low, x, high, SchemeStyle.Black);
+            _canvas.Line(x - halfCap, low, x + halfCap, low, SchemeStyle.Black);
+            _canvas.Line(x - halfCap, high, x + halfCap, high, SchemeStyle.Black);
+        }
+    }
+
+    /// <summary>Draws the legend entry of a series of bars.</summary>
+    private void DrawBarLabel(int curveIndex, double y)
+    {
+        var style = _curves[curveIndex].Style;
+        if (_figure.BarColors.IsEmpty)
+        {
+            DrawLabel(y, style);
+            return;
+        }
+
+        // The colours belong to the x positions, so the legend shows only the shade that tells several series apart.
+        if (_curves.Count > 1)
+        {
+            const double side = 5;
+            var opacity = _figure.GetBarOpacity(curveIndex);
+            _canvas.Rectangle(LabelMarkerX - (side / 2), y - (side / 2), side, side, SchemeStyle.Black, opacity);
+        }
+
+        _canvas.CentredText(LabelMarkerX + 5, y, style.Label, TextAnchor.Start);
     }
 
     /// <summary>Draws a confidence band for each sequence of adjacent points that have an interval.</summary>
@@ -172,7 +224,7 @@ internal sealed class LineDrawing
         // The appended point has no interval, so it closes the last band.
         foreach (var point in curve.Points.Append(default))
         {
-            if (point.Estimate.HalfWidth is not null)
+            if (point.HasDrawnInterval())
             {
                 band.Add(point);
                 continue;
@@ -201,6 +253,7 @@ internal sealed class LineDrawing
         }
     }
 
+    /// <summary>Draws the labelled vertical line, with its label on the side that has more room.</summary>
     private void DrawMark()
     {
         if (_figure.Mark is { } mark)
@@ -208,9 +261,8 @@ internal sealed class LineDrawing
             var x = _frame.X(mark.X);
             var isLeft = x < (_frame.Left + _frame.Right) / 2;
             _canvas.Curve([(x, _frame.Top), (x, _frame.Bottom)], SchemeStyle.Black, 0.75, "2 2");
-            _canvas.Text(x + (isLeft ? 3 : -3), _frame.Top + FigureText.Size, mark.Name, isLeft
-                ? TextAnchor.Start
-                : TextAnchor.End);
+            var anchor = isLeft ? TextAnchor.Start : TextAnchor.End;
+            _canvas.Text(x + (isLeft ? 3 : -3), _frame.Top + FigureText.Size, mark.Name, anchor);
         }
     }
 
@@ -231,11 +283,16 @@ internal sealed class LineDrawing
             _canvas.Marker(points[i].X, points[i].Y, curve.Style);
         }
 
-        foreach (var (point, place) in curve.Points.Zip(points))
+        foreach (var (point, position) in curve.Points.Zip(points))
         {
+            foreach (var run in point.GetDrawnRuns())
+            {
+                _canvas.Circle(position.X, _frame.Y(run), RunRadius / 2, curve.Style.Color, fill: curve.Style.Color);
+            }
+
+            var x = _figure.X.TextOf(point.X);
             _canvas.AddTooltip(
-                place.X, place.Y,
-                $"{curve.Style.Label}, {FigureText.FormatTick(point.X)}: {EstimateText.Format(point.Estimate)}");
+                position.X, position.Y, $"{curve.Style.Label}, {x}: {EstimateText.Format(point.Estimate)}");
         }
     }
 
@@ -269,8 +326,7 @@ internal sealed class LineDrawing
 
     private void DrawLabel(double y, PlotStyle style)
     {
-        var marker = _legendTop is null ? _frame.Right + LeaderLength : _frame.Left;
-        _canvas.Marker(marker, y, style);
-        _canvas.CentredText(marker + 5, y, style.Label, TextAnchor.Start);
+        _canvas.Marker(LabelMarkerX, y, style);
+        _canvas.CentredText(LabelMarkerX + 5, y, style.Label, TextAnchor.Start);
     }
 }

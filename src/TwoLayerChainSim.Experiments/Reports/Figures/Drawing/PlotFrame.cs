@@ -101,6 +101,12 @@ internal sealed class PlotFrame
     {
         var (low, high) = (scale.Ticks.Low, scale.Ticks.High);
         var clamped = Math.Clamp(value, low, high);
+        if (scale.Axis.LinearLimit is { } limit)
+        {
+            double Compress(double y) => Math.Sign(y) * Math.Log(1 + (Math.Abs(y) / limit));
+            return (Compress(clamped) - Compress(low)) / (Compress(high) - Compress(low));
+        }
+
         return scale.Axis.IsLogarithmic
             ? Math.Log(clamped / low) / Math.Log(high / low)
             : (clamped - low) / (high - low);

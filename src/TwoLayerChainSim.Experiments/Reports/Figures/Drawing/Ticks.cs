@@ -61,6 +61,29 @@ internal sealed record Ticks(double Low, double High, IReadOnlyList<double> Majo
         return new Ticks(from, to, major, minor);
     }
 
+    /// <summary>Creates the ticks of a symmetric-logarithmic axis: zero, and powers of ten on either side.</summary>
+    /// <param name="linearLimit">The magnitude of the ticks next to zero, a power of ten.</param>
+    public static Ticks SymmetricLogarithmic(double low, double high, double linearLimit)
+    {
+        var positive = CreateSide(high);
+        var negative = CreateSide(-low);
+        double[] major = [.. negative.Major.Reverse().Select(tick => -tick), 0, .. positive.Major];
+        return new Ticks(0 - negative.End, positive.End, major, Minor: []);
+
+        // Returns the distance from zero at which one side of the axis ends, and the powers of ten up to there.
+        (double End, IReadOnlyList<double> Major) CreateSide(double extent)
+        {
+            if (extent <= 0)
+            {
+                return (0, []);
+            }
+
+            var end = extent <= linearLimit ? linearLimit : Logarithmic(linearLimit, extent).High;
+            var decades = (int)Math.Floor(Math.Log10(end / linearLimit) + Tolerance);
+            return (end, [.. Enumerable.Range(0, decades + 1).Select(decade => linearLimit * Math.Pow(10, decade))]);
+        }
+    }
+
     /// <summary>Removes floating-point error (3 · 0.1 becomes 0.3) and negative zero.</summary>
     private static double RoundTick(double value, double power)
     {
@@ -83,32 +106,38 @@ internal static class FigureTicks
     {
         var positions = figure.Positions;
         Require.That(positions.Length > 0, $"figure {figure.Id} has no point");
-        if (figure is { Form: FigureForm.Bars or FigureForm.Stacks, X.Names.Length: > 0 and var names })
+        var hasBars = figure.Form is FigureForm.Bars or FigureForm.Stacks;
+        var categories = figure.X.Names.Length;
+        if (hasBars && categories > 0)
         {
-            return new(0.5, names + 0.5, [.. Enumerable.Range(1, names)], []);
+            return new Ticks(0.5, categories + 0.5, Major: [.. Enumerable.Range(1, categories)], Minor: []);
         }
 
-        var maximumIntervals =
-            figure.WidthMillimetres == Figure.OneColumn ? IntervalsInOneColumn : IntervalsInTwoColumns;
+        // Labels such as "200 Mbit/s" need more room than numbers.
+        var isCrowded = figure.WidthMillimetres == Figure.OneColumn || figure.X.HasUnitPrefixes;
+        var maximumIntervals = isCrowded ? IntervalsInOneColumn : IntervalsInTwoColumns;
         var intervals = positions.All(double.IsInteger)
             ? Math.Clamp(positions[^1] - positions[0], 1, maximumIntervals)
             : maximumIntervals;
         var ticks = Enclose(positions, figure.X.IsLogarithmic, (int)intervals);
-        return figure.Form is FigureForm.Bars or FigureForm.Stacks
-            ? PadForBars(ticks, positions[0], positions[^1])
-            : ticks;
+        if (figure.X.HasUnitPrefixes && figure.X.IsLogarithmic && ticks.Major.Count > maximumIntervals + 1)
+        {
+            // The labelled ticks are 1, 2, 5, 10 and so on, or powers of ten. Every second one is enough.
+            ticks = ticks with { Major = [.. ticks.Major.Where((_, i) => i % 2 == 0)] };
+        }
+
+        return hasBars ? PadForBars(ticks, positions[0], positions[^1]) : ticks;
     }
 
     /// <summary>
-    /// Returns the ticks of the y axis, which covers the means, their intervals and the full height of bars.
+    /// Returns the ticks of the y axis, which covers the means, their intervals, the targets and the whole bars.
     /// </summary>
     public static Ticks ChooseY(Figure figure)
     {
         var axis = figure.Y;
         var points = figure.Curves.SelectMany(curve => curve.Points).ToArray();
         var lowest = axis.IsLogarithmic ? points.Min(point => point.Y) / LowerClipFactor : axis.Lowest;
-        var ends = points
-            .SelectMany(point => new[] { point.Estimate.Low ?? point.Y, point.Estimate.High ?? point.Y })
+        var ends = points.SelectMany(point => point.GetDrawnValues())
             .Select(end => Math.Clamp(end, lowest, axis.Highest));
         double[] barEnds = figure.Form switch
         {
@@ -116,9 +145,10 @@ internal static class FigureTicks
             FigureForm.Stacks => [0, .. figure.Positions.Select(x => figure.Curves.Sum(curve => curve.At(x)?.Y ?? 0))],
             _ => [],
         };
-        return Enclose(
-            [.. points.Select(point => point.Y), .. ends, .. barEnds, .. figure.Targets], axis.IsLogarithmic,
-            IntervalsInOneColumn);
+        double[] covered = [.. points.Select(point => point.Y), .. ends, .. barEnds, .. figure.Targets];
+        return axis.LinearLimit is { } linearLimit
+            ? Ticks.SymmetricLogarithmic(covered.Min(), covered.Max(), linearLimit)
+            : Enclose(covered, axis.IsLogarithmic, IntervalsInOneColumn);
     }
 
     /// <summary>Extends the axis by half a step around the outer bars and drops the ticks beyond them.</summary>

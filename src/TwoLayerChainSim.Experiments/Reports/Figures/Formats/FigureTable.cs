@@ -61,13 +61,13 @@ internal static class FigureTable
                 : new Column<double>(GetColumnName(axis), "string", axis.Title, x => MakeSafeForLatex(axis.TextOf(x))),
         ];
         Figure[] sources = figure.Companion is { } companion ? [companion, figure] : [figure];
-        foreach (var (source, curve) in sources.SelectMany(source => source.Curves, (source, curve) => (source, curve)))
+        foreach (var source in sources)
         {
-            columns.AddRange(EstimateColumns<double>(
+            columns.AddRange(source.Curves.SelectMany(curve => EstimateColumns<double>(
                 name: GetMeanColumn(source, curve),
                 title: $"{source.Y.TitleWithUnit}, {curve.Scheme}",
                 interval: "the 95 % confidence interval",
-                x => curve.At(x)?.Estimate ?? default));
+                x => curve.At(x)?.Estimate ?? default)));
         }
 
         if (GetPositionColumn(figure) == PositionColumn)

@@ -44,18 +44,21 @@ internal static class GridSource
             "legend style={font=\\small,draw=none,at={(0,1.25)},anchor=south west}",
             "legend columns=3,legend cell align=left",
         ];
-        var series = ListSeries(figure).ToLookup(one => one.Panel);
+        var seriesByPanel = ListSeries(figure).ToLookup(series => series.Panel);
+
+        // The first panel carries the legend of the whole figure.
         var panels = figure.Subplots.Select((subplot, index) =>
             $"\\nextgroupplot[{string.Join(',', GetPanelOptions(subplot))}]\n"
             + (index == 0 ? string.Concat(figure.Curves.Select(WriteLegendEntry)) : string.Empty)
-            + string.Concat(series[index].Select(one => WriteSeries(figure, one)))
-            + Pgfplots.WriteTargets(subplot));
+            + string.Concat(seriesByPanel[index].Select(series => WriteSeries(figure, series)))
+            + string.Concat(subplot.Curves.Select((_, curveIndex) => CurveSource.WriteRuns(subplot, curveIndex)))
+            + CurveSource.WriteTargets(subplot));
         return Pgfplots.WritePicture("\\usepgfplotslibrary{groupplots,fillbetween}", "groupplot", options, panels);
     }
 
     private static IEnumerable<Series> ListSeries(Figure figure) => figure.Subplots
         .SelectMany((subplot, panel) => subplot.Curves.Select(curve => (Panel: panel, Curve: curve)))
-        .Select((one, index) => new Series(index + 1, one.Panel, one.Curve));
+        .Select((pair, index) => new Series(Number: index + 1, pair.Panel, pair.Curve));
 
     private static string[] GetPanelOptions(Figure subplot)
     {
@@ -68,6 +71,7 @@ internal static class GridSource
             FormattableString.Invariant($"xmin={x.Low},xmax={x.High},ymin={y.Low},ymax={y.High}"),
             subplot.X.IsLogarithmic ? "xmode=log" : "xmode=normal",
             subplot.Y.IsLogarithmic ? "ymode=log" : "ymode=normal",
+            .. Pgfplots.GetSymmetricLogarithmicOptions(subplot),
             $"mark repeat={Pgfplots.GetMarkerStep(subplot)}",
         ];
     }
@@ -80,7 +84,7 @@ internal static class GridSource
     {
         var number = series.Number;
         var line = WritePlot(WriteStyle(series.Curve), "mean");
-        if (series.Curve.Points.Count(point => point.Estimate.HalfWidth is not null) < 2)
+        if (series.Curve.Points.Count(point => point.HasDrawnInterval()) < 2)
         {
             return line;
         }
@@ -100,6 +104,7 @@ internal static class GridSource
         $"color={Pgfplots.WriteColor(curve.Style.Color)},{Pgfplots.WriteDash(curve.Style)}"
         + Pgfplots.WriteMark(curve.Style);
 
+    /// <summary>One curve of one subplot.</summary>
     /// <param name="Number">The number of the series in the figure, from 1.</param>
     /// <param name="Panel">The index of its subplot.</param>
     private sealed record Series(int Number, int Panel, Curve Curve);

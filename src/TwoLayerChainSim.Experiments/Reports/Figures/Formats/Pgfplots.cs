@@ -34,18 +34,9 @@ internal static class Pgfplots
         FigureForm.Panels => WritePanels(figure),
         _ => WritePicture(
             "\\usepgfplotslibrary{fillbetween}", "axis", GetAxisOptions(figure),
-            figure.Curves.Select((curve, i) => WriteBand(figure, curve, i) + WritePlot(figure, curve))
-                .Append(WriteTargets(figure))),
+            figure.Curves.Select((_, index) => CurveSource.Write(figure, index))
+                .Append(CurveSource.WriteTargets(figure))),
     };
-
-    /// <summary>Writes a labelled horizontal line for each of the figure's targets.</summary>
-    internal static string WriteTargets(Figure figure) => string.Concat(figure.Targets.Select(target =>
-    {
-        var x = FigureTicks.ChooseX(figure);
-        var line = FormattableString.Invariant($"(axis cs:{x.High},{target}) -- (axis cs:{x.Low},{target})");
-        var label = Escape(FigureText.FormatTarget(target, figure.Y));
-        return $"\\draw[dashed] {line} node[anchor=south west,font=\\footnotesize]{{{label}}};\n";
-    }));
 
     /// <summary>Writes a heat map with a number in each cell.</summary>
     private static string WriteCells(Figure figure, FigureAxis vertical)
@@ -54,13 +45,16 @@ internal static class Pgfplots
         var rows = figure.Curves.Select(row => row.Place).ToArray();
         var (width, height) = GetCellSize(figure, columns.Length);
         var (low, high) = HeatMapDrawing.GetColorRange(figure);
+
+        // pgfplots maps the colour scale to 0 to 1000. The numbers in its dark half are white.
+        var darkHalf = HeatMapDrawing.AreLowValuesDark(figure) ? "<500pt" : ">500pt";
         string[] options =
         [
             .. GetGridOptions(figure, vertical, columns, rows),
-            $"colormap={{shade}}{{{HeatMapDrawing.TexShades}}}",
+            $"colormap={{shade}}{{{HeatMapDrawing.GetTexShades(figure)}}}",
             FormattableString.Invariant($"point meta min={low},point meta max={high}"),
             "tick style={draw=none},axis line style={draw=none}",
-            "nodes near coords={\\ifdim\\pgfplotspointmetatransformed pt>500pt\\color{white}\\fi"
+            $"nodes near coords={{\\ifdim\\pgfplotspointmetatransformed pt{darkHalf}\\color{{white}}\\fi"
                 + "\\pgfmathprintnumber[fixed,fixed zerofill,precision=2]{\\pgfplotspointmeta}}",
             "nodes near coords style={anchor=center,font=\\footnotesize,color=black,inner sep=0pt,"
                 + "/utils/exec={\\pgfplotscolormapdefinemappedcolor{\\pgfplotspointmetatransformed}},fill=mapped color,"
@@ -97,7 +91,8 @@ internal static class Pgfplots
         static double[] Positions(FigureAxis axis) => [.. axis.Names.Select((_, i) => i + 1.0)];
     }
 
-    private static (double WriteWidth, double Height) GetCellSize(Figure figure, int columns) =>
+    /// <summary>Returns the size of a map's cell in millimetres.</summary>
+    private static (double Width, double Height) GetCellSize(Figure figure, int columns) =>
         ((figure.WidthMillimetres - RoomForRowNames) / (double)columns, 7.0);
 
     /// <summary>Returns the axis options of a map, whose coordinates are symbolic.</summary>
@@ -157,50 +152,6 @@ internal static class Pgfplots
             + $"\\begin{{{axes}}}[{string.Join(",\n ", options)}]\n"
             + $"{string.Concat(plots)}\\end{{{axes}}}\n\\end{{tikzpicture}}\n";
 
-    /// <summary>
-    /// Writes the confidence band of the i-th curve; empty for bars or with fewer than two intervals.
-    /// </summary>
-    private static string WriteBand(Figure figure, Curve curve, int i)
-    {
-        var x = FigureTable.GetPositionColumn(figure);
-        var mean = FigureTable.GetMeanColumn(figure, curve);
-        string Edge(string end) =>
-            $"\\addplot[name path={end}{i},draw=none,forget plot] "
-                + $"table[x={x},y={mean}_ci95_{end}]{{{figure.Id}.csv}};\n";
-        return figure.Form != FigureForm.Lines || curve.Points.Count(point => point.Estimate.HalfWidth is not null) < 2
-            ? ""
-            : Edge("low") + Edge("high")
-                + $"\\addplot[color={WriteColor(curve.Style.Color)},opacity=0.18,forget plot] fill between[of=low{i} "
-                + $"and high{i}];\n";
-    }
-
-    private static string WritePlot(Figure figure, Curve curve)
-    {
-        var style = curve.Style;
-        var look = (figure.Form, curve.HasMarkers, curve.HasLine) switch
-        {
-            (not FigureForm.Lines, _, _) => $"fill={WriteColor(style.Fill)}",
-            (_, HasMarkers: false, _) => "no marks",
-            (_, _, HasLine: false) => "only marks,mark repeat=1," + WriteMark(style),
-            _ => WriteMark(style),
-        };
-        var x =
-            figure.Form == FigureForm.Stacks ? "x expr=\\coordindex+1" : $"x={FigureTable.GetPositionColumn(figure)}";
-        if (figure.Form == FigureForm.Bars && curve.Points.All(point => point.Estimate.HalfWidth is not null))
-        {
-            look += ",error bars/.cd,y dir=both,y explicit,error bar style={black,solid,thin}";
-
-            // The cells of a missing bar are empty; "+0" turns them into a number.
-            x += "," + WriteErrorBars("y", FigureTable.GetMeanColumn(figure, curve))
-                .Replace("\\thisrow", "(\\thisrow", StringComparison.Ordinal)
-                .Replace("}", "}+0)", StringComparison.Ordinal);
-        }
-
-        return $"\\addplot[color={WriteColor(style.Color)},{WriteDash(style)}{look}]"
-            + $" table[{x},y={FigureTable.GetMeanColumn(figure, curve)}]{{{figure.Id}.csv}};"
-            + $" \\addlegendentry{{{Escape(style.Label)}}}\n";
-    }
-
     /// <summary>Returns the axis options of a line chart or a bar chart.</summary>
     private static List<string> GetAxisOptions(Figure figure)
     {
@@ -211,13 +162,22 @@ internal static class Pgfplots
         [
             $"width={{{WriteWidth(figure, Overhang)}}}", "height=60mm", TableOptions,
             FormattableString.Invariant($"xmin={x.Low},xmax={x.High},ymin={y.Low},ymax={y.High}"),
-            figure.X.IsLogarithmic ? "xmode=log" : $"xtick={{{WriteNumbers(x.Major)}}}",
         ];
-        if (!figure.X.Names.IsEmpty)
+        if (figure.X.IsLogarithmic)
+        {
+            options.Add("xmode=log");
+        }
+
+        if (!figure.X.IsLogarithmic || figure.X.HasUnitPrefixes)
+        {
+            options.Add($"xtick={{{WriteNumbers(x.Major)}}}");
+        }
+
+        if (!figure.X.Names.IsEmpty || figure.X.HasUnitPrefixes)
         {
             var labels = x.Major.Select(tick => $"{{{Escape(figure.X.TextOf(tick))}}}");
-            options.Add($"xticklabels={{{string.Join(',', labels)}}}");
-            var labelWidth = $"{WriteWidth(figure, marginMillimetres: 20)}/{figure.X.Names.Length}";
+            options.Add($"xticklabels={{{string.Join(',', labels)}}},scaled x ticks=false");
+            var labelWidth = $"{WriteWidth(figure, marginMillimetres: 20)}/{x.Major.Count}";
             options.Add($"x tick label style={{align=center,text width={{{labelWidth}}}}}");
         }
 
@@ -228,6 +188,7 @@ internal static class Pgfplots
             options.Add("ymode=log");
         }
 
+        options.AddRange(GetSymmetricLogarithmicOptions(figure));
         if (figure.Mark is { } mark)
         {
             options.Add($"extra x ticks={{{CsvNumbers.Text(mark.X)}}},extra x tick labels={{{Escape(mark.Name)}}}");
@@ -267,6 +228,24 @@ internal static class Pgfplots
     internal static string WriteWidth(Figure figure, int marginMillimetres) =>
         $"min({figure.WidthMillimetres - marginMillimetres}mm,\\linewidth-{marginMillimetres}mm)";
 
+    /// <summary>Returns the options for a y axis with a <see cref="FigureAxis.LinearLimit"/>; none otherwise.</summary>
+    internal static string[] GetSymmetricLogarithmicOptions(Figure figure)
+    {
+        if (figure.Y.LinearLimit is not { } limit)
+        {
+            return [];
+        }
+
+        // pgfplots has no such axis, so the coordinates are transformed and the ticks are labelled explicitly.
+        var ticks = FigureTicks.ChooseY(figure).Major;
+        var labels = ticks.Select(tick => $"${tick.ToString("0.######", CultureInfo.InvariantCulture)}$");
+        return
+        [
+            $"y coord trafo/.code={{\\pgfmathparse{{sign(#1)*ln(1+abs(#1)/{CsvNumbers.Text(limit)})}}}}",
+            $"ytick={{{WriteNumbers(ticks)}}},yticklabels={{{string.Join(',', labels)}}},scaled y ticks=false",
+        ];
+    }
+
     /// <summary>Returns the options of a bar chart. The bar width is in units of the x axis.</summary>
     private static string WriteBars(Figure figure)
     {
@@ -279,7 +258,9 @@ internal static class Pgfplots
     internal static string WriteAxisLabels(FigureAxis x, FigureAxis y) =>
         $"xlabel={{{Escape(x.TitleWithUnit)}}},ylabel={{{Escape(y.TitleWithUnit)}}}";
 
-    private static string WriteErrorBars(string axis, string column) =>
+    /// <summary>Writes the options that take error bars from the interval columns of a mean.</summary>
+    /// <param name="axis">The direction of the bars, <c>x</c> or <c>y</c>.</param>
+    internal static string WriteErrorBars(string axis, string column) =>
         $"{axis} error plus expr=\\thisrow{{{column}_ci95_high}}-\\thisrow{{{column}}},"
         + $"{axis} error minus expr=\\thisrow{{{column}}}-\\thisrow{{{column}_ci95_low}}";
 
@@ -304,6 +285,7 @@ internal static class Pgfplots
         ',',
         positions.Select(position => axis.Names.IsEmpty ? CsvNumbers.Text(position) : axis.Names[(int)position - 1]));
 
+    /// <summary>Converts a colour from #RRGGBB to the syntax of the package xcolor.</summary>
     internal static string WriteColor(string color)
     {
         var (red, green, blue) = (ParseHex(color[1..3]), ParseHex(color[3..5]), ParseHex(color[5..7]));
@@ -313,6 +295,7 @@ internal static class Pgfplots
     private static int ParseHex(string hexadecimal) =>
         int.Parse(hexadecimal, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
 
+    /// <summary>Writes the option for a dash pattern, followed by a comma; empty for a solid line.</summary>
     internal static string WriteDash(PlotStyle style)
     {
         if (style.Dash.Length == 0)

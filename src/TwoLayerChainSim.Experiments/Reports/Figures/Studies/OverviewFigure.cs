@@ -26,7 +26,7 @@ internal static class OverviewFigure
             _ => "no defence",
         };
         var data = measured.World.Learning.Partition == PartitionKind.Iid ? "IID data" : "non-IID data";
-        var isAddedTime = delay.Y.Column != paperDelay.Y.Column;
+        var isAddedTime = delay.Y.Column == TimeFigures.AddedDelayColumn;
         Figure[] subplots =
         [
             paperAccuracy with { Title = "(a) Paper's conditions: each design's own defence" },
@@ -34,6 +34,8 @@ internal static class OverviewFigure
             accuracyByTime with { Title = $"(c) {environment}: {defence}, {data}" },
             delay with { Title = $"(d) {environment}: {(isAddedTime ? "time that the chain adds" : "episode delay")}" },
         ];
+
+        // The figure's own curves have no points; they form the legend that all panels share.
         var designs = subplots.SelectMany(subplot => subplot.Curves).DistinctBy(curve => curve.Scheme);
         return new Figure
         {

@@ -78,8 +78,25 @@ internal static class PlanFigures
         {
             var report =
                 new SweepReport(new MetricTable(table.SweptKeys, rows), keys, table.Rows.Select(row => row.Run));
-            return [.. report.Build(metrics).Figures.Select(Relabel)];
+            return [.. report.Build(metrics).Figures.Select(Relabel).Select(figure => AddTargets(figure, targets))];
         }
+    }
+
+    /// <summary>Marks the limits of the targets that concern the figure's metric with horizontal lines.</summary>
+    private static Figure AddTargets(Figure figure, ImmutableArray<PlanTarget> targets) =>
+        figure with { Targets = [.. targets.Select(target => FindLimit(target, figure.Y.Column)).OfType<double>()] };
+
+    /// <summary>Returns a target's limit on a metric; null if the target does not limit that metric.</summary>
+    private static double? FindLimit(PlanTarget target, string metric)
+    {
+        if (target.Shown?.Name == metric || (target.IsMean && metric == Metrics.Delay.Name))
+        {
+            return target.LimitSeconds;
+        }
+
+        // A throughput target asks for the same number of episodes per second with any number of tasks.
+        var isThroughputTarget = target.Name == "throughput";
+        return isThroughputTarget && metric == LoadMetrics.Throughput.Name ? target.EpisodesPerSecond(1) : null;
     }
 
     /// <summary>

@@ -1,12 +1,15 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.BlockFl;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>
 /// Stacked bar charts that split each scheme's episode delay into stages, such as training and upload.
 /// </summary>
+/// <remarks>A design is a scheme, or a variant: a scheme with changed settings and a name of its own.</remarks>
 internal static class StageFigures
 {
     /// <summary>Minimum share of some scheme's delay for a stage to be shown.</summary>
@@ -18,69 +21,127 @@ internal static class StageFigures
     private static readonly Metric<EpisodeReport>[] AllStages =
         [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
 
+    /// <summary>The stages that contain different work in one scheme than their usual label says.</summary>
+    private static readonly SpecialStage[] SpecialStages =
+    [
+        // The devices are the validators, so each downloads all updates by radio before they agree on a block.
+        new(BlockFlBft.Entry.Name, "delay_cross_chain", "Download of all updates", "#EE8866"),
+
+        // A single server needs no consensus.
+        new(VanillaFl.Ideal.Name, "delay_gmuc", "Aggregation", "#FFAABB"),
+        new(VanillaFl.Plain.Name, "delay_gmuc", "Aggregation", "#FFAABB"),
+    ];
+
     /// <summary>The colours of the stages, which differ from those of the schemes (Paul Tol's muted palette).</summary>
     public static ImmutableArray<string> Colors { get; } =
         ["#BBBBBB", "#88CCEE", "#44AA99", "#DDCC77", "#882255", "#332288", "#999933", "#CC6677", "#AA4499", "#117733"];
 
-    /// <summary>Builds a chart for the last x value of each delay figure, with one bar per scheme.</summary>
+    /// <summary>Builds a chart for the last x value of each delay figure, with one bar per design.</summary>
     /// <param name="delays">Figures of delay against a swept key.</param>
-    public static IEnumerable<Figure> Build(IReadOnlyList<Figure> delays, IReadOnlyList<SummaryRow> summary) =>
-        from delay in delays
-        let x = delay.Positions[^1]
-        let schemes = delay.Curves.Where(scheme => scheme.At(x) is { Y: > 0 }).ToArray()
-        let stages = BuildStages(delay.Rows!, x, schemes, summary)
-        where stages.Length > 0
-        select BuildChart(delay, schemes, stages);
-
-    private static Figure BuildChart(Figure delay, Curve[] schemes, Curve[] stages)
+    /// <param name="schemeOfDesign">The scheme of each design. A design that is not listed is itself a scheme.</param>
+    public static IEnumerable<Figure> Build(
+        IReadOnlyList<Figure> delays, IReadOnlyList<SummaryRow> summary,
+        IReadOnlyDictionary<string, string> schemeOfDesign)
     {
-        var chart = new Figure
+        foreach (var delay in delays)
         {
-            Id = $"{delay.Id}-stages",
-            Title = $"Stages of the delay {delay.LastPlace}",
-            Description = "Mean time of each stage of an episode, one bar per scheme. "
-                + "Each stage is counted from the end of the previous one.",
-            WidthMillimetres = Figure.TwoColumns,
-            Form = FigureForm.Stacks,
-            X = new FigureAxis("scheme", "Scheme", "1") { Names = [.. schemes.Select(scheme => scheme.Style.Label)] },
-            Y = new FigureAxis("time", "Time", "s") { Lowest = 0 },
-            EstimateWords = "mean over the replications",
-            Curves = stages,
-        };
+            var x = delay.Positions[^1];
+            Curve[] designs = [.. delay.Curves.Where(design => design.At(x) is { Y: > 0 })];
+            double[] totals = [.. designs.Select(design => design.At(x)!.Value.Y)];
+            string[] schemes =
+                [.. designs.Select(design => schemeOfDesign.GetValueOrDefault(design.Scheme, design.Scheme))];
+            Curve[] stages = [.. BuildStages(delay, designs, summary).Where(stage => IsVisible(stage, totals))];
+            var labelled = stages.SelectMany(stage => SplitByLabel(stage, schemes));
+            var chart = BuildChart(delay, designs, [.. labelled.Where(stage => IsVisible(stage, totals))]);
 
-        // The CSV file also has each stage's share of the delay.
-        double[] totals = [.. schemes.Select(scheme => scheme.At(delay.Positions[^1])!.Value.Y)];
-        var shares = stages.Select(stage =>
-            stage with { Points = ToPoints(stage.Points.Zip(totals, (point, total) => point.Y / total)) });
-        return chart with
-        {
-            Companion = chart with { Y = new FigureAxis("share", "Share of the delay", "1"), Curves = [.. shares] },
-        };
-    }
-
-    /// <summary>Builds one curve per stage, whose points are the stage's seconds in each scheme.</summary>
-    private static Curve[] BuildStages(FigureRows delay, double x, Curve[] schemes, IReadOnlyList<SummaryRow> summary)
-    {
-        var stages = new List<Curve>();
-        foreach (var (index, metric) in AllStages.Index())
-        {
-            var durations = FigureRows.GroupIntoPanels(summary, metric, delay.XKey)
-                .Where(panel => panel.Rows == delay with { Metric = metric })
-                .SelectMany(panel => panel.Curves)
-                .ToDictionary(curve => curve.Scheme, curve => curve.At(x)?.Y ?? 0);
-            double GetSeconds(Curve scheme) => durations.GetValueOrDefault(scheme.Scheme);
-            if (schemes.Any(scheme => GetSeconds(scheme) / scheme.At(x)!.Value.Y >= MinimumShare))
+            // The CSV file also has each stage's share of the delay.
+            var shares = chart with
             {
-                var style =
-                    new PlotStyle(metric.Stage, Colors[index % Colors.Length], "", Marker.Square, IsOpen: false);
-                stages.Add(new Curve(metric.Name, ToPoints(schemes.Select(GetSeconds))) { Style = style });
+                Y = new FigureAxis("share", "Share of the delay", Unit: "1"),
+                Curves = [.. stages.Select(stage => ConvertToShares(stage, totals))],
+            };
+            if (chart.Curves.Count > 0)
+            {
+                yield return chart with { Companion = shares };
             }
         }
-
-        return [.. stages];
     }
 
-    /// <summary>Creates points without intervals at x = 1, 2 and so on.</summary>
-    private static CurvePoint[] ToPoints(IEnumerable<double> values) =>
-        [.. values.Select((value, i) => new CurvePoint(i + 1, new Estimate(1, value, null, null, null), Censored: 0))];
+    private static Figure BuildChart(Figure delay, Curve[] designs, Curve[] stages) => new()
+    {
+        Id = $"{delay.Id}-stages",
+        Title = $"Stages of the delay {delay.LastPlace}",
+        Description = "Mean time of each stage of an episode, one bar per scheme. "
+            + "Each stage is counted from the end of the previous one.",
+        WidthMillimetres = Figure.TwoColumns,
+        Form = FigureForm.Stacks,
+        X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. designs.Select(design => design.Style.Label)] },
+        Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
+        Curves = stages,
+    };
+
+    /// <summary>
+    /// Builds one curve per stage. Its points are the stage's seconds in the designs, at x = 1, 2 and so on.
+    /// </summary>
+    private static IEnumerable<Curve> BuildStages(Figure delay, Curve[] designs, IReadOnlyList<SummaryRow> summary)
+    {
+        var rows = delay.Rows!;
+        var x = delay.Positions[^1];
+        foreach (var (index, metric) in AllStages.Index())
+        {
+            var secondsByDesign = FigureRows.GroupIntoPanels(summary, metric, rows.XKey)
+                .Where(panel => panel.Rows.Panel == rows.Panel)
+                .SelectMany(panel => panel.Curves)
+                .ToDictionary(curve => curve.Scheme, curve => curve.At(x));
+            var points = designs
+                .Select(design => secondsByDesign.GetValueOrDefault(design.Scheme))
+                .Select(
+                    (seconds, i) => seconds?.Y > 0 ? seconds.Value with { X = i + 1 } : CreateExactPoint(i + 1, y: 0));
+            var style =
+                new PlotStyle(metric.Stage, Colors[index % Colors.Length], Dash: "", Marker.Square, IsOpen: false);
+            yield return new Curve(metric.Name, [.. points]) { Style = style };
+        }
+    }
+
+    /// <summary>Splits a stage into one curve for each label that it has in the given schemes.</summary>
+    /// <param name="schemes">The scheme of each point.</param>
+    private static IEnumerable<Curve> SplitByLabel(Curve stage, string[] schemes)
+    {
+        // The curve of a stage has the name of its metric in place of a scheme.
+        var metric = stage.Scheme;
+        var parts = stage.Points
+            .Zip(schemes, (point, scheme) => (Point: point, Special: FindSpecialStage(scheme, metric)))
+            .GroupBy(pair => pair.Special?.Label);
+        foreach (var part in parts.OrderBy(part => part.Key is not null))
+        {
+            // A stacked series needs a value in every bar.
+            var kept = part.Select(pair => pair.Point).ToHashSet();
+            var points = stage.Points.Select(point => kept.Contains(point) ? point : CreateExactPoint(point.X, y: 0));
+            var curve = stage with { Points = [.. points] };
+            yield return part.First().Special is not { } special ? curve : curve with
+            {
+                Scheme = special.Label.ToLowerInvariant(),
+                Style = stage.Style with { Label = special.Label, Color = special.Color },
+            };
+        }
+    }
+
+    private static SpecialStage? FindSpecialStage(string scheme, string metric) =>
+        Array.Find(SpecialStages, special => special.Scheme == scheme && special.Metric == metric);
+
+    /// <param name="totals">The whole delay of each design.</param>
+    private static bool IsVisible(Curve stage, double[] totals) =>
+        ConvertToShares(stage, totals).Points.Any(share => share.Y >= MinimumShare);
+
+    private static Curve ConvertToShares(Curve stage, double[] totals) => stage with
+    {
+        Points = [.. stage.Points.Zip(totals, (point, total) => CreateExactPoint(point.X, point.Y / total))],
+    };
+
+    /// <summary>Creates a point without a confidence interval.</summary>
+    private static CurvePoint CreateExactPoint(double x, double y) =>
+        new(x, new Estimate(Count: 1, Mean: y, StandardDeviation: null, Low: null, High: null), Censored: 0);
+
+    /// <summary>The label and the colour that a stage's metric has in one scheme.</summary>
+    private sealed record SpecialStage(string Scheme, string Metric, string Label, string Color);
 }

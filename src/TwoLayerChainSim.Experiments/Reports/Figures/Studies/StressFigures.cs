@@ -176,11 +176,11 @@ internal static class StressFigures
             Description =
                 "Share of the test set that the global model classifies correctly after the last episode, mean over "
                     + "replications. The malfunctioning MEC nodes are drawn anew in each episode among all. Darker is "
-                    + "more accurate.",
+                    + "worse.",
             Form = FigureForm.Cells,
             X = ByzantineNodes with { Title = "Malfunctioning MEC nodes" },
             CurveAxis = MaliciousDevices,
-            Y = Accuracy,
+            Y = Accuracy with { IsBetterMore = true },
             Curves =
             [
                 .. scheme.GroupBy(row => StressResults.ReadInteger(row, StressPlan.MaliciousDevices)!.Value)

@@ -10,6 +10,9 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </summary>
 internal static class TimeFigures
 {
+    /// <summary>The name of the time that the chain adds in CSV files.</summary>
+    public const string AddedDelayColumn = "added_delay";
+
     /// <summary>Redraws a figure of accuracy by episode with the mean end time of each episode on the x axis.</summary>
     /// <param name="panels">The number of such figures in the report, one per task.</param>
     /// <returns>The figure; null if no episode took time.</returns>
@@ -63,31 +66,32 @@ internal static class TimeFigures
             return null;
         }
 
+        // SchemeComparisons.Values returns the delay of each run, keyed so that runs can be paired.
         var baselineRuns = delay.Positions.ToDictionary(
             x => x, x => SchemeComparisons.Values(table, rows, x, baseline.Scheme));
-        Curve[] curves =
-        [
-            .. delay.Curves.Where(curve => curve.Scheme != baseline.Scheme).Select(curve => curve with
-            {
-                Points = [.. curve.Points.Select(point => Subtract(curve, point)).Where(HasMean)],
-            }),
-        ];
-        double[] means = [.. curves.SelectMany(curve => curve.Points).Select(point => point.Y)];
-        if (means.Length == 0)
+        var differences = delay.Curves.Where(curve => curve.Scheme != baseline.Scheme).Select(curve => curve with
+        {
+            Points = [.. curve.Points.Select(point => Subtract(curve, point)).Where(HasMean)],
+        });
+        Curve[] curves = [.. differences.Where(curve => curve.Points.Count > 0)];
+        if (curves.Length == 0)
         {
             return null;
         }
 
-        var isLogarithmic = Ticks.AreWide(means);
+        var linearLimit = ChooseLinearLimit(curves);
+        var scale = linearLimit is { } limit
+            ? $" The vertical axis is logarithmic beyond ±{FigureText.FormatTick(limit)} s."
+            : string.Empty;
         return new Figure
         {
             Id = rows.FileName("added-delay", panels),
             Title = rows.Title("Time that the chain adds", panels),
             Description = $"Episode delay minus that of {baseline.Style.Label}, which has no chain, against the "
                 + "devices per MEC node. Bands are 95 % confidence intervals of the paired difference."
-                + (isLogarithmic ? " The vertical axis is logarithmic." : string.Empty),
+                + scale,
             X = delay.X,
-            Y = new FigureAxis("added_delay", "Added time per episode", "s", isLogarithmic),
+            Y = new FigureAxis(AddedDelayColumn, "Added time per episode", "s") { LinearLimit = linearLimit },
             Curves = curves,
             HasSummaryTable = false,
         };
@@ -99,6 +103,20 @@ internal static class TimeFigures
         }
 
         static bool HasMean(CurvePoint point) => point.Estimate.Mean is not null;
+    }
+
+    /// <summary>
+    /// Returns the <see cref="FigureAxis.LinearLimit"/> that keeps small added times readable beside large ones; null
+    /// if a linear axis is enough. A plain logarithmic axis would not do, because an added time can be negative.
+    /// </summary>
+    private static double? ChooseLinearLimit(Curve[] curves)
+    {
+        const int logarithmicDecades = 2;
+        double[] peaks =
+            [.. curves.Select(curve => curve.Points.Max(point => Math.Abs(point.Y))).Where(peak => peak > 0)];
+        return peaks.Length > 0 && Ticks.AreWide(peaks)
+            ? Math.Pow(10, Math.Floor(Math.Log10(peaks.Max())) - logarithmicDecades)
+            : null;
     }
 
     /// <summary>Replaces each episode number by the sum of the mean delays up to that episode.</summary>
