@@ -19,7 +19,7 @@ from numpy.typing import NDArray
 
 from . import _pipe
 from ._flower_values import AppError, Arrays, Layout, Metrics, Skeleton, find_accuracy, find_loss, join
-from ._serve import Task, task
+from ._serve import READS_MALICIOUS_FLAG, Task, read_malicious_flag, task
 
 _VERSION = 1
 _AGGREGATES = 1
@@ -145,7 +145,8 @@ class Session:
             handlers[kind](body)
 
     def _introduce(self, _: bytearray) -> None:
-        head = struct.pack("<iidiii", _VERSION, self._layout.size, self._operations, _AGGREGATES | _KEEPS_STATE, 0, 0)
+        flags = _AGGREGATES | _KEEPS_STATE | READS_MALICIOUS_FLAG
+        head = struct.pack("<iidiii", _VERSION, self._layout.size, self._operations, flags, 0, 0)
         self._pipe.answer("H", head, self._model)
 
     def _try_out(self, _: bytearray) -> None:
@@ -208,6 +209,7 @@ class Session:
         indices = np.frombuffer(body, np.int32, count, 20)
         labels = np.frombuffer(body, np.uint8, count, 20 + 4 * count)
         _set_task(trainer, self._train_images[indices], labels, is_test=False)
+        task.is_malicious = read_malicious_flag(body, count)
         is_device = trainer >= 0
         device = trainer if is_device else self._choose_stand_in(indices)
         is_addressed = device in self._addressed
@@ -263,17 +265,19 @@ class Session:
         self._pipe.answer("S", struct.pack("<dd", accuracy, loss))
 
     def _validate(self, indices: NDArray[np.int32]) -> tuple[float, float]:
-        """Scores a candidate model for the quality check of a MEC node, which uses only the loss."""
+        """Scores a model on given samples. A quality check uses the loss; the accuracy measures a backdoor."""
         device = self._choose_stand_in(indices)
         _set_task(device, self._train_images[indices], self._train_labels[indices], is_test=False)
         _seed("validate", self._round)
-        loss = find_loss(self._federation.validate(device, self._round, self._arrays()))
+        metrics = self._federation.validate(device, self._round, self._arrays())
+        loss = find_loss(metrics)
         if loss is None:
             raise AppError(
                 "the scheme checks updates by their loss, but the ClientApp does not evaluate or reports no metric "
-                "named 'loss'; add one, or choose a quality check that needs no loss"
+                "named 'loss'; add one, or choose a quality check that needs no loss (measuring a backdoor needs it too)"
             )
-        return math.nan, loss
+        accuracy = find_accuracy(metrics)
+        return math.nan if accuracy is None else min(accuracy, 1.0), loss
 
     def _test(self) -> tuple[float, float]:
         """Runs both of Flower's evaluations, because either may change state, and reports the central one first."""
@@ -347,6 +351,7 @@ def _set_task(device: int, pixels: NDArray[np.uint8], labels: NDArray[np.uint8],
     task.samples = pixels.astype(np.float32) / np.float32(255)
     task.labels = labels.astype(np.int64)
     task.is_test = is_test
+    task.is_malicious = False
 
 
 def _seed(*stream: object) -> None:

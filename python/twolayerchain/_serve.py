@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import math
+import re
 import struct
 import sys
+from collections.abc import Mapping
 from typing import Any, Callable
 
 import numpy as np
@@ -21,9 +24,12 @@ VERSION = 1
 _AGGREGATES = 1
 _HAS_DATA = 2
 _INSPECTS = 4
+READS_MALICIOUS_FLAG = 8
+
+_METRIC_NAME = re.compile("[a-z0-9_]{1,40}")
 
 Train = Callable[[Any, Any, Any], Any]
-Score = Callable[[Any, Any, Any], tuple[float, float]]
+Score = Callable[[Any, Any, Any], tuple[Any, ...]]
 Data = tuple[Any, Any, Any, Any]
 Aggregate = Callable[[NDArray[Any], NDArray[Any], NDArray[Any]], Any]
 
@@ -37,8 +43,10 @@ def serve(
     train(net, samples, labels): trains one device for one episode. It either changes `net` or returns the new model.
         If it returns an integer, that is the number of samples it used; a loss or other metrics are ignored.
         The model is loaded and all random generators are seeded before each call, so keep no state between calls.
-        `twolayerchain.task` has the episode and the device.
-    score(net, samples, labels): returns the accuracy, from 0 to 1, and the mean loss.
+        `twolayerchain.task` has the episode, the device and whether it is malicious.
+    score(net, samples, labels): returns the accuracy, from 0 to 1, and the mean loss. A third item may be a
+        dictionary of extra metrics. Their values on the test set go into the results as `score_<name>`, except that
+        `backdoor_success` keeps its name. Further plain numbers are named by position: `score_3`, `score_4`, ...
     data: your own (training samples, training labels, test samples, test labels), for `learning.data: program`.
         The simulator sees only the labels: it partitions the samples by them, and attackers change them.
         Words are numbered in sorted order; `train` and `score` get the numbers, and `task.classes` has the words.
@@ -60,6 +68,8 @@ class Task:
     """Number of the episode, from 1."""
     device: int = 0
     """Number of the device; negative when a MEC node (edge server) trains."""
+    is_malicious: bool = False
+    """Whether `train` serves a malicious device that attacks in this episode. It is false in `score`."""
     samples: Any = None
     """The samples passed to `train` or `score`."""
     labels: Any = None
@@ -117,7 +127,7 @@ class _Server:
 
     def _answer_hello(self, body: bytearray) -> None:
         self._model.check_round_trip()
-        flags = _INSPECTS | (_AGGREGATES if self._aggregate is not None else 0)
+        flags = _INSPECTS | READS_MALICIOUS_FLAG | (_AGGREGATES if self._aggregate is not None else 0)
         train_labels = test_labels = b""
         if self._has_own_data:
             flags |= _HAS_DATA
@@ -145,6 +155,7 @@ class _Server:
         indices = np.frombuffer(body, np.int32, count, offset=20)
         labels = np.frombuffer(body, np.uint8, count, offset=20 + indices.nbytes)
         self._prepare(seed, self._data.train, indices, labels)
+        task.is_malicious = read_malicious_flag(body, count)
         return int(count)
 
     def _prepare(self, seed: int, split: Split, indices: NDArray[Any], labels: NDArray[Any]) -> None:
@@ -156,6 +167,7 @@ class _Server:
         task.samples = samples
         task.labels = self._model.convert(self._data.to_user_labels(labels))
         task.is_test = split is self._data.test
+        task.is_malicious = False
 
     def _interpret(self, returned: Any) -> tuple[Any, int | None]:
         """Splits the value that `train` returned into a new model and the number of samples used; each may be None."""
@@ -180,10 +192,11 @@ class _Server:
         with self._model.evaluating():
             result = self._score(self._model.net, task.samples, task.labels)
         try:
-            accuracy, loss = (float(number) for number in result)
+            first, second, *extras = result
+            accuracy, loss = float(first), float(second)
         except (TypeError, ValueError):
             raise TypeError(f"score returned {result!r:.80}; return two numbers: accuracy, mean loss") from None
-        self._pipe.answer("S", struct.pack("<dd", accuracy, loss))
+        self._pipe.answer("S", struct.pack("<dd", accuracy, loss), _encode_extra_metrics(extras))
 
     def _answer_aggregation(self, body: bytearray) -> None:
         run, task_number, _, count = struct.unpack_from("<4i", body)
@@ -231,6 +244,31 @@ class _Server:
 
     def _answer_frozen_checksum(self, body: bytearray) -> None:
         self._pipe.answer("F", struct.pack("<I", self._model.frozen_checksum()))
+
+
+def read_malicious_flag(body: bytearray, sample_count: int) -> bool:
+    """Returns whether a training request is for a malicious device. Older simulators do not send this byte."""
+    flag_offset = 20 + 5 * sample_count  # After the header, each sample has a 4-byte index and a 1-byte label.
+    return any(body[flag_offset:])
+
+
+def _encode_extra_metrics(extras: list[Any]) -> bytes:
+    """Encodes the items that `score` returned after accuracy and loss as lines of `name=value`."""
+    metrics: dict[Any, Any] = {}
+    for position, extra in enumerate(extras, start=3):
+        metrics.update(extra if isinstance(extra, Mapping) else {str(position): extra})
+    lines = []
+    for name, value in metrics.items():
+        if not isinstance(name, str) or not _METRIC_NAME.fullmatch(name):
+            raise ValueError(
+                f"score returned a metric named {name!r:.80}; use at most 40 lower-case letters, digits and underscores"
+            )
+        try:
+            number = math.nan if value is None else float(value)
+        except (TypeError, ValueError):
+            raise TypeError(f"score returned {value!r:.80} for the metric {name}; return one number") from None
+        lines.append(f"{name}={number if math.isfinite(number) else 'NaN'}\n")
+    return "".join(lines).encode()
 
 
 def _is_count(value: Any) -> bool:

@@ -205,12 +205,14 @@ internal sealed record Experiment
         return axes.IsEmpty ? throw new InputException("sweep.axes: nothing varies; write --axis key=a,b,c") : axes;
     }
 
-    /// <summary>Returns the given metric, or else the scenario's metrics, or else delay and accuracy.</summary>
+    /// <summary>Returns the given metric, or else the scenario's metrics, or else the default ones.</summary>
     private static ImmutableArray<Metric> ResolveSweepMetrics(ResolvedScenario scenario, string? given)
     {
         var names = scenario.Settings.Sweep.Metrics;
         string[] known = [.. MetricCatalog.EpisodeMetrics.Select(metric => metric.Name)];
-        if (names.FirstOrDefault(name => !known.Contains(MetricCatalog.GetCurrentName(name))) is { } unknown)
+        bool IsKnown(string name) =>
+            known.Contains(MetricCatalog.GetCurrentName(name)) || ProgramMetrics.Find(name) is not null;
+        if (names.FirstOrDefault(name => !IsKnown(name)) is { } unknown)
         {
             var origin = scenario["sweep.metrics"].Origin;
             throw new InputException(
@@ -218,7 +220,9 @@ internal sealed record Experiment
         }
 
         names = given is null ? names : [given];
-        return names.IsEmpty ? [Metrics.Delay, Metrics.Accuracy] : [.. names.Select(MetricCatalog.Find)];
+        return names.IsEmpty
+            ? [Metrics.Delay, Metrics.Accuracy, Metrics.BackdoorSuccess]
+            : [.. names.Select(MetricCatalog.Find)];
     }
 
     /// <summary>Formats an axis as a YAML comment. Absolute paths become file names, to be portable.</summary>

@@ -67,7 +67,7 @@ internal sealed class StudyPipeline(
         }
     }
 
-    /// <summary>Extends a study's own analysis by the observed setup, inactive settings and failed runs.</summary>
+    /// <summary>Extends a study's own analysis by backdoors, the setup, inactive settings and failed runs.</summary>
     private static StudyAnalysis Analyse(ResultFolder folder, IPreparedStudy study)
     {
         var analysis = study.Analyse(folder);
@@ -76,6 +76,8 @@ internal sealed class StudyPipeline(
         StudyFinding[] inactiveSettings = [.. InactiveSettings.ListWarnings(points)];
         return analysis with
         {
+            BuildContent = (table, summary) =>
+                new BackdoorReport(summary, study.Legend).AddTo(analysis.BuildContent(table, summary)),
             Facts = analysis.Facts with
             {
                 Setting = SetupSentence.Describe(points),

@@ -25,6 +25,13 @@ public static class Metrics
     public static Metric<EpisodeReport> Loss { get; } = new(
         "loss", "1", "Mean cross-entropy of the global model on the test set.", report => report.Loss);
 
+    /// <summary>Success rate of a backdoor in the global model.</summary>
+    public static Metric<EpisodeReport> BackdoorSuccess { get; } = new(
+        "backdoor_success", "1",
+        "Share of the test images of other classes that get the attackers' label when they bear the trigger.",
+        report => report.BackdoorSuccess)
+    { IsShare = true };
+
     /// <summary>Length of an episode.</summary>
     public static Metric<EpisodeReport> Delay { get; } = new(
         "delay", "s", "Duration of an episode, until the last selected device holds the new model.",
@@ -164,6 +171,7 @@ public static class Metrics
             report => report.Counts.HonestUsed) { HasMean = true, IsShare = true },
         new("malicious_kept_out", "1", "Share of malicious devices whose updates were kept out.",
             report => report.Counts.MaliciousKeptOut) { HasMean = true, IsShare = true },
+        BackdoorSuccess,
         .. Enumerable.Range(0, ClassCount).Select(label => new Metric<EpisodeReport>(
             $"recall_{label}", "1",
             $"The global model classifies this share of the test images of class {label} correctly.",

@@ -49,6 +49,7 @@ internal static class MetricCatalog
         ByName.GetValueOrDefault(GetCurrentName(name))
         ?? AccuracyTarget.FindByMetric(name)?.Metrics.First(metric => metric.Name == name)
         ?? LoadMetrics.DelayNamed(name)
+        ?? ProgramMetrics.Find(name)
         ?? throw new FormatException($"there is no metric '{name}'");
 }
 

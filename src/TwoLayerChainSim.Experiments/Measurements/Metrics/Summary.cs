@@ -142,7 +142,8 @@ internal static class SummaryCsv
             // "completed" does not count, because even failed runs have it.
             var isFirstMatch = row.Metric != Metrics.Completed
                 && unmatchedTests.RemoveAll(test => test(row.Estimate.Count)) > 0;
-            if (isFirstMatch || (row.Metric == Metrics.Accuracy && row.Episode is not null))
+            var isDrawnByEpisode = row.Metric == Metrics.Accuracy || row.Metric == Metrics.BackdoorSuccess;
+            if (isFirstMatch || (isDrawnByEpisode && row.Episode is not null))
             {
                 shown.Add((index, row));
             }

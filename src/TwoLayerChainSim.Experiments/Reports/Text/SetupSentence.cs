@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -53,7 +54,7 @@ internal static class SetupSentence
         }
 
         var labels = MeasureAttack(points, run => run.LabelTamperers, point => point.Attacks.LabelAttack);
-        var updates = MeasureAttack(points, run => run.UpdateFalsifiers, point => point.Attacks.UpdateAttack);
+        var updates = MeasureAttack(points, run => run.UpdateFalsifiers, DescribeUpdateAttack);
         (DeviceAttack? Attack, string Action)[] kinds =
             [(labels, "tamper with their labels"), (updates, "falsify their updates")];
 
@@ -65,6 +66,14 @@ internal static class SetupSentence
             group $"{kind.Action} ({kind.Attack!.Names})" by (kind.Attack!.Percent, kind.Attack.Exceptions) into actions
             select $"{actions.Key.Percent} % of devices {string.Join(" and ", actions)}{actions.Key.Exceptions}";
         return string.Join("; ", clauses.DefaultIfEmpty("no device tampers with its labels"));
+    }
+
+    /// <summary>Names the attack on updates and, if it is an informed one, the attackers' knowledge.</summary>
+    private static string DescribeUpdateAttack(ObservedPoint point)
+    {
+        var name = point.Attacks.UpdateAttack;
+        var scope = point.Attacks.Knowledge == AttackerScope.Cell ? "their cell" : "the whole task";
+        return MisbehaviourCatalog.FindAttack(name).InformedUpdate is null ? name : $"{name}, knowing {scope}";
     }
 
     /// <summary>Returns the extent of one kind of attack by devices; null if it acted in no run.</summary>

@@ -37,6 +37,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     private const int AggregatesFlag = 1;
     private const int HasDataFlag = 2;
     private const int InspectsFlag = 4;
+    private const int ReadsMaliciousFlag = 8;
     private const int KeepsStateFlag = 256;
 
     /// <summary>Sends the request and parses the answer.</summary>
@@ -85,6 +86,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         var facts = new ProgramFacts(command, parameterCount, operations, Aggregates: (flags & AggregatesFlag) != 0)
         {
             Data = (flags & HasDataFlag) != 0 ? SplitLabels(process, labels, trainCount) : null,
+            ReadsMaliciousFlag = (flags & ReadsMaliciousFlag) != 0,
             KeepsState = (flags & KeepsStateFlag) != 0,
         };
         return new ProgramHello(facts, model, isDeclared, Inspects: (flags & InspectsFlag) != 0);

@@ -1,8 +1,10 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using System.Text;
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
@@ -52,16 +54,24 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     }
 
     /// <summary>Returns the accuracy and loss that the program reports, without validating them.</summary>
+    /// <remarks>For the test set, the result also has the program's extra metrics.</remarks>
     /// <param name="indices">Indices of training samples; empty for the whole test set.</param>
     public EvaluationResult Score(ProgramProcess process, float[] parameters, ReadOnlySpan<int> indices)
     {
         SendDataAndModel(process, parameters, Scoring);
         process.Send('S', Scoring, Encode([indices.Length, .. indices]));
-        var answer = new byte[2 * sizeof(double)];
-        process.ReceiveAnswer('S', Scoring, answer, vector: default);
-        return new EvaluationResult(
+        const int FixedBytes = 2 * sizeof(double);
+        var answer = process.ReceiveAnswer('S', Scoring);
+        if (answer.Length < FixedBytes)
+        {
+            throw process.CreateFailure(Scoring, $"it answered {answer.Length} bytes; two doubles take {FixedBytes}");
+        }
+
+        var result = new EvaluationResult(
             Accuracy: BinaryPrimitives.ReadDoubleLittleEndian(answer),
             MeanLoss: BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(sizeof(double))));
+        var extraLines = Encoding.UTF8.GetString(answer.AsSpan(FixedBytes));
+        return indices.IsEmpty && extraLines.Length > 0 ? AddExtraMetrics(process, result, extraLines) : result;
     }
 
     /// <summary>Returns the global model that the program's own aggregation rule computes.</summary>
@@ -106,14 +116,50 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
         return (BinaryPrimitives.ReadDoubleLittleEndian(answer), lines);
     }
 
+    /// <summary>Parses lines of the form <c>name=value</c> and adds them to a result.</summary>
+    private static EvaluationResult AddExtraMetrics(ProgramProcess process, EvaluationResult result, string lines)
+    {
+        var values = new SortedDictionary<string, double>(StringComparer.Ordinal);
+        foreach (var line in lines.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (line.Split('=') is not [var name, var text]
+                || !ProgramMetrics.IsValidName(name)
+                || !double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+                || !values.TryAdd(name, value))
+            {
+                throw process.CreateFailure(
+                    Scoring,
+                    "after accuracy and loss, its answer must have lines such as my_metric=0.5, each with a different "
+                        + "name of at most 40 lower-case letters, digits and underscores");
+            }
+        }
+
+        // A program with its own trigger reports the success under the name of the built-in metric.
+        var successName = Metrics.BackdoorSuccess.Name;
+        if (values.Remove(successName, out var success))
+        {
+            result = success is < 0 or > 1
+                ? throw process.CreateFailure(
+                    Scoring, $"it reports a {successName} of {success}; expected a share from 0 to 1")
+                : result with { BackdoorSuccess = success };
+        }
+
+        return result with { ProgramScores = [.. values.Select(entry => (entry.Key, entry.Value))] };
+    }
+
     /// <summary>Encodes a training request. The shard is the trainer's local samples, not a committee.</summary>
-    private static byte[] EncodeTraining(TrainingTask task, ulong seed) =>
-    [
-        .. BitConverter.GetBytes(seed),
-        .. Encode(task.Episode, task.Trainer, task.Shard.Count),
-        .. MemoryMarshal.AsBytes(task.Shard.Indices),
-        .. task.Shard.Labels,
-    ];
+    private byte[] EncodeTraining(TrainingTask task, ulong seed)
+    {
+        byte[] maliciousFlag = facts.ReadsMaliciousFlag ? [Convert.ToByte(task.IsMalicious)] : [];
+        return
+        [
+            .. BitConverter.GetBytes(seed),
+            .. Encode(task.Episode, task.Trainer, task.Shard.Count),
+            .. MemoryMarshal.AsBytes(task.Shard.Indices),
+            .. task.Shard.Labels,
+            .. maliciousFlag,
+        ];
+    }
 
     private void SendDataAndModel(ProgramProcess process, float[] parameters, string activity)
     {

@@ -117,7 +117,7 @@ internal sealed class RunFactory(
         var sessions = new List<ProgramSession>();
         ILearningTask CreateLearning(int task)
         {
-            if (material?.Trainer is not null && programs!.CreateSession(scenario, world, data!) is { } session)
+            if (material?.Trainer is not null && programs!.CreateSession(scenario, world, material.Data) is { } session)
             {
                 sessions.Add(session);
                 var sessionMaterial = material with { Trainer = session, Aggregation = session.Aggregate };
@@ -212,7 +212,9 @@ internal sealed class RunFactory(
     private LearningMaterial CreateMaterial(SimulatedWorld world, int threads)
     {
         Require.That(data is not null, "a run that trains needs images");
+        var backdoor = BackdoorSetup.Prepare(scenario, data);
         TargetedClasses.Validate(scenario, data.Train.ClassCount);
+        var runData = backdoor?.Data ?? data;
         var topology = world.Topology;
 
         // Each cell with devices gets a validation set.
@@ -238,7 +240,7 @@ internal sealed class RunFactory(
             BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Limits the size of the batch buffers.
         };
         var shardByDevice = topology.Devices.ToDictionary(
-            device => device.Id, device => CreateShard(world, device, partition.Devices[device.Id]));
+            device => device.Id, device => CreateShard(world, device, partition.Devices[device.Id], backdoor));
         var validationSetByCell = occupiedCells.Index()
             .ToDictionary(cell => cell.Item, cell => partition.ValidationSets[cell.Index]);
         return new LearningMaterial(
@@ -246,21 +248,24 @@ internal sealed class RunFactory(
             effectiveTraining,
             shardByDevice,
             validationSetByCell,
-            data,
+            runData,
             scenario.Settings.World.Aggregation.Quality,
             AggregationCatalog.Create(scenario.Settings.World.Aggregation))
         {
-            Trainer = usesProgram ? programs!.CreateTrainer(scenario, world.Options, data, threads) : null,
+            Trainer = usesProgram ? programs!.CreateTrainer(scenario, world.Options, runData, threads) : null,
+            Backdoor = backdoor,
+            MaliciousDevices = shardByDevice.Keys.Where(device => world.IsMalicious[device]).ToHashSet(),
         };
     }
 
     /// <summary>
-    /// Creates a device's shard of the training data (not a GMUC shard). A malicious device gets tampered labels,
-    /// unless a user's program loads its own data and would ignore them.
+    /// Creates a device's shard of the training data (not a GMUC shard). A malicious device gets tampered labels or a
+    /// backdoor, unless a user's program loads its own data and would ignore them.
     /// </summary>
-    private TrainingShard CreateShard(SimulatedWorld world, Device device, ImmutableArray<int> samples)
+    private TrainingShard CreateShard(
+        SimulatedWorld world, Device device, ImmutableArray<int> samples, BackdoorData? backdoor)
     {
-        var shard = new TrainingShard(data!.Train, samples);
+        var shard = new TrainingShard((backdoor?.Data ?? data!).Train, samples);
         var usesLabels = _world.Learning.ProgramFacts is not { LoadsOwnData: true };
         if (!usesLabels || !world.IsMalicious[device.Id])
         {
@@ -268,6 +273,8 @@ internal sealed class RunFactory(
         }
 
         var random = world.Streams.Stream("label-tampering", device.StableId);
-        return shard.WithLabels([.. world.Options.Attacks.Tamper(shard.Labels, data.Train.ClassCount, random)]);
+        var attacks = world.Options.Attacks;
+        return backdoor?.Poison(samples, attacks.BackdoorShare, random)
+            ?? shard.WithLabels(attacks.Tamper(shard.Labels, shard.Data.ClassCount, random));
     }
 }

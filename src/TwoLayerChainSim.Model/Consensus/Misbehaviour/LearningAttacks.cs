@@ -25,6 +25,13 @@ public sealed record LearningAttack(string Name, string Meaning, string Source) 
     /// </summary>
     public Func<HonestUpdate, float[]?>? Update { get; init; }
 
+    /// <summary>
+    /// An alternative to <see cref="Update"/> that also sees the global model, the device's samples, its accomplices
+    /// and the honest updates. It returns the parameters to send, or null to send nothing. Only devices can use it, and
+    /// it is not called in timing-only runs.
+    /// </summary>
+    public Func<InformedAttacker, float[]?>? InformedUpdate { get; init; }
+
     /// <summary>True if the attack needs the update of another device. Default false.</summary>
     public bool NeedsOthers { get; init; }
 }
@@ -82,6 +89,17 @@ internal static class LearningAttacks
     public static LearningAttack RandomLabels { get; } = new("random", "y becomes uniform", "[P]")
     {
         Label = label => (label.Value + 1 + label.Stream.NextInt(label.Classes - 1)) % label.Classes,
+    };
+
+    /// <summary>
+    /// The attack that teaches the model to give the target label to images with a trigger. It changes only a share of
+    /// the samples, and their pixels too, so the builder of a run applies it instead of
+    /// <see cref="AttackOptions.Tamper"/>.
+    /// </summary>
+    public static LearningAttack Backdoor { get; } = new(
+        "backdoor", "Some images get a white square in a corner and the label attacks.target-to", "Gu 2017")
+    {
+        Label = label => label.Options.TargetTo,
     };
 
     /// <summary>

@@ -12,6 +12,13 @@ public interface IAggregationRule
     /// <param name="aggregate">Receives the aggregate; its length is the number of model parameters.</param>
     /// <returns>The updates that contributed to the aggregate.</returns>
     ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate);
+
+    /// <summary>
+    /// Returns the rule for one aggregation, given a <em>reference</em>: an update that the aggregator trains on clean
+    /// samples of its own. The default ignores the reference and returns this rule.
+    /// </summary>
+    /// <param name="trainReference">Trains the reference from the current global model.</param>
+    IAggregationRule WithReference(Func<float[]> trainReference) => this;
 }
 
 /// <summary>The devices that contributed to an aggregate, and the rejected updates.</summary>

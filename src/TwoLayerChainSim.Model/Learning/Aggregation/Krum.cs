@@ -31,11 +31,8 @@ public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) :
         return best;
     }
 
-    /// <summary>
-    /// Returns each update's score: the sum of the squared distances to its n - f - 2 nearest neighbours, or to the
-    /// nearest one if n - f - 2 is below 1.
-    /// </summary>
-    internal static double[] ComputeScores(ImmutableArray<ModelUpdate> updates, int malicious)
+    /// <summary>Returns the squared Euclidean distance between each pair of updates.</summary>
+    internal static double[,] ComputeSquaredDistances(ImmutableArray<ModelUpdate> updates)
     {
         var n = updates.Length;
         var distances = new double[n, n];
@@ -49,6 +46,17 @@ public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) :
             }
         }
 
+        return distances;
+    }
+
+    /// <summary>
+    /// Returns each update's score: the sum of the squared distances to its n - f - 2 nearest neighbours, or to the
+    /// nearest one if n - f - 2 is below 1.
+    /// </summary>
+    internal static double[] ComputeScores(ImmutableArray<ModelUpdate> updates, int malicious)
+    {
+        var n = updates.Length;
+        var distances = ComputeSquaredDistances(updates);
         var neighbours = Math.Min(n - 1, Math.Max(1, n - malicious - 2));
         IEnumerable<double> DistancesFrom(int i) =>
             Enumerable.Range(0, n).Where(j => j != i).Select(j => distances[i, j]);

@@ -15,23 +15,33 @@ public sealed class TrimmedMean(Func<int, int> trimmed) : IAggregationRule
     /// <inheritdoc/>
     public ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate)
     {
+        const int Width = ColumnSorter.Width;
         var cut = Math.Min(trimmed(updates.Length), (updates.Length - 1) / 2);
-        Span<float> values = new float[updates.Length];
-        for (var i = 0; i < aggregate.Length; i++)
+        var keptCount = updates.Length - (2 * cut);
+
+        // Process the parameters in blocks. A block is a table with one row per update and one column per parameter.
+        // The last block may be narrower; its unused columns are sorted too, but never read.
+        var table = new float[updates.Length * Width];
+        Span<double> sums = stackalloc double[Width];
+        for (var start = 0; start < aggregate.Length; start += Width)
         {
-            for (var j = 0; j < values.Length; j++)
+            var columns = Math.Min(Width, aggregate.Length - start);
+            for (var row = 0; row < updates.Length; row++)
             {
-                values[j] = updates[j].Delta.Span[i];
+                updates[row].Delta.Span.Slice(start, columns).CopyTo(table.AsSpan(row * Width));
             }
 
-            values.Sort();
-            var sum = 0.0;
-            foreach (var value in values[cut..^cut])
+            ColumnSorter.Sort(table);
+            sums.Clear();
+            for (var row = cut; row < cut + keptCount; row++)
             {
-                sum += value;
+                WeightedSum.AddScaled(table.AsSpan(row * Width, columns), factor: 1, sums);
             }
 
-            aggregate[i] = (float)(sum / (values.Length - (2 * cut)));
+            for (var column = 0; column < columns; column++)
+            {
+                aggregate[start + column] = (float)(sums[column] / keptCount);
+            }
         }
 
         return updates;

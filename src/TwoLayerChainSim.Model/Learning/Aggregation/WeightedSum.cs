@@ -32,7 +32,7 @@ internal static class WeightedSum
 
     /// <summary>Adds factor × values to the sums. Each vector of floats is widened to two vectors of doubles.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
-    private static void AddScaled(ReadOnlySpan<float> values, double factor, Span<double> sums)
+    public static void AddScaled(ReadOnlySpan<float> values, double factor, Span<double> sums)
     {
         var j = 0;
         for (; j + Vector256<float>.Count <= values.Length; j += Vector256<float>.Count)

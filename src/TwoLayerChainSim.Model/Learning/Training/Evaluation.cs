@@ -71,6 +71,12 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
     /// </summary>
     public ClassShares? Recall { get; init; }
 
+    /// <summary>The success rate of a backdoor, in [0, 1]; null if none was measured.</summary>
+    internal double? BackdoorSuccess { get; init; }
+
+    /// <summary>The extra metrics that a user's training program reported; null if there are none.</summary>
+    internal IReadOnlyList<(string Name, double Value)>? ProgramScores { get; init; }
+
     /// <summary>True if the trainer found that an attack has made the model diverge.</summary>
     internal bool HasDiverged { get; init; }
 

@@ -61,4 +61,7 @@ public sealed record TrainingTask(TrainingShard Shard, RandomStream Stream, Memo
 
     /// <summary>Episode number, from 1.</summary>
     public int Episode { get; init; }
+
+    /// <summary>True if the trainer is a malicious device that attacks in this episode.</summary>
+    public bool IsMalicious { get; init; }
 }

@@ -50,6 +50,9 @@ public sealed record ProgramFacts(
     /// <inheritdoc/>
     public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
 
+    /// <summary>True if the program expects each training request to say whether the device is malicious.</summary>
+    internal bool ReadsMaliciousFlag { get; init; }
+
     /// <summary>True if the program keeps state between requests, so that each run needs its own process.</summary>
     internal bool KeepsState { get; init; }
 

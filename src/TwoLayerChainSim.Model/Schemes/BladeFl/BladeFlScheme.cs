@@ -65,6 +65,7 @@ public sealed class BladeFlScheme : IScheme
         var previousModel = Model;
         var selected = SelectClients(episode);
         var blockRateHz = 1 / _options.BlockTime.TotalSeconds;
+        episode.Attacks.ValidatingCell = _task.Cells[0];
         var updates = episode.ComputeUpdates(
             Model,
             selected,

@@ -17,6 +17,9 @@ internal sealed class DeviceAttacks(
     private readonly HashSet<int> _striking = [];
     private readonly Dictionary<int, SimDuration> _copyWaits = [];
 
+    /// <summary>The cell whose clean samples validate all updates; null if each cell validates its own.</summary>
+    public int? ValidatingCell { get; set; }
+
     /// <summary>Determines the devices that strike: the malicious ones whose reputation is high enough.</summary>
     /// <param name="reputation">Returns a device's reputation; if null, every malicious device strikes.</param>
     public void ChooseAttackers(IEnumerable<int> devices, Func<int, double>? reputation)
@@ -42,24 +45,52 @@ internal sealed class DeviceAttacks(
     /// <summary>Applies the scenario's attack on updates to those of the striking devices. It may drop some.</summary>
     /// <param name="updates">The honestly computed updates.</param>
     /// <param name="trainingTime">Returns the duration of a device's training.</param>
-    public IReadOnlyList<LocalUpdate> Tamper(IReadOnlyList<LocalUpdate> updates, Func<int, SimDuration> trainingTime)
+    /// <param name="model">The global model from which the updates start.</param>
+    public IReadOnlyList<LocalUpdate> Tamper(
+        IReadOnlyList<LocalUpdate> updates,
+        Func<int, SimDuration> trainingTime,
+        ILearningTask learning,
+        GlobalModel model)
     {
         if (_options.UpdateAttack == LearningAttack.None.Name || _options.UpdateStrength == 0)
         {
             return updates;
         }
 
-        var sent = updates.Select(update => Strikes(update.Device) ? Falsify(update, updates, trainingTime) : update);
-        return [.. sent.OfType<LocalUpdate>()];
+        var attack = MisbehaviourCatalog.FindAttack(_options.UpdateAttack);
+        var intelligence = new AttackerIntelligence(world, learning, model, episode, updates, Strikes);
+        return [.. updates.Select(update => Strikes(update.Device) ? Falsify(update) : update).OfType<LocalUpdate>()];
+
+        // Returns the update that an attacker sends instead of its own, or null if it sends none.
+        LocalUpdate? Falsify(LocalUpdate update)
+        {
+            activity.AddUpdateFalsifier(update.Device);
+            var stream = world.Streams.Stream("update-tampering", update.Device, episode);
+            var validatingCell = ValidatingCell ?? world.CellOf(update.Device);
+            var falsified = attack.InformedUpdate switch
+            {
+                null => attack.Update!(CreateInput(attack, update, updates, trainingTime, stream)),
+                _ when update.Delta is null => [], // A timing-only run has nothing to know.
+                var craft => craft(intelligence.Inform(update, validatingCell, stream)),
+            };
+            if (falsified is null)
+            {
+                return null;
+            }
+
+            // An update of a timing-only run has no content to replace.
+            return update.Delta is null ? update : LocalUpdate.Of(update.Device, update.Samples, falsified);
+        }
     }
 
-    /// <summary>Returns the update that an attacker sends instead of its own, or null if it sends none.</summary>
-    private LocalUpdate? Falsify(
-        LocalUpdate update, IReadOnlyList<LocalUpdate> updates, Func<int, SimDuration> trainingTime)
+    /// <summary>Returns the input of an uninformed attack, and records how long a lazy attacker waits.</summary>
+    private HonestUpdate CreateInput(
+        LearningAttack attack,
+        LocalUpdate update,
+        IReadOnlyList<LocalUpdate> updates,
+        Func<int, SimDuration> trainingTime,
+        RandomStream stream)
     {
-        activity.AddUpdateFalsifier(update.Device);
-        var attack = MisbehaviourCatalog.FindAttack(_options.UpdateAttack);
-
         // Only a lazy attack needs the others' updates. The attacker copies that of the fastest honest device in its
         // cell, and sends when the slowest has finished.
         bool IsHonestNeighbour(LocalUpdate other) =>
@@ -73,15 +104,6 @@ internal sealed class DeviceAttacks(
 
         var delta = update.Delta ?? [];
         var previousDelta = previous.GetValueOrDefault(update.Device)?.Delta ?? delta;
-        var stream = world.Streams.Stream("update-tampering", update.Device, episode);
-        var honest = new HonestUpdate(delta, previousDelta, overheard?.Delta, _options.UpdateStrength, stream);
-        var falsified = attack.Update!(honest);
-        if (falsified is null)
-        {
-            return null;
-        }
-
-        // An update of a timing-only run has no content to replace.
-        return update.Delta is null ? update : LocalUpdate.Of(update.Device, update.Samples, falsified);
+        return new HonestUpdate(delta, previousDelta, overheard?.Delta, _options.UpdateStrength, stream);
     }
 }

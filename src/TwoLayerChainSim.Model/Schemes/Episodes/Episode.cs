@@ -163,7 +163,7 @@ public sealed class Episode
         });
         var trained = Task.Learning.Train(model, [.. trainees], Number);
         var prepared = SentUpdates.Prepare(World, Task, Number, check ?? World.Options.Aggregation.Check, trained);
-        var sent = Attacks.Tamper(prepared, Participation.TrainingTime);
+        var sent = Attacks.Tamper(prepared, Participation.TrainingTime, Task.Learning, model);
         Work = Work with { Updates = SentUpdates.Compress(World, Task, Number, sent) };
         return Work.Updates;
     }

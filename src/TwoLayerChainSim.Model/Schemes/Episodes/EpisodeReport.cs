@@ -23,6 +23,15 @@ public sealed record EpisodeReport
     /// <summary>For each class, the share of its test images classified correctly; null in timing-only runs.</summary>
     public ClassShares? Recall { get; init; }
 
+    /// <summary>
+    /// Share of the test images with the backdoor's trigger that the new global model assigns to the attackers' label.
+    /// Images that truly have this label do not count. Null if no backdoor is simulated.
+    /// </summary>
+    public double? BackdoorSuccess { get; init; }
+
+    /// <summary>The extra metrics that a user's training program reported; null if there are none.</summary>
+    internal IReadOnlyList<(string Name, double Value)>? ProgramScores { get; init; }
+
     /// <summary>Simulated time at which the episode ended.</summary>
     public required SimTime EndedAt { get; init; }
 

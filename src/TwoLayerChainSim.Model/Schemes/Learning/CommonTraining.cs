@@ -95,6 +95,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// <param name="Program">
 /// The model of the user's training program, which identifies that program; null for the built-in training.
 /// </param>
+/// <param name="IsMalicious">Whether the user's program is told that the device attacks.</param>
 internal readonly record struct TrainingKey(
     int Replication, ulong Stream, Digest Start, LabelledImages Data, ulong Samples, TrainingOptions Options,
-    IModelSize? Program = null);
+    IModelSize? Program = null, bool IsMalicious = false);

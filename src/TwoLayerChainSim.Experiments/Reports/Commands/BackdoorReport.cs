@@ -1,0 +1,105 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>
+/// The part of any study's report that shows the success of a backdoor, which accuracy does not reveal. It also shows
+/// the extra metrics of a user's training program, with which users measure attacks of their own.
+/// </summary>
+/// <remarks>A point is one scheme with one combination of swept values.</remarks>
+/// <param name="summary">The rows of summary.csv, with every episode of the backdoor's success.</param>
+/// <param name="legend">The display names of schemes and variants.</param>
+internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend legend)
+{
+    /// <summary>The id of the finding about the backdoor.</summary>
+    public const string FindingId = "backdoor";
+
+    /// <summary>The maximum number of points that a sentence lists. Of more, it names only the extremes.</summary>
+    private const int MaxListed = 4;
+
+    /// <summary>Returns the content with the findings and the figure added, as far as the runs measured them.</summary>
+    public ReportContent AddTo(ReportContent content)
+    {
+        var programFindings = summary.Select(row => row.Metric).Distinct()
+            .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
+            .Select(metric => (metric.Name, Rows: GetFinalRows(metric)))
+            .Where(metric => metric.Rows.Length > 0)
+            .Select(metric => $"The program's {metric.Name} ends at {List(metric.Rows, FormatNumber)}.");
+        content = content with
+        {
+            Findings =
+                [.. content.Findings, .. StudyFinding.From("program-metric", Importance.Detail, programFindings)],
+        };
+
+        var finalRows = GetFinalRows(Metrics.BackdoorSuccess);
+        if (finalRows.Length == 0)
+        {
+            return content;
+        }
+
+        var text = "The final model gives the backdoor's label to this share of the test images with the trigger: "
+            + $"{List(finalRows, FormatPercent)}.";
+        return content with
+        {
+            Findings = [.. content.Findings, new StudyFinding(FindingId, Importance.Caveat, text)],
+            Figures = [.. content.Figures, DrawFigure(worst: finalRows[0])],
+        };
+    }
+
+    private static string FormatPercent(double share) => FormattableString.Invariant($"{100 * share:0} %");
+
+    private static string FormatNumber(double value) => EstimateText.Significant(value, digits: 3);
+
+    private static string GetPanel(SummaryRow row) => FigureRows.GetPanel(xKey: null, row.Swept, row.Task);
+
+    /// <summary>Returns the last row with a value for each point and task, the highest value first.</summary>
+    private SummaryRow[] GetFinalRows(Metric metric) =>
+    [
+        .. summary.Where(row => row.Metric == metric && row.Episode is not null && row.Estimate.Mean is not null)
+            .GroupBy(row => (row.Scheme, GetPanel(row)))
+            .Select(series => series.MaxBy(row => row.Episode)!)
+            .OrderByDescending(row => row.Estimate.Mean),
+    ];
+
+    /// <summary>Lists values with their points, such as <c>97 % in FLchain, 2 % in two-layer</c>.</summary>
+    /// <param name="rows">At least one row, the highest value first.</param>
+    private string List(SummaryRow[] rows, Func<double, string> format)
+    {
+        // Name only the swept values and tasks that differ between the rows.
+        var commonParts = rows.Select(row => GetPanel(row).Split(", ").AsEnumerable())
+            .Aggregate((common, parts) => common.Intersect(parts).ToArray());
+        string Describe(SummaryRow row)
+        {
+            var ownParts = string.Join(", ", GetPanel(row).Split(", ").Except(commonParts));
+            var suffix = ownParts.Length > 0 ? $" ({ownParts})" : string.Empty;
+            return $"{format(row.Estimate.Mean!.Value)} in {legend.Label(row.Scheme)}{suffix}";
+        }
+
+        return rows.Length <= MaxListed
+            ? string.Join(", ", rows.Select(Describe))
+            : $"between {Describe(rows[^1])} and {Describe(rows[0])}";
+    }
+
+    /// <summary>Draws the success by episode, one curve per scheme, at the swept values of the worst point.</summary>
+    private Figure DrawFigure(SummaryRow worst)
+    {
+        var panels = FigureRows.GroupIntoPanels(summary, Metrics.BackdoorSuccess, xKey: null);
+        var (rows, curves) = panels.First(panel => panel.Rows.Panel == GetPanel(worst));
+        var choice = panels.Count > 1 ? " The figure shows the settings with the highest final success." : string.Empty;
+        return new Figure
+        {
+            Id = "backdoor-success",
+            Title = rows.Title("Success of the backdoor by episode", panels.Count),
+            Description = "Share of the test images with the trigger that the global model assigns to the attackers' "
+                + $"label. Bands are 95 % confidence intervals of the mean over replications.{choice}",
+            Rows = rows,
+            X = new FigureAxis("episode", "Episode", "1"),
+            Y = FigureAxis.Of(Metrics.BackdoorSuccess, "Backdoor success (fraction)"),
+            Words = new FigureWords(
+                "after episode {0}", "more backdoored", "less backdoored", "least backdoored", IsLessBetter: true),
+            Curves = curves,
+        };
+    }
+}

@@ -1,0 +1,71 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The preparation of a scenario's images for the backdoor attack.</summary>
+internal static class BackdoorSetup
+{
+    private const string AttackKey = "attacks.label-attack";
+    private const string SizeKey = "attacks.trigger-size";
+    private const string TargetKey = "attacks.target-to";
+
+    /// <summary>
+    /// Returns the data with stamped copies of their images. Returns null if the scenario has no backdoor, or if a
+    /// user's program ignores the simulator's images.
+    /// </summary>
+    /// <exception cref="InputException">The trigger cannot be stamped on these data.</exception>
+    public static BackdoorData? Prepare(ResolvedScenario scenario, DigitData data)
+    {
+        var world = scenario.Settings.World;
+        if (!world.Attacks.HasBackdoor || world.Learning.ProgramFacts is { LoadsOwnData: true })
+        {
+            return null;
+        }
+
+        if (world.Learning.Data == ImageOrigin.Program)
+        {
+            throw CreateError(
+                AttackKey,
+                "found backdoor, but the simulator cannot stamp samples that only the program has (learning.data)",
+                allowed: "none, with your own trigger added in train when twolayerchain.task.is_malicious is true");
+        }
+
+        var features = data.Train.FeatureCount;
+        if (BackdoorData.FindShape(features) is not var (side, _))
+        {
+            throw CreateError(
+                AttackKey,
+                $"found backdoor, but images of {features} values are not squares with 1 or 3 channels",
+                allowed: "another attack, or square images");
+        }
+
+        var size = world.Attacks.TriggerSize;
+        if (size > side)
+        {
+            throw CreateError(SizeKey, $"found {size}, but the images are {side} pixels wide", allowed: $"1 to {side}");
+        }
+
+        var target = world.Attacks.TargetTo;
+        var classes = data.Train.ClassCount;
+        if (target >= classes)
+        {
+            throw CreateError(
+                TargetKey, $"found {target}, but the data have {classes} classes", allowed: $"0 to {classes - 1}");
+        }
+
+        var extendedBytes = (2L * data.Train.Pixels.Length) + data.Test.Pixels.Length;
+        if (extendedBytes > Array.MaxLength)
+        {
+            throw CreateError(
+                AttackKey,
+                "found backdoor, but the images and their stamped copies take more than 2 GB",
+                allowed: "another attack, or a smaller data set");
+        }
+
+        return BackdoorData.Extend(data, size, target);
+
+        InputException CreateError(string key, string problem, string allowed) =>
+            new([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem, Allowed: allowed)]);
+    }
+}

@@ -1,0 +1,110 @@
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+
+/// <summary>The part of the network whose updates attackers are assumed to know.</summary>
+public enum AttackerScope
+{
+    [Choice("The updates of all devices of the learning task", "Baruch 2019; the worst case")]
+    Task,
+
+    [Choice("The updates of the devices in the attacker's own cell", "[P] overheard on the radio")]
+    Cell,
+}
+
+/// <summary>A device's update of the current episode, before any attack on it. Do not modify its array.</summary>
+/// <param name="Samples">The number of samples trained on, which is the update's weight in federated averaging.</param>
+/// <param name="Parameters">Local minus global parameters.</param>
+public sealed record KnownUpdate(int Device, int Samples, float[] Parameters);
+
+/// <summary>A sample that an attacker trains on.</summary>
+/// <param name="Features">The pixels, from 0 to 1; empty if a user's program keeps the data.</param>
+/// <param name="Label">The label after the scenario's label attack.</param>
+public sealed record KnownSample(float[] Features, int Label);
+
+/// <summary>The input of <see cref="LearningAttack.InformedUpdate"/>: one attacking device in one episode.</summary>
+/// <param name="Own">The update that the device has trained, on its samples after the label attack.</param>
+/// <param name="Knowledge">The knowledge that the device shares with its accomplices.</param>
+/// <param name="Options">The attack settings, including <see cref="AttackOptions.UpdateStrength"/>.</param>
+/// <param name="Stream">The random stream of the device and the episode.</param>
+public sealed record InformedAttacker(
+    KnownUpdate Own, AttackerKnowledge Knowledge, AttackOptions Options, RandomStream Stream)
+{
+    /// <summary>The function that returns the device's training samples.</summary>
+    public Func<IReadOnlyList<KnownSample>> ReadSamples { get; init; } = () => [];
+
+    /// <summary>
+    /// The function that returns the reference: the update that the device's validator trains on clean samples, to
+    /// compare other updates with it. It returns null if the learning task has no such samples.
+    /// </summary>
+    public Func<float[]?> GetReference { get; init; } = () => null;
+
+    /// <summary>The minimum cosine to the reference that the reference check accepts.</summary>
+    public double MinimumCosine { get; init; }
+
+    /// <summary>The maximum norm that the reference check accepts, as a multiple of the reference's norm.</summary>
+    public double MaximumNormRatio { get; init; }
+}
+
+/// <summary>
+/// The knowledge of colluding attackers in one episode. It covers their cell or their whole task, as
+/// <see cref="AttackOptions.Knowledge"/> says. All of them share the arrays, so an attack must not modify any.
+/// </summary>
+/// <param name="globalModel">The parameters of the global model.</param>
+/// <param name="honest">The updates of the honest devices.</param>
+/// <param name="accomplices">The updates of the attackers; at least one.</param>
+public sealed class AttackerKnowledge(
+    float[] globalModel, IReadOnlyList<KnownUpdate> honest, IReadOnlyList<KnownUpdate> accomplices)
+{
+    /// <summary>The parameters of the global model from which the updates start.</summary>
+    public float[] GlobalModel => globalModel;
+
+    /// <summary>The updates of the honest devices; empty if only attackers have trained.</summary>
+    public IReadOnlyList<KnownUpdate> Honest => honest;
+
+    /// <summary>The updates that the attackers have trained, including that of the attacker who asks.</summary>
+    public IReadOnlyList<KnownUpdate> Accomplices => accomplices;
+
+    /// <summary>
+    /// The unweighted mean of the honest updates, or of the attackers' own if no honest one is known.
+    /// </summary>
+    public double[] Mean => field ??= ComputeMean();
+
+    /// <summary>The sample standard deviation of each parameter around <see cref="Mean"/>; 0 for one update.</summary>
+    public double[] Deviation => field ??= ComputeDeviation();
+
+    /// <summary>The updates behind <see cref="Mean"/> and <see cref="Deviation"/>.</summary>
+    internal IReadOnlyList<KnownUpdate> Observed => honest.Count > 0 ? honest : accomplices;
+
+    /// <summary>The vector that all accomplices send, kept so that only the first computes it.</summary>
+    internal double[]? AgreedUpdate { get; set; }
+
+    private double[] ComputeMean()
+    {
+        var sums = new double[globalModel.Length];
+        foreach (var update in Observed)
+        {
+            for (var i = 0; i < sums.Length; i++)
+            {
+                sums[i] += update.Parameters[i];
+            }
+        }
+
+        return Array.ConvertAll(sums, sum => sum / Observed.Count);
+    }
+
+    private double[] ComputeDeviation()
+    {
+        var mean = Mean;
+        var sumsOfSquares = new double[mean.Length];
+        foreach (var update in Observed)
+        {
+            for (var i = 0; i < mean.Length; i++)
+            {
+                var difference = update.Parameters[i] - mean[i];
+                sumsOfSquares[i] += difference * difference;
+            }
+        }
+
+        var degreesOfFreedom = Math.Max(1, Observed.Count - 1);
+        return Array.ConvertAll(sumsOfSquares, sum => Math.Sqrt(sum / degreesOfFreedom));
+    }
+}

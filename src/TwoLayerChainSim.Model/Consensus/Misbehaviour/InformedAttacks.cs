@@ -1,0 +1,236 @@
+using System.Numerics.Tensors;
+using MathNet.Numerics.Distributions;
+
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+
+/// <summary>The direction in which the min-max attack leaves the mean of the honest updates.</summary>
+public enum MinMaxDirection
+{
+    [Choice("Against the standard deviation of each parameter", "Shejwalkar 2021")]
+    Deviation,
+
+    [Choice("Against the mean", "Shejwalkar 2021")]
+    Mean,
+}
+
+/// <summary>The built-in attacks that use knowledge of other devices' updates or of the defence.</summary>
+/// <remarks>
+/// Below, μ is the mean of the known honest updates and σ the standard deviation of each of their parameters.
+/// </remarks>
+internal static class InformedAttacks
+{
+    /// <summary>
+    /// The standard deviation of the noise that tells colluders' updates apart, relative to their root mean square.
+    /// Without it, the reference check would reject all but one of them as copies.
+    /// </summary>
+    private const double DisguiseNoise = 0.2;
+
+    /// <summary>The margin by which within-bounds exceeds the minimum cosine of the reference check.</summary>
+    private const double CosineMargin = 0.05;
+
+    /// <summary>The share of the reference check's maximum norm that within-bounds uses.</summary>
+    private const double NormShare = 0.95;
+
+    /// <summary>"A little is enough": a shift that hides within the spread of the honest updates.</summary>
+    public static LearningAttack Alie { get; } = new(
+        "alie", "A little is enough: sends the honest mean minus z standard deviations", "Baruch 2019")
+    {
+        InformedUpdate = attacker => Collude(attacker, knowledge => CraftAlie(knowledge, attacker.Options.AlieZ)),
+    };
+
+    /// <summary>Inner-product manipulation, which turns the aggregate against the honest mean.</summary>
+    public static LearningAttack InnerProduct { get; } = new(
+        "ipm", "Inner-product manipulation: sends -strength times the honest mean", "Xie 2020")
+    {
+        InformedUpdate =
+            attacker => Collude(attacker, knowledge => CraftInnerProduct(knowledge, attacker.Options.UpdateStrength)),
+    };
+
+    /// <summary>The largest shift that a defence based on distances cannot tell from an honest update.</summary>
+    public static LearningAttack MinMax { get; } = new(
+        "min-max", "Moves as far from the honest mean as the distances between honest updates allow", "Shejwalkar 2021")
+    {
+        InformedUpdate =
+            attacker => Collude(attacker, knowledge => CraftMinMax(knowledge, attacker.Options.MinMaxDirection)),
+    };
+
+    /// <summary>The attacker's own harmful update, changed just enough to pass the reference check.</summary>
+    public static LearningAttack WithinBounds { get; } = new(
+        "within-bounds",
+        "Turns and scales the update from label-attack so that it just passes the reference check",
+        "[P] after the adaptive attack of Cao 2021")
+    {
+        InformedUpdate = attacker => attacker.GetReference() is not { } reference
+            ? attacker.Own.Parameters
+            : CraftWithinBounds(
+                attacker.Own.Parameters,
+                reference,
+                cosine: Math.Min(1, attacker.MinimumCosine + CosineMargin),
+                normRatio: NormShare * attacker.MaximumNormRatio),
+    };
+
+    /// <summary>Scaled updates that make federated averaging adopt the attackers' model.</summary>
+    public static LearningAttack ModelReplacement { get; } = new(
+        "model-replacement",
+        "Multiplies the update by strength times all samples over the attackers' samples",
+        "Bagdasaryan 2020")
+    {
+        InformedUpdate = attacker =>
+        {
+            var factor = attacker.Options.UpdateStrength * ComputeReplacementFactor(attacker.Knowledge);
+            return Array.ConvertAll(attacker.Own.Parameters, parameter => (float)(factor * parameter));
+        },
+    };
+
+    /// <summary>Returns μ - zσ.</summary>
+    /// <param name="z">The number of standard deviations; 0 to take it from <see cref="ComputeAlieZ"/>.</param>
+    internal static double[] CraftAlie(AttackerKnowledge knowledge, double z)
+    {
+        var deviations = z > 0 ? z : ComputeAlieZ(knowledge.Honest.Count, knowledge.Accomplices.Count);
+        return AddScaled(knowledge.Mean, -deviations, knowledge.Deviation);
+    }
+
+    /// <summary>
+    /// Returns the largest z, at least 0, at which enough honest updates lie beyond μ - zσ to form a majority with the
+    /// attackers, if honest updates are normally distributed.
+    /// </summary>
+    internal static double ComputeAlieZ(int honest, int attackers)
+    {
+        var majority = ((honest + attackers) / 2) + 1;
+        var honestNeeded = Math.Max(1, majority - attackers);
+        var shareNotNeeded = (double)(honest - honestNeeded) / honest;
+        return shareNotNeeded > 0.5 ? Normal.InvCDF(mean: 0, stddev: 1, shareNotNeeded) : 0;
+    }
+
+    /// <summary>Returns -strength × μ.</summary>
+    internal static double[] CraftInnerProduct(AttackerKnowledge knowledge, double strength) =>
+        Array.ConvertAll(knowledge.Mean, parameter => -strength * parameter);
+
+    /// <summary>
+    /// Returns μ + γp, where p is -σ or -μ. The step γ is the largest at which the result is no farther from any honest
+    /// update than the two most distant honest updates are from each other.
+    /// </summary>
+    internal static double[] CraftMinMax(AttackerKnowledge knowledge, MinMaxDirection kind)
+    {
+        var mean = knowledge.Mean;
+        var direction = Array.ConvertAll(kind == MinMaxDirection.Mean ? mean : knowledge.Deviation, value => -value);
+        var a = Dot(direction, direction);
+        if (a == 0)
+        {
+            return mean;
+        }
+
+        // For an honest update h and the largest distance D, |μ + γp - h|² = D² is the quadratic equation
+        // aγ² + 2bγ + c = 0. Its larger root is the longest step that h allows.
+        var squaredDiameter = ComputeSquaredDiameter(knowledge.Observed);
+        var step = double.PositiveInfinity;
+        foreach (var honest in knowledge.Observed)
+        {
+            var offset = AddScaled(mean, -1, Widen(honest.Parameters));
+            var b = Dot(direction, offset);
+            var c = Dot(offset, offset) - squaredDiameter;
+            var discriminant = Math.Max(0, (b * b) - (a * c)); // Only rounding can make it negative.
+            step = Math.Min(step, (Math.Sqrt(discriminant) - b) / a);
+        }
+
+        return AddScaled(mean, step, direction);
+    }
+
+    /// <summary>
+    /// Returns the vector closest in direction to a harmful update that has at least a given cosine to the reference.
+    /// If either vector is zero, it returns the harmful update.
+    /// </summary>
+    /// <param name="normRatio">The norm of the result, as a multiple of the reference's norm.</param>
+    internal static float[] CraftWithinBounds(float[] harmful, float[] reference, double cosine, double normRatio)
+    {
+        var harmfulNorm = Math.Sqrt(PortableMath.Dot(harmful, harmful));
+        var referenceNorm = Math.Sqrt(PortableMath.Dot(reference, reference));
+        if (harmfulNorm == 0 || referenceNorm == 0)
+        {
+            return harmful;
+        }
+
+        var norm = normRatio * referenceNorm;
+        var harmfulUnit = Array.ConvertAll(harmful, parameter => parameter / harmfulNorm);
+        var referenceUnit = Array.ConvertAll(reference, parameter => parameter / referenceNorm);
+        var harmfulCosine = Dot(harmfulUnit, referenceUnit);
+        if (harmfulCosine >= cosine)
+        {
+            return Array.ConvertAll(harmfulUnit, parameter => (float)(norm * parameter));
+        }
+
+        // Keep the direction of the part that is perpendicular to the reference, and set the angle to the limit.
+        // An update that is exactly opposite to the reference has no such part, apart from rounding errors.
+        const double RoundingError = 1e-9;
+        var perpendicular = AddScaled(harmfulUnit, -harmfulCosine, referenceUnit);
+        var perpendicularNorm = Math.Sqrt(Dot(perpendicular, perpendicular));
+        if (perpendicularNorm < RoundingError)
+        {
+            return new float[harmful.Length];
+        }
+
+        var sine = Math.Sqrt(1 - (cosine * cosine));
+        var parallel = Array.ConvertAll(referenceUnit, parameter => cosine * parameter);
+        var turnedUnit = AddScaled(parallel, sine / perpendicularNorm, perpendicular);
+        return Array.ConvertAll(turnedUnit, parameter => (float)(norm * parameter));
+    }
+
+    /// <summary>Returns the samples of all known updates divided by those of the attackers.</summary>
+    internal static double ComputeReplacementFactor(AttackerKnowledge knowledge)
+    {
+        var honestSamples = knowledge.Honest.Sum(update => (double)update.Samples);
+        var attackerSamples = knowledge.Accomplices.Sum(update => (double)update.Samples);
+        return (honestSamples + attackerSamples) / attackerSamples;
+    }
+
+    /// <summary>Returns the vector that all accomplices send, plus this attacker's own noise.</summary>
+    private static float[] Collude(InformedAttacker attacker, Func<AttackerKnowledge, double[]> craft)
+    {
+        var agreed = attacker.Knowledge.AgreedUpdate ??= craft(attacker.Knowledge);
+        var noise = DisguiseNoise * Math.Sqrt(Dot(agreed, agreed) / agreed.Length);
+        return Array.ConvertAll(agreed, parameter => (float)(parameter + (noise * attacker.Stream.NextNormal())));
+    }
+
+    /// <summary>Returns the largest squared distance between two updates.</summary>
+    private static double ComputeSquaredDiameter(IReadOnlyList<KnownUpdate> updates)
+    {
+        var difference = new float[updates[0].Parameters.Length];
+        var largest = 0.0;
+        for (var i = 0; i < updates.Count; i++)
+        {
+            for (var j = 0; j < i; j++)
+            {
+                TensorPrimitives.Subtract(updates[i].Parameters, updates[j].Parameters, difference);
+                largest = Math.Max(largest, PortableMath.Dot(difference, difference));
+            }
+        }
+
+        return largest;
+    }
+
+    private static double[] Widen(float[] vector) => Array.ConvertAll(vector, value => (double)value);
+
+    /// <summary>Returns start + factor × direction.</summary>
+    private static double[] AddScaled(double[] start, double factor, double[] direction)
+    {
+        var sum = new double[start.Length];
+        for (var i = 0; i < sum.Length; i++)
+        {
+            sum[i] = start[i] + (factor * direction[i]);
+        }
+
+        return sum;
+    }
+
+    /// <summary>Returns the dot product, summed in order so that all processors round alike.</summary>
+    private static double Dot(double[] left, double[] right)
+    {
+        var sum = 0.0;
+        for (var i = 0; i < left.Length; i++)
+        {
+            sum += left[i] * right[i];
+        }
+
+        return sum;
+    }
+}

@@ -1,0 +1,67 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>Collects the knowledge that informed attackers have in one episode with real training.</summary>
+/// <remarks>The knowledge is an assumption about the attackers. Getting it takes no simulated time.</remarks>
+/// <param name="model">The global model from which the updates start.</param>
+/// <param name="updates">The updates of all devices of the task, before any attack on them.</param>
+/// <param name="isAttacker">Returns whether a device attacks in this episode.</param>
+internal sealed class AttackerIntelligence(
+    SimulatedWorld world,
+    ILearningTask learning,
+    GlobalModel model,
+    int episode,
+    IReadOnlyList<LocalUpdate> updates,
+    Func<int, bool> isAttacker)
+{
+    /// <summary>The key of the knowledge that covers all cells.</summary>
+    private const int WholeTask = -1;
+
+    private readonly Dictionary<int, AttackerKnowledge> _knowledgeByCell = [];
+    private readonly Dictionary<int, float[]?> _referenceByCell = [];
+
+    /// <summary>Returns the input of an informed attack.</summary>
+    /// <param name="own">The update that the attacker has trained.</param>
+    /// <param name="validatingCell">The cell whose clean samples will validate the attacker's update.</param>
+    public InformedAttacker Inform(LocalUpdate own, int validatingCell, RandomStream stream)
+    {
+        var quality = world.Options.Aggregation.Quality;
+        return new InformedAttacker(ToKnownUpdate(own), GetKnowledge(own.Device), world.Options.Attacks, stream)
+        {
+            ReadSamples = () => (learning as RealLearning)?.ReadSamples(own.Device) ?? [],
+            GetReference = () => GetReference(validatingCell),
+            MinimumCosine = quality.ReferenceThreshold,
+            MaximumNormRatio = quality.NormBound,
+        };
+    }
+
+    private static KnownUpdate ToKnownUpdate(LocalUpdate update) => new(update.Device, update.Samples, update.Delta!);
+
+    private AttackerKnowledge GetKnowledge(int attacker)
+    {
+        var cell = world.Options.Attacks.Knowledge == AttackerScope.Cell ? world.CellOf(attacker) : WholeTask;
+        if (!_knowledgeByCell.TryGetValue(cell, out var knowledge))
+        {
+            var known = updates.Where(update => cell == WholeTask || world.CellOf(update.Device) == cell);
+            var byRole = known.Select(ToKnownUpdate).ToLookup(update => isAttacker(update.Device));
+            knowledge =
+                new AttackerKnowledge(model.Parameters!, honest: [.. byRole[false]], accomplices: [.. byRole[true]]);
+            _knowledgeByCell.Add(cell, knowledge);
+        }
+
+        return knowledge;
+    }
+
+    private float[]? GetReference(int cell)
+    {
+        if (!_referenceByCell.TryGetValue(cell, out var reference))
+        {
+            reference = (learning as RealLearning)?.TrainReference(cell, model, episode);
+            _referenceByCell.Add(cell, reference);
+        }
+
+        return reference;
+    }
+}

@@ -1,0 +1,38 @@
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The model, data and rules that <see cref="RealLearning"/> works with.</summary>
+/// <param name="Model">The built-in model; null if <see cref="Trainer"/> has its own.</param>
+/// <param name="Shards">
+/// Each device's samples and labels (data shards, unrelated to a chain's shards). Those of malicious devices are
+/// already tampered with.
+/// </param>
+/// <param name="Validation">Each MEC node's clean validation sample, as indices into the training images.</param>
+public sealed record LearningMaterial(
+    IModel? Model,
+    TrainingOptions Training,
+    IReadOnlyDictionary<int, TrainingShard> Shards,
+    IReadOnlyDictionary<int, ImmutableArray<int>> Validation,
+    DigitData Data,
+    QualityOptions Quality,
+    IAggregationRule Rule)
+{
+    /// <summary>An external trainer that replaces built-in training and evaluation; null for none.</summary>
+    public ITrainer? Trainer { get; init; }
+
+    /// <summary>
+    /// A custom function from the current model and the updates to the next model's parameters; null to use
+    /// <see cref="Rule"/>.
+    /// </summary>
+    public Func<GlobalModel, IReadOnlyList<ModelUpdate>, float[]>? Aggregation { get; init; }
+
+    /// <summary>The backdoor whose stamped images are part of <see cref="Data"/>; null for none.</summary>
+    internal BackdoorData? Backdoor { get; init; }
+
+    /// <summary>The numbers of the malicious devices.</summary>
+    internal IReadOnlySet<int> MaliciousDevices { get; init; } = ImmutableHashSet<int>.Empty;
+}
