@@ -50,6 +50,8 @@ internal static class FixedSettings
         [
             "faults", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
             "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
+            "attacks.backdoor-share", "attacks.trigger-size", "attacks.knowledge", "attacks.alie-z",
+            "attacks.min-max-direction",
         ]),
         ("scales together with its mean",
         [

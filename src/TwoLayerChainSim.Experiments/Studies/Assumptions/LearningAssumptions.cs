@@ -69,6 +69,7 @@ internal static class LearningAssumptions
         Choose("compare.defence", "designs may share a defence or keep their own").WithAccuracy(),
         Choose("aggregation.rule", "robust rules need every update", [.. MeanAndMedian]).WithAccuracy(),
         .. RestrictToAccuracy(
+            Choose("aggregation.mixing", "mixing helps robust rules on skewed data"),
             Scale("aggregation.assumed-malicious", 0.5, 1.5, "the share of attackers is unknown"),
             Choose("aggregation.reference-threshold", Tuning, "-0.2", "0.1"),
             Scale("aggregation.norm-bound", 0.75, 2, Tuning),

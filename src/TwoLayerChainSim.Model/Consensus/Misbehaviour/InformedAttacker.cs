@@ -1,15 +1,5 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>The part of the network whose updates attackers are assumed to know.</summary>
-public enum AttackerScope
-{
-    [Choice("The updates of all devices of the learning task", "Baruch 2019; the worst case")]
-    Task,
-
-    [Choice("The updates of the devices in the attacker's own cell", "[P] overheard on the radio")]
-    Cell,
-}
-
 /// <summary>A device's update of the current episode, before any attack on it. Do not modify its array.</summary>
 /// <param name="Samples">The number of samples trained on, which is the update's weight in federated averaging.</param>
 /// <param name="Parameters">Local minus global parameters.</param>

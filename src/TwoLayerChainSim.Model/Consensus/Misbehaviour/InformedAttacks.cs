@@ -3,16 +3,6 @@ using MathNet.Numerics.Distributions;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>The direction in which the min-max attack leaves the mean of the honest updates.</summary>
-public enum MinMaxDirection
-{
-    [Choice("Against the standard deviation of each parameter", "Shejwalkar 2021")]
-    Deviation,
-
-    [Choice("Against the mean", "Shejwalkar 2021")]
-    Mean,
-}
-
 /// <summary>The built-in attacks that use knowledge of other devices' updates or of the defence.</summary>
 /// <remarks>
 /// Below, μ is the mean of the known honest updates and σ the standard deviation of each of their parameters.

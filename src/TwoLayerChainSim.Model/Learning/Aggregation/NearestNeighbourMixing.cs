@@ -9,6 +9,12 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// <param name="countMalicious">Returns the assumed number f of malicious updates, given n.</param>
 internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, int> countMalicious) : IAggregationRule
 {
+    /// <summary>
+    /// Returns the cost of mixing in passes, each one multiply-add per parameter of each update. Comparing all pairs
+    /// takes (n - 1) / 2 passes, and the n means of n - f updates take n - f.
+    /// </summary>
+    public static double CountPasses(int updates, int malicious) => ((updates - 1) / 2.0) + updates - malicious;
+
     /// <inheritdoc/>
     public IAggregationRule WithReference(Func<float[]> trainReference) =>
         new NearestNeighbourMixing(rule.WithReference(trainReference), countMalicious);

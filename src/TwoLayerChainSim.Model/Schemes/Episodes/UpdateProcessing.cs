@@ -155,10 +155,17 @@ internal sealed class UpdateProcessing(
     /// <summary>Counts the arithmetic operations to hash updates and to combine them by an aggregation rule.</summary>
     private double CountOperations(IReadOnlyList<LocalUpdate> updates, string? rule)
     {
-        var ruleName = rule ?? world.Options.Aggregation.Rule;
-        var passes = AggregationCatalog.Entries.First(entry => entry.Name == ruleName).CountPasses(updates.Count);
+        var options = world.Options.Aggregation;
+        var ruleEntry = AggregationCatalog.Entries.First(entry => entry.Name == (rule ?? options.Rule));
+        var passes = ruleEntry.CountPasses(updates.Count);
+        if (rule is null && options.Mixing != UpdateMixing.None)
+        {
+            passes += NearestNeighbourMixing.CountPasses(updates.Count, malicious: options.Assumed(updates.Count));
+        }
+
+        var referenceOperations = ruleEntry.NeedsReference ? learning.ReferenceOperations(QualityCheck.Reference) : 0;
         var operationsPerPass = 2.0 * learning.ParameterCount * updates.Count; // A multiply-add is two operations.
         var hashOperations = updates.Sum(sizeOf) * MeasuredHardware.HashOperationsPerBit;
-        return hashOperations + (passes * operationsPerPass);
+        return hashOperations + referenceOperations + (passes * operationsPerPass);
     }
 }

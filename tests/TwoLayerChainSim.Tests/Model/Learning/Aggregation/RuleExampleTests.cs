@@ -22,6 +22,8 @@ public class RuleExampleTests
         ["norm-clipping"] = (Outlier, [2.625f]),            // (1 + 2 + 3 + 3 + 4 * 3) / 8
         ["centred-clipping"] = (Outlier, [3.488f]),         // 3, then 3.2, then 3.36: pulls of at most 2, 2.2 and 2.36
         ["foolsgold"] = ([[1, 0], [1, 0], [0, 1]], [0, 1]), // the two that are alike count nothing
+        ["geometric-median"] = ([[1], [2], [30]], [2]),     // on a line, it is the median
+        ["fltrust"] = ([[30], [0.1f], [-5]], [2]),          // those in the reference's direction get its length
     };
 
     public static TheoryData<string> Rules => [.. AggregationCatalog.Entries.Select(entry => entry.Name)];
@@ -36,7 +38,7 @@ public class RuleExampleTests
                 + $"makes of them");
         var aggregate = new float[example.Updates[0].Length];
 
-        AggregationCatalog.Create(new() { Rule = rule, AssumedMalicious = 0.2 }).Aggregate(
+        AggregationCatalog.Create(new() { Rule = rule, AssumedMalicious = 0.2 }).WithReference(() => [2]).Aggregate(
             [.. example.Updates.Select((delta, device) => new ModelUpdate(device, device == 4 ? 4 : 1, delta))],
             aggregate);
 
