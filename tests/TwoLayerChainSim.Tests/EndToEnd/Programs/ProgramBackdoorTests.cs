@@ -21,8 +21,8 @@ public class ProgramBackdoorTests
         Assert.Equal([0.25, 0.5], study.Values("backdoor_success"));
         Assert.Equal([0.9, 0.9], study.Values("score_3"));
         Assert.Equal([2, 2], study.Values("score_accuracy"));
-        Assert.Contains("50 %", result.Output, StringComparison.Ordinal);
-        Assert.True(File.Exists(study.PathOf("out/backdoor-success.svg")));
+        Assert.Contains("50 %", result.Out, StringComparison.Ordinal);
+        Assert.True(File.Exists(study.PathOf("out/figures/backdoor-success.svg")));
     }
 
     [PythonFact]
