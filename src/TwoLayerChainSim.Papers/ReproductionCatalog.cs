@@ -29,6 +29,7 @@ public static class ReproductionCatalog
         new Deployments.HotStuffPaper(),
         new Deployments.HotStuffRust(),
         new Deployments.DagLatencies(),
+        new Deployments.FabricBlockCutter(),
         new Ma2022.Fig2(),
         new Ma2022.Fig3(),
         new Ma2022.Fig4(),

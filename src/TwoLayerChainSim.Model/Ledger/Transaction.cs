@@ -27,6 +27,9 @@ public enum TransactionKind : byte
 
     /// <summary>A device's signed registration for a task.</summary>
     Registration = 7,
+
+    /// <summary>A transaction of another user of the chain, unrelated to learning.</summary>
+    Background = 8,
 }
 
 /// <summary>An entry of a block. Its payload is represented only by its size and digest.</summary>

@@ -88,6 +88,10 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             Parts = _parts,
             CrossingBits = _crossingBits,
             Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),
+            Transactions = world.HasSingleTransactions && nodes.Chains.Count > 0
+                ? end.Transactions.Subtract(start?.Transactions ?? default)
+                : null,
+            ChainCount = nodes.Chains.Count,
             Busy = [.. utilisationsByKind.Select(utilisations => utilisations.DefaultIfEmpty().Max())],
             ChainsAtWork = utilisationsByKind[(int)StationKind.Chain].Sum(),
 
@@ -109,10 +113,12 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             [.. nodes.Stores.Select(store => store.TimeServed)],
             [.. nodes.Chains.Select(chain => chain.BusyTime)],
         ],
-        nodes.Chains.Aggregate(default(ChainUse), (sum, chain) => sum.Add(chain.Use)));
+        nodes.Chains.Aggregate(default(ChainUse), (sum, chain) => sum.Add(chain.Use)),
+        nodes.Chains.Aggregate(default(TransactionCounts), (sum, chain) => sum.Add(chain.Transactions)));
 
     /// <summary>
     /// A snapshot of the counters: each resource's busy time, by kind and number, and the chains' usage.
     /// </summary>
-    private sealed record Reading(SimTime At, ImmutableArray<ImmutableArray<SimDuration>> Busy, ChainUse Chains);
+    private sealed record Reading(
+        SimTime At, ImmutableArray<ImmutableArray<SimDuration>> Busy, ChainUse Chains, TransactionCounts Transactions);
 }

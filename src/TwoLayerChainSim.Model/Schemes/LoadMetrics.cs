@@ -42,6 +42,21 @@ public static class LoadMetrics
     public static readonly Metric<LoadReport> Throughput = new(
         "throughput", "1/s", "Episodes completed per second, all tasks together.", report => report.EpisodesPerSecond);
 
+    /// <summary>The mean latency of background transactions that arrive singly.</summary>
+    internal static readonly Metric<LoadReport> TransactionLatency = new(
+        "transaction_latency", "s", "Mean time from a background transaction's arrival until its block is stored.",
+        report => report.Transactions?.TotalLatencySeconds / report.Transactions?.Committed);
+
+    /// <summary>The rate at which a chain commits background transactions that arrive singly.</summary>
+    internal static readonly Metric<LoadReport> TransactionThroughput = new(
+        "transaction_throughput", "1/s", "Background transactions that a chain commits per second.",
+        report => report.Transactions?.Committed / report.Length.TotalSeconds / report.ChainCount);
+
+    /// <summary>The rate at which a chain rejects or loses background transactions that arrive singly.</summary>
+    internal static readonly Metric<LoadReport> TransactionsDropped = new(
+        "transactions_dropped", "1/s", "Background transactions that a chain rejects or fails to decide per second.",
+        report => report.Transactions?.Dropped / report.Length.TotalSeconds / report.ChainCount);
+
     /// <summary>The mean number of busy chains.</summary>
     public static readonly Metric<LoadReport> ChainsAtWork = new(
         "chains_at_work", "1", "Mean number of busy chains.", report => report.ChainsAtWork);
@@ -117,5 +132,8 @@ public static class LoadMetrics
         ChainsAtWork,
         new("binding_station", "1", $"The bottleneck, as a code: {ListStationCodes()}.", report => (int)report.Binding),
         .. Captures,
+        TransactionLatency,
+        TransactionThroughput,
+        TransactionsDropped,
     ];
 }

@@ -43,6 +43,14 @@ public sealed record LoadReport
     /// <summary>The numbers of blocks and parts, and the parts' waiting time, summed over all chains.</summary>
     public required ChainUse Chains { get; init; }
 
+    /// <summary>
+    /// The outcomes of background transactions, summed over all chains; null unless such transactions arrive singly.
+    /// </summary>
+    internal TransactionCounts? Transactions { get; init; }
+
+    /// <summary>Number of chains of MEC nodes.</summary>
+    internal int ChainCount { get; init; }
+
     /// <summary>The utilisation of the busiest resource of each <see cref="StationKind"/>, in [0, 1].</summary>
     public required ImmutableArray<double> Busy { get; init; }
 

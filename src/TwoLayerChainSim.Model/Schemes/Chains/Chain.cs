@@ -16,6 +16,12 @@ internal sealed record DecisionRequest
     /// </summary>
     public required ChainLayers Layer { get; init; }
 
+    /// <summary>
+    /// False if the block holds only other users' transactions. The episode then supplies the faults, but its metrics
+    /// do not count the block.
+    /// </summary>
+    public bool IsChargedToEpisode { get; init; } = true;
+
     /// <summary>The block's entry in a window of concurrent blocks; null if blocks are decided one at a time.</summary>
     public BlockInFlight? InFlight { get; init; }
 
@@ -106,7 +112,11 @@ internal class Chain(SimulatedWorld world, string name)
         var members = world.Options.Chain.WithStakes(request.Members);
         var wiring = ApplyFaults(episode, request, members);
         var (run, height, outcome) = await RunConsensus(request, wiring, members);
-        CountCosts(episode, request, wiring, outcome);
+        if (request.IsChargedToEpisode)
+        {
+            CountCosts(episode, request, wiring, outcome);
+        }
+
         if (outcome.Status != ConsensusStatus.Decided)
         {
             // Wait until the earlier blocks have ended. If this block is orphaned by then, it is proposed again and
@@ -115,7 +125,7 @@ internal class Chain(SimulatedWorld world, string name)
             return isOrphaned ? null : RecordFailure(episode, request, wiring, run, outcome);
         }
 
-        if (request.Layer == ChainLayers.Global)
+        if (request.Layer == ChainLayers.Global && request.IsChargedToEpisode)
         {
             episode.Counts = episode.Counts with
             {
@@ -235,7 +245,13 @@ internal class Chain(SimulatedWorld world, string name)
             run.Voters,
             request.Options.FirstLeader,
             latestProposal: world.Simulator.Now - request.Options.BaseTimeout.Scale(0.5));
-        return RecordLoss(episode, request.Relayed, outcome, isOutvoted: hasMaliciousVoters);
+        if (request.IsChargedToEpisode)
+        {
+            return RecordLoss(episode, request.Relayed, outcome, isOutvoted: hasMaliciousVoters);
+        }
+
+        _audit.Undecided(_blocks.Blocks.Count, entries: 0, outcome, isOutvoted: hasMaliciousVoters);
+        return null;
     }
 
     private bool Misbehaves(Episode episode, int node) => node < world.Options.MecNodes

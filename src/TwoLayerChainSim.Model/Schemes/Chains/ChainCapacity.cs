@@ -77,12 +77,13 @@ internal sealed class ChainCapacity(
 
     /// <summary>
     /// Returns how many tasks fit into a block if each needs only the digest of its model, of <c>RecordBits</c>. The
-    /// first task always fits, even beyond the size limit.
+    /// first task always fits, even beyond the size limit. The count limit applies too.
     /// </summary>
     private int CountMaxTasksPerBlock()
     {
         var payloadBits = world.Options.Gmuc.BlockLimitBits - _chain.BlockHeaderBits;
-        return 1 + (int)Math.Clamp(payloadBits / Ledger.Transaction.RecordBits, 0, int.MaxValue - 1);
+        var tasksBySize = 1 + (int)Math.Clamp(payloadBits / Ledger.Transaction.RecordBits, 0, int.MaxValue - 1);
+        return Math.Min(tasksBySize, world.Options.Gmuc.MaxRequestsPerBlock);
     }
 
     /// <summary>

@@ -2,16 +2,16 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A chain on which MEC nodes agree on global models over the backbone. Several tasks may share it.</summary>
 /// <remarks>
-/// A task submits a part (<see cref="ModelPart"/>): its next model and the entries that go with it. Parts wait in a
-/// queue, and a block takes as many as fit. The window is the number of blocks that may be decided concurrently. Turns
-/// number the proposed blocks; by default the leader rotates with each turn. A chained (pipelined) protocol, such as
-/// chained HotStuff, gets its blocks through a <see cref="BlockPipeline"/> instead of one consensus run per block.
+/// A task submits a part (<see cref="ModelPart"/>): its next model and the entries that go with it. Parts, and other
+/// users' transactions if they arrive singly, wait in a <see cref="BlockCutter"/> that groups them into blocks. The
+/// window is the number of blocks that may be decided concurrently. Turns number the proposed blocks; by default the
+/// leader rotates with each turn. A chained (pipelined) protocol, such as chained HotStuff, gets its blocks through a
+/// <see cref="BlockPipeline"/> instead of one consensus run per block.
 /// </remarks>
 internal sealed class ModelChain : Chain, ISharedChain
 {
@@ -20,7 +20,12 @@ internal sealed class ModelChain : Chain, ISharedChain
     private readonly string _protocol;
     private readonly ImmutableArray<int> _backboneNodes;
     private readonly BackboneTransport _transport;
-    private readonly WaitingParts _waiting;
+    private readonly BlockCutter _cutter;
+
+    /// <summary>
+    /// The other users' transactions; null unless they arrive singly and go into this chain's blocks.
+    /// </summary>
+    private readonly TransactionStream? _transactions;
     private readonly BlockPipeline? _pipeline;
     private readonly int _window;
     private readonly int _fixedLeader;
@@ -29,6 +34,9 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>The block that the next leader must receive before it can propose; null if it need not wait.</summary>
     private BlockInFlight? _awaitedByNextLeader;
     private int _turn = 1;
+
+    /// <summary>The episode whose faults apply to blocks that hold only other users' transactions.</summary>
+    private Episode? _backgroundEpisode;
 
     /// <summary>Creates an empty chain.</summary>
     /// <param name="nodes">The MEC nodes of the committee, by replica index.</param>
@@ -48,13 +56,15 @@ internal sealed class ModelChain : Chain, ISharedChain
         var fullLoad = isChained ? Math.Min(_window, committee.ChainedBlocks) : _window;
         _blocksInFlight = new BlocksInFlight(world.Simulator, _window, fullLoad);
         _pipeline = isChained ? new BlockPipeline(world.Simulator, DecideBlock, skipTurn: () => _turn++) : null;
-        _waiting = new WaitingParts(world.Options);
+        _cutter = new BlockCutter(world.Options);
+        _transactions = world.HasSingleTransactions ? new TransactionStream(world, name, _cutter, Submit) : null;
 
         // If the scenario names a leader that is not a member, the first member leads.
         _fixedLeader = world.Options.Chain.LeaderNode is { } leader
             ? Math.Max(0, _backboneNodes.IndexOf(world.Topology.Backbone.Find(leader) ?? -1))
             : 0;
-        _transport = CreateTransport();
+        var isNextFirst = _window > 1 && world.Options.Chain.Leader == LeaderOrder.Turns;
+        _transport = ChainTransports.CreateBackbone(world, nodes, isNextFirst);
         world.Shared?.Add(this);
     }
 
@@ -66,6 +76,9 @@ internal sealed class ModelChain : Chain, ISharedChain
 
     /// <inheritdoc/>
     public ChainUse Use { get; private set; }
+
+    /// <inheritdoc/>
+    public TransactionCounts Transactions => _transactions?.Counts ?? default;
 
     /// <inheritdoc/>
     public SimDuration BusyTime => _blocksInFlight.BusyTime;
@@ -91,41 +104,74 @@ internal sealed class ModelChain : Chain, ISharedChain
         {
             QueuedAt = World.Simulator.Now,
         };
-        _waiting.Add(part);
+        var payloadBits = content.SizeBits - World.Options.Chain.BlockHeaderBits;
+        Enqueue(new ChainRequest(part.QueuedAt, payloadBits, part));
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
-
-        // Try again when the batch time is over, in case the block is still waiting to be filled then.
-        if (_waiting.BatchTime > SimDuration.Zero)
-        {
-            _ = World.Simulator.Spawn(async () =>
-            {
-                await World.Simulator.Delay(_waiting.BatchTime, new Cause("a block waited for more tasks"));
-                await DecideBlock();
-            });
-        }
-
         await DecideBlock();
         await part.Done;
         return part.Decided;
     }
 
-    /// <summary>Decides on a block of waiting parts, if a block is due and the chain is ready for it.</summary>
+    /// <summary>
+    /// Sets the episode whose faults apply to blocks without a task's part. The first call starts the arrivals of other
+    /// users' transactions.
+    /// </summary>
+    public void SetBackgroundEpisode(Episode episode)
+    {
+        if (_backgroundEpisode is null && _transactions is not null)
+        {
+            World.Simulator.Spawn(_transactions.GenerateArrivals);
+        }
+
+        _backgroundEpisode = episode;
+    }
+
+    /// <summary>Queues another user's transaction, and starts a block if one is due.</summary>
+    private void Submit(ChainRequest transaction)
+    {
+        Enqueue(transaction);
+        if (_cutter.IsBlockDue(World.Simulator.Now))
+        {
+            World.Simulator.Spawn(DecideBlock);
+        }
+    }
+
+    /// <summary>Queues a request, and schedules an attempt at a block for the end of its batch time.</summary>
+    private void Enqueue(ChainRequest request)
+    {
+        _cutter.Add(request);
+        if (_cutter.BatchTime > SimDuration.Zero)
+        {
+            _ = World.Simulator.Spawn(async () =>
+            {
+                await World.Simulator.Delay(_cutter.BatchTime, new Cause("a block waited for more tasks"));
+                await DecideBlock();
+            });
+        }
+    }
+
+    /// <summary>Decides on a block of waiting requests, if a block is due and the chain is ready for it.</summary>
     private async Task DecideBlock()
     {
         var isReady = _blocksInFlight.HasRoom && _awaitedByNextLeader is null && (_pipeline?.TakesBlock ?? true);
-        if (!isReady || !_waiting.IsBlockDue(World.Simulator.Now))
+        if (!isReady || !_cutter.IsBlockDue(World.Simulator.Now))
         {
             return;
         }
 
-        // The first part's episode determines the faults and is charged with the block's messages.
-        var (parts, sizeBits) = _waiting.Take();
+        var cut = _cutter.Cut();
+        var parts = cut.Parts;
 
-        // Add the block and its parts' waiting times to the usage counters.
-        var use = ChainUse.CountBlock(parts.Select(part => part.QueuedAt), World.Simulator.Now);
+        // Add the block and its parts' waiting times to the usage counters, which ignore blocks without parts.
+        var use = parts.IsEmpty
+            ? default
+            : ChainUse.CountBlock(parts.Select(part => part.QueuedAt), World.Simulator.Now);
         Use = Use.Add(use);
+
+        // The first part's episode determines the faults and is charged with the block's messages.
+        var episode = parts.IsEmpty ? _backgroundEpisode! : parts[0].Episode;
         var inFlight = _blocksInFlight.Begin();
-        var block = await Decide(parts[0].Episode, BeginTurn(parts, sizeBits, inFlight));
+        var block = await Decide(episode, BeginTurn(cut, inFlight));
         var isOrphaned = !await inFlight.WaitForTurn();
         if (block is not null)
         {
@@ -144,16 +190,18 @@ internal sealed class ModelChain : Chain, ISharedChain
 
         if (isOrphaned)
         {
-            // The block's parent did not make it onto the chain, so its parts are proposed again.
+            // The block's parent did not make it onto the chain, so its requests are proposed again.
             Use = Use.Subtract(use);
-            _waiting.PutBack(parts);
+            _cutter.PutBack(cut);
         }
         else
         {
+            _transactions?.CountOutcome(cut, isCommitted: block is not null);
+
             // Only the first part's episode has recorded the latencies of the decision; copy them to the others.
             foreach (var part in parts)
             {
-                part.Episode.Counts = part.Episode.Counts with { Decided = parts[0].Episode.Counts.Decided };
+                part.Episode.Counts = part.Episode.Counts with { Decided = episode.Counts.Decided };
                 part.Done.Complete();
             }
         }
@@ -167,13 +215,13 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// </summary>
     private void ScheduleNextBlock()
     {
-        if (!_waiting.IsEmpty)
+        if (_cutter.Count > 0)
         {
             World.Simulator.After(SimDuration.Zero, () => World.Simulator.Spawn(DecideBlock), priority: 1);
         }
     }
 
-    /// <summary>Splits a block's entries among the parts that it was built from.</summary>
+    /// <summary>Splits a block's leading entries among the parts that it was built from.</summary>
     private static IEnumerable<(ModelPart Part, ImmutableArray<Transaction> Entries)> SplitEntries(
         Block block, ImmutableArray<ModelPart> parts)
     {
@@ -186,8 +234,10 @@ internal sealed class ModelChain : Chain, ISharedChain
     }
 
     /// <summary>Advances to the next turn and prepares the proposals and the committee for its block.</summary>
-    private DecisionRequest BeginTurn(ImmutableArray<ModelPart> parts, long sizeBits, BlockInFlight inFlight)
+    private DecisionRequest BeginTurn(CutBlock cut, BlockInFlight inFlight)
     {
+        var parts = cut.Parts;
+        var transactionEntries = TransactionStream.CreateEntries(cut);
         var leader = Leader;
         var turn = _turn++;
         var nextLeader = Leader;
@@ -202,20 +252,22 @@ internal sealed class ModelChain : Chain, ISharedChain
             ScheduleNextBlock();
         }
 
-        // Extend the timeouts by the network backlog: a leader that queues behind other tasks' traffic is not faulty.
-        var mayQueue = World.Shared is not null && _window != 1 && World.Options.Tasks != 1;
+        // Extend the timeouts by the network backlog: a leader that queues behind other traffic is not faulty.
+        var hasOtherTraffic = World.Options.Tasks != 1 || _transactions is not null;
+        var mayQueue = World.Shared is not null && _window != 1 && hasOtherTraffic;
         var backlog = mayQueue ? _backboneNodes.Max(World.Backbone.Backlog) : SimDuration.Zero;
-        var options = World.Options.Chain.ExtendTimeouts(CreateOptions(turn, sizeBits), backlog);
+        var options = World.Options.Chain.ExtendTimeouts(CreateOptions(turn, cut.SizeBits), backlog);
         return new DecisionRequest
         {
             Layer = ChainLayers.Global,
+            IsChargedToEpisode = !parts.IsEmpty,
             InFlight = inFlight,
             Pipeline = _pipeline,
             FurtherCheck = block => AuditParts(block, parts),
             Options = options,
             Members = Nodes.Select(node => CreateMember(node) with { Processor = World.Shared?.Processors[node] }),
             Transport = _transport,
-            FaultlessTransport = CreatePlainLinks(turn, options),
+            FaultlessTransport = ChainTransports.CreateWithoutQueues(World, Nodes, turn, options),
             Client = CreateClient(turn),
             Poisoned = strength => CreateProposal(
                 leader, part => part.RegisterAlternative(PoisonModel(part, strength), isPoisoned: true)),
@@ -223,19 +275,21 @@ internal sealed class ModelChain : Chain, ISharedChain
             StoredAt = Nodes,
         };
 
-        // Builds a node's block from all parts; getModel chooses the correct or a wrong model for each.
+        // Builds a node's block from all requests; getModel chooses the correct or a wrong model for each part.
         Proposal CreateProposal(int mecNode, Func<ModelPart, GlobalModel> getModel)
         {
             var proposer = SimulatedWorld.NodeOfMec(mecNode);
             var entries = parts.Select(part => part.CreateEntries(getModel(part), proposer));
-            return ProposeAfter(inFlight.Parent, proposer, [.. entries]).ToProposal(sizeBits);
+            var allEntries = transactionEntries.IsEmpty ? entries : entries.Append(transactionEntries);
+            return ProposeAfter(inFlight.Parent, proposer, [.. allEntries]).ToProposal(cut.SizeBits);
         }
 
         // Every MEC node recomputes the model before it votes, so a malfunctioning one proposes a corrupt model. The
         // part remembers each wrong model (RegisterAlternative), in case the committee decides on it.
         CommitteeMember CreateMember(int node)
         {
-            var computesWrongly = parts[0].Content.IsRecomputed && parts[0].Episode.Forwarding[node].Malfunctions;
+            var computesWrongly =
+                parts is [var first, ..] && first.Content.IsRecomputed && first.Episode.Forwarding[node].Malfunctions;
             var own = computesWrongly
                 ? CreateProposal(node, part => part.RegisterAlternative(part.ComputeModelAt(node), isPoisoned: false))
                 : honest;
@@ -280,9 +334,10 @@ internal sealed class ModelChain : Chain, ISharedChain
     private CommitteeOptions CreateOptions(int turn, long proposalBits)
     {
         // Estimate the blocks that are decided together with this one. A fixed leader may fill the window right after
-        // this block, with up to one block per task.
+        // this block, with up to one block per task, or any number of blocks of single transactions.
         var hasFixedLeader = World.Options.Chain.Leader == LeaderOrder.First;
-        var expectedBlocks = hasFixedLeader ? Math.Min(_window, World.Options.Load.Tasks) : 0;
+        var maxBlocks = _transactions is null ? Math.Min(_window, World.Options.Load.Tasks) : _window;
+        var expectedBlocks = hasFixedLeader ? maxBlocks : 0;
         var blocks = _pipeline is not null ? _blocksInFlight.Full : Math.Max(_blocksInFlight.Count, expectedBlocks);
 
         // On shared MEC nodes a decision also competes with those of their other chains.
@@ -297,38 +352,6 @@ internal sealed class ModelChain : Chain, ISharedChain
             FirstLeader = leader,
             Seed = World.Streams.Key("gmuc-consensus", Nodes[0], turn),
         };
-    }
-
-    /// <summary>Creates the transport, and starts the background transactions if the scenario has any.</summary>
-    private BackboneTransport CreateTransport()
-    {
-        var isNextFirst = _window > 1 && World.Options.Chain.Leader == LeaderOrder.Turns;
-        if (World.Options.Transactions.Rate == 0)
-        {
-            return new BackboneTransport(World.Backbone, _backboneNodes) { IsNextFirst = isNextFirst };
-        }
-
-        var load = new TransactionLoad(
-            World.Simulator, World.Backbone, _backboneNodes, World.Options.Transactions, () => World.IsOver)
-        {
-            IsNextFirst = isNextFirst,
-            Check = World.Checkers.AreUsed ? (member, entries) => World.Checkers.Check(Nodes[member], entries) : null,
-        };
-        load.Start();
-
-        // Declare the constant load of these transactions to the workers that check them and to the links. This sends
-        // nothing; it lets overloaded workers and links be reported before the run.
-        World.Checkers.Announce(Nodes);
-        var (interval, bits) = World.Options.Transactions.GetBatching(_backboneNodes.Length);
-        foreach (var member in _backboneNodes)
-        {
-            foreach (var other in _backboneNodes.Where(other => other != member))
-            {
-                World.Backbone.Announce(member, other, bits / interval.TotalSeconds, bits);
-            }
-        }
-
-        return load;
     }
 
     /// <summary>Returns the replica index of a turn's first leader.</summary>
@@ -350,32 +373,5 @@ internal sealed class ModelChain : Chain, ISharedChain
         return new ChainClient(
             chain.Replies > 0 ? chain.Replies : ConsensusCatalog.FindCommittee(_protocol).Faults(Nodes.Length) + 1,
             member => World.Backbone.SampleTime(_backboneNodes[member], clientNode, chain.VoteBits, delays));
-    }
-
-    /// <summary>
-    /// Creates a transport that gives each message a random delay and has no queues, which is faster to simulate. It
-    /// replaces the backbone only in a full mesh, where each pair of members has its own link and waiting is
-    /// negligible.
-    /// </summary>
-    /// <returns>Null if messages can queue noticeably at processors, ports or links.</returns>
-    private DelayTransport? CreatePlainLinks(int turn, CommitteeOptions options)
-    {
-        var backbone = World.Options.Backbone;
-        var hasQueues = options.ProcessingTime != SimDuration.Zero
-            || !World.Topology.Backbone.IsFullMesh
-            || World.Shared is not null
-            || _transport is TransactionLoad
-            || backbone.Port == PortSharing.Shared;
-        if (hasQueues)
-        {
-            return null;
-        }
-
-        var links = new DelayLawLinks(
-            backbone.Delay, World.Streams, [.. Nodes.Select(SimulatedWorld.NodeOfMec)], "backbone-round", turn)
-        {
-            RateBitsPerSecond = backbone.RateBitsPerSecond,
-        };
-        return new DelayTransport(links);
     }
 }

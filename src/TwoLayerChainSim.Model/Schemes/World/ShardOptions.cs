@@ -80,9 +80,16 @@ public sealed record ShardOptions
         Before = "1")]
     public int? Window { get; init; }
 
-    [Setting("How long a block that has room waits for more tasks", "Hyperledger Fabric, BatchTimeout", "0 s", "1 h",
-        When = "load.tasks!=0", Before = "0 s")]
+    [Setting("How long a block that has room waits for more tasks or transactions",
+        "Hyperledger Fabric, BatchTimeout", "0 s", "1 h", When = "load.tasks!=0", Before = "0 s")]
     public SimDuration BatchTime { get; init; }
+
+    [Setting("Number of tasks and single transactions at which a block is full; 0 for no limit",
+        "Hyperledger Fabric, MaxMessageCount", 0, 1_000_000, When = "load.tasks!=0", Before = "0", SinceRevision = 2)]
+    public int BatchCount { get; init; }
+
+    /// <summary>The limit that <see cref="BatchCount"/> sets; the largest integer if it sets none.</summary>
+    internal int MaxRequestsPerBlock => BatchCount == 0 ? int.MaxValue : BatchCount;
 
     // A task that spans several shards sends each shard's model to its cells in the other shards. If true, its MEC
     // nodes in the shard divide those copies among them; if false, the first one sends them all.

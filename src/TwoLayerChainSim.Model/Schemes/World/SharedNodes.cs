@@ -85,6 +85,9 @@ internal interface ISharedChain
     /// <summary>The chain's counts of blocks and waiting time so far.</summary>
     ChainUse Use { get; }
 
+    /// <summary>The outcomes so far of the background transactions that arrive singly.</summary>
+    TransactionCounts Transactions { get; }
+
     /// <summary>
     /// The chain's busy time so far: the time spent deciding and storing blocks, weighted by the number of blocks in
     /// progress as a share of those that the chain can decide concurrently.

@@ -118,6 +118,10 @@ public sealed class SimulatedWorld
     /// <summary>The processors on which MEC nodes train, validate and aggregate.</summary>
     internal MecProcessors Processors { get; }
 
+    /// <summary>True if background transactions arrive one by one and go into the blocks of shared chains.</summary>
+    internal bool HasSingleTransactions =>
+        Shared is not null && Options.Transactions is { Rate: > 0, Arrivals: not TransactionArrivals.Batches };
+
     /// <summary>The workers that check block entries at each node.</summary>
     internal EntryCheckers Checkers { get; }
 

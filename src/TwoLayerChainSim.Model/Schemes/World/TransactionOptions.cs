@@ -1,35 +1,53 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
+/// <summary>The way in which background transactions reach a chain.</summary>
+public enum TransactionArrivals
+{
+    [Choice("Members exchange them in batches, outside the blocks", "asonnino/hotstuff, benchmark")]
+    Batches,
+
+    [Choice("One by one at equal intervals; blocks contain them", "Hyperledger Fabric under a fixed-rate load")]
+    Even,
+
+    [Choice("One by one at random times; blocks contain them", "Hyperledger Fabric; [P] independent users")]
+    Poisson,
+}
+
 /// <summary>
 /// The settings for background transactions: traffic of other users that a chain of MEC nodes orders besides the blocks
 /// of the learning tasks.
 /// </summary>
 /// <remarks>
-/// Each member of a chain receives an equal share of the transactions, and sends them to all other members in batches.
-/// A member votes on a proposal only when it has every batch that the leader had.
+/// By default each member of a chain receives an equal share of the transactions, and sends them to all other members
+/// in batches. A member votes on a proposal only when it has every batch that the leader had. Alternatively the
+/// transactions arrive singly and queue for the chain's blocks together with the tasks' models.
 /// </remarks>
 public sealed record TransactionOptions
 {
     /// <summary>The source of the defaults: the benchmark in this GitHub repository.</summary>
     private const string Source = "asonnino/hotstuff, benchmark";
 
+    /// <summary>The condition under which the settings of batches have an effect.</summary>
+    private const string HasBatches = "transactions.rate!=0 and transactions.arrivals=batches";
+
     // The default rate is 0: no background transactions.
-    [Setting(
-        "Background transactions per second on each chain of MEC nodes; members spread equal shares in "
-            + "batches and vote "
-            + "once they hold all the leader's batches", "[P] none; " + Source, 0, 10_000_000)]
+    [Setting("Background transactions per second on each chain of MEC nodes", "[P] none; " + Source, 0, 10_000_000)]
     public double Rate { get; init; }
+
+    [Setting("How background transactions reach a chain; single ones have the metric transaction_latency", "[P]",
+        When = "transactions.rate!=0 and load.tasks!=0", Before = "batches", SinceRevision = 2)]
+    public TransactionArrivals Arrivals { get; init; }
 
     [Setting("Size of a background transaction", Source, "1 bit", "1 GB", Unit = "B", When = "transactions.rate!=0")]
     public long SizeBits { get; init; } = 4_096;
 
     [Setting(
         "A batch is sent as soon as it reaches this size", Source, "1 kbit", "1 GB", Unit = "kB",
-        When = "transactions.rate!=0")]
+        When = HasBatches)]
     public long BatchSizeBits { get; init; } = 4_000_000;
 
     [Setting(
-        "A batch is sent after this time however small it is", Source, "1 ms", "1 h", When = "transactions.rate!=0")]
+        "A batch is sent after this time however small it is", Source, "1 ms", "1 h", When = HasBatches)]
     public SimDuration BatchTime { get; init; } = SimDuration.FromMilliseconds(100);
 
     /// <summary>Returns the interval between one member's batches and the size of each.</summary>

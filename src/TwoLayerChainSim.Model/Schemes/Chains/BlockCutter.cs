@@ -1,0 +1,92 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>
+/// The first-in, first-out queue of a <see cref="ModelChain"/>, which it cuts into blocks as Hyperledger Fabric's
+/// orderer does. A block is due when it reaches the count limit or the size limit, or when its oldest request has
+/// waited for the batch time.
+/// </summary>
+/// <remarks>A due block stays in the queue, and may still grow, until the chain is ready to propose it.</remarks>
+internal sealed class BlockCutter(WorldOptions options)
+{
+    private readonly List<ChainRequest> _requests = [];
+
+    /// <summary>The sum of the payloads of all queued requests.</summary>
+    private long _queuedBits;
+
+    /// <summary>The number of queued requests.</summary>
+    public int Count => _requests.Count;
+
+    /// <summary>
+    /// The time for which a block that is not full waits for more requests. It is zero unless tasks share chains, which
+    /// they do if <c>load.tasks</c> is above 0.
+    /// </summary>
+    public SimDuration BatchTime => options.Load.Tasks > 0 ? options.Gmuc.BatchTime : SimDuration.Zero;
+
+    private int MaxCount => options.Gmuc.MaxRequestsPerBlock;
+
+    private long MaxPayloadBits => options.Gmuc.BlockLimitBits - options.Chain.BlockHeaderBits;
+
+    public void Add(ChainRequest request)
+    {
+        _requests.Add(request);
+        _queuedBits += request.PayloadBits;
+    }
+
+    /// <summary>
+    /// Checks whether the oldest request has waited for <see cref="BatchTime"/>, or the next block is full.
+    /// </summary>
+    public bool IsBlockDue(SimTime now)
+    {
+        if (Count == 0)
+        {
+            return false;
+        }
+
+        var hasTimedOut = _requests[0].QueuedAt + BatchTime <= now;
+
+        // A block counts as full if it has no room for one more request as large as the newest one.
+        var isFull = Count >= MaxCount || _queuedBits + _requests[^1].PayloadBits > MaxPayloadBits;
+        return hasTimedOut || isFull;
+    }
+
+    /// <summary>Removes the requests of the next block: the oldest, and the following ones while they fit.</summary>
+    public CutBlock Cut()
+    {
+        var count = 1;
+        var payloadBits = _requests[0].PayloadBits;
+        while (count < Math.Min(Count, MaxCount) && payloadBits + _requests[count].PayloadBits <= MaxPayloadBits)
+        {
+            payloadBits += _requests[count].PayloadBits;
+            count++;
+        }
+
+        var block = new CutBlock([.. _requests.Take(count)], SizeBits: options.Chain.BlockHeaderBits + payloadBits);
+        _requests.RemoveRange(0, count);
+        _queuedBits -= payloadBits;
+        return block;
+    }
+
+    /// <summary>Puts the requests of an abandoned block back into the queue, in order of their arrival.</summary>
+    public void PutBack(CutBlock block)
+    {
+        var firstLater = _requests.FindIndex(other => other.QueuedAt > block.Requests[0].QueuedAt);
+        _requests.InsertRange(firstLater < 0 ? Count : firstLater, block.Requests);
+        _queuedBits += block.Requests.Sum(request => request.PayloadBits);
+    }
+}
+
+/// <summary>A request for room in a block: a learning task's model, or one transaction of another user.</summary>
+/// <param name="PayloadBits">The size that the request adds to a block.</param>
+/// <param name="Part">The task's model with its entries; null for another user's transaction.</param>
+internal readonly record struct ChainRequest(SimTime QueuedAt, long PayloadBits, ModelPart? Part);
+
+/// <summary>The requests that go into one block, in order of their arrival.</summary>
+/// <param name="SizeBits">The size of the block, including its header.</param>
+internal sealed record CutBlock(ImmutableArray<ChainRequest> Requests, long SizeBits)
+{
+    /// <summary>The learning tasks' models in the block.</summary>
+    public ImmutableArray<ModelPart> Parts { get; } = [.. Requests.Select(request => request.Part).OfType<ModelPart>()];
+
+    /// <summary>The other users' transactions in the block.</summary>
+    public IEnumerable<ChainRequest> Transactions => Requests.Where(request => request.Part is null);
+}

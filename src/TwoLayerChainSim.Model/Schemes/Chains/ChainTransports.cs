@@ -1,0 +1,78 @@
+using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>Factories for the transports that carry the consensus messages of a chain of MEC nodes.</summary>
+internal static class ChainTransports
+{
+    /// <summary>
+    /// Creates the transport over the backbone. If the scenario has batches of background transactions, also starts
+    /// their exchange.
+    /// </summary>
+    /// <param name="mecNodes">The MEC nodes of the committee, by replica index.</param>
+    /// <param name="isNextFirst">True if a broadcast goes to the next leader first.</param>
+    public static BackboneTransport CreateBackbone(SimulatedWorld world, ImmutableArray<int> mecNodes, bool isNextFirst)
+    {
+        ImmutableArray<int> backboneNodes = [.. mecNodes.Select(world.BackboneNode)];
+        var transactions = world.Options.Transactions;
+        if (transactions.Rate == 0 || world.HasSingleTransactions)
+        {
+            return new BackboneTransport(world.Backbone, backboneNodes) { IsNextFirst = isNextFirst };
+        }
+
+        var load = new TransactionLoad(world.Simulator, world.Backbone, backboneNodes, transactions, () => world.IsOver)
+        {
+            IsNextFirst = isNextFirst,
+            Check = world.Checkers.AreUsed
+                ? (member, entries) => world.Checkers.Check(mecNodes[member], entries)
+                : null,
+        };
+        load.Start();
+
+        // Declare the constant load of these transactions to the workers that check them and to the links. This sends
+        // nothing; it lets overloaded workers and links be reported before the run.
+        world.Checkers.Announce(mecNodes);
+        var (interval, bits) = transactions.GetBatching(backboneNodes.Length);
+        var bitsPerSecond = bits / interval.TotalSeconds;
+        foreach (var member in backboneNodes)
+        {
+            foreach (var other in backboneNodes.Where(other => other != member))
+            {
+                world.Backbone.Announce(member, other, bitsPerSecond, bits);
+            }
+        }
+
+        return load;
+    }
+
+    /// <summary>
+    /// Creates a transport that gives each message a random delay and has no queues, which is faster to simulate. It
+    /// replaces the backbone only in a full mesh, where each pair of members has its own link and waiting is
+    /// negligible.
+    /// </summary>
+    /// <param name="mecNodes">The MEC nodes of the committee, by replica index.</param>
+    /// <param name="turn">The number of the proposed block, which selects the random delays.</param>
+    /// <returns>Null if messages can queue noticeably at processors, ports or links.</returns>
+    public static DelayTransport? CreateWithoutQueues(
+        SimulatedWorld world, ImmutableArray<int> mecNodes, int turn, CommitteeOptions options)
+    {
+        var backbone = world.Options.Backbone;
+        var hasQueues = options.ProcessingTime != SimDuration.Zero
+            || !world.Topology.Backbone.IsFullMesh
+            || world.Shared is not null
+            || world.Options.Transactions.Rate > 0
+            || backbone.Port == PortSharing.Shared;
+        if (hasQueues)
+        {
+            return null;
+        }
+
+        var links = new DelayLawLinks(
+            backbone.Delay, world.Streams, [.. mecNodes.Select(SimulatedWorld.NodeOfMec)], "backbone-round", turn)
+        {
+            RateBitsPerSecond = backbone.RateBitsPerSecond,
+        };
+        return new DelayTransport(links);
+    }
+}
