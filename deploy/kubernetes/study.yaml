@@ -1,6 +1,5 @@
-# A study as an indexed job: each pod does one of 20 shares, into a volume that all pods write to. When all are done, run
-#   twolayerchain collect /results/parts --output /results/all
-# where the volume is mounted. The image is made by deploy/kubernetes/Dockerfile.
+# A study as an indexed job: each pod does one of 20 shares, into a volume that all pods write to. docs/cluster.md has the
+# commands that create the image, the ConfigMap and the volume, and that collect the results.
 apiVersion: batch/v1
 kind: Job
 metadata:

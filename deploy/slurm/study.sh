@@ -11,13 +11,33 @@
 #SBATCH --signal=TERM@120
 #SBATCH --output=parts-%a.log
 
-# srun, because the warning before the time is over goes to job steps only; what is finished by then is kept for --resume. It does not
-# know how many processors the job has.
-srun --cpus-per-task="$SLURM_CPUS_PER_TASK" "${TWOLAYERCHAIN:-twolayerchain}" sweep "${STUDY:-topologies/defences.yaml}" \
-  --part auto/20 --threads "$SLURM_CPUS_PER_TASK" --output "${PARTS:-parts}" --resume --progress plain
-code=$?
+part_count=20
+parts=${PARTS:-parts}
+journal=$parts/part-$SLURM_ARRAY_TASK_ID-of-$part_count/journal.ndjson
 
-# Ended by a signal: the time is nearly over, or another job comes first. In the second case Slurm queues the job again, but only if it is
-# still there when its grace time ends.
-[ "$code" != 143 ] || sleep 3600
+# SLURM_JOB_ID would not do: for one job of an array, it is also the id of the whole array.
+job=${SLURM_ARRAY_JOB_ID}_$SLURM_ARRAY_TASK_ID
+
+# The journal has a header line, and then one line for each finished run.
+count_finished_runs() { tail -n +2 "$journal" 2>/dev/null | wc -l; }
+runs_before=$(count_finished_runs)
+
+# Slurm sends the SIGTERM of --signal to job steps only, so the simulator runs under srun, which must be told the number
+# of processors. On SIGTERM the simulator keeps its finished runs and exits with 143; --resume continues from them.
+srun --cpus-per-task="$SLURM_CPUS_PER_TASK" "${TWOLAYERCHAIN:-twolayerchain}" sweep "${STUDY:-topologies/defences.yaml}" \
+  --part "auto/$part_count" --threads "$SLURM_CPUS_PER_TASK" --output "$parts" --resume --progress plain
+code=$?
+[ "$code" = 143 ] || exit "$code"
+
+# The time is nearly over, or the job is being preempted or cancelled. A cancelled job is no longer RUNNING and must not
+# come back. Neither must a job that finished no run, because it could repeat for ever.
+if [ "$(count_finished_runs)" -le "$runs_before" ]; then
+  echo "study.sh: job $job finished no run and does not requeue itself; if it ran out of time, raise --time" >&2
+elif [ "$(squeue --noheader --jobs="$job" --format=%T)" = RUNNING ]; then
+  echo "study.sh: job $job was stopped before its last run and requeues itself" >&2
+  scontrol requeue "$job" || echo "study.sh: submit it again with sbatch --array=$SLURM_ARRAY_TASK_ID" >&2
+fi
+
+# Wait until Slurm ends the job. It requeues a preempted job only if that is still there at the end of its grace time.
+sleep 3600
 exit "$code"

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Tests study.sh on a private one-node Slurm: submits an array, kills one job, submits it again, collects the parts and
-# compares them with the same study run at once. Needs root and Debian's packages slurm-wlm, munge and iproute2.
+# Tests study.sh on a private one-node Slurm. First it submits an array, kills one job, submits it again, collects the
+# parts and compares them with the same study run at once. Then it lets a job with a slow Python model reach its time
+# limit. Needs root and Debian's packages slurm-wlm, munge, iproute2 and python3-numpy.
 #
 # An installed Slurm is not affected. The configuration, key and state are in a temporary folder, the daemons run in a
 # network namespace that has only loopback, and they are stopped by process id.
@@ -18,6 +19,7 @@ if [ "${1:-}" != --in-namespace ]; then
   for command in slurmctld slurmd munged ip unshare; do
     command -v "$command" >/dev/null || fail "$command is missing; install slurm-wlm, munge and iproute2" 2
   done
+  /usr/bin/python3 -c 'import numpy' 2>/dev/null || fail "numpy is missing; install python3-numpy" 2
   [ "$(id -u)" = 0 ] || fail "run it as root, which a network namespace and slurmd need" 2
   if [ -z "${TWOLAYERCHAIN:-}" ]; then
     dotnet build -c Release -v q --nologo src/TwoLayerChainSim.Cli # The namespace cannot reach a package source.
@@ -54,7 +56,8 @@ cat >"$SLURM_CONF" <<CONF
 ClusterName=trial
 SlurmctldHost=localhost(127.0.0.1)
 CommunicationParameters=NoCtldInAddrAny,NoInAddrAny
-AuthInfo=socket=$work/munge.socket
+# A requeued job waits until its credential has expired.
+AuthInfo=socket=$work/munge.socket,cred_expire=10
 SlurmUser=root
 ProctrackType=proctrack/linuxproc
 TaskPlugin=task/none
@@ -127,3 +130,40 @@ retry 600 queue_is_empty || fail "job 1 did not finish after it was submitted ag
 "$TWOLAYERCHAIN" sweep "$STUDY" --output "$work/whole" --progress off >/dev/null
 diff -r -x timing.json -x .lock "$work/whole" "$work/collected" || fail "the collected parts differ from the whole study"
 echo "the same bytes as one machine: $(find "$work/whole" -type f | wc -l) files"
+
+# The second study has 16 runs in each part. The model sleeps, so a run takes at least 6 s and a part at least 96 s.
+export STUDY=$work/slow.yaml PARTS=$work/slow-parts
+cat >"$STUDY" <<'YAML'
+name: slow-trial
+scheme: vanilla-plain
+episodes: 1
+network: {mec-nodes: 1, devices-per-mec: 2}
+learning: {program: [/usr/bin/python3, slow.py], data: program, samples-per-device: 10}
+replications: 320
+sweep:
+  axes: ["attacks.malicious-fraction=0"]
+YAML
+cat >"$work/slow.py" <<'PYTHON'
+import os, time
+import numpy as np
+from twolayerchain import serve
+
+def train(net, rows, labels):
+    time.sleep(float(os.environ["TRAINING_SECONDS"]))
+    net += np.random.random()
+
+rows, labels = np.zeros((400, 1)), np.arange(400) % 2
+serve(np.zeros(1), train, lambda net, rows, labels: (0.5, float(net[0])), data=(rows, labels, rows, labels))
+PYTHON
+
+# With a limit of three minutes, the warning signal comes after 30 to 60 s.
+job=$(TRAINING_SECONDS=3 submit --array=1 --time=3 --output="$work/slow.log")
+retry 300 grep -qs "requeues itself" "$work/slow.log" || fail "the job did not requeue itself"
+journal=part-1-of-20/journal.ndjson
+cp "$PARTS/$journal" "$work/journal-at-requeue"
+retry 900 queue_is_empty || fail "the requeued job did not finish"
+cmp -n "$(wc -c <"$work/journal-at-requeue")" "$work/journal-at-requeue" "$PARTS/$journal" ||
+  fail "the requeued job lost finished runs"
+TRAINING_SECONDS=0 "$TWOLAYERCHAIN" sweep "$STUDY" --part 1/20 --output "$work/at-once" --progress off >/dev/null
+diff <(sort "$work/at-once/$journal") <(sort "$PARTS/$journal") || fail "the requeued job has other runs"
+echo "the same runs as without a time limit; requeues: $(grep -c "requeues itself" "$work/slow.log")"

@@ -3,23 +3,40 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>deploy/slurm/study.sh with a stand-in for srun; try.sh beside it uses a real Slurm.</summary>
+/// <summary>deploy/slurm/study.sh with stand-ins for Slurm's commands; try.sh beside it uses a real Slurm.</summary>
 [Trait("Category", "EndToEnd")]
 public sealed class SlurmScriptTests
 {
     [Theory]
-    [InlineData(0, false)]
-    [InlineData(2, false)]
-    [InlineData(143, true)]
-    public void A_step_gets_all_processors_and_a_preempted_job_waits_to_be_requeued(int exitCode, bool waits)
+    [InlineData(0, true, "RUNNING", "")]
+    [InlineData(2, false, "RUNNING", "")]
+    [InlineData(143, true, "RUNNING", "requeue 50_7\nwaiting\n")]
+    [InlineData(143, true, "COMPLETING", "waiting\n")]
+    [InlineData(143, false, "RUNNING", "waiting\n")]
+    public void A_stopped_job_requeues_itself_if_it_finished_a_run_and_was_not_cancelled(
+        int exitCode, bool finishesRun, string jobState, string expectedActions)
     {
-        using var cli = new CliRunner { Environment = { ["SLURM_CPUS_PER_TASK"] = "6" } };
+        using var cli = new CliRunner
+        {
+            Environment =
+                { ["SLURM_CPUS_PER_TASK"] = "6", ["SLURM_ARRAY_JOB_ID"] = "50", ["SLURM_ARRAY_TASK_ID"] = "7" },
+        };
+        var journalText = finishesRun ? @"header\nrun\n" : @"header\n";
+        var script = $$"""
+            PARTS=$(mktemp -d)
+            trap 'rm -r "$PARTS"' EXIT
+            mkdir "$PARTS/part-7-of-20"
+            srun() { echo "$@"; printf '{{journalText}}' >"$PARTS/part-7-of-20/journal.ndjson"; return {{exitCode}}; }
+            squeue() { echo {{jobState}}; }
+            scontrol() { echo "$@"; }
+            sleep() { echo waiting; }
+            . "$0"
+            """;
 
-        var result = cli.Execute(
-            "bash", "-c", $$"""srun() { echo "$@"; return {{exitCode}}; }; sleep() { echo waiting; }; . "$0" """,
-            Path.Combine(SourceTree.Root, "deploy", "slurm", "study.sh"));
+        var result = cli.Execute("bash", "-c", script, Path.Combine(SourceTree.Root, "deploy", "slurm", "study.sh"));
 
-        Assert.Matches("^--cpus-per-task=6 .* --threads 6 .* --resume", result.Out);
-        Assert.Equal((exitCode, waits), (result.ExitCode, result.Out.EndsWith("waiting\n", StringComparison.Ordinal)));
+        var srunAndActions = result.Out.Split('\n', count: 2);
+        Assert.Matches("^--cpus-per-task=6 .* --threads 6 .* --resume", srunAndActions[0]);
+        Assert.Equal((exitCode, expectedActions), (result.ExitCode, srunAndActions[1]));
     }
 }
