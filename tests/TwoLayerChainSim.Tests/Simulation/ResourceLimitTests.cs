@@ -75,7 +75,9 @@ public class ResourceLimitTests
         // One cell without fading. Its uplink band also holds the D2D channels.
         const double bandHz = 1e3;
         string[] oneCell = ["network.mec-nodes=1", "radio.fading=none", "blade-fl.block-time=1 h"];
-        var up = Run(environment, scheme, [.. oneCell, "radio.uplink-bandwidth=1 kHz"]);
+
+        // With a certified uplink, two-layer uploads only one mean, so most of its load can be on D2D channels.
+        var up = Run(environment, scheme, [.. oneCell, "radio.uplink-bandwidth=1 kHz", "two-layer.uplink=certified"]);
         var down = Run(environment, scheme, [.. oneCell, "radio.downlink-bandwidth=1 kHz"]);
 
         var world = up.Run.World;
