@@ -51,7 +51,9 @@ internal static class BriefSetup
         if (runs.Any(run => CountMalicious(run) > 0))
         {
             var percentages = runs.Select(run => 100.0 * CountMalicious(run) / run.Devices);
-            yield return $"{FormatRange(percentages)} % malicious devices";
+            string[] scopes = [.. points.Select(point => point.KnownScope).OfType<string>().Distinct()];
+            var knowledge = scopes.Length > 0 ? $" that know {string.Join(" or ", scopes)}" : string.Empty;
+            yield return $"{FormatRange(percentages)} % malicious devices{knowledge}";
         }
 
         if (runs.Any(run => run.MalfunctioningNodes > 0))

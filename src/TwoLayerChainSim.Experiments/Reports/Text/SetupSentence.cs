@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -72,8 +71,7 @@ internal static class SetupSentence
     private static string DescribeUpdateAttack(ObservedPoint point)
     {
         var name = point.Attacks.UpdateAttack;
-        var scope = point.Attacks.Knowledge == AttackerScope.Cell ? "their cell" : "the whole task";
-        return MisbehaviourCatalog.FindAttack(name).InformedUpdate is null ? name : $"{name}, knowing {scope}";
+        return point.KnownScope is { } scope ? $"{name}, knowing {scope}" : name;
     }
 
     /// <summary>Returns the extent of one kind of attack by devices; null if it acted in no run.</summary>

@@ -39,8 +39,8 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
             return content;
         }
 
-        var text = "The final model gives the backdoor's label to this share of the test images with the trigger: "
-            + $"{List(finalRows, FormatPercent)}.";
+        var text = $"Backdoor success in the final model: {List(finalRows, FormatPercent)} (the share of test images "
+            + "with the trigger that get the attackers' label).";
         return content with
         {
             Findings = [.. content.Findings, new StudyFinding(FindingId, Importance.Caveat, text)],
