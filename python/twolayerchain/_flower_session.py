@@ -274,7 +274,7 @@ class Session:
         if loss is None:
             raise AppError(
                 "the scheme checks updates by their loss, but the ClientApp does not evaluate or reports no metric "
-                "named 'loss'; add one, or choose a quality check that needs no loss (measuring a backdoor needs it too)"
+                "named 'loss'; add one, or choose a quality check that needs no loss (a backdoor needs it too)"
             )
         accuracy = find_accuracy(metrics)
         return math.nan if accuracy is None else min(accuracy, 1.0), loss

@@ -39,8 +39,7 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
             return content;
         }
 
-        var text = $"Backdoor success in the final model: {List(finalRows, FormatPercent)} (the share of test images "
-            + "with the trigger that get the attackers' label).";
+        var text = $"Final backdoor success: {List(finalRows, FormatPercent)}.";
         return content with
         {
             Findings = [.. content.Findings, new StudyFinding(FindingId, Importance.Caveat, text)],
@@ -79,7 +78,7 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
 
         return rows.Length <= MaxListed
             ? string.Join(", ", rows.Select(Describe))
-            : $"between {Describe(rows[^1])} and {Describe(rows[0])}";
+            : $"{Describe(rows[0])}, down to {format(rows[^1].Estimate.Mean!.Value)} elsewhere";
     }
 
     /// <summary>Draws the success by episode, one curve per scheme, at the swept values of the worst point.</summary>

@@ -48,6 +48,18 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     public bool HasMalfunction =>
         Attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 } && IsAttack(Attacks.Malfunction);
 
+    /// <summary>The part of the network whose updates attackers know, in words; null if they use none.</summary>
+    public string? KnownScope
+    {
+        get
+        {
+            var isInformed =
+                HasUpdateAttack && MisbehaviourCatalog.FindAttack(Attacks.UpdateAttack).InformedUpdate is not null;
+            var scope = Attacks.Knowledge == AttackerScope.Cell ? "their cell" : "the whole task";
+            return isInformed ? scope : null;
+        }
+    }
+
     /// <summary>Returns the points from which the study's conclusions are drawn and that have a finished run.</summary>
     /// <remarks>
     /// These are the points that train a model, or all points if none does. Two kinds of run are left out: what-if

@@ -34,5 +34,5 @@ public sealed record LearningMaterial(
     internal BackdoorData? Backdoor { get; init; }
 
     /// <summary>The numbers of the malicious devices.</summary>
-    internal IReadOnlySet<int> MaliciousDevices { get; init; } = ImmutableHashSet<int>.Empty;
+    internal IReadOnlySet<int> MaliciousDevices { get; init; } = new HashSet<int>();
 }

@@ -34,11 +34,13 @@ public class ProgramBackdoorTests
             serve(np.zeros(1), train, score)
             """);
 
-        study.RunToAccuracy(
+        var result = study.Run(
             "learning.data=generated", "learning.train-samples=200", "learning.test-samples=20",
-            "attacks.malicious-fraction=1", "attacks.label-attack=backdoor", "attacks.backdoor-share=0.25");
+            "attacks.malicious-fraction=1", "attacks.label-attack=backdoor", "attacks.backdoor-share=0.25",
+            "attacks.update-attack=model-replacement", "attacks.knowledge=cell");
 
         Assert.Equal([0.25, 0.25], study.Values("backdoor_success"));
+        Assert.Matches(@"know(ing)?\s+their\s+cell", result.Out);
     }
 
     [PythonTheory]

@@ -106,6 +106,15 @@ public class InformedAttackTests
         Assert.Equal(0, CountRejected("within-bounds"));
     }
 
+    [Fact]
+    public void Within_bounds_without_a_label_attack_gets_a_warning()
+    {
+        var (_, diagnostics) =
+            SchemeRuns.Read([.. Attacked, "attacks.update-attack=within-bounds", "attacks.label-attack=none"]);
+
+        Assert.Contains(diagnostics, warning => warning.ToString().Contains("harmful", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData("task", 12)]
     [InlineData("cell", 4)]
