@@ -23,7 +23,7 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         CreateKeyOption("--deadline", "Time within which 95 % of episodes must finish", "time", "plan.deadline"),
         CreateKeyOption("--outages", "Sites that may be down at once", "n", "plan.outages"),
         CreateKeyOption("--model-size", "Size of the model, such as 2MB", "size", "plan.model-size"),
-        CreateKeyOption("--network", "GraphML file of the network between the sites", "file", "backbone.file"),
+        CreateKeyOption("--network", "CSV list of sites, or network in GraphML, GML or JSON", "file", "backbone.file"),
     ];
 
     private static readonly Option<string?> Time =
@@ -75,7 +75,10 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         var read = ScenarioReader.ReadText("name: plan", "plan", overrides);
         if (read.Scenario is { Settings.Plan.Vary.IsEmpty: true } scenario && !OperatorQuestion.IsAsked(scenario))
         {
-            throw new InputException($"plan needs a scenario file or a question, such as: twolayerchain {Example}");
+            throw new InputException(scenario.Settings.World.BackboneFile is null
+                ? $"plan needs a scenario file or a question, such as: twolayerchain {Example}"
+                : "plan also needs the number of devices and a deadline: add, for example, --devices 8000 "
+                    + "--deadline 10s");
         }
 
         return OperatorQuestion.Expand(read);

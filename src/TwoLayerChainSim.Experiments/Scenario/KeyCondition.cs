@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The condition under which a key has an effect, such as <c>learning.partition=dirichlet</c>.</summary>
@@ -54,7 +56,7 @@ internal sealed class KeyClause(string text)
 /// <summary>A test that a key has one of the listed values or, with <paramref name="IsNot"/>, none of them.</summary>
 /// <param name="Values">
 /// The values in the syntax of a scenario file. Both <c>0</c> and <c>none</c> match the number 0, the word
-/// <c>none</c>, an empty text and an empty list.
+/// <c>none</c>, an empty text and an empty list. The word <c>site-list</c> matches a file that is a list of sites.
 /// </param>
 internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Values)
 {
@@ -81,6 +83,11 @@ internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Va
                 ? value.Items.IsEmpty
                 : value.Text.Length == 0 || (HasNumber(key) && value.Number == 0);
             return isEmpty || value.Text == "none";
+        }
+
+        if (word == PositionFiles.SiteListWord)
+        {
+            return PositionFiles.IsSiteList(value);
         }
 
         // A boolean value is stored as the number 1 or 0.

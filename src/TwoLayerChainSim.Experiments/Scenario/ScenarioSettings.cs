@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
@@ -105,6 +106,7 @@ internal sealed record ScenarioSettings
         // Derive the values that combine several keys, such as delays that are given in time units.
         var unit = settings.TimeUnit;
         var world = settings.Delays == CountedDelays.Stated ? StatedDelays.In(settings.World) : settings.World;
+        world = PositionFiles.AddDeviceList(world, values[ScenarioKeys.IndexOf(PositionFiles.DeviceKey)].Value);
         return settings with
         {
             World = world with

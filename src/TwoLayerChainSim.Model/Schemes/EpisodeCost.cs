@@ -9,7 +9,7 @@ public sealed record EpisodePlan(
     public int Cells => World.Tasks * World.CellsPerTask;
 
     /// <summary>Number of devices, summed over all tasks.</summary>
-    public int Devices => Cells * World.DevicesPerMec;
+    public int Devices => World.DeviceCount;
 }
 
 /// <summary>

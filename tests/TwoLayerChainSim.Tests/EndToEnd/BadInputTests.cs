@@ -69,7 +69,7 @@ public class BadInputTests(TinyStudy study)
     [InlineData(
         "--set: backbone.file: found '/nowhere.graphml' (no such file)", "run", "--set",
         "backbone.file=/nowhere.graphml")]
-    [InlineData("/dev/zero:1: not XML", "run", "--set", "backbone.file=/dev/zero")]
+    [InlineData("/dev/zero:1: the file is not text", "run", "--set", "backbone.file=/dev/zero")]
     public void An_invalid_command_line_is_rejected(string named, params string[] arguments) =>
         AssertRefused(study.NewFolder(), [], [named], arguments);
 

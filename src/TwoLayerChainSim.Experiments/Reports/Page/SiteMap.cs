@@ -29,6 +29,8 @@ internal interface IReportMap
 /// </remarks>
 internal sealed class SiteMap : IReportMap
 {
+    private const int MaxShownDevices = 2000;
+
     // Sizes are in points.
     private const double Height = 320;
     private const double Margin = 14;
@@ -51,7 +53,6 @@ internal sealed class SiteMap : IReportMap
         _world = world;
         _episode = Enumerable.Range(1, episodes)
             .FirstOrDefault(episode => cells.Any(cell => IsDown(cell.Id, episode)), defaultValue: 1);
-        var tasksOfCells = FederatedTask.TasksOfCells(world.Options);
         int[][] runningCellsOfTasks =
         [
             .. FederatedTask.CellsOfTasks(world.Options)
@@ -63,19 +64,33 @@ internal sealed class SiteMap : IReportMap
         {
             var isDown = IsDown(cell.Id, _episode);
             var displacedDevices = isDown ? world.Topology.DevicesOf(cell.Id) : [];
-            var hosts = displacedDevices.Select((device, index) =>
-            {
-                // A cell lists its devices task by task. A device can only move to a cell of its own task.
-                var task = tasksOfCells[cell.Id][index / world.Options.DevicesPerMec];
-                return world.BestCellInReach(device, runningCellsOfTasks[task]);
-            });
+
+            // A device can only move to a cell of its own task.
+            var hosts = displacedDevices.Select(
+                device => world.BestCellInReach(device, runningCellsOfTasks[world.GetTask(device)]));
             return new Site(cell, FindShard(cell.Id), isDown, [.. hosts]);
         }
     }
 
     public string Description => $"Replication 0, episode {_episode}. A dot is a site, its colour the shard"
-        + (_world.Options.HasCellsAtSites ? "; grey lines are the links of the network." : ".")
+        + (ShowsLinks ? "; grey lines are the links of the network." : ".")
+        + (_world.Topology.Backbone.IsMeshOfSites ? " Every two sites are linked." : "")
+        + DescribeListedDevices()
         + DescribeOutage();
+
+    /// <summary>True if the links are drawn. Those of a full mesh would only cover the map.</summary>
+    private bool ShowsLinks => _world.Options.HasCellsAtSites && !_world.Topology.Backbone.IsMeshOfSites;
+
+    /// <summary>The drawn devices: an evenly spaced sample of the user's list, or none without a list.</summary>
+    private IEnumerable<Device> ShownDevices
+    {
+        get
+        {
+            var devices = _world.Options.DeviceList is null ? [] : _world.Topology.Devices;
+            var stride = (int)Math.Ceiling((double)devices.Length / MaxShownDevices);
+            return devices.Where(device => device.Id % stride == 0);
+        }
+    }
 
     public string ToCsv() => ResultTable.Of(
         WorldMap.Id, WorldMap.Title,
@@ -96,9 +111,12 @@ internal sealed class SiteMap : IReportMap
 
         // If the cells lie at the geographic positions of backbone nodes, project those nodes onto the plane to draw
         // their links. A node with an unknown position is null. Cells on a synthetic grid get no links.
-        var nodes = _world.Options.HasCellsAtSites ? SiteLayout.Project(graph) : [];
+        var nodes = ShowsLinks ? SiteLayout.Project(graph) : [];
         var area = Area.Around(
-            [.. _sites.Select(site => site.Cell.BaseStation), .. nodes.OfType<Position>()],
+            [
+                .. _sites.Select(site => site.Cell.BaseStation), .. nodes.OfType<Position>(),
+                .. ShownDevices.Select(device => device.Position),
+            ],
             _world.Options.Placement.CellRadiusMetres);
         var scale = Math.Min((width - (2 * Margin)) / area.WidthMetres, Height / area.HeightMetres);
         var canvas = new SvgCanvas(WorldMap.Id, WorldMap.Title, Description, Figure.TwoColumns);
@@ -121,6 +139,11 @@ internal sealed class SiteMap : IReportMap
         }
 
         // Sites that are down are drawn last, on top, with a line to each site that takes over some of their devices.
+        foreach (var device in ShownDevices)
+        {
+            Join(device.Position, _sites[device.Cell].Cell.BaseStation, SchemeStyle.Grid);
+        }
+
         canvas.BeginGroup("sites");
         foreach (var site in _sites.OrderBy(site => site.IsDown))
         {
@@ -135,6 +158,19 @@ internal sealed class SiteMap : IReportMap
         canvas.BeginGroup(string.Empty);
         DrawLegend(canvas, scale);
         return canvas.ToString();
+    }
+
+    private string DescribeListedDevices()
+    {
+        if (_world.Options.DeviceList is null)
+        {
+            return string.Empty;
+        }
+
+        int[] cellSizes = [.. _sites.Select(site => _world.Topology.DevicesOf(site.Cell.Id).Length)];
+        var sample = cellSizes.Sum() > MaxShownDevices ? $" ({ShownDevices.Count()} of them are drawn)" : "";
+        return $" Grey lines join the devices to their sites{sample}. "
+            + $"A site has {cellSizes.Min()} to {cellSizes.Max()} devices.";
     }
 
     private string DescribeOutage()
@@ -162,6 +198,7 @@ internal sealed class SiteMap : IReportMap
         }
 
         canvas.AddTooltip(at.X, at.Y, $"site {site.Cell.Id} at {node.Label ?? node.Name}, shard {site.Shard}"
+            + (_world.Options.DeviceList is null ? "" : $", devices: {_world.Topology.DevicesOf(site.Cell.Id).Length}")
             + (site.IsDown ? $"; down: {site.TakenOver} devices taken over, {site.CutOff} cut off" : ""));
     }
 

@@ -72,7 +72,7 @@ internal sealed class WorldMap : IReportMap
     public static IReportMap? Create(ResolvedScenario scenario)
     {
         var options = scenario.Settings.World;
-        var isLarge = options.Tasks * options.CellsPerTask * options.DevicesPerMec > MaxElements;
+        var isLarge = options.DeviceCount > MaxElements;
 
         // An outage is a fault of MEC nodes that lasts whole episodes.
         var hasOutages =

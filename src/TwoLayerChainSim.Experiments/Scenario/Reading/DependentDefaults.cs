@@ -58,12 +58,36 @@ internal sealed class DependentDefaults
     /// <summary>Returns the scenario with its conflicting defaults adjusted.</summary>
     public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
+        scenario = RestorePortOfEnvironment(scenario);
         var changed = new DependentDefaults(scenario)._changed;
         return changed.Count == 0 ? scenario : new ResolvedScenario([.. scenario.Values.Select(Adjust)]);
 
         ResolvedValue Adjust(ResolvedValue value) => changed.TryGetValue(value.Key.Path, out var number)
             ? value with { Value = CreateValue(value.Key, number) }
             : value;
+    }
+
+    /// <summary>
+    /// Gives a list of sites the environment's value of <c>backbone.port</c>. Any <c>backbone.file</c> switches that
+    /// value off, because a network has routers, but the sites of a list have the environment's links.
+    /// </summary>
+    private static ResolvedScenario RestorePortOfEnvironment(ResolvedScenario scenario)
+    {
+        var port = scenario["backbone.port"];
+        var environment = EnvironmentCatalog.Entries.First(entry => entry.Name == scenario.Settings.Environment);
+        if (port.Origin != ValueOrigin.Default
+            || environment.Values.FirstOrDefault(value => value.Key == port.Key.Path) is not { } preset
+            || !PositionFiles.IsSiteList(scenario["backbone.file"].Value))
+        {
+            return scenario;
+        }
+
+        var restored = port with
+        {
+            Value = new ScenarioValue(Yaml: preset.Value, Text: preset.Value, Number: 0, Items: []),
+            Environment = preset,
+        };
+        return new ResolvedScenario(scenario.Values.Replace(port, restored));
     }
 
     /// <summary>

@@ -56,7 +56,7 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
     private (int Count, string Population) CountCandidates(FaultTarget target)
     {
         var world = Settings.World;
-        var devices = world.Tasks * world.CellsPerTask * world.DevicesPerMec;
+        var devices = world.DeviceCount;
 
         // A committee consists of MEC nodes, of one cell's devices and their MEC node, or of all devices.
         var largestCommittee = Math.Max(Math.Max(world.MecNodes, world.DevicesPerMec + 1), devices);

@@ -34,6 +34,7 @@ internal static class FixedSettings
             "backbone.largest-component", "backbone.missing-position", "backbone.regions", "backbone.round-trips",
             "devices.cpu-shares", "movement.trace-file", "movement.trace-offset", "learning.data",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
+            "network.device-file",
         ]),
         ("changes the work that an episode does, so that delays would not be comparable",
         [

@@ -1,13 +1,14 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// Loads the backbone, the network between MEC nodes. A scenario describes it in one of three ways: by a GraphML file;
-/// by geographic places, such as cloud regions, with a table of round-trip times; or not at all, which gives a full
-/// mesh.
+/// Loads the backbone, the network between MEC nodes. A scenario describes it in one of four ways: by a network file,
+/// such as GraphML; by a list of sites, which are linked as a full mesh; by geographic places, such as cloud regions,
+/// with a table of round-trip times; or not at all, which gives a full mesh.
 /// </summary>
 internal static class BackboneFile
 {
@@ -16,20 +17,36 @@ internal static class BackboneFile
     public static BackboneGraph Load(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        var graph = world.Backbone.HasPlaces
-            ? LoadLatencyTable(scenario)
-            : Import(scenario)?.Graph ?? BackboneGraph.FullMesh(world.MecNodes, world.Backbone);
-        ValidateConsensusNodes(scenario, graph);
-        if (!graph.IsFullMesh)
+        BackboneGraph graph;
+        if (FindSiteList(scenario) is { } list)
         {
+            graph = LinkSites(scenario, list);
+        }
+        else if (world.HasNetwork)
+        {
+            graph = world.Backbone.HasPlaces ? LoadLatencyTable(scenario) : Import(scenario)!.Graph;
             ValidateSites(scenario, graph);
         }
+        else
+        {
+            graph = BackboneGraph.FullMesh(world.MecNodes, world.Backbone);
+        }
 
+        ValidateConsensusNodes(scenario, graph);
         return graph;
     }
 
+    /// <summary>Returns the list of sites in <c>backbone.file</c>; null if that is a network or is not set.</summary>
+    /// <exception cref="InputException">The file is invalid.</exception>
+    public static SiteList? FindSiteList(ResolvedScenario scenario) => Read(scenario)?.Sites;
+
+    /// <summary>Counts the nodes of <c>backbone.file</c> that can host a MEC node.</summary>
+    /// <exception cref="InputException">The file is invalid.</exception>
+    public static int CountSites(ResolvedScenario scenario) =>
+        (FindSiteList(scenario)?.Unlinked ?? Load(scenario)).Places.Count();
+
     /// <summary>
-    /// Returns, for each scenario key whose value the GraphML file or the round-trip table replaces, a remark that says
+    /// Returns, for each scenario key whose value the network file or the round-trip table replaces, a remark that says
     /// whether the key is still used. The result is empty for a full mesh.
     /// </summary>
     /// <exception cref="InputException">The file is invalid.</exception>
@@ -68,6 +85,12 @@ internal static class BackboneFile
             : $"used for the {withoutRate} of {links} links without a speed in backbone.file";
         return remarks;
     }
+
+    /// <summary>Returns a warning if rows of a list of sites were skipped.</summary>
+    public static IEnumerable<ScenarioDiagnostic> Warnings(ResolvedScenario scenario) =>
+        FindSiteList(scenario)?.Warning is { } warning
+            ? [new ScenarioDiagnostic(Severity.Warning, scenario["backbone.file"].Origin, "backbone.file", warning)]
+            : [];
 
     /// <summary>
     /// Checks that the backbone has the nodes that the scenario names as consensus client and leader.
@@ -159,8 +182,47 @@ internal static class BackboneFile
     private static InputException CreateError(ResolvedScenario scenario, string key, string problem) =>
         new([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem)]);
 
-    /// <summary>Reads the scenario's GraphML file; returns null if it names none.</summary>
+    private static BackboneGraph LinkSites(ResolvedScenario scenario, SiteList list)
+    {
+        var world = scenario.Settings.World;
+        var sites = list.Unlinked.Nodes.Length;
+        ValidateSites(scenario, list.Unlinked);
+        if (world.Sites.Rule == SiteRule.Random && sites > SiteList.MaximumLinkedSites)
+        {
+            throw CreateError(
+                scenario,
+                "backbone.sites",
+                $"random draws from at most {SiteList.MaximumLinkedSites} sites, and {world.BackboneFile} has {sites}; "
+                + "use spread, or shorten the list");
+        }
+
+        return list.Link(world.Sites, world.MecNodes, world.Backbone);
+    }
+
+    /// <summary>Builds the network in <c>backbone.file</c>; null if that is a list of sites or is not set.</summary>
     private static BackboneImport? Import(ResolvedScenario scenario)
+    {
+        if (Read(scenario)?.Graph is not { } document)
+        {
+            return null;
+        }
+
+        try
+        {
+            return BackboneImport.From(document, scenario.Settings.World.Import with
+            {
+                DefaultRateBitsPerSecond = scenario.Settings.World.Backbone.RateBitsPerSecond,
+                DefaultDelay = scenario.Settings.World.Backbone.Delay,
+            });
+        }
+        catch (GraphMlException exception)
+        {
+            throw new InputException(exception.Message, exception);
+        }
+    }
+
+    /// <summary>Returns the content of <c>backbone.file</c>; null if the key is not set.</summary>
+    private static NetworkFile? Read(ResolvedScenario scenario)
     {
         if (scenario.Settings.World.BackboneFile is not { } path)
         {
@@ -169,13 +231,9 @@ internal static class BackboneFile
 
         try
         {
-            return BackboneImport.From(GraphMlReader.ReadFile(path), scenario.Settings.World.Import with
-            {
-                DefaultRateBitsPerSecond = scenario.Settings.World.Backbone.RateBitsPerSecond,
-                DefaultDelay = scenario.Settings.World.Backbone.Delay,
-            });
+            return PositionFiles.ReadNetwork(scenario["backbone.file"].Value);
         }
-        catch (GraphMlException exception)
+        catch (Exception exception) when (exception is GraphMlException or FormatException)
         {
             throw new InputException(exception.Message, exception);
         }

@@ -24,6 +24,9 @@ internal static class OperatorQuestion
     /// <summary>The size of the smallest chain that tolerates one Byzantine member.</summary>
     private const int MinSites = 4;
 
+    /// <summary>The maximum of <c>network.mec-nodes</c>.</summary>
+    private const int MaxSites = 1000;
+
     /// <summary>The numbers of shards that the plan compares, as far as the sites suffice.</summary>
     private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
     private static readonly string[] ModelKeys = ["learning.model", "learning.hidden-units", "learning.program"];
@@ -40,11 +43,10 @@ internal static class OperatorQuestion
         ("consensus.patience", "0"), // A committee that gave up would end its episode early, without a model.
     ];
 
-    /// <summary>The values assumed in addition when the user gives a backbone file.</summary>
+    /// <summary>The values assumed in addition when the user gives a network with links.</summary>
     private static readonly (string Key, string Value)[] NetworkAssumptions =
         [
-            ("backbone.sites", "spread"), ("backbone.largest-component", "true"),
-            ("backbone.missing-position", "median-of-neighbours"),
+            ("backbone.largest-component", "true"), ("backbone.missing-position", "median-of-neighbours"),
         ];
 
     /// <summary>Returns whether the scenario sets any part of an operator's question.</summary>
@@ -66,9 +68,11 @@ internal static class OperatorQuestion
             return read;
         }
 
+        scenario = WithListedDevices(scenario);
         var plan = scenario.Settings.Plan;
         var world = scenario.Settings.World;
-        scenario = world.BackboneFile is null ? scenario : WithReadableNetwork(scenario);
+        var hasRouters = world.BackboneFile is not null && BackboneFile.FindSiteList(scenario) is null;
+        scenario = hasRouters ? WithReadableNetwork(scenario) : scenario;
         var sites = CountSites(scenario);
         Validate(scenario, sites);
 
@@ -89,17 +93,26 @@ internal static class OperatorQuestion
         [
             Derive(source: "plan.sites", NodesKey, $"{sites}"),
             Derive(source: "plan.sites", "load.task-cells", $"{cellsPerTask}"),
-            Derive(source: "plan.devices", DevicesPerSiteKey, $"{devicesPerCell}"),
             Derive(source: "plan.deadline", "plan.targets", $"[{string.Join(", ", targets)}]"),
             .. Assume(scenario, CommonAssumptions),
 
-            // In a backbone file, a router sends on all its links at once: it has a port for each pair of nodes. In a
+            // In a network file, a router sends on all its links at once: it has a port for each pair of nodes. In a
             // full mesh, a server's links share its one network card.
             .. Assume(
-                scenario, ("backbone.port", world.BackboneFile is null ? "shared" : "pair"),
+                scenario, ("backbone.port", hasRouters ? "pair" : "shared"),
                 ("episodes", tasks > 1 ? "5" : "1"),
                 ("plan.vary", $"['gmuc.shards={string.Join(',', shards)}']")),
         ];
+        if (world.BackboneFile is not null)
+        {
+            values.AddRange(Assume(scenario, ("backbone.sites", "spread")));
+        }
+
+        if (world.DeviceFile is null)
+        {
+            values.Add(Derive(source: "plan.devices", DevicesPerSiteKey, $"{devicesPerCell}"));
+        }
+
         if (plan.ModelSizeBits > 0)
         {
             var bitsPerParameter = ChainOptions.ModelBits(1);
@@ -127,19 +140,21 @@ internal static class OperatorQuestion
     public static string DescribeSetup(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        var devices = world.Tasks * world.CellsPerTask * world.DevicesPerMec;
         string Text(string key) => scenario[key].Value.Yaml;
         var tasks = world.Tasks == 1 ? "one task" : $"{world.Tasks} tasks";
+        var uniformLinks = $"links of {Text("backbone.delay-mean")} and {Text("backbone.rate")}";
         var links = world switch
         {
+            { BackboneFile: { } file } when BackboneFile.FindSiteList(scenario) is not null =>
+                $"{uniformLinks} between the sites of {Path.GetFileName(file)}",
             { BackboneFile: { } file } => DescribeNetwork(scenario, Path.GetFileName(file)),
             { HasNetwork: true } => $"links between regions at {Text("backbone.rate")}",
-            _ => $"links of {Text("backbone.delay-mean")} and {Text("backbone.rate")}",
+            _ => uniformLinks,
         };
         string[] parts =
         [
             Invariant(
-                $"{devices:N0} devices on {world.MecNodes} sites in {tasks}"),
+                $"{world.DeviceCount:N0} devices on {world.MecNodes} sites in {tasks}"),
             $"a model of {FormatModelSize(ScenarioWork.Parameters(world.Learning))}",
             $"radio and phones of {Text("environment")}",
             links,
@@ -166,8 +181,14 @@ internal static class OperatorQuestion
         { Plan.Sites: > 0 and var sites } => sites,
         { World: var world } when IsWritten(scenario, NodesKey) => world.MecNodes,
         { World.BackboneFile: null } => 0,
-        _ => BackboneFile.Load(scenario).Places.Count(), // All backbone nodes that can host a MEC node.
+        _ => BackboneFile.CountSites(scenario),
     };
+
+    /// <summary>Takes the number of devices from <c>network.device-file</c>, unless the question gives it.</summary>
+    private static ResolvedScenario WithListedDevices(ResolvedScenario scenario) =>
+        DeviceFile.Load(scenario) is { } list
+            ? RequireValid(scenario.With(Assume(scenario, ("plan.devices", $"{list.Devices.Length}")))).Scenario!
+            : scenario;
 
     /// <summary>Describes the backbone file, and whether the cells lie at the positions of its nodes.</summary>
     private static string DescribeNetwork(ResolvedScenario scenario, string name)
@@ -207,6 +228,7 @@ internal static class OperatorQuestion
         var plan = scenario.Settings.Plan;
         var variesSitesOrDevices = plan.Vary.Any(axis => axis.Contains(NodesKey, StringComparison.Ordinal)
             || axis.Contains(DevicesPerSiteKey, StringComparison.Ordinal));
+        var listedDevices = scenario.Settings.World.DeviceList?.Devices.Length;
         (bool IsWrong, string Key, string Problem)[] rules =
         [
             (plan.Devices == 0, "plan.devices", "is missing; give the number of devices, such as --devices 8000"),
@@ -215,7 +237,12 @@ internal static class OperatorQuestion
                 "is missing; say how long an episode may take, such as --deadline 10s"),
             (sites is > 0 and < MinSites, "plan.sites",
                 $"found {sites}; a chain needs {MinSites} sites to tolerate a faulty one"),
-            (plan.Devices > 0 && plan.Devices < sites, "plan.devices",
+            (sites > MaxSites, "plan.sites",
+                $"the file has {sites} sites, and at most {MaxSites} are allowed; choose a number, such as "
+                    + $"--sites 120"),
+            (listedDevices is not null && listedDevices != plan.Devices, "plan.devices",
+                $"found {plan.Devices}, but network.device-file lists {listedDevices}; leave --devices out"),
+            (listedDevices is null && plan.Devices > 0 && plan.Devices < sites, "plan.devices",
                 $"found {plan.Devices}; each of the {sites} sites needs a device"),
             (sites >= MinSites && 3 * plan.Outages >= sites, "plan.outages",
                 $"found {plan.Outages}; a chain of {sites} sites survives at most {(sites - 1) / 3} outages"),

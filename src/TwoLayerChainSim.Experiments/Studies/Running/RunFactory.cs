@@ -29,19 +29,21 @@ internal sealed class RunFactory(
     ResolvedScenario scenario, DigitData? data, Func<IEventCalendar>? calendar = null, CommonTraining? common = null,
     LearningPrograms? programs = null)
 {
-    private readonly WorldOptions _world = scenario.Settings.World with
+    private readonly WorldOptions _world = DeviceFile.Validate(scenario, scenario.Settings.World with
     {
         BackboneGraph = BackboneFile.Load(scenario),
         Trace = TraceFile.Load(scenario),
-    };
+    });
 
-    /// <summary>The warnings about the mobility trace and about heavily loaded links.</summary>
+    /// <summary>The warnings about the input files and about heavily loaded links.</summary>
     internal IEnumerable<ScenarioDiagnostic> Warnings
     {
         get
         {
             const string Key = Studies.Overload.Key;
-            var warnings = TraceFile.Warnings(scenario, _world.Trace);
+            var warnings = TraceFile.Warnings(scenario, _world.Trace)
+                .Concat(BackboneFile.Warnings(scenario))
+                .Concat(DeviceFile.Warnings(scenario, _world));
             return HeavyLoadWarning is null
                 ? warnings
                 : warnings.Append(
@@ -74,7 +76,7 @@ internal sealed class RunFactory(
             var devices = tasks.Length * _world.DevicesPerMec;
 
             // Where a fit is not guaranteed, draw the actual positions; drawing throws if it fails.
-            if (!Placement.HasRoom(_world.Placement, devices))
+            if (_world.DeviceList is null && !Placement.HasRoom(_world.Placement, devices))
             {
                 Placement.Draw(
                     _world.Placement, cell, HexagonalGrid.Centre(cell, _world.Placement.CellRadiusMetres), devices,
@@ -217,9 +219,9 @@ internal sealed class RunFactory(
         var runData = backdoor?.Data ?? data;
         var topology = world.Topology;
 
-        // Each cell with devices gets a validation set.
+        // Each cell of a task gets a validation set, even if no listed device is nearest to it.
         int[] occupiedCells =
-            [.. topology.Cells.Select(cell => cell.Id).Where(cell => topology.DevicesOf(cell).Length > 0)];
+            [.. FederatedTask.CellsOfTasks(world.Options).SelectMany(cells => cells).Distinct().Order()];
         var partition = DataPartition.Create(
             data.Train,
             new()

@@ -18,6 +18,7 @@ public sealed class SimulatedWorld
     private readonly LinkBudget _linkBudget;
     private readonly double _reachMetres;
     private readonly double[] _frequencyHz;
+    private readonly ImmutableArray<ImmutableArray<int>> _tasksByCell;
     private readonly ImmutableArray<int> _taskByDevice;
     private readonly Dictionary<(int Task, ImmutableArray<int> Cells), ImmutableArray<int>> _devicesByTask = [];
 
@@ -32,17 +33,13 @@ public sealed class SimulatedWorld
         Streams = streams;
         Threads = threads;
 
-        // Layout. Each task in a cell has its own devices there.
-        var tasksByCell = FederatedTask.TasksOfCells(options);
-        int[] devicesPerCell = [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
-        Topology = topology ?? CreateTopology(options, devicesPerCell, streams);
+        // Layout.
+        _tasksByCell = FederatedTask.TasksOfCells(options);
+        Topology = topology ?? WorldLayout.CreateTopology(options, streams);
         _reachMetres = options.HasCellsAtSites
             ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres
             : double.PositiveInfinity;
-        _taskByDevice =
-        [
-            .. Topology.Devices.Select(device => tasksByCell[device.Cell][device.IndexInCell / options.DevicesPerMec]),
-        ];
+        _taskByDevice = WorldLayout.AssignTasks(Topology, _tasksByCell);
         DevicePositions = new DevicePositions(
             simulator, Topology, options.Placement, options.Movement, CreateMovementAreas(options), options.Trace,
             streams);
@@ -69,7 +66,7 @@ public sealed class SimulatedWorld
             new FaultSchedule(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams);
         _frequencyHz = ParallelLoop.Array(
             Topology.Devices.Length,
-            device => DrawFrequency(options.Devices, Topology.Devices[device].StableId, streams));
+            device => DrawFrequency(options.Devices, Topology.Devices[device], streams));
     }
 
     /// <summary>The settings from which the world was drawn.</summary>
@@ -160,6 +157,9 @@ public sealed class SimulatedWorld
     /// </summary>
     public int CellOf(int device) => Cellular.CellOf(device);
 
+    /// <summary>Returns the number of the task to which a device belongs.</summary>
+    internal int GetTask(int device) => _taskByDevice[device];
+
     /// <summary>Returns the cell of an update's device or, for a cell's mean update, that cell.</summary>
     internal int CellOf(LocalUpdate update) =>
         update.MeanOf.IsDefault ? CellOf(update.Device) : LocalUpdate.GetCellMeanId(update.Device);
@@ -246,8 +246,7 @@ public sealed class SimulatedWorld
         var lendableHz = Options.IsMeasured ? uplinkHz * (1 - RadioChannel.MinimumAvailableFraction) : uplinkHz;
         var bandHz = d2d.Spectrum == D2dSpectrumUse.Uplink ? lendableHz : d2d.Channels * d2d.ChannelBandwidthHz;
 
-        // Each task has its own DevicesPerMec devices in the cell, so their number gives the number of tasks.
-        var tasks = Options.IsMeasured ? Math.Max(1, Topology.DevicesOf(cell).Length / Options.DevicesPerMec) : 1;
+        var tasks = Options.IsMeasured ? Math.Max(1, _tasksByCell[cell].Length) : 1;
         return d2d.FitInto(bandHz / tasks);
     }
 
@@ -323,19 +322,6 @@ public sealed class SimulatedWorld
     private bool AreInReach(int cell, int other) =>
         Topology.Cells[cell].BaseStation.DistanceMetres(Topology.Cells[other].BaseStation) <= _reachMetres;
 
-    private static Topology CreateTopology(WorldOptions options, int[] devicesPerCell, RandomStreams streams)
-    {
-        var graph = options.BackboneGraph ?? BackboneGraph.FullMesh(options.MecNodes, options.Backbone);
-        if (!options.HasCellsAtSites)
-        {
-            return Topology.OnHexagonalGrid(options.Placement, devicesPerCell, graph, streams, options.Sites);
-        }
-
-        var sites = options.Sites.In(graph, options.MecNodes, streams);
-        var cells = SiteLayout.CreateCells(graph, sites, options.Placement.CellRadiusMetres);
-        return Topology.Create(options.Placement, cells, devicesPerCell, graph, streams);
-    }
-
     private bool BelongsTo(int device, FederatedTask task) => Shared is null || _taskByDevice[device] == task.Index;
 
     /// <summary>Draws whether a device is offline for an episode (churn).</summary>
@@ -365,6 +351,7 @@ public sealed class SimulatedWorld
         return [.. Topology.Devices.Select(device => areasByTaskAndHome[_taskByDevice[device.Id]][device.Cell])];
     }
 
-    private static double DrawFrequency(DeviceOptions options, long stableId, RandomStreams streams) =>
-        options.FrequencyHz(streams.Stream("cpu-frequency", stableId).NextDouble());
+    /// <summary>Draws the processor frequency of a device, unless the user's list of devices gives it.</summary>
+    private static double DrawFrequency(DeviceOptions options, Device device, RandomStreams streams) =>
+        device.Listed?.CpuHz ?? options.FrequencyHz(streams.Stream("cpu-frequency", device.StableId).NextDouble());
 }

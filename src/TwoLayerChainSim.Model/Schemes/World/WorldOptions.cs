@@ -24,8 +24,25 @@ public sealed record WorldOptions
     public int MecNodes { get; init; } = 3;
 
     [Section("network")]
-    [Setting("Devices per MEC node", "Feng 2022, Simulation results (Fig. 5a)", 1, 10_000)]
+    [Setting("Devices per MEC node", "Feng 2022, Simulation results (Fig. 5a)", 1, 10_000,
+        When = "network.device-file=none")]
     public int DevicesPerMec { get; init; } = 10;
+
+    [Section("network")]
+    [Setting(
+        "CSV list of devices with latitude, longitude and optional speeds; each joins its nearest site of "
+            + "backbone.file",
+        "[P]", Form = TextForm.File, Before = "none", SinceRevision = 2)]
+    public string? DeviceFile { get; init; }
+
+    /// <summary>
+    /// The content of <see cref="DeviceFile"/>; null without one. With a list, cells differ in size, and
+    /// <see cref="DevicesPerMec"/> is only their mean size, rounded up.
+    /// </summary>
+    internal DeviceList? DeviceList { get; init; }
+
+    /// <summary>Number of devices of all tasks together.</summary>
+    internal int DeviceCount => DeviceList?.Devices.Length ?? (Tasks * CellsPerTask * DevicesPerMec);
 
     /// <summary>The placement of cells and devices.</summary>
     [Section("network")]
@@ -67,8 +84,9 @@ public sealed record WorldOptions
     }
 
     [Section("backbone")]
-    [Setting("GraphML network between the MEC nodes; its distances and link speeds override backbone.delay-mean, "
-        + "backbone.delay-deviation and backbone.rate; none is a full mesh",
+    [Setting("Network between the MEC nodes (GraphML, GML, node-link JSON), whose distances and link speeds override "
+        + "backbone.delay-mean, backbone.delay-deviation and backbone.rate; a CSV list of sites, or none, is a full "
+        + "mesh",
         "Internet Topology Zoo dialect of GraphML", Form = TextForm.File, Name = "file")]
     public string? BackboneFile { get; init; }
 

@@ -102,6 +102,9 @@ public sealed class BackboneGraph
     /// <summary>True if the graph was created by <see cref="FullMesh"/>.</summary>
     public bool IsFullMesh { get; private init; }
 
+    /// <summary>True if the graph was created by <see cref="LinkSites"/>.</summary>
+    internal bool IsMeshOfSites { get; private init; }
+
     /// <summary>The cost that message routes minimise. Default: delay.</summary>
     public RouteMetric Routing { get; init; }
 
@@ -112,12 +115,14 @@ public sealed class BackboneGraph
     /// <param name="nodes">Number of nodes, at least 1.</param>
     public static BackboneGraph FullMesh(int nodes, BackboneOptions options) => new(
         [.. Enumerable.Range(0, nodes).Select(i => new BackboneNode("mec" + i.ToString(CultureInfo.InvariantCulture)))],
-        [.. from a in Enumerable.Range(0, nodes)
-            from b in Enumerable.Range(a + 1, nodes - a - 1)
-            select new BackboneLink(a, b, options.RateBitsPerSecond, options.Delay)])
+        LinkAllPairs(nodes, options))
     {
         IsFullMesh = true,
     };
+
+    /// <summary>Creates a graph with a link between every two of the given sites.</summary>
+    internal static BackboneGraph LinkSites(ImmutableArray<BackboneNode> sites, BackboneOptions options) =>
+        new(sites, LinkAllPairs(sites.Length, options)) { IsMeshOfSites = true };
 
     /// <summary>
     /// Returns the node with this name, or else the only node with this label; null if there is none.
@@ -157,4 +162,11 @@ public sealed class BackboneGraph
                 .ThenBy(members => members[0]),
         ];
     }
+
+    private static ImmutableArray<BackboneLink> LinkAllPairs(int nodes, BackboneOptions options) =>
+    [
+        .. from a in Enumerable.Range(0, nodes)
+           from b in Enumerable.Range(a + 1, nodes - a - 1)
+           select new BackboneLink(a, b, options.RateBitsPerSecond, options.Delay),
+    ];
 }

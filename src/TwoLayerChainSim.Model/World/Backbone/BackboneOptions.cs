@@ -24,15 +24,15 @@ public sealed record BackboneOptions
     /// <summary>The source of the default delay, a normal distribution with mean 2t and deviation 1.1t.</summary>
     private const string Feng = "Feng 2022, Simulation setting: N(2t, 1.1t)";
 
-    // In When, "or" binds more tightly than "and". The delay applies to the full mesh, and to links of backbone.file
-    // with an end of unknown position; it never applies with measured round trips.
+    // In When, "or" binds more tightly than "and". The delay applies to the full mesh, also between listed sites, and
+    // to links of backbone.file with an end of unknown position; it never applies with measured round trips.
     [Setting("Mean propagation delay between MEC nodes (before truncation at 0)", Feng, "0 t", "10000 t",
-        When = "backbone.file=none or backbone.missing-position=delay-mean and backbone.regions=none and "
+        When = "backbone.file=none|site-list or backbone.missing-position=delay-mean and backbone.regions=none and "
             + "backbone.round-trips=none")]
     public double DelayMeanUnits { get; init; } = 2;
 
     [Setting("Standard deviation of that delay (before truncation at 0)", Feng, "0 t", "10000 t",
-        When = "backbone.file=none or backbone.missing-position=delay-mean and backbone.regions=none and "
+        When = "backbone.file=none|site-list or backbone.missing-position=delay-mean and backbone.regions=none and "
             + "backbone.round-trips=none")]
     public double DelayDeviationUnits { get; init; } = 1.1;
 

@@ -8,6 +8,9 @@ public readonly record struct GeoLocation(double LatitudeDegrees, double Longitu
     /// <summary>Mean radius of the Earth (IUGG) in metres.</summary>
     public const double EarthRadiusMetres = 6_371_008.8;
 
+    /// <summary>True if both coordinates are within their ranges.</summary>
+    internal bool IsValid => Math.Abs(LatitudeDegrees) <= 90 && Math.Abs(LongitudeDegrees) <= 180;
+
     /// <summary>Returns the great-circle distance in metres (haversine formula, stable for short distances).</summary>
     public double DistanceMetres(GeoLocation other)
     {

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>A rule that selects the backbone nodes that host MEC nodes.</summary>
 public enum SiteRule
 {
-    [Choice("The first nodes by id", "[P]")]
+    [Choice("The first nodes by id, or the first rows of a list of sites", "[P]")]
     First,
 
     // Every backbone node hosts a MEC node, so network.mec-nodes must be at least the number of backbone nodes.

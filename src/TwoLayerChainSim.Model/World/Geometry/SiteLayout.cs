@@ -17,6 +17,13 @@ public static class SiteLayout
     /// <param name="graph">A graph for which <see cref="HasPositions"/> is true.</param>
     public static ImmutableArray<Position?> Project(BackboneGraph graph)
     {
+        var project = CreateProjection(graph);
+        return [.. graph.Nodes.Select(node => node.Location is { } at ? project(at) : (Position?)null)];
+    }
+
+    /// <summary>Returns the function that places any location on the map of <see cref="Project"/>.</summary>
+    internal static Func<GeoLocation, Position> CreateProjection(BackboneGraph graph)
+    {
         GeoLocation[] known = [.. graph.Nodes.Select(node => node.Location).OfType<GeoLocation>()];
 
         // The centre is the medoid of an evenly spaced sample of at most 100 nodes: the one with the smallest sum of
@@ -24,7 +31,7 @@ public static class SiteLayout
         var stride = 1 + (known.Length / 100);
         GeoLocation[] sample = [.. known.Where((_, i) => i % stride == 0)];
         var centre = sample.MinBy(candidate => sample.Sum(other => candidate.DistanceMetres(other)));
-        return [.. graph.Nodes.Select(node => node.Location is { } at ? ProjectLocation(centre, at) : (Position?)null)];
+        return location => ProjectLocation(centre, location);
     }
 
     /// <summary>

@@ -16,6 +16,9 @@ public sealed record Device(int Id, int Cell, int IndexInCell, Position Position
     /// </summary>
     public long StableId => StableIdOf(Cell, IndexInCell);
 
+    /// <summary>The device's entry in the user's list of devices; null if the device was placed at random.</summary>
+    internal ListedDevice? Listed { get; init; }
+
     /// <summary>Returns the <see cref="StableId"/> of a device.</summary>
     public static long StableIdOf(int cell, int indexInCell) => ((long)cell << 32) | (uint)indexInCell;
 }

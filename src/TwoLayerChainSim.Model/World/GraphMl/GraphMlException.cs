@@ -36,4 +36,11 @@ internal sealed class GraphMlErrors(string fileName)
     }
 
     public GraphMlException ToException() => new([.. _errors]);
+
+    /// <summary>Records an error after which reading cannot go on, and returns the exception to throw.</summary>
+    public GraphMlException ToException(int line, FormattableString message)
+    {
+        Add(line, message);
+        return ToException();
+    }
 }

@@ -21,6 +21,13 @@ public readonly record struct Area(Position Corner, double WidthMetres, double H
             stations.Max(station => station.YMetres) - south + cellRadiusMetres);
     }
 
+    /// <summary>Returns the smallest rectangle that contains this one and a position.</summary>
+    internal Area ExtendTo(Position position)
+    {
+        var oppositeCorner = new Position(Corner.XMetres + WidthMetres, Corner.YMetres + HeightMetres);
+        return Around([Corner, oppositeCorner, position], cellRadiusMetres: 0);
+    }
+
     /// <summary>Draws a point uniformly from the rectangle.</summary>
     public Position Draw(RandomStream stream) => new(
         Corner.XMetres + (WidthMetres * stream.NextDouble()), Corner.YMetres + (HeightMetres * stream.NextDouble()));

@@ -29,7 +29,7 @@ internal static class BonnMotion
 
         RejectLog(lines);
         var numbersPerWaypoint = hasHeights ? 4 : 3;
-        return [.. lines.Select(line => ParseNode(line.FileAndLine, line.Numbers, numbersPerWaypoint).Waypoints)];
+        return [.. lines.Select(line => ParseNode(line.FileAndLine, line.Numbers, numbersPerWaypoint).GetWaypoints())];
     }
 
     private static TraceNode ParseNode(string fileAndLine, string[] numbers, int numbersPerWaypoint)

@@ -10,6 +10,9 @@ public class DevicePositions
     private readonly PlacementOptions _placement;
     private readonly Simulator? _simulator;
 
+    /// <summary>True if the positions come from the user's list, which need not keep the minimum distances.</summary>
+    private readonly bool _areListed;
+
     /// <summary>The path of each device; empty if devices do not move.</summary>
     private readonly ImmutableArray<Track> _tracks;
 
@@ -41,15 +44,11 @@ public class DevicePositions
         _topology = topology;
         _placement = placement;
         _tracks = options.Moves ? [.. topology.Devices.Select(device => new Track(Walk(device)))] : [];
+        _areListed = topology.Devices is [{ Listed: not null }, ..];
 
-        // A device's StableId, unlike its Id, does not change when devices are added to other cells.
-        IEnumerable<Waypoint> Walk(Device device) => options.Model switch
-        {
-            MovementModel.Trace => trace!.Walk(device.Id, areas[device.Id], options.TraceOffset.TotalSeconds),
-            MovementModel.GaussMarkov =>
-                GaussMarkov.Walk(areas[device.Id], options, streams.Stream("movement", device.StableId)),
-            _ => RandomWaypoint.Walk(areas[device.Id], options, streams.Stream("movement", device.StableId)),
-        };
+        IEnumerable<Waypoint> Walk(Device device) => options.Model == MovementModel.Trace
+            ? trace!.Walk(device.Id, areas[device.Id], options.TraceOffset.TotalSeconds)
+            : WalkRandomly(device, areas[device.Id], options, streams);
     }
 
     /// <summary>Shares the paths of another instance, for the subclass that keeps this type's former name.</summary>
@@ -59,6 +58,7 @@ public class DevicePositions
         _topology = original._topology;
         _placement = original._placement;
         _tracks = original._tracks;
+        _areListed = original._areListed;
     }
 
     /// <summary>True when no device ever moves.</summary>
@@ -70,21 +70,50 @@ public class DevicePositions
 
     /// <summary>Returns the current distance in metres from a device to a base station.</summary>
     /// <remarks>
-    /// For moving devices it is clamped to the minimum placement distance, below which path-loss models are invalid.
+    /// For moving and listed devices it is clamped to the minimum placement distance, below which path-loss models are
+    /// invalid.
     /// </remarks>
     public double ToStation(int device, int cell) =>
         ClampDistance(
             _placement.MinDistanceMetres, GetCurrentPosition(device).DistanceMetres(_topology.Cells[cell].BaseStation));
 
     /// <summary>
-    /// Returns the current distance in metres between two devices; for moving devices at least the minimum spacing.
+    /// Returns the current distance in metres between two devices; for moving and listed devices at least the minimum
+    /// spacing.
     /// </summary>
     public double Between(int device, int other) =>
         ClampDistance(
             _placement.DeviceSpacingMetres, GetCurrentPosition(device).DistanceMetres(GetCurrentPosition(other)));
 
+    /// <summary>
+    /// Generates a device's path in one of the random movement models. A listed device starts at its position, and has
+    /// its own speed if the list gives one.
+    /// </summary>
+    private static IEnumerable<Waypoint> WalkRandomly(
+        Device device, Area area, MovementOptions options, RandomStreams streams)
+    {
+        Position? origin = null;
+        if (device.Listed is { } listed)
+        {
+            origin = device.Position;
+            area = area.ExtendTo(device.Position);
+            options = options with { SpeedMetresPerSecond = listed.MetresPerSecond ?? options.SpeedMetresPerSecond };
+        }
+
+        if (options.SpeedMetresPerSecond == 0)
+        {
+            return [new Waypoint(Seconds: 0, device.Position)];
+        }
+
+        // A device's StableId, unlike its Id, does not change when devices are added to other cells.
+        var stream = streams.Stream("movement", device.StableId);
+        return options.Model == MovementModel.GaussMarkov
+            ? GaussMarkov.Walk(area, options, stream, origin)
+            : RandomWaypoint.Walk(area, options, stream, origin);
+    }
+
     private Position GetCurrentPosition(int device) => At(device, AreFixed ? default : _simulator!.Now);
 
     private double ClampDistance(double minimumMetres, double metres) =>
-        AreFixed ? metres : Math.Max(minimumMetres, metres);
+        AreFixed && !_areListed ? metres : Math.Max(minimumMetres, metres);
 }

@@ -8,7 +8,9 @@ namespace TwoLayerChainSim.Model.World;
 internal static class GaussMarkov
 {
     /// <summary>Generates the endless path of a device, one waypoint per second.</summary>
-    public static IEnumerable<Waypoint> Walk(Area area, MovementOptions options, RandomStream stream)
+    /// <param name="origin">The position at time 0, inside the area; null to draw it.</param>
+    public static IEnumerable<Waypoint> Walk(
+        Area area, MovementOptions options, RandomStream stream, Position? origin = null)
     {
         // The speed has a Rayleigh distribution, whose mean is √(π/2) times the deviation of a component.
         var deviation = options.SpeedMetresPerSecond / Math.Sqrt(Math.PI / 2);
@@ -17,7 +19,7 @@ internal static class GaussMarkov
         var noiseDeviation = deviation * Math.Sqrt(1 - (options.Memory * options.Memory));
         var eastVelocity = deviation * stream.NextNormal();
         var northVelocity = deviation * stream.NextNormal();
-        var position = area.Draw(stream);
+        var position = origin ?? area.Draw(stream);
         for (var second = 0; ; second++)
         {
             // The position itself moves without bounds; Reflect folds it into the area.

@@ -14,7 +14,9 @@ internal static class RandomWaypoint
     /// Generates the endless path of a device. The first waypoint has a time of at most 0, because the run begins in
     /// the middle of the first leg.
     /// </summary>
-    public static IEnumerable<Waypoint> Walk(Area area, MovementOptions options, RandomStream stream)
+    /// <param name="origin">A position from which the first leg starts at time 0 instead; null to draw it.</param>
+    public static IEnumerable<Waypoint> Walk(
+        Area area, MovementOptions options, RandomStream stream, Position? origin = null)
     {
         var pause = options.Pause.TotalSeconds;
         var minimumSpeed = options.SpeedMetresPerSecond * (1 - options.SpeedSpread);
@@ -25,13 +27,13 @@ internal static class RandomWaypoint
         double travel;
         do
         {
-            from = area.Draw(stream);
+            from = origin ?? area.Draw(stream);
             to = area.Draw(stream);
             travel = DrawTravelSeconds(from, to);
         }
-        while (stream.NextDouble() * maximumLegSeconds >= travel + pause);
+        while (origin is null && stream.NextDouble() * maximumLegSeconds >= travel + pause);
 
-        var start = -stream.NextDouble() * (travel + pause);
+        var start = origin is null ? -stream.NextDouble() * (travel + pause) : 0;
         yield return new Waypoint(start, from);
         while (true)
         {

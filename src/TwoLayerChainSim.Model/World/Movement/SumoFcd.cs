@@ -48,7 +48,7 @@ internal static class SumoFcd
                 $"{fileName}:{Math.Max(1, exception.LineNumber)}: not XML: {exception.Message.Split(" Line ")[0]}"));
         }
 
-        return [.. nodes.Values.Select(node => node.Waypoints)];
+        return [.. nodes.Values.Select(node => node.GetWaypoints())];
     }
 
     private static void Add(

@@ -19,7 +19,7 @@ internal sealed record TraceColumns(int Time, int Id, int X, int Y)
     public static TraceColumns[] Find(ColumnHeading[] headings, string fileAndLine)
     {
         string[] names = [.. headings.Select(heading => heading.Name.ToLowerInvariant().Replace(' ', '_'))];
-        var time = FindColumn(prefix: "", "time", "timestep_time", "timestamp", "t");
+        var time = FindColumn(prefix: "", "time", "timestep_time", "timestamp", "datetime", "date_time", "t");
 
         // Each prefix, such as "vehicle_" or none, with an x and a y column is a candidate. Index -1 means missing. The
         // empty prefix gets no id here, because a plain "id" is not always the best choice; see FindIdColumn.
@@ -46,6 +46,10 @@ internal sealed record TraceColumns(int Time, int Id, int X, int Y)
         int FindColumn(string prefix, params string[] known) =>
             known.Select(name => Array.IndexOf(names, prefix + name)).FirstOrDefault(index => index >= 0, -1);
     }
+
+    /// <summary>Returns true if the heading of an x column names a longitude, such as <c>taxi_lon</c>.</summary>
+    public static bool IsLongitude(ColumnHeading heading) =>
+        heading.Name.ToLowerInvariant().Split('_', ' ')[^1] is "lon" or "lng" or "longitude";
 
     /// <summary>Returns the index of the column most likely to identify the node; -1 if there is none.</summary>
     private static int FindIdColumn(string[] names, string fileAndLine)

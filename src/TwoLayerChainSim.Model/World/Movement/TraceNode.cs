@@ -11,15 +11,35 @@ internal sealed class TraceNode
     /// <summary>The maximum time. It admits Unix time in seconds, but not in milliseconds.</summary>
     private const double MaximumSeconds = 1e10;
 
-    /// <summary>The waypoints so far.</summary>
-    public List<Waypoint> Waypoints { get; } = [];
+    /// <summary>The smallest time that is taken as a date: a Unix time in 1973.</summary>
+    private const double MinimumDateSeconds = 1e8;
+
+    /// <summary>The distance within which two GPS fixes with the same time count as one.</summary>
+    private const double SameFixMetres = 100;
+
+    /// <summary>The time of the most recent waypoint, as the file writes it.</summary>
+    private string? _previousTime;
+
+    /// <summary>The waypoints so far, by their time in seconds.</summary>
+    private readonly Dictionary<double, Position> _positions = [];
+
+    private double _latestSeconds = double.NegativeInfinity;
 
     /// <summary>The factors that convert the file's time, x and y values to seconds and metres.</summary>
     public (double Seconds, double XMetres, double YMetres) Units { get; init; } = (1, 1, 1);
 
-    /// <summary>Adds a waypoint.</summary>
+    /// <summary>True if the file's headings say that x is a longitude and y a latitude.</summary>
+    public bool IsGps { get; init; }
+
+    /// <summary>Returns the waypoints in order of time.</summary>
+    public List<Waypoint> GetWaypoints() =>
+        [.. _positions.OrderBy(entry => entry.Key).Select(entry => new Waypoint(entry.Key, entry.Value))];
+
+    /// <summary>
+    /// Adds a waypoint. A repeated waypoint and a GPS fix at 0,0, which means "no signal", are skipped.
+    /// </summary>
     /// <param name="fileAndLine">The waypoint's location in the file, with which error messages begin.</param>
-    /// <exception cref="TraceException">A number is missing or invalid, or the time does not increase.</exception>
+    /// <exception cref="TraceException">A number is missing or invalid, or the time contradicts another.</exception>
     public void Add(string fileAndLine, string? time, string? x, string? y)
     {
         var seconds = ParseClockTime(time)
@@ -27,15 +47,42 @@ internal sealed class TraceNode
             ?? ParseNumber(fileAndLine, "time", time, Units.Seconds, "s", MaximumSeconds);
         var position = new Position(
             ParseNumber(fileAndLine, "x", x, Units.XMetres, "m"), ParseNumber(fileAndLine, "y", y, Units.YMetres, "m"));
-        var waypoint = new Waypoint(seconds, position);
-        if (Waypoints.Count > 0 && waypoint.Seconds <= Waypoints[^1].Seconds)
+        if (IsGps && position == default)
         {
-            throw new TraceException(FormattableString.Invariant(
-                $"{fileAndLine}: time {waypoint.Seconds} comes after {Waypoints[^1].Seconds}; ")
-                + "a node's times must increase, so sort the records by time and remove duplicates");
+            return;
         }
 
-        Waypoints.Add(waypoint);
+        if (_positions.TryGetValue(seconds, out var earlier))
+        {
+            if (!IsSameFix(earlier, position))
+            {
+                throw new TraceException(
+                    $"{fileAndLine}: this node already has another position at time {time}; delete one of the two "
+                    + "records, or give them different ids");
+            }
+
+            return;
+        }
+
+        // Dates may come in any order. Other times may not: a step back could also be midnight or a new recording.
+        if (seconds < _latestSeconds && seconds < MinimumDateSeconds)
+        {
+            throw new TraceException(
+                $"{fileAndLine}: time {time} comes after {_previousTime}; a node's times must increase, so sort the "
+                + "records by time, or write the times with their dates");
+        }
+
+        _positions.Add(seconds, position);
+        _latestSeconds = Math.Max(_latestSeconds, seconds);
+        _previousTime = time;
+    }
+
+    /// <summary>Returns true for equal positions, and for two GPS fixes that differ only by a small error.</summary>
+    private bool IsSameFix(Position one, Position other)
+    {
+        // In a GPS log, the positions still hold degrees.
+        static GeoLocation ToLocation(Position at) => new(LatitudeDegrees: at.YMetres, LongitudeDegrees: at.XMetres);
+        return one == other || (IsGps && ToLocation(one).DistanceMetres(ToLocation(other)) <= SameFixMetres);
     }
 
     /// <summary>
@@ -70,7 +117,7 @@ internal sealed class TraceNode
     /// Parses a date that begins with the year, such as 2024-01-31 or 2024/01/31, to Unix seconds. Returns null for any
     /// other text, because the order of day and month in 01/02/2024 is ambiguous.
     /// </summary>
-    private static double? ParseDate(string? text) => text is [_, _, _, _, '-' or '/', _, _, '-' or '/', ..]
+    public static double? ParseDate(string? text) => text is [_, _, _, _, '-' or '/', _, _, '-' or '/', ..]
         && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
             ? (date - DateTimeOffset.UnixEpoch).TotalSeconds
             : null;

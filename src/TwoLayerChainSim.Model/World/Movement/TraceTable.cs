@@ -37,10 +37,10 @@ internal static class TraceTable
             TrackLineNumbers = true,
             TrimWhitespace = true,
         });
-        var (headings, kinds) = FindColumns(csv, fileName);
+        var (headings, kinds, isAtData) = FindColumns(csv, fileName);
         var headerLocation = FormatLocation(csv, fileName);
         var nodes = new OrderedDictionary<(int IdColumn, string Id), TraceNode>();
-        while (csv.Read())
+        for (var hasRow = isAtData || csv.Read(); hasRow; hasRow = csv.Read())
         {
             // A row of units below the header has no id, and text without digits in the x column.
             var isUnitRow =
@@ -55,6 +55,13 @@ internal static class TraceTable
             var kindsInRow = kinds.Where(kind => ReadCell(kind.Id) is not null || ReadCell(kind.X) is not null);
             foreach (var (time, id, x, y) in kindsInRow)
             {
+                // A GPS receiver without a signal may leave both coordinates empty.
+                var isGps = TraceColumns.IsLongitude(headings[x]);
+                if (isGps && ReadCell(x) is null && ReadCell(y) is null)
+                {
+                    continue;
+                }
+
                 var location = FormatLocation(csv, fileName);
                 var key = (id, ReadCell(id)
                     ?? throw new TraceException(
@@ -64,6 +71,7 @@ internal static class TraceTable
                     node = new TraceNode
                     {
                         Units = (Seconds(headings[time]), Metres(headings[x]), Metres(headings[y])),
+                        IsGps = isGps,
                     };
                     nodes.Add(key, node);
                 }
@@ -72,7 +80,8 @@ internal static class TraceTable
             }
         }
 
-        List<IReadOnlyList<Waypoint>> paths = [.. nodes.Values.Select(node => node.Waypoints)];
+        List<IReadOnlyList<Waypoint>> paths =
+            [.. nodes.Values.Select(node => node.GetWaypoints()).Where(waypoints => waypoints.Count > 0)];
         var timeHeading = headings[kinds[0].Time];
         if (timeHeading.Unit.Length == 0 && TraceUnits.MayBeDays(paths))
         {
@@ -107,23 +116,26 @@ internal static class TraceTable
     }
 
     /// <summary>Reads up to and including the header row, skipping titles above it.</summary>
-    private static (ColumnHeading[] Headings, TraceColumns[] Kinds) FindColumns(CsvReader csv, string fileName)
+    /// <returns>The columns, and whether the table has no header, so that the current row already holds data.</returns>
+    private static (ColumnHeading[] Headings, TraceColumns[] Kinds, bool IsAtData) FindColumns(
+        CsvReader csv, string fileName)
     {
         string[] first = [];
         for (var row = 0; row < MaximumTitleRows && csv.Read(); row++)
         {
             var cells = csv.Current.ToArray();
             first = first.Length == 0 ? cells : first;
-            ColumnHeading[] headings = [.. cells.Select(ColumnHeading.Parse)];
+            var inferred = row == 0 ? UnheadedLog.InferHeadings(cells, FormatLocation(csv, fileName)) : null;
+            ColumnHeading[] headings = [.. (inferred ?? cells).Select(ColumnHeading.Parse)];
             if (TraceColumns.Find(headings, FormatLocation(csv, fileName)) is { Length: > 0 } kinds)
             {
-                return (headings, kinds);
+                return (headings, kinds, IsAtData: inferred is not null);
             }
         }
 
         throw new TraceException(
             $"{fileName}:1: the columns are {string.Join(", ", first.Where(name => name.Length > 0))}; needed are "
-                + $"time, id, x and y");
+                + "time, id, x and y (or lon and lat), so add a first row that names them");
     }
 
     private static string FormatLocation(CsvReader csv, string fileName) =>

@@ -1,0 +1,69 @@
+using System.Runtime.CompilerServices;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Scenario.Reading;
+
+/// <summary>
+/// The cached content of the files that place a scenario's sites and devices: <c>backbone.file</c> and
+/// <c>network.device-file</c>.
+/// </summary>
+/// <remarks>
+/// All scenarios that a study derives from one scenario share the value object of a file key. The caches are keyed by
+/// that object, so a study reads each file once. While a scenario is being read, an invalid file is ignored; its error
+/// is reported when the runs are prepared.
+/// </remarks>
+internal static class PositionFiles
+{
+    /// <summary>The word in a key's condition, <c>backbone.file=site-list</c>, that matches a list of sites.</summary>
+    public const string SiteListWord = "site-list";
+
+    public const string DeviceKey = "network.device-file";
+
+    private static readonly ConditionalWeakTable<ScenarioValue, Lazy<NetworkFile>> Networks = [];
+    private static readonly ConditionalWeakTable<ScenarioValue, Lazy<DeviceList>> DeviceLists = [];
+
+    /// <summary>Returns the content of the file that a value of <c>backbone.file</c> names.</summary>
+    /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
+    public static NetworkFile ReadNetwork(ScenarioValue file) =>
+        Networks.GetValue(file, _ => new Lazy<NetworkFile>(() => NetworkFile.Read(file.Text))).Value;
+
+    /// <summary>Returns the content of the file that a value of <c>network.device-file</c> names.</summary>
+    /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
+    public static DeviceList ReadDevices(ScenarioValue file) =>
+        DeviceLists.GetValue(file, _ => new Lazy<DeviceList>(() => DeviceList.ReadFile(file.Text))).Value;
+
+    /// <summary>Returns true for the exceptions that an invalid or unreadable file causes.</summary>
+    public static bool IsFileError(Exception exception) =>
+        exception is GraphMlException or FormatException or IOException or UnauthorizedAccessException;
+
+    /// <summary>Returns true if a value of <c>backbone.file</c> names a valid list of sites.</summary>
+    public static bool IsSiteList(ScenarioValue file) => TryRead(file, ReadNetwork)?.Sites is not null;
+
+    /// <summary>Returns the world with its list of devices, and with the mean cell size that estimates use.</summary>
+    /// <param name="file">The value of <c>network.device-file</c>.</param>
+    public static WorldOptions AddDeviceList(WorldOptions world, ScenarioValue file)
+    {
+        if (TryRead(file, ReadDevices) is not { } list)
+        {
+            return world;
+        }
+
+        var cells = Math.Max(1, world.Tasks * world.CellsPerTask);
+        return world with { DeviceList = list, DevicesPerMec = (int)Math.Ceiling((double)list.Devices.Length / cells) };
+    }
+
+    /// <summary>Returns a file's content; null if the value names no file or the file is invalid.</summary>
+    private static T? TryRead<T>(ScenarioValue file, Func<ScenarioValue, T> read)
+        where T : class
+    {
+        try
+        {
+            return file.FileName.Length == 0 ? null : read(file);
+        }
+        catch (Exception exception) when (IsFileError(exception))
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
+using static System.FormattableString;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>Checks that the list of devices in <c>network.device-file</c> is valid and fits the scenario.</summary>
+internal static class DeviceFile
+{
+    private const string Key = PositionFiles.DeviceKey;
+
+    /// <summary>The maximum distance from a device to its base station: the largest allowed cell radius.</summary>
+    private const double MaximumMetres = 50_000;
+
+    /// <summary>Reads the scenario's list of devices; returns null if it names none.</summary>
+    /// <exception cref="InputException">The file is invalid.</exception>
+    public static DeviceList? Load(ResolvedScenario scenario)
+    {
+        try
+        {
+            return scenario.Settings.World.DeviceFile is null ? null : PositionFiles.ReadDevices(scenario[Key].Value);
+        }
+        catch (Exception exception) when (PositionFiles.IsFileError(exception))
+        {
+            throw CreateError(scenario, exception.Message);
+        }
+    }
+
+    /// <summary>Checks that the listed devices, if there are any, can join the world's cells.</summary>
+    /// <param name="world">The scenario's world, with its backbone loaded.</param>
+    /// <returns>The same world.</returns>
+    /// <exception cref="InputException">The file is invalid or does not fit the world.</exception>
+    public static WorldOptions Validate(ResolvedScenario scenario, WorldOptions world)
+    {
+        if (Load(scenario) is null)
+        {
+            return world;
+        }
+
+        if (!world.HasCellsAtSites)
+        {
+            throw CreateError(
+                scenario,
+                "listed devices need cells at real positions: a backbone.file in which every site has a position, "
+                + "backbone.cells-at-sites true, and a movement.model other than trace");
+        }
+
+        if (DescribeDevicesBeyond(MaximumMetres, scenario, world) is { } problem)
+        {
+            throw CreateError(
+                scenario,
+                $"{problem}; check that both files cover the same area and that latitude and longitude are not "
+                + "exchanged, or use more sites (network.mec-nodes, backbone.sites)");
+        }
+
+        return world;
+    }
+
+    /// <summary>Returns warnings about skipped rows, distant devices and unused speeds.</summary>
+    /// <param name="world">The scenario's world, with its backbone loaded.</param>
+    public static IEnumerable<ScenarioDiagnostic> Warnings(ResolvedScenario scenario, WorldOptions world)
+    {
+        if (world.DeviceList is not { } list)
+        {
+            yield break;
+        }
+
+        if (list.Warning is { } skippedRows)
+        {
+            yield return CreateWarning(skippedRows);
+        }
+
+        var reachMetres = world.Sites.ReachRadii * world.Placement.CellRadiusMetres;
+        if (DescribeDevicesBeyond(reachMetres, scenario, world) is { } problem)
+        {
+            yield return CreateWarning(
+                $"{problem}, so their radio links are slow; use more sites (network.mec-nodes, backbone.sites), or "
+                + "remove these devices");
+        }
+
+        if (!world.Movement.Moves && list.Devices.Any(device => device.MetresPerSecond > 0))
+        {
+            yield return CreateWarning(
+                "the list gives speeds of movement, but no device moves; set movement.model to random-waypoint or "
+                + "gauss-markov, with a movement.speed above 0");
+        }
+
+        ScenarioDiagnostic CreateWarning(string text) => new(Severity.Warning, scenario[Key].Origin, Key, text);
+    }
+
+    /// <summary>
+    /// Describes the devices of replication 0 that are farther than a distance from their base station; returns null if
+    /// there are none.
+    /// </summary>
+    private static string? DescribeDevicesBeyond(double metres, ResolvedScenario scenario, WorldOptions world)
+    {
+        var topology = WorldLayout.CreateTopology(world, new RandomStreams(scenario.Seed, 0));
+        Device[] distant = [.. topology.Devices.Where(device => MeasureDistance(device) > metres)];
+        if (distant.MaxBy(MeasureDistance) is not { } farthest)
+        {
+            return null;
+        }
+
+        return Invariant($"{world.DeviceFile}:{farthest.Listed!.Line}: this device is ")
+            + Invariant($"{MeasureDistance(farthest) / 1000:0.#} km from the nearest MEC node, and {distant.Length} ")
+            + Invariant($"of {topology.Devices.Length} devices are more than {metres / 1000:0.###} km from theirs");
+
+        double MeasureDistance(Device device) =>
+            device.Position.DistanceMetres(topology.Cells[device.Cell].BaseStation);
+    }
+
+    private static InputException CreateError(ResolvedScenario scenario, string problem) =>
+        new([new ScenarioDiagnostic(Severity.Error, scenario[Key].Origin, Key, problem)]);
+}

@@ -1,0 +1,46 @@
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The placement of the cells and devices of a simulated world, and the devices' learning tasks.</summary>
+internal static class WorldLayout
+{
+    /// <summary>
+    /// Creates the cells of a replication, and places its devices at random or as the user's list says.
+    /// </summary>
+    public static Topology CreateTopology(WorldOptions options, RandomStreams streams)
+    {
+        // Each task in a cell has its own devices there.
+        var tasksByCell = FederatedTask.TasksOfCells(options);
+        int[] devicesPerCell = [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
+        var graph = options.BackboneGraph ?? BackboneGraph.FullMesh(options.MecNodes, options.Backbone);
+        if (!options.HasCellsAtSites)
+        {
+            return Topology.OnHexagonalGrid(options.Placement, devicesPerCell, graph, streams, options.Sites);
+        }
+
+        var sites = options.Sites.In(graph, options.MecNodes, streams);
+        var cells = SiteLayout.CreateCells(graph, sites, options.Placement.CellRadiusMetres);
+        if (options.DeviceList is not { } list)
+        {
+            return Topology.Create(options.Placement, cells, devicesPerCell, graph, streams);
+        }
+
+        Cell[] cellsWithTasks = [.. cells.Where(cell => !tasksByCell[cell.Id].IsEmpty)];
+        return new Topology(cells, list.AssignToNearestCells(graph, cellsWithTasks), graph);
+    }
+
+    /// <summary>Returns the task of each device. A cell's devices form one consecutive, equal group per task.</summary>
+    /// <param name="tasksByCell">For each cell, the tasks that have devices there.</param>
+    public static ImmutableArray<int> AssignTasks(Topology topology, ImmutableArray<ImmutableArray<int>> tasksByCell)
+    {
+        return [.. topology.Devices.Select(FindTask)];
+
+        int FindTask(Device device)
+        {
+            var tasks = tasksByCell[device.Cell];
+            var devicesInCell = topology.DevicesOf(device.Cell).Length;
+            return tasks[(int)((long)device.IndexInCell * tasks.Length / devicesInCell)];
+        }
+    }
+}

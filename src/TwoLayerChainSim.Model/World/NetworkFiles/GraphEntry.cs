@@ -1,0 +1,24 @@
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>
+/// An entry of a GML or JSON network file. Both formats are trees of keys, each with either a value or child entries.
+/// </summary>
+/// <param name="Key">The entry's key; empty for an item of a JSON array.</param>
+/// <param name="Line">The line of the file on which the entry begins.</param>
+internal sealed record GraphEntry(string Key, int Line)
+{
+    /// <summary>The maximum depth to which entries may be nested.</summary>
+    public const int MaximumDepth = 64;
+
+    /// <summary>The value as text; null for an entry with children, and for a missing value such as NaN.</summary>
+    public string? Value { get; init; }
+
+    public List<GraphEntry> Children { get; } = [];
+
+    /// <summary>Returns the children with a key, ignoring case.</summary>
+    public IEnumerable<GraphEntry> FindAll(string key) =>
+        Children.Where(child => child.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Returns the first child with a key, ignoring case; null if there is none.</summary>
+    public GraphEntry? Find(string key) => FindAll(key).FirstOrDefault();
+}

@@ -1,0 +1,79 @@
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>
+/// The content of a file that describes the backbone, the network between MEC nodes. It is either a graph with links or
+/// a list of sites without links, so exactly one of the two properties is set.
+/// </summary>
+internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
+{
+    private const string KnownFormats =
+        "GraphML, GML, node-link JSON, and a CSV list of sites whose first row names the columns latitude "
+            + "and longitude";
+
+    /// <summary>The number of characters at the beginning of a file from which its format is recognised.</summary>
+    private const int BeginningLength = 1 << 16;
+
+    /// <summary>Reads a plain or gzipped file. Its content tells the format, whatever its extension.</summary>
+    /// <exception cref="GraphMlException">The file has an unknown format or is invalid.</exception>
+    /// <exception cref="FormatException">The file is a list of sites with an invalid row.</exception>
+    public static NetworkFile Read(string path)
+    {
+        var beginning = InputFile.Read(path, ReadBeginning).TrimStart();
+        if (beginning.StartsWith('<') && beginning.Contains("graphml", StringComparison.Ordinal))
+        {
+            return FromGraph(GraphMlReader.ReadFile(path));
+        }
+
+        var isBinary = beginning.Contains('\0', StringComparison.Ordinal);
+        var file = isBinary ? null : ReadTextFormat(path, beginning);
+        return file ?? throw new GraphMlErrors(path).ToException(
+            line: 1, $"{DescribeUnknown(beginning, isBinary)}; the known formats are {KnownFormats}");
+    }
+
+    /// <summary>Reads JSON, GML or CSV; returns null if the file is none of them.</summary>
+    private static NetworkFile? ReadTextFormat(string path, string beginning)
+    {
+        var text = InputFile.ReadText(path);
+        if (beginning.StartsWith('{'))
+        {
+            return NodeLinkReader.Read(text, path) is { } graph ? FromGraph(graph) : null;
+        }
+
+        if (GmlReader.IsGml(beginning))
+        {
+            return FromGraph(GmlReader.Read(text, path));
+        }
+
+        return PositionTable.Read(text, path) is { } table ? new(Graph: null, SiteList.FromTable(table)) : null;
+    }
+
+    /// <summary>Wraps a graph. Several nodes with positions and without any link count as a list of sites.</summary>
+    private static NetworkFile FromGraph(GraphMlDocument graph)
+    {
+        var sites = graph is { Edges.IsEmpty: true, Nodes.Length: > 1 } ? SiteList.FromNodes(graph) : null;
+        return sites is null ? new NetworkFile(graph, Sites: null) : new NetworkFile(Graph: null, sites);
+    }
+
+    private static string ReadBeginning(Stream content)
+    {
+        using var text = new StreamReader(content);
+        var characters = new char[BeginningLength];
+        return new string(characters, startIndex: 0, length: text.ReadBlock(characters));
+    }
+
+    private static string DescribeUnknown(string beginning, bool isBinary)
+    {
+        if (isBinary)
+        {
+            return "the file is not text (save a workbook as CSV, and unpack an archive)";
+        }
+
+        if (beginning.StartsWith('{'))
+        {
+            return "the JSON object lacks the list \"nodes\" or the list \"links\"";
+        }
+
+        var firstLine = beginning.Split('\r', '\n')[0];
+        return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{LatencyError.Echo(firstLine)}'";
+    }
+}

@@ -1,0 +1,75 @@
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>A device of a <see cref="DeviceList"/>.</summary>
+/// <param name="Line">The device's line in the file.</param>
+/// <param name="CpuHz">The speed of its processor; null if the scenario's distribution applies.</param>
+/// <param name="MetresPerSecond">The speed at which it moves; null if the scenario's speed applies.</param>
+internal sealed record ListedDevice(int Line, GeoLocation Location, double? CpuHz, double? MetresPerSecond);
+
+/// <summary>The devices of a scenario, read from a CSV table of their positions and, optionally, speeds.</summary>
+/// <param name="Devices">At least one device, in the order of the file.</param>
+/// <param name="Warning">A warning about skipped rows; null if there are none.</param>
+internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? Warning)
+{
+    /// <summary>Reads a plain or gzipped file.</summary>
+    /// <exception cref="FormatException">The table is invalid. The message names the file and the line.</exception>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static DeviceList ReadFile(string path)
+    {
+        var table = PositionTable.Read(InputFile.ReadText(path), path) ?? throw new FormatException(
+            $"{path}:1: expected a CSV table whose first row names the columns latitude and longitude");
+        var speeds = new SpeedColumns(table);
+        var devices = RemoveRepeatedRows(table).Select(
+            row => new ListedDevice(row.Line, row.Location, speeds.ReadCpuHz(row), speeds.ReadMetresPerSecond(row)));
+        return new DeviceList([.. devices], table.Warning);
+    }
+
+    /// <summary>Assigns each device to its nearest cell. Of equally near cells, the first is taken.</summary>
+    /// <param name="graph">The backbone, whose map the cells' positions refer to.</param>
+    /// <param name="cells">The cells that may get devices, at least one.</param>
+    /// <returns>The devices in the order of their cells, and within a cell in the order of the file.</returns>
+    public ImmutableArray<Device> AssignToNearestCells(BackboneGraph graph, IReadOnlyList<Cell> cells)
+    {
+        var project = SiteLayout.CreateProjection(graph);
+        var byCell =
+            from listed in Devices
+            let position = project(listed.Location)
+            group (Listed: listed, Position: position)
+                by cells.MinBy(cell => cell.BaseStation.DistanceMetres(position))!.Id;
+        var devices = ImmutableArray.CreateBuilder<Device>(Devices.Length);
+        foreach (var members in byCell.OrderBy(members => members.Key))
+        {
+            foreach (var (indexInCell, (listed, position)) in members.Index())
+            {
+                devices.Add(
+                    new Device(Id: devices.Count, Cell: members.Key, indexInCell, position) { Listed = listed });
+            }
+        }
+
+        return devices.MoveToImmutable();
+    }
+
+    /// <summary>
+    /// Returns one row for each id. Without ids each row is a device, because devices may share a position.
+    /// </summary>
+    /// <exception cref="FormatException">An id has two different rows.</exception>
+    private static IEnumerable<PositionRow> RemoveRepeatedRows(PositionTable table)
+    {
+        var idColumn = table.FindColumn("deviceid", "userid", "id", "device", "user");
+        var rowById = new Dictionary<string, PositionRow>();
+        foreach (var row in table.Rows)
+        {
+            if (row.GetCell(idColumn) is not { } id || rowById.TryAdd(id, row))
+            {
+                yield return row;
+            }
+            else if (!row.Cells.SequenceEqual(rowById[id].Cells))
+            {
+                throw table.CreateError(
+                    row.Line,
+                    $"device {LatencyError.Echo(id)} is already in line {rowById[id].Line}; keep one row for each "
+                    + "device, or give a log of positions as movement.trace-file");
+            }
+        }
+    }
+}

@@ -1,0 +1,185 @@
+using CsvHelper;
+
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>A row of a <see cref="PositionTable"/>.</summary>
+/// <param name="Line">The line in the file, from 1.</param>
+internal sealed record PositionRow(int Line, GeoLocation Location, string[] Cells)
+{
+    /// <summary>Returns the text of a cell; null if the cell is empty or the column is null.</summary>
+    public string? GetCell(int? column) =>
+        column is { } index && index < Cells.Length && Cells[index].Length > 0 ? Cells[index] : null;
+}
+
+/// <summary>A CSV table with a latitude and a longitude in each row: a list of sites or of devices.</summary>
+internal sealed class PositionTable
+{
+    private const int MaximumTitleRows = 20;
+    private const int MaximumRows = 2_000_000;
+
+    /// <summary>The columns of the cell tower database OpenCelliD, whose country files have no headings.</summary>
+    private static readonly string[] OpenCellIdHeadings =
+        "radio,mcc,net,area,cell,unit,lon,lat,range,samples,changeable,created,updated,averageSignal".Split(',');
+
+    private readonly PositionColumns _columns;
+    private readonly List<PositionRow> _rows = [];
+    private readonly List<int> _skippedLines = [];
+
+    private PositionTable(string fileName, string[] headings, PositionColumns columns)
+    {
+        FileName = fileName;
+        Headings = headings;
+        _columns = columns;
+    }
+
+    public string FileName { get; }
+
+    public IReadOnlyList<string> Headings { get; }
+
+    /// <summary>The rows that have a position, at least one, in the order of the file.</summary>
+    public IReadOnlyList<PositionRow> Rows => _rows;
+
+    /// <summary>
+    /// A warning about the rows that were skipped because they have no position; null if there are none.
+    /// </summary>
+    public string? Warning => _skippedLines.Count == 0
+        ? null
+        : $"{Locate(_skippedLines[0])}: skipped this row, whose position is empty or 0,0"
+            + (_skippedLines.Count > 1 ? $", and {_skippedLines.Count - 1} more like it" : "");
+
+    /// <summary>Reads a table; returns null if none of its first rows names a latitude and a longitude.</summary>
+    /// <exception cref="FormatException">A row is invalid. The message names the file and the line.</exception>
+    public static PositionTable? Read(string text, string fileName)
+    {
+        // The right separator is the one that splits a row into the two headings. Titles above it are skipped.
+        foreach (var separator in ",;\t| ")
+        {
+            foreach (var (index, row) in ReadRows(text, separator).Take(MaximumTitleRows).Index())
+            {
+                var isOpenCellIdRow = row.Cells.Length == OpenCellIdHeadings.Length
+                    && row.Cells[0] is "GSM" or "UMTS" or "CDMA" or "LTE" or "NR" or "NBIOT";
+                var headings = isOpenCellIdRow ? OpenCellIdHeadings : row.Cells;
+                if (PositionColumns.Find(headings, $"{fileName}:{row.Line}") is { } columns)
+                {
+                    var table = new PositionTable(fileName, headings, columns);
+                    var rowsBeforeData = isOpenCellIdRow ? index : index + 1;
+                    table.AddRows(ReadRows(text, separator).Skip(rowsBeforeData), headingLine: row.Line);
+                    return table;
+                }
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the column of the first name that occurs as a heading; null if none does.</summary>
+    /// <param name="names">Lower-case names without spaces or underscores: "siteid" matches "SITE_ID".</param>
+    public int? FindColumn(params string[] names)
+    {
+        string[] joinedHeadings = [.. Headings.Select(heading => string.Concat(PositionColumns.SplitWords(heading)))];
+        var name = Array.Find(names, joinedHeadings.Contains);
+        return name is null ? null : Array.IndexOf(joinedHeadings, name);
+    }
+
+    /// <summary>Creates an error whose message begins with the file and the line.</summary>
+    public FormatException CreateError(int line, string problem) => new($"{Locate(line)}: {problem}");
+
+    /// <summary>Parses a number with a decimal point or a decimal comma; returns null for any other text.</summary>
+    public static double? ParseNumber(string text)
+    {
+        var plain = text.Replace(',', '.').Replace('\u2212', '-'); // U+2212 is the typographic minus.
+        return double.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;
+    }
+
+    /// <summary>Returns the rows that are neither empty nor comments.</summary>
+    private static IEnumerable<(int Line, string[] Cells)> ReadRows(string text, char separator)
+    {
+        // SpreadsheetText keeps a row that begins with an error such as #N/A from being skipped as a comment.
+        using var table = new SpreadsheetText(new StringReader(text));
+        using var csv = CsvReader.Create(table, new CsvReaderOptions
+        {
+            CommentPrefix = '#',
+            HasHeader = false,
+            Separator = separator,
+            TrackLineNumbers = true,
+            TrimWhitespace = true,
+        });
+        while (csv.Read())
+        {
+            var cells = Array.ConvertAll(csv.Current.ToArray(), ColumnHeading.NormaliseSpaces);
+            if (Array.Exists(cells, cell => cell.Length > 0))
+            {
+                // Several spaces in a row align the columns; they do not enclose empty cells.
+                yield return ((int)csv.LineNumber, separator == ' ' ? [.. cells.Where(cell => cell != "")] : cells);
+            }
+        }
+    }
+
+    private void AddRows(IEnumerable<(int Line, string[] Cells)> rows, int headingLine)
+    {
+        // Files that were joined repeat their headings.
+        foreach (var (line, cells) in rows.Where(row => !row.Cells.SequenceEqual(Headings)))
+        {
+            if (_rows.Count == MaximumRows)
+            {
+                throw CreateError(line, $"more than {MaximumRows} rows; keep only the area that you study");
+            }
+
+            if (ReadLocation(line, cells) is { } location)
+            {
+                _rows.Add(new PositionRow(line, location, cells));
+            }
+            else
+            {
+                _skippedLines.Add(line);
+            }
+        }
+
+        if (_rows.Count == 0)
+        {
+            throw CreateError(headingLine, "no row below these headings has a position");
+        }
+    }
+
+    /// <summary>Returns a row's position; null if it is empty or 0,0, which databases write for "unknown".</summary>
+    private GeoLocation? ReadLocation(int line, string[] cells)
+    {
+        if (cells.Skip(Headings.Count).Any(cell => cell.Length > 0))
+        {
+            throw CreateError(
+                line,
+                $"found {cells.Length} cells below {Headings.Count} headings; "
+                + "put quotation marks around a cell that contains the separator");
+        }
+
+        var (latitude, longitude) = _columns.GetTexts(cells);
+        if (LatencyCells.IsMissing(latitude) && LatencyCells.IsMissing(longitude))
+        {
+            return null;
+        }
+
+        var location = new GeoLocation(
+            ParseDegrees(latitude, positiveSide: 'N', negativeSide: 'S'),
+            ParseDegrees(longitude, positiveSide: 'E', negativeSide: 'W'));
+        if (location.IsValid)
+        {
+            return location == default ? null : location;
+        }
+
+        var exchanged = new GeoLocation(location.LongitudeDegrees, location.LatitudeDegrees);
+        throw CreateError(
+            line,
+            $"found latitude '{LatencyError.Echo(latitude)}' and longitude '{LatencyError.Echo(longitude)}'; "
+            + "expected decimal degrees from -90 to 90 and from -180 to 180, such as 48.2 and 16.37"
+            + (exchanged.IsValid ? "; the two columns may be exchanged" : ""));
+    }
+
+    /// <summary>Parses "-37.8", "-37.8°" or "37.8° S"; returns NaN for any other text.</summary>
+    private static double ParseDegrees(string text, char positiveSide, char negativeSide)
+    {
+        var degrees = ParseNumber(text.TrimEnd(positiveSide, negativeSide).TrimEnd('°', ' ')) ?? double.NaN;
+        return text.EndsWith(negativeSide) ? -Math.Abs(degrees) : degrees;
+    }
+
+    private string Locate(int line) => FormattableString.Invariant($"{FileName}:{line}");
+}

@@ -1,0 +1,64 @@
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>
+/// A list of sites, the places of base stations, without links between them. The sites that host MEC nodes are linked
+/// as a full mesh.
+/// </summary>
+/// <param name="Unlinked">A graph with a node for each site, in the order of the file, and with no links.</param>
+/// <param name="Warning">A warning about skipped rows; null if there are none.</param>
+internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
+{
+    /// <summary>The maximum number of sites in a full mesh. Its number of links grows with their square.</summary>
+    public const int MaximumLinkedSites = 1000;
+
+    /// <summary>Creates the list from a table. Rows with the same position are one site.</summary>
+    /// <remarks>
+    /// OpenCelliD has a row for each antenna of a mast, and the Shanghai Telecom data set one for each connection.
+    /// </remarks>
+    public static SiteList FromTable(PositionTable table)
+    {
+        var idColumn = table.FindColumn("siteid", "stationid", "basestationid", "bsid", "id", "cellid", "cell");
+        var labelColumn = table.FindColumn("name", "sitename", "label", "site");
+        PositionRow[] rows = [.. table.Rows.DistinctBy(row => row.Location)];
+
+        // The ids name the sites only if each site has its own. Otherwise the sites are numbered from 1.
+        var hasUniqueIds = rows.Select(row => row.GetCell(idColumn)).OfType<string>().Distinct().Count() == rows.Length;
+        var nodes = rows.Select((row, index) =>
+        {
+            var name = hasUniqueIds ? row.GetCell(idColumn)! : (index + 1).ToString(CultureInfo.InvariantCulture);
+            return new BackboneNode(name, row.Location) { Label = row.GetCell(labelColumn) };
+        });
+        return new SiteList(new BackboneGraph([.. nodes], links: []), table.Warning);
+    }
+
+    /// <summary>Creates the list from the nodes of a graph file; returns null if a node has no position.</summary>
+    /// <exception cref="GraphMlException">A position is invalid.</exception>
+    public static SiteList? FromNodes(GraphMlDocument document)
+    {
+        var errors = new GraphMlErrors(document.FileName);
+        var attributes = new GraphMlAttributes(document, errors);
+        ImmutableArray<BackboneNode> nodes =
+        [
+            .. document.Nodes.Select(
+                node =>
+                    new BackboneNode(node.Id, attributes.ReadLocation(node)) { Label = attributes.ReadLabel(node) }),
+        ];
+        errors.ThrowIfAny();
+        return nodes.All(node => node.Location is not null)
+            ? new SiteList(new BackboneGraph(nodes, links: []), Warning: null)
+            : null;
+    }
+
+    /// <summary>Returns the backbone: a full mesh between the sites that may host one of the MEC nodes.</summary>
+    /// <param name="selection">The rule that selects the sites of the MEC nodes.</param>
+    /// <param name="links">The rate and delay of each link.</param>
+    public BackboneGraph Link(MecSites selection, int mecNodes, BackboneOptions links)
+    {
+        // A random selection differs in each replication, so it needs all sites. The other rules draw nothing, so the
+        // seed of their streams does not matter.
+        var sites = selection.Rule == SiteRule.Random
+            ? Unlinked.Places
+            : selection.In(Unlinked, mecNodes, new RandomStreams(0, 0)).Distinct().Order();
+        return BackboneGraph.LinkSites([.. sites.Select(site => Unlinked.Nodes[site])], links);
+    }
+}
