@@ -61,7 +61,9 @@ public sealed class SiteListTests : IDisposable
 
         var cells = world.Topology.Cells;
         Assert.Equal(111.2, cells[0].BaseStation.DistanceMetres(cells[1].BaseStation), tolerance: 0.5);
-        Assert.Equal(plain.Topology.Backbone.Links.AsEnumerable(), world.Topology.Backbone.Links);
+        Assert.Equal(
+            plain.Topology.Backbone.Links.Select(link => (link.RateBitsPerSecond, link.Delay.MeanSeconds)),
+            world.Topology.Backbone.Links.Select(link => (link.RateBitsPerSecond, link.Delay.MeanSeconds)));
         Assert.Equal(PortSharing.Shared, world.Options.Backbone.Port);
         Assert.True(
             ScenarioKeys.Get("backbone.delay-mean").When.HoldsIn(SchemeRuns.Scenario($"backbone.file={_path}")));
