@@ -16,6 +16,7 @@ internal static class OperatorQuestion
 {
     private const string NodesKey = "network.mec-nodes";
     private const string DevicesPerSiteKey = "network.devices-per-mec";
+    private const string AssumedOrigin = "assumed by plan";
     private const string ParametersKey = "learning.parameters";
 
     /// <summary>The quantity that the deadline limits: the 95th percentile of the duration of episodes.</summary>
@@ -126,9 +127,10 @@ internal static class OperatorQuestion
 
         return RequireValid(scenario.With(values));
 
-        // A derived value keeps the origin of its source, so that an error points to what the user wrote.
+        // A derived value keeps the origin of its source, so that an error points to what the user wrote. If the user
+        // wrote no source, the origin must not be "default", or the next change of the scenario would drop the value.
         ScenarioOverride Derive(string source, string key, string value) =>
-            new(key, value, $"{scenario[source].Origin}");
+            new(key, value, IsWritten(scenario, source) ? $"{scenario[source].Origin}" : AssumedOrigin);
     }
 
     /// <summary>Returns the report title of an expanded question.</summary>
@@ -270,5 +272,5 @@ internal static class OperatorQuestion
     private static IEnumerable<ScenarioOverride> Assume(
         ResolvedScenario scenario, params (string Key, string Value)[] values) =>
             values.Where(assumption => !IsWritten(scenario, assumption.Key))
-                .Select(assumption => new ScenarioOverride(assumption.Key, assumption.Value, "assumed by plan"));
+                .Select(assumption => new ScenarioOverride(assumption.Key, assumption.Value, AssumedOrigin));
 }

@@ -86,7 +86,10 @@ public sealed class SiteListTests : IDisposable
         ScenarioOverride[] question =
             [new("backbone.file", _path), new("plan.devices", "600"), new("plan.deadline", "10 s")];
 
-        var scenario = OperatorQuestion.Expand(ScenarioReader.ReadText("name: plan", "plan", question)).Scenario!;
+        var expanded = OperatorQuestion.Expand(ScenarioReader.ReadText("name: plan", "plan", question)).Scenario!;
+
+        // Each candidate of a plan is such a change of the expanded question.
+        var scenario = expanded.With(new ScenarioOverride("gmuc.shards", "1")).Scenario!;
 
         Assert.Equal(120, scenario.Settings.World.MecNodes);
         Assert.Equal(PortSharing.Shared, scenario.Settings.World.Backbone.Port);
