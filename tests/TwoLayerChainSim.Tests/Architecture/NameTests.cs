@@ -34,9 +34,11 @@ public class NameTests
     [MemberData(nameof(Names))]
     public void A_name_is_a_literal_in_one_file(string name)
     {
-        // A section of a scenario may have the name of the scheme whose settings it holds.
+        // A section of a scenario may have the name of the scheme whose settings it holds. An attribute of a network
+        // file may have a catalogue's name by chance: "pos" is a position there, not proof of stake.
         var files = Sources
             .Where(file => file.Text.Replace("[Section(\"", "", StringComparison.Ordinal)
+                .Replace("const string Attribute = \"", "", StringComparison.Ordinal)
                 .Contains($"\"{name}\"", StringComparison.Ordinal))
             .Select(file => file.Path).ToArray();
         Assert.True(files.Length == 1, string.Join('\n', files));

@@ -47,7 +47,8 @@ internal static class DeviceFile
                 + "backbone.cells-at-sites true, and a movement.model other than trace");
         }
 
-        if (DescribeDevicesBeyond(MaximumMetres, scenario, world) is { } problem)
+        var topology = CreateFirstTopology(scenario, world);
+        if (DescribeDevicesBeyond(MaximumMetres, topology, world) is { } problem)
         {
             throw CreateError(
                 scenario,
@@ -55,10 +56,16 @@ internal static class DeviceFile
                 + "exchanged, or use more sites (network.mec-nodes, backbone.sites)");
         }
 
+        // Tasks that share MEC nodes repeat their episodes until all have finished, and an empty episode takes no time.
+        if (world.Load.Tasks > 0 && FindTaskWithoutDevices(topology, world) is { } task)
+        {
+            throw CreateError(scenario, $"task {task} gets no device; lower load.tasks, or raise load.task-cells");
+        }
+
         return world;
     }
 
-    /// <summary>Returns warnings about skipped rows, distant devices and unused speeds.</summary>
+    /// <summary>Returns warnings about skipped rows, distant devices, empty shards and unused speeds.</summary>
     /// <param name="world">The scenario's world, with its backbone loaded.</param>
     public static IEnumerable<ScenarioDiagnostic> Warnings(ResolvedScenario scenario, WorldOptions world)
     {
@@ -72,12 +79,20 @@ internal static class DeviceFile
             yield return CreateWarning(skippedRows);
         }
 
+        var topology = CreateFirstTopology(scenario, world);
         var reachMetres = world.Sites.ReachRadii * world.Placement.CellRadiusMetres;
-        if (DescribeDevicesBeyond(reachMetres, scenario, world) is { } problem)
+        if (DescribeDevicesBeyond(reachMetres, topology, world) is { } problem)
         {
             yield return CreateWarning(
                 $"{problem}, so their radio links are slow; use more sites (network.mec-nodes, backbone.sites), or "
                 + "remove these devices");
+        }
+
+        if (FindTaskWithoutDevices(topology, world) is { } task)
+        {
+            yield return CreateWarning(
+                $"shard {task} gets no device, so its episodes are empty and lower the mean delay; use fewer "
+                    + $"gmuc.shards");
         }
 
         if (!world.Movement.Moves && list.Devices.Any(device => device.MetresPerSecond > 0))
@@ -90,13 +105,19 @@ internal static class DeviceFile
         ScenarioDiagnostic CreateWarning(string text) => new(Severity.Warning, scenario[Key].Origin, Key, text);
     }
 
-    /// <summary>
-    /// Describes the devices of replication 0 that are farther than a distance from their base station; returns null if
-    /// there are none.
-    /// </summary>
-    private static string? DescribeDevicesBeyond(double metres, ResolvedScenario scenario, WorldOptions world)
+    /// <summary>Places the devices as in replication 0. Other replications differ only if sites are drawn.</summary>
+    private static Topology CreateFirstTopology(ResolvedScenario scenario, WorldOptions world) =>
+        WorldLayout.CreateTopology(world, new RandomStreams(scenario.Seed, 0));
+
+    private static int? FindTaskWithoutDevices(Topology topology, WorldOptions world)
     {
-        var topology = WorldLayout.CreateTopology(world, new RandomStreams(scenario.Seed, 0));
+        var taskByDevice = WorldLayout.AssignTasks(topology, FederatedTask.TasksOfCells(world));
+        return Enumerable.Range(0, world.Tasks).Except(taskByDevice).Cast<int?>().FirstOrDefault();
+    }
+
+    /// <summary>Describes the devices beyond a distance from their base station; null if there are none.</summary>
+    private static string? DescribeDevicesBeyond(double metres, Topology topology, WorldOptions world)
+    {
         Device[] distant = [.. topology.Devices.Where(device => MeasureDistance(device) > metres)];
         if (distant.MaxBy(MeasureDistance) is not { } farthest)
         {

@@ -80,7 +80,9 @@ internal static class TopoHubGeometry
     /// </summary>
     private static GeoLocation? ReadPos(GraphEntry node)
     {
-        var coordinates = node.Find("pos") is { Children.Count: > 0 } array ? array.Children : node.FindAll("pos");
+        const string Attribute = "pos";
+        var coordinates =
+            node.Find(Attribute) is { Children.Count: > 0 } array ? array.Children : node.FindAll(Attribute);
         return coordinates.Select(entry => Parse(entry.Value)).ToArray() is [{ } longitude, { } latitude]
             ? new GeoLocation(latitude, longitude)
             : null;

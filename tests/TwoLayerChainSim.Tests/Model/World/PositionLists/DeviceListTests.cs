@@ -93,6 +93,16 @@ public sealed class DeviceListTests : IDisposable
     }
 
     [Fact]
+    public void A_concurrent_task_without_devices_is_refused()
+    {
+        string[] settings = [.. WriteFiles(Devices), "load.tasks=4", "load.task-cells=1"];
+
+        var error = Assert.Throws<InputException>(() => SchemeRuns.World(settings));
+
+        Assert.Contains("task 0 gets no device", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_distant_device_gets_a_warning()
     {
         var factory = new RunFactory(SchemeRuns.Scenario(WriteFiles("lat,lon\n48,16\n48.05,16")), data: null);
