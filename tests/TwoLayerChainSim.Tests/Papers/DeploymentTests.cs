@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Papers;
 using TwoLayerChainSim.Papers.Deployments;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Model.Schemes;
@@ -35,6 +37,19 @@ public class DeploymentTests
                 (id, inOrder[0], expected[leader], inOrder[BftQuorum.Size(regions.Length) - 1], inOrder[^1]),
                 (id, Ms(times.First), Ms(times.Leader), Ms(times.Quorum), Ms(times.Last)));
         }
+    }
+
+    [Fact]
+    public void The_Fabric_example_has_the_constants_that_reproduce_all_rows()
+    {
+        var result = new FabricBlockCutter().Run(new ReproductionSettings());
+
+        var example = File.ReadAllText(Path.Combine(SourceTree.Root, "examples", "fabric", "fabric.yaml"));
+        var fitted = Regex.Match(string.Concat(result.Choices), @"(\S+ ms) per block .* and (\S+ ms) per transaction");
+        Assert.True(fitted.Success);
+        Assert.Contains($"store: {fitted.Groups[1]}", example, StringComparison.Ordinal);
+        Assert.Contains($"entry-processing: {fitted.Groups[2]}", example, StringComparison.Ordinal);
+        Assert.Equal(24, result.Claims.Count(claim => claim.Findings[0].Verdict == ClaimVerdict.Reproduced));
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public sealed record TransactionOptions
     private const string Source = "asonnino/hotstuff, benchmark";
 
     /// <summary>The condition under which the settings of batches have an effect.</summary>
-    private const string HasBatches = "transactions.rate!=0 and transactions.arrivals=batches";
+    private const string HasBatches = "transactions.rate!=0 and load.tasks=0 or transactions.arrivals=batches";
 
     // The default rate is 0: no background transactions.
     [Setting("Background transactions per second on each chain of MEC nodes", "[P] none; " + Source, 0, 10_000_000)]
