@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -21,13 +22,14 @@ internal sealed class ComparisonConclusion(
     /// <summary>The smallest difference in accuracy that counts. Closer designs swap places with the seed.</summary>
     private const double MinAccuracyDifference = 0.01;
 
-    /// <summary>Builds the verdict and its table; null if the study has no delays or compares incentives.</summary>
+    /// <summary>Builds the verdict and its table; null if no run gave a result.</summary>
     /// <param name="figures">The report's figures, one of which is chosen to stand beside the verdict.</param>
     public Conclusion? Build(IReadOnlyList<Figure> figures)
     {
         if (table.SweptKeys.Contains(ParetoFigures.Incentive))
         {
-            return null;
+            var tradeOffs = figures.FirstOrDefault(figure => !figure.Quantities.IsDefaultOrEmpty);
+            return tradeOffs is null ? null : ParetoAnswer.Conclude(tradeOffs);
         }
 
         // The verdict rests neither on what-if runs nor on runs with only the delays that the paper states. It takes
@@ -119,7 +121,13 @@ internal sealed class ComparisonConclusion(
         var worst = rivals[^1];
         if (best.Mean - worst.Mean < MinAccuracyDifference)
         {
-            return $"All reach the same accuracy, about {EstimateText.Significant(best.Mean, digits: 2)}.";
+            // Variants may choose their own checks, whatever compare.defence says.
+            var sharesDefence = runs[0].Scenario.Settings.Compare.Defence == CompareDefence.Same
+                && !legend.HasVariants
+                && !ReportLimitations.DescribeUnequalChecks(runs).Any();
+            var subjectAndTerms = sharesDefence ? "With the same defence, all" : "All";
+            var accuracy = EstimateText.Significant(best.Mean, digits: 2);
+            return $"{subjectAndTerms} reach the same accuracy, about {accuracy}.";
         }
 
         bool IsClearlyWorse(Design other) => best.Mean - other.Mean >= MinAccuracyDifference

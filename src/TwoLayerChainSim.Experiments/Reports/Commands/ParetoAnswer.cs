@@ -23,6 +23,42 @@ internal static class ParetoAnswer
                         DescribeChanges(table, figure, legend ?? Legend.OfSchemes).Prepend(DescribeFront(figure))),
             ];
 
+    /// <summary>Builds the verdict and the table of the Pareto front; null if the front is empty.</summary>
+    public static Conclusion? Conclude(Figure figure)
+    {
+        // An objective is an index into the figure's quantities, and into the values of each point.
+        var objectives = figure.GetObjectives();
+        Curve[] front = [.. figure.Curves.Where(point => figure.IsNotDominated(point, objectives))];
+        if (front.Length == 0)
+        {
+            return null;
+        }
+
+        string[] names = [.. objectives.Select(objective => figure.Quantities[objective].Column)];
+        var criteria = $"{string.Join(", ", names[..^1])} and {names[^1]}";
+        var options = figure.Curves.Count(point => !ParetoFigures.IsReference(point));
+        var verdict = front is [var best]
+            ? $"{best.Style.Label} is best: no other option beats it in any of {criteria}."
+            : $"No option is best in all of {criteria}. {front.Length} of {options} are worth considering.";
+
+        Column<Curve> CreateColumn(int objective)
+        {
+            var quantity = figure.Quantities[objective];
+            var unit = quantity.Unit == "1" ? string.Empty : $" {quantity.Unit}";
+            return new Column<Curve>(
+                quantity.Column, point => EstimateText.Significant(point.Points[objective].Y, digits: 3) + unit);
+        }
+
+        var table = ResultTable.Of(
+            "answer",
+            "Options that no other beats in every column",
+            [new("option", point => point.Style.Label), .. objectives.Select(CreateColumn)],
+            front);
+        var caveat = new StudyFinding(
+            "pareto-by-means", Importance.Caveat, "Only means are compared; close options may swap with the seed.");
+        return new Conclusion(verdict, table) { FigureId = figure.Id, Caveats = [caveat] };
+    }
+
     private static string DescribeFront(Figure figure)
     {
         var quantities =

@@ -92,7 +92,11 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         {
             var evidence = state.Best is { } best ? DescribeBestCandidate(best) : Refused;
             var verdict = string.Join(' ', evidence.Take(1).Prepend(Recommendation));
-            return new Conclusion(verdict, Tables.ExcerptAround(state.Best ?? state.Varied ?? state.Candidates[0]));
+            var ledgerProblems = state.Best is null ? string.Empty : DescribeLedgerProblems(state.Best);
+            return new Conclusion(verdict, Tables.ExcerptAround(state.Best ?? state.Varied ?? state.Candidates[0]))
+            {
+                Caveats = [.. StudyFinding.From("ledger-problems", Importance.Caveat, ledgerProblems)],
+            };
         }
     }
 
@@ -243,13 +247,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
                 + (study.Scenario.Settings.Plan.Outages > 0 ? "; outages were not tried." : ".");
         }
 
-        var troubled = best.Samples.Count(run => run.HasLedgerProblem);
-        if (troubled > 0)
-        {
-            yield return $"Caution: a ledger stalled or diverged in {troubled} of its {best.Samples.Count} runs "
-                + $"(verdicts.csv); "
-                + "episodes without a block count as finished.";
-        }
+        yield return DescribeLedgerProblems(best);
 
         if (best.Safety is { } safety)
         {
@@ -307,5 +305,15 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         return Invariant(
             $"Open: {Names(candidate)} scored {bet.Mean:0.000} for '{target.Text}', where {target.Least} is needed: ")
             + $"{advice}.";
+    }
+
+    /// <summary>Returns a caution if a ledger stalled or diverged in a candidate's runs; otherwise empty.</summary>
+    private static string DescribeLedgerProblems(PlanCandidate candidate)
+    {
+        var troubled = candidate.Samples.Count(run => run.HasLedgerProblem);
+        return troubled == 0
+            ? string.Empty
+            : $"Caution: a ledger stalled or diverged in {troubled} of its {candidate.Samples.Count} runs "
+                + "(verdicts.csv); episodes without a block count as finished.";
     }
 }

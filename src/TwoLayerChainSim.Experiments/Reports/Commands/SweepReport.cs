@@ -206,9 +206,14 @@ internal sealed class SweepReport(
         var subject =
             axes is [Scheme] ? Title(metric) : $"With {DescribeCurve(runs)}, {Title(metric).ToLowerInvariant()}";
         var axisName = axes[0] == Scheme ? "" : $"{GetShortName(axes[0])} ";
-        return $"{subject} {EstimateText.FormatChange(difference, metric.Unit)} "
-            + $"from {axisName}{FormatPlace(first)} to "
-            + $"{FormatPlace(last)}{EstimateText.FormatChangeInterval(difference)}.";
+        var start = axisName + FormatPlace(first);
+        var end = FormatPlace(last);
+
+        // Categories have no order, so they are compared instead of being described as a trend.
+        var predicate = HasNumbers
+            ? $"{EstimateText.FormatChange(difference, metric.Unit)} from {start} to {end}"
+            : EstimateText.FormatComparison(difference, metric.Unit, subject: axisName + end, baseline: start);
+        return $"{subject} {predicate}{EstimateText.FormatChangeInterval(difference)}.";
 
         Dictionary<int, double> GetValues(double x) => runs.Where(run => run.X == x && run.Value is not null)
             .ToDictionary(run => run.Key.Replication, run => run.Value!.Value);

@@ -41,6 +41,7 @@ internal static class ReportStyle
         .brief .soft, .brief figcaption { font-size: .85rem; }
         .brief > figure.wide { grid-column: auto; }
         .brief figure svg { max-height: 32rem; }
+        @media screen and (min-width: 70rem) { .brief:has(> figure.wide) { grid-template-columns: 5fr 6fr; } }
         .caveats { list-style: none; padding: 0; margin: .75rem 0; font-size: .9rem; line-height: 1.35; }
         .caveats li { border-left: .25rem solid #D55E00; padding-left: .6rem; margin: .4rem 0; }
         .answer { margin: .5rem 0; max-width: 60rem; }
@@ -81,6 +82,7 @@ internal static class ReportStyle
           figure.wide figcaption::before { display: block; font-style: italic; }
           caption { max-width: calc(100vw - 2rem); }
           button { min-height: 2rem; }
+          .brief :is(th, td) { padding: .25rem .2rem; font-size: .8rem; }
         }
         @media screen and (prefers-color-scheme: dark) {
           :root { --page: #1b1b1f; --ink: #e8e8e8; --soft: #a9a9b3; --line: #45454d; --card: #26262b; }

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -35,9 +36,15 @@ internal static class BriefSetup
         return $"{nodes} × {devices}";
     }
 
-    private static string DescribeData(ObservedPoint point) => point.ProgramLoadsOwnData
-        ? "the program's own data"
-        : $"{KeyChoice.Word(point.Settings.World.Learning.Partition.ToString())} data";
+    private static string DescribeData(ObservedPoint point)
+    {
+        if (point.ProgramLoadsOwnData)
+        {
+            return "the program's own data";
+        }
+
+        return point.Settings.World.Learning.Partition == PartitionKind.Iid ? "IID data" : "non-IID data";
+    }
 
     /// <summary>Returns one clause for malicious devices and one for malfunctioning MEC nodes, if any acted.</summary>
     private static IEnumerable<string> DescribeAttackers(ImmutableArray<ObservedPoint> points)

@@ -81,10 +81,26 @@ internal static class EstimateText
         return $"{direction} by {Significant(Math.Abs(difference.Mean!.Value), 2)}{suffix}";
     }
 
+    /// <summary>Formats a difference as a comparison, such as <c>is 0.70 s lower with B than with A</c>.</summary>
+    /// <param name="difference">The value of <paramref name="subject"/> minus that of the baseline.</param>
+    /// <param name="unit">The unit; <c>1</c> for a dimensionless number.</param>
+    public static string FormatComparison(Estimate difference, string unit, string subject, string baseline)
+    {
+        if (difference is { Low: <= 0, High: >= 0 } or { Mean: 0 })
+        {
+            return $"does not differ significantly between {baseline} and {subject}";
+        }
+
+        var direction = difference.Mean > 0 ? "higher" : "lower";
+        var suffix = unit == "1" ? "" : $" {unit}";
+        var amount = Significant(Math.Abs(difference.Mean!.Value), digits: 2);
+        return $"is {amount}{suffix} {direction} with {subject} than with {baseline}";
+    }
+
     /// <summary>Formats the interval that goes with <see cref="FormatChange"/>, in brackets.</summary>
     public static string FormatChangeInterval(Estimate difference) => difference switch
-        // The phrase "falls by" is followed by a positive number, so the bounds of a decrease are negated too.
     {
+        // The phrase "falls by" is followed by a positive number, so the bounds of a decrease are negated too.
         { Low: { } low, High: { } high and < 0 } => $" (95 % CI {Significant(-high, 2)} to {Significant(-low, 2)})",
         { Low: { } low, High: { } high } => $" (95 % CI {Significant(low, 2)} to {Significant(high, 2)})",
         _ => difference.Count == 1 ? " (one replication)" : " (the same in each replication)",
