@@ -33,9 +33,15 @@ internal static class DryRun
         var problems = ListStudies(scenario)
             .SelectMany(planRuns => Prepare(scenario, planRuns, runs)).Distinct().ToArray();
         ScenarioDiagnostic[] errors = [.. problems.Where(problem => problem.Severity == Severity.Error)];
-        return errors.Length > 0
-            ? new ScenarioReadResult(Scenario: null, [.. errors])
-            : read with { Diagnostics = [.. IneffectiveSettings.FindWarnings(read, runs), .. problems] };
+        if (errors.Length > 0)
+        {
+            return new ScenarioReadResult(Scenario: null, [.. errors]);
+        }
+
+        // A study without faults omits the warnings about fault tolerance, but validation always gives them.
+        var toleranceWarnings = read.Diagnostics.Where(diagnostic => diagnostic.IsOnlyForFaults);
+        var warnings = IneffectiveSettings.FindWarnings(read, runs).Union(toleranceWarnings);
+        return read with { Diagnostics = [.. warnings, .. problems] };
     }
 
     /// <summary>Returns, for each study that the scenario asks for, a function that plans its runs.</summary>
