@@ -16,9 +16,12 @@ internal sealed record ShortAnswer(
     /// <summary>The number of characters, about four lines, up to which findings are joined into a verdict.</summary>
     private const int MaxJoinedLength = 300;
 
+    /// <summary>The id of the finding that gives the success of a backdoor.</summary>
+    public const string BackdoorId = "backdoor";
+
     /// <summary>The ids of the most serious caveats, in order: missing results, then a backdoor.</summary>
     private static readonly string[] UrgentIds =
-        ["interrupted", FailedRuns.FindingId, "overload", "diverged", BackdoorReport.FindingId];
+        ["interrupted", FailedRuns.FindingId, "overload", "diverged", BackdoorId];
 
     /// <summary>Builds the answer of a study from its findings, by their <see cref="Importance"/>.</summary>
     /// <param name="findings">All findings, in reading order.</param>

@@ -57,10 +57,10 @@ public class BackdoorTests
     [Theory]
     [InlineData("vanilla-plain")]
     [InlineData("two-layer")]
-    public void A_backdoor_succeeds_only_with_attackers(string scheme)
+    public void A_backdoor_succeeds_only_with_poisoned_samples(string scheme)
     {
         var attacked = SchemeRuns.Run(scheme, [.. Backdoor, "two-layer.quality-check=none"]).Last;
-        var clean = SchemeRuns.Run(scheme, [.. Backdoor, "attacks.malicious-fraction=0"]).Last;
+        var clean = SchemeRuns.Run(scheme, [.. Backdoor, "attacks.backdoor-share=0"]).Last;
 
         Assert.True(attacked.BackdoorSuccess > clean.BackdoorSuccess + 0.4, $"{attacked.BackdoorSuccess}");
         Assert.Null(SchemeRuns.Run(scheme, SchemeRuns.Training).Last.BackdoorSuccess);

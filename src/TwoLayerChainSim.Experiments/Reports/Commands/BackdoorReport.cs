@@ -13,9 +13,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="legend">The display names of schemes and variants.</param>
 internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend legend)
 {
-    /// <summary>The id of the finding about the backdoor.</summary>
-    public const string FindingId = "backdoor";
-
     /// <summary>The maximum number of points that a sentence lists. Of more, it names only the extremes.</summary>
     private const int MaxListed = 4;
 
@@ -40,9 +37,10 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
         }
 
         var text = $"Final backdoor success: {List(finalRows, FormatPercent)}.";
+        var finding = new StudyFinding(ShortAnswer.BackdoorId, Importance.Caveat, text);
         return content with
         {
-            Findings = [.. content.Findings, new StudyFinding(FindingId, Importance.Caveat, text)],
+            Findings = [.. content.Findings, finding],
             Figures = [.. content.Figures, DrawFigure(worst: finalRows[0])],
         };
     }
