@@ -51,17 +51,17 @@ public sealed record ScenarioDiagnostic(
 /// <summary>A collector of diagnostics, up to a limit, that sorts them by source location.</summary>
 internal sealed class DiagnosticList
 {
-    /// <summary>The maximum number of diagnostics to keep. Further ones are only counted.</summary>
+    /// <summary>The maximum number of diagnostics of each severity to keep. Further ones are only counted.</summary>
     private const int Limit = 100;
 
     private readonly List<ScenarioDiagnostic> _items = [];
     private readonly HashSet<string> _renamed = [];
-    private int _dropped;
+    private readonly Dictionary<Severity, int> _counts = new() { [Severity.Error] = 0, [Severity.Warning] = 0 };
 
-    /// <summary>True when further diagnostics would only be counted.</summary>
-    public bool IsFull => _items.Count >= Limit;
+    /// <summary>True when further errors would only be counted, so that a reader may stop.</summary>
+    public bool IsFull => _counts[Severity.Error] >= Limit;
 
-    public bool HasErrors => _items.Exists(item => item.Severity == Severity.Error);
+    public bool HasErrors => _counts[Severity.Error] > 0;
 
     /// <summary>The prefix for key names in messages while a nested item is read, such as <c>clients[0].</c>.</summary>
     public string KeyPrefix { get; set; } = "";
@@ -85,13 +85,10 @@ internal sealed class DiagnosticList
 
     public void Add(ScenarioDiagnostic diagnostic)
     {
-        if (_items.Count < Limit)
+        _counts[diagnostic.Severity]++;
+        if (_counts[diagnostic.Severity] <= Limit)
         {
             _items.Add(diagnostic);
-        }
-        else
-        {
-            _dropped++;
         }
     }
 
@@ -107,10 +104,11 @@ internal sealed class DiagnosticList
             .ThenBy(item => item.Key, StringComparer.Ordinal)
             .ThenBy(item => item.Problem, StringComparer.Ordinal)
             .ToList();
-        if (_dropped > 0)
+        var dropped = _counts[severity] - sorted.Count;
+        if (dropped > 0)
         {
-            var problem = FormattableString.Invariant($"and {_dropped} more");
-            sorted.Add(new(Severity.Error, sorted[^1].Origin, Key: "", problem));
+            var problem = FormattableString.Invariant($"and {dropped} more");
+            sorted.Add(new(severity, sorted[^1].Origin, Key: "", problem));
         }
 
         return sorted;
