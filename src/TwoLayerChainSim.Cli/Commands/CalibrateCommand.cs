@@ -39,9 +39,10 @@ internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
     {
         var fittedKeys = (parsed.GetValue(Fit) ?? "")
             .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        var measurements = new MeasuredFile(measured);
+        ScenarioSource.PrintDiagnostics(measurements.Warnings);
         var calibrator = new Calibrator(
-            new MeasuredFile(measured), fittedKeys, ParseTolerance(parsed.GetValue(Within) ?? "10"),
-            TimeProvider.System);
+            measurements, fittedKeys, ParseTolerance(parsed.GetValue(Within) ?? "10"), TimeProvider.System);
         if (ScenarioSource.ReadAndPrintDiagnostics(file, parsed) is not { } scenario)
         {
             return ExitCodes.BadInput;

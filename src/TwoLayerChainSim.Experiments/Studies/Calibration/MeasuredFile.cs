@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using CsvHelper;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
@@ -33,12 +34,14 @@ internal sealed record MeasuredRow(
 /// <summary>
 /// A CSV file of measurements: metric, value, unit, fit, and one column per scenario key that varies.
 /// </summary>
-internal sealed class MeasuredFile
+internal sealed partial class MeasuredFile
 {
     private const int MaxRows = 1000;
-    /// <summary>The columns that are not scenario keys.</summary>
-    private static readonly string[] OwnColumns = ["metric", "value", "unit", "fit", "note", "notes", "comment"];
 
+    /// <summary>The words that R, pandas and spreadsheets write for a missing value.</summary>
+    private static readonly string[] MissingValues = ["NA", "N/A", "#N/A", "<NA>", "NaN", "nan"];
+
+    private readonly List<ScenarioDiagnostic> _warnings = [];
     private readonly string[] _columns;
 
     /// <summary>The number parser, which infers from the whole file whether decimals have a point or a comma.</summary>
@@ -83,6 +86,9 @@ internal sealed class MeasuredFile
     /// <summary>The scenario keys among the columns.</summary>
     public IEnumerable<string> Keys => _columns.Where(ScenarioKeys.IsKey);
 
+    /// <summary>One warning for each column that was ignored.</summary>
+    public IReadOnlyList<ScenarioDiagnostic> Warnings => _warnings;
+
     public InputException Error(
         int line, string column, string problem, string? allowed = null, string? suggestion = null) =>
             new([new ScenarioDiagnostic(Severity.Error, new($"{Path}:{line}"), column, problem, allowed, suggestion)]);
@@ -110,11 +116,11 @@ internal sealed class MeasuredFile
             });
             var lines = new List<(int, string[])>();
 
-            // Stop well beyond the row limit, which the constructor reports. NA and N/A count as empty cells.
+            // Stop well beyond the row limit, which the constructor reports. Missing values become empty cells.
             while (lines.Count < 2 * MaxRows && csv.Read())
             {
                 var cells = Array.ConvertAll(
-                    csv.Current.ToArray(), cell => cell.Trim() is "NA" or "N/A" ? "" : cell.Trim());
+                    csv.Current.ToArray(), cell => MissingValues.Contains(cell.Trim()) ? "" : cell.Trim());
                 if (Array.Exists(cells, cell => cell.Length > 0))
                 {
                     lines.Add(((int)csv.LineNumber, cells));
@@ -133,11 +139,10 @@ internal sealed class MeasuredFile
     {
         foreach (var name in _columns.Where(name => name.Length > 0))
         {
-            if (!OwnColumns.Contains(name) && !ScenarioKeys.IsKey(name))
+            if (!MeasuredColumns.IsKnown(name))
             {
-                throw Error(
-                    line, name, "unknown column", "metric, value, unit, fit, note and scenario keys",
-                    Suggestion.FindClosest(name, OwnColumns.Concat(ScenarioKeys.All.Select(key => key.Path))));
+                IgnoreOrRejectColumn(line, name);
+                continue;
             }
 
             if (ScenarioKeys.IsKey(name) && ScenarioKeys.Get(name).Kind == KeyKind.Command)
@@ -157,6 +162,22 @@ internal sealed class MeasuredFile
         }
     }
 
+    /// <summary>Warns that an unknown column is ignored, or throws if it looks like a misspelt known one.</summary>
+    private void IgnoreOrRejectColumn(int line, string name)
+    {
+        const string Allowed = "metric, value, unit, fit, note and scenario keys";
+        var shownName = TextNode.Printable(name);
+        var intended = MeasuredColumns.FindIntended(name);
+        if (intended is not null || MeasuredColumns.StartsWithSection(name))
+        {
+            throw Error(line, shownName, "unknown column", Allowed, intended);
+        }
+
+        _warnings.Add(new ScenarioDiagnostic(
+            Severity.Warning, new ValueOrigin($"{Path}:{line}"), shownName,
+            "this column is ignored, because it is not a scenario key"));
+    }
+
     private MeasuredRow ReadRow(int line, string[] cells)
     {
         string Cell(string column) => cells.ElementAtOrDefault(Array.IndexOf(_columns, column)) ?? "";
@@ -173,29 +194,51 @@ internal sealed class MeasuredFile
         // Accept the micro sign and the Greek letter mu. An empty unit is "1", the unit of a plain number.
         var symbol = Cell("unit").Replace('µ', 'u').Replace('μ', 'u');
         var unit = units.FirstOrDefault(unit => unit.Symbol == (symbol.Length == 0 ? "1" : symbol))
-            ?? throw Error(line, "unit", $"found '{symbol}'", string.Join(", ", units.Select(unit => unit.Symbol)));
+            ?? throw Error(line, "unit", DescribeCell(symbol), string.Join(", ", units.Select(unit => unit.Symbol)));
         var text = Cell("value");
 
         // Reject a number such as 1,234 whose separator is ambiguous, one of implausible size, or one with a unit.
         if (_numbers.IsAmbiguous(text) || _numbers.Read(text) is not (>= 1e-15 and <= 1e18 and var value)
             || char.IsLetter(text[^1]))
         {
-            throw Error(line, "value", $"found '{text}'", "a number above 0, without unit or thousands separators");
+            throw Error(line, "value", DescribeCell(text), "a number above 0, without unit or thousands separators");
         }
 
-        var isFitted = Cell("fit").ToLowerInvariant() switch
+        var isFitted = RemoveZeroFraction(Cell("fit")).ToLowerInvariant() switch
         {
             "yes" or "y" or "true" or "1" or "x" => true,
             "no" or "n" or "false" or "0" or "" => false,
-            _ => throw Error(line, "fit", $"found '{Cell("fit")}'", "yes, no or an empty cell"),
+            _ => throw Error(line, "fit", DescribeCell(Cell("fit")), "yes, no or an empty cell"),
         };
         return new MeasuredRow(
             line, metric, unit.ToSi(NumberText.FormatShortest(value), 0), unit, isFitted,
             [
                 .. Keys.Where(key => Cell(key).Length > 0)
-                    .Select(key => new ScenarioOverride(key, Cell(key), $"{Path}:{line}")),
+                    .Select(key => new ScenarioOverride(key, ToScenarioText(key, Cell(key)), $"{Path}:{line}")),
             ]);
     }
+
+    /// <summary>Rewrites a key's cell from the number format of a spreadsheet or pandas to that of scenarios.</summary>
+    private static string ToScenarioText(string key, string cell) => ScenarioKeys.Get(key).Kind switch
+    {
+        KeyKind.Whole or KeyKind.WholeOrWord or KeyKind.Text => RemoveZeroFraction(cell),
+        KeyKind.Boolean => RemoveZeroFraction(cell) switch { "1" => "true", "0" => "false", _ => cell },
+        KeyKind.Number or KeyKind.Quantity => DecimalComma().Replace(cell, "."),
+        _ => cell,
+    };
+
+    /// <summary>Turns 4.0 into 4. pandas writes whole numbers in that way if their column has an empty cell.</summary>
+    private static string RemoveZeroFraction(string cell) => ZeroFraction().Replace(cell, "");
+
+    private static string DescribeCell(string cell) => $"found '{TextNode.Printable(cell)}'";
+
+    /// <summary>Matches the ".0" or ",00" of a whole number, but not ".000", which may mean thousands.</summary>
+    [GeneratedRegex(@"(?<=\A-?[0-9]+)[.,](0{1,2}|0{4,})\z")]
+    private static partial Regex ZeroFraction();
+
+    /// <summary>Matches the comma of 0,125 or 1,5, but not that of 1,500, which may mean thousands.</summary>
+    [GeneratedRegex(@"(?<=\A-?0),(?=[0-9])|(?<=\A-?[0-9]+),(?=[0-9])(?![0-9]{3}(?![0-9]))")]
+    private static partial Regex DecimalComma();
 
     /// <summary>Lists the units in which a file may give a metric.</summary>
     private static ImmutableArray<Unit> ListUnits(Metric metric)
@@ -220,7 +263,7 @@ internal sealed class MeasuredFile
         catch (FormatException)
         {
             throw Error(
-                line, "metric", $"found '{name}'", "a metric of metrics.csv, such as delay or client_wait",
+                line, "metric", DescribeCell(name), "a metric of metrics.csv, such as delay or client_wait",
                 Suggestion.FindClosest(name, MetricCatalog.RunMetrics.Select(metric => metric.Name)));
         }
     }

@@ -146,6 +146,15 @@ public class CalibrateTests : ResultScratch
         Assert.Equal((2, false), (result.ExitCode, Directory.Exists(Output)));
     }
 
+    [Fact]
+    public void A_whole_number_from_pandas_and_a_column_of_remarks_are_accepted()
+    {
+        var result = Calibrate($"{Header},network.mec-nodes,remarks\nclient_wait,90,ms,5.0,cold start");
+
+        Assert.True(result.ExitCode == 0, result.Error);
+        Says("m.csv:1: warning: remarks: this column is ignored", result);
+    }
+
     private static string Scenario => Path.Combine(SourceTree.Root, "examples", "etcd", "etcd.yaml");
 
     private static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
