@@ -47,11 +47,19 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
 
         // Print the reader's warnings, and warn of settings that affect none of the runs.
         ScenarioSource.PrintDiagnostics(IneffectiveSettings.FindWarnings(read, experiment.Runs));
+        var memory = new MemoryForecast(experiment.Runs, SharedOptions.GetThreadCount(parsed));
+        if (memory.FindWarning(MemoryShortage.AvailableBytes) is { } warning)
+        {
+            Console.Error.WriteLine($"warning: {warning}");
+        }
+
         if (parsed.GetValue(SharedOptions.DryRun))
         {
             // The preparation is discarded: it only serves to report invalid inputs.
             Preparation.Create(experiment.Scenario, experiment.Runs);
-            TableWriter.Write(experiment.Plan, parsed.GetValue(SharedOptions.Format)!);
+            var plan = experiment.Plan;
+            var format = parsed.GetValue(SharedOptions.Format)!;
+            TableWriter.Write(plan with { Title = plan.Title + memory.TitleSuffix }, format);
             return ExitCodes.Done;
         }
 

@@ -7,6 +7,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The section "Tables" of the report page.</summary>
 internal static class ReportTables
 {
+    /// <summary>The maximum number of rows of a table on the page. The result folder's CSV files have all.</summary>
+    private const int MaximumRows = 1000;
+
     /// <summary>
     /// Appends the command's tables, one table per figure, and a table of all per-run metrics. The last one is
     /// collapsed unless the report has no figure.
@@ -74,7 +77,7 @@ internal static class ReportTables
         }
 
         html.Add($"</tr>");
-        foreach (var row in table.Rows)
+        foreach (var row in table.Rows.Take(MaximumRows))
         {
             html.Add($"<tr><th scope=\"row\">{row[0]}</th>");
             foreach (var cell in row.Skip(1))
@@ -86,6 +89,11 @@ internal static class ReportTables
         }
 
         html.Add($"</table></div>");
+        if (table.Rows.Length > MaximumRows)
+        {
+            var note = $"The first {MaximumRows} of {table.Rows.Length} rows are shown. The CSV files have all.";
+            html.Add($"<p class=\"soft\">{note}</p>");
+        }
     }
 
     private static ResultTable BuildRunTable(IReadOnlyList<SummaryRow> rows) => ResultTable.Of<SummaryRow>(

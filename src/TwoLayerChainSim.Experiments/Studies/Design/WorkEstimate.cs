@@ -15,6 +15,11 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     private const double EventsPerSecond = 2e6;
     private const double SamplesPerSecond = 2e5;
 
+    // The costs of a local chain, fitted to runs with 200 to 500 devices in a cell.
+    private const double SecondsPerMessageAndHearer = 4e-8;
+    private const double BytesPerDevicePair = 300;
+    private const double BytesPerLocalMessage = 400;
+
     // Simulation events per consensus message: on a global chain, on a local chain, and if a MEC node relays it.
     private const double EventsPerMessage = 2;
     private const double EventsPerLocalMessage = 3.5;
@@ -26,8 +31,18 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     /// </summary>
     private double SharingSeconds { get; init; }
 
+    /// <summary>
+    /// The processor time for drawing the fading and the delay of each D2D message at each device that hears it. It
+    /// grows with the cube of the devices in a cell, and dominates above about 100.
+    /// </summary>
+    private double HearingSeconds { get; init; }
+
+    /// <summary>The peak memory for the D2D links and queued messages of the local chains, in bytes.</summary>
+    public double LocalChainBytes { get; private init; }
+
     /// <summary>The approximate time on one core, used for progress and to start long runs first.</summary>
-    public double Seconds => SharingSeconds + (Events / EventsPerSecond) + (TrainedSamples / SamplesPerSecond);
+    public double Seconds =>
+        SharingSeconds + HearingSeconds + (Events / EventsPerSecond) + (TrainedSamples / SamplesPerSecond);
 
     /// <summary>Estimates one run of the scenario's scheme.</summary>
     public static WorkEstimate EstimateRun(ResolvedScenario scenario)
@@ -49,6 +64,10 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
                 episodes * plan.Devices * plan.SamplesPerDevice * scenario.Settings.World.Learning.Training.LocalEpochs,
                 ScenarioWork.MemoryBytes(scenario.Settings.World.Learning, plan.Devices))
             : new WorkEstimate(events);
+        foreach (var committee in scheme.Committees.Where(one => one.Layer != ChainLayers.Global && !one.IsRelayed))
+        {
+            size = size.AddLocalChains(scenario, plan, committee);
+        }
 
         // Shared MEC nodes cost an extra 1.5 microseconds per event and 35 microseconds per device and episode. Both
         // numbers are fitted to runs of 72 to 8,000 devices.
@@ -74,6 +93,21 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
                 + (world.ShardSize * CountMessages(schemes.LocalConsensus, world.DevicesPerMec + 1)),
         };
         return new WorkEstimate(EventsPerMessage * point.Trials * (1 + messages)); // The 1 keeps the estimate above 0.
+    }
+
+    /// <summary>Adds the time and memory that grow faster than the events as the cells get larger.</summary>
+    private WorkEstimate AddLocalChains(ResolvedScenario scenario, EpisodePlan plan, CommitteeOf committee)
+    {
+        var (chains, members) = committee.Sizes(plan);
+        var messages = chains * CountMessages(scenario[committee.Consensus].Value.Text, members);
+        double hearers = plan.World.D2d.Enabled ? plan.World.DevicesPerMec : 0;
+        var devicePairs = chains * hearers * hearers;
+        return this with
+        {
+            HearingSeconds =
+                HearingSeconds + (SecondsPerMessageAndHearer * scenario.Settings.Episodes * messages * hearers),
+            LocalChainBytes = LocalChainBytes + (BytesPerDevicePair * devicePairs) + (BytesPerLocalMessage * messages),
+        };
     }
 
     /// <summary>Estimates the events of all committees of one kind in an episode.</summary>

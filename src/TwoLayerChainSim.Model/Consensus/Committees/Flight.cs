@@ -19,9 +19,10 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     private const long MaxDelayNanoseconds = long.MaxValue >> ReceiverBits;
 
     /// <summary>
-    /// Arrivals packed for sorting: the delay in nanoseconds in the high bits, the receiver in the low.
+    /// Arrivals packed for sorting: the delay in nanoseconds in the high bits, the receiver in the low. The array is
+    /// allocated on first use, because a transport that schedules its own events does not need it.
     /// </summary>
-    private readonly long[] _arrivals = new long[host.Replicas + 1];
+    private long[] _arrivals = [];
     private ConsensusMessage _message;
     private MessageVerdict[]? _verdicts;
     private SimTime _sentAt;
@@ -73,6 +74,11 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         // A what-if run may scale the delays of this link to measure their effect on the result.
         delay = simulator.Causes?.Changed(CreateTravelCause(receiver), delay) ?? delay;
         Require.That(_arrivalCount < _pendingDeliveries, "a transport delivered a message more often than it was sent");
+        if (_arrivals.Length == 0)
+        {
+            _arrivals = new long[host.Replicas + 1];
+        }
+
         _arrivals[_arrivalCount++] = (delay.Nanoseconds << ReceiverBits) | (uint)receiver;
     }
 

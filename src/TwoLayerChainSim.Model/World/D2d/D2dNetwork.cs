@@ -12,7 +12,9 @@ namespace TwoLayerChainSim.Model.World;
 /// </remarks>
 public sealed class D2dNetwork : IEventHandler
 {
-    private const int None = -1;
+    /// <summary>The receiver of a broadcast, which stands for all members in range of the sender.</summary>
+    private const int AllHearers = -1;
+
     private readonly Simulator _simulator;
     private readonly ImmutableArray<int> _members;
     /// <summary>For each member, the indices of the members in its range.</summary>
@@ -27,6 +29,14 @@ public sealed class D2dNetwork : IEventHandler
     private readonly Dictionary<(int From, int To), RadioPath> _unicastPaths = [];
     private readonly RandomStream?[][] _delayStreams;
     private readonly Func<int, int, RandomStream> _createDelayStream;
+
+    /// <summary>
+    /// The messages that are waiting for their channel or being transmitted. A broadcast takes only one slot here,
+    /// because a large committee can queue a number of them that grows with the square of its size.
+    /// </summary>
+    private readonly SlotPool<Delivery> _unsent = new();
+
+    /// <summary>The messages that have been transmitted and are propagating, with one slot per receiver.</summary>
     private readonly SlotPool<Delivery> _deliveries = new();
     private readonly Arrivals _arrivals;
 
@@ -106,7 +116,7 @@ public sealed class D2dNetwork : IEventHandler
         var from = _memberOf[device];
         if (_broadcastPaths[from] is { } path)
         {
-            Transmit(from, _hearers[from].AsSpan(), path, sizeBits, receiver, token);
+            Transmit(new Delivery(from, To: AllHearers, receiver, token), path, sizeBits);
         }
     }
 
@@ -126,27 +136,40 @@ public sealed class D2dNetwork : IEventHandler
             _unicastPaths[(from, to)] = path;
         }
 
-        Transmit(from, [to], path, sizeBits, receiver, token);
+        Transmit(new Delivery(from, to, receiver, token), path, sizeBits);
     }
 
     /// <inheritdoc/>
     void IEventHandler.Handle(long token)
     {
-        // A transmission ended. The token is the head of its list of deliveries; schedule each after its own
-        // propagation delay.
-        for (int slot = (int)token, next; slot != None; slot = next)
+        // A transmission has ended. The token is its slot.
+        var sent = _unsent[(int)token];
+        _unsent.Remove((int)token);
+        if (sent.To != AllHearers)
         {
-            var delivery = _deliveries[slot];
-            next = delivery.Next;
-            var stream = _delayStreams[delivery.From][delivery.To] ??= _createDelayStream(delivery.From, delivery.To);
-            var delay = _propagation.Sample(stream);
-            if (!delivery.Receiver.Listens(_members[delivery.To]))
-            {
-                _deliveries.Remove(slot);
-                continue;
-            }
+            Propagate(sent);
+            return;
+        }
 
-            _simulator.After(_simulator.Causes?.Changed(DescribeHop(delivery), delay) ?? delay, _arrivals, slot);
+        // Arrivals at the same instant happen in the order of scheduling, so results depend on this order.
+        var hearers = _hearers[sent.From];
+        for (var i = hearers.Length - 1; i >= 0; i--)
+        {
+            Propagate(sent with { To = hearers[i] });
+        }
+    }
+
+    /// <summary>Schedules the arrival at one receiver, after the propagation delay of its link.</summary>
+    private void Propagate(in Delivery delivery)
+    {
+        // The delay is drawn even if the receiver does not listen, so that later draws do not depend on the addressees.
+        var stream = _delayStreams[delivery.From][delivery.To] ??= _createDelayStream(delivery.From, delivery.To);
+        var delay = _propagation.Sample(stream);
+        if (delivery.Receiver.Listens(_members[delivery.To]))
+        {
+            // A what-if run may scale the delays of this link.
+            delay = _simulator.Causes?.Changed(DescribeHop(delivery), delay) ?? delay;
+            _simulator.After(delay, _arrivals, _deliveries.Add(delivery));
         }
     }
 
@@ -158,22 +181,11 @@ public sealed class D2dNetwork : IEventHandler
     private static long GetPairKey(Topology topology, int from, int to) => unchecked((long)StableHash.Combine(
         (ulong)topology.Devices[from].StableId, (ulong)topology.Devices[to].StableId));
 
-    private void Transmit(
-        int from, ReadOnlySpan<int> receivers, RadioPath path, long sizeBits, IReceiver receiver, long token)
-    {
-        var last = None;
-        foreach (var to in receivers)
-        {
-            last = _deliveries.Add(new Delivery(from, to, receiver, token, Next: last));
-        }
+    private void Transmit(in Delivery message, RadioPath path, long sizeBits) =>
+        _channels[message.From].Start(message.From, path, sizeBits, this, _unsent.Add(message));
 
-        _channels[from].Start(from, path, sizeBits, this, last);
-    }
-
-    /// <summary>
-    /// A message to one receiver. <c>Next</c> is the slot of the next delivery of the same transmission.
-    /// </summary>
-    private readonly record struct Delivery(int From, int To, IReceiver Receiver, long Token, int Next);
+    /// <summary>A message between two members, with the handler and the token for reporting its arrival.</summary>
+    private readonly record struct Delivery(int From, int To, IReceiver Receiver, long Token);
 
     private sealed class Arrivals(D2dNetwork network) : IEventHandler
     {

@@ -54,6 +54,22 @@ public class WorkEstimateTests
     }
 
     [Fact]
+    public void Large_cells_are_forecast_with_their_time_and_memory()
+    {
+        var scenario = SchemeRuns.Scenario("network.mec-nodes=3", "network.devices-per-mec=500", "episodes=5");
+        var runs = new Study(scenario, Axes: [], Replications: 4).PlanRuns();
+        var fourAtOnce = new MemoryForecast(runs, threads: 4);
+
+        // One such run was measured at 0.93 GB.
+        AssertClose(0.93e9, runs[0].Size.LocalChainBytes, "bytes");
+        Assert.InRange(runs[0].Work, 90, 300);
+        Assert.Null(new MemoryForecast(runs, threads: 1).FindWarning(availableBytes: 2.5e9));
+        Assert.EndsWith("lower --threads", fourAtOnce.FindWarning(availableBytes: 2.5e9), StringComparison.Ordinal);
+        Assert.Contains("devices-per-mec", fourAtOnce.FindWarning(availableBytes: 5e8), StringComparison.Ordinal);
+        Assert.Contains("GB of memory", fourAtOnce.TitleSuffix, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Memory_is_estimated()
     {
         string[] settings =

@@ -1,0 +1,38 @@
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The estimated peak memory of a study, for dry runs and for a warning before a real one.</summary>
+/// <param name="runs">The planned runs.</param>
+/// <param name="threads">The number of runs that execute at once.</param>
+internal sealed class MemoryForecast(IEnumerable<PlannedRun> runs, int threads)
+{
+    private const double Gigabyte = 1e9;
+
+    /// <summary>The smallest estimate that a dry run mentions. The program itself needs about as much.</summary>
+    private const double NotableBytes = 0.2 * Gigabyte;
+
+    /// <summary>The estimates of the largest runs, which start first and therefore execute together.</summary>
+    private readonly double[] _largestRunBytes =
+        [.. runs.Select(run => run.Size.MemoryBytes + run.Size.LocalChainBytes).OrderDescending().Take(threads)];
+
+    /// <summary>The ending for the title of a dry run's table; empty if the runs are small.</summary>
+    public string TitleSuffix => _largestRunBytes is [>= NotableBytes and var largest, ..]
+        ? $"; the largest needs about {FormatBytes(largest)} of memory"
+        : "";
+
+    /// <summary>Returns a warning if the runs probably need more than the available memory; otherwise null.</summary>
+    public string? FindWarning(double availableBytes)
+    {
+        var peak = _largestRunBytes.Sum();
+        if (peak <= availableBytes)
+        {
+            return null;
+        }
+
+        var oneRunFits = _largestRunBytes[0] <= availableBytes;
+        var advice = oneRunFits ? "--threads" : "network.devices-per-mec, network.mec-nodes or the size of the model";
+        return $"the runs may need about {FormatBytes(peak)} of memory, but {FormatBytes(availableBytes)} are "
+            + $"available; lower {advice}";
+    }
+
+    private static string FormatBytes(double bytes) => FormattableString.Invariant($"{bytes / Gigabyte:0.0} GB");
+}
