@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -17,15 +18,39 @@ internal static partial class NameRule
     /// </summary>
     public static bool IsName(string text) => NamePattern().IsMatch(text);
 
-    /// <summary>Returns whether the text is a name or a finite number, such as <c>-3</c> or <c>1E-05</c>.</summary>
+    /// <summary>
+    /// Returns whether the text is a name, hyphenated words in any script, or a finite number such as <c>-3</c> or
+    /// <c>1E-05</c>.
+    /// </summary>
     public static bool IsValue(string text) =>
         IsName(text)
-            || (NumberPattern().IsMatch(text) && double.IsFinite(double.Parse(text, CultureInfo.InvariantCulture)));
+            || (NumberPattern().IsMatch(text) && double.IsFinite(double.Parse(text, CultureInfo.InvariantCulture)))
+            || IsHyphenatedWords(text);
+
+    /// <summary>Returns the words of a text in any script, joined by hyphens. Other characters are dropped.</summary>
+    public static string JoinWords(string text)
+    {
+        var spaced = text.EnumerateRunes().Select(character => IsInWord(character) ? character.ToString() : " ");
+        return string.Join('-', string.Concat(spaced).Split(' ', StringSplitOptions.RemoveEmptyEntries));
+    }
 
     /// <summary>Throws unless the text is a name.</summary>
     /// <param name="what">The role of the text in the error message, such as "scheme".</param>
     internal static void RequireName(string text, string what) =>
         Require.That(IsName(text), $"{what} '{text}' is not 1 to 64 letters, digits, '_', '.' or '-'");
+
+    private static bool IsHyphenatedWords(string text)
+    {
+        Rune[] characters = [.. text.EnumerateRunes()];
+        return characters.Length is > 0 and <= MaxLength
+            && IsInWord(characters[0])
+            && characters.All(character => IsInWord(character) || character.Value == '-');
+    }
+
+    /// <summary>Returns true for a letter, a digit, or a combining mark such as a Devanagari vowel sign.</summary>
+    private static bool IsInWord(Rune character) =>
+        Rune.IsLetterOrDigit(character)
+        || Rune.GetUnicodeCategory(character) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}\z")]
     private static partial Regex NamePattern();

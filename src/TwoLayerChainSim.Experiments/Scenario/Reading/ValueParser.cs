@@ -53,6 +53,9 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             KeyKind.Boolean => ParseBoolean(key, text),
             KeyKind.Choice => ParseChoice(key, text),
             KeyKind.Name when key.IsChoice(text.Value) => CreateWord(text.Value),
+
+            // Besides its choices, such a key takes the name of a site, which may be in any script.
+            KeyKind.Name when !key.Choices.IsEmpty && text.Value.Length > 0 => ParseText(key, text),
             KeyKind.Name => NameRule.IsName(text.Value) ? Quoted(text.Value) : Reject(key, text),
             KeyKind.Text => ParseText(key, text),
             _ => ParsePath(key, text, folder),

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 
@@ -30,12 +29,16 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
 /// <param name="Base">The scenario that all points share.</param>
 /// <param name="Axes">The axes; empty for a single point.</param>
 /// <param name="Replications">The number of runs per point, at least 1.</param>
-internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, int Replications)
+internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, int Replications)
 {
     /// <summary>The result column that holds <see cref="Purpose"/>.</summary>
     public const string PurposeColumn = "study";
 
     private const string Scheme = "scheme";
+
+    // All points and runs are planned in memory before the first run starts, so their numbers are limited.
+    private const int MaximumPoints = 100_000;
+    private const int MaximumRuns = 5_000_000;
 
     /// <summary>The label of this study's rows when a table holds several studies; otherwise empty.</summary>
     public string Purpose { get; init; } = string.Empty;
@@ -49,9 +52,11 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     internal static Study FromScenario(ResolvedScenario scenario) => new(scenario, [], scenario.Settings.Replications);
 
     /// <summary>Plans every run. The first axis changes slowest.</summary>
-    /// <exception cref="InputException">A point is not a valid scenario, or is listed twice.</exception>
+    /// <exception cref="InputException">The study is too large, or a point is invalid or listed twice.</exception>
     internal ImmutableArray<PlannedRun> PlanRuns()
     {
+        CheckSize();
+
         // A point's coordinates are the index of its value on each axis. Build their Cartesian product axis by axis.
         IEnumerable<ImmutableArray<int>> grid = [[]];
         foreach (var axis in Axes)
@@ -68,8 +73,9 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
             throw new InputException(errors);
         }
 
+        var labels = new SweptLabels();
         ImmutableArray<PlannedRun> runs =
-            [.. points.SelectMany(point => PlanReplications(point.Result.Scenario!, point.Coordinates))];
+            [.. points.SelectMany(point => PlanReplications(point.Result.Scenario!, point.Coordinates, labels))];
         if (runs.GroupBy(run => run.Key).FirstOrDefault(sameKey => sameKey.Count() > 1) is { Key: var duplicate })
         {
             var message = $"{string.Join(", ", duplicate.Swept)} of {duplicate.Scheme} is listed twice";
@@ -78,6 +84,27 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
         }
 
         return runs;
+    }
+
+    /// <summary>Rejects a study with too many points or runs, before any of them is created.</summary>
+    private void CheckSize()
+    {
+        // The product is a double, because it can exceed the range of every integer type.
+        var points = Axes.Aggregate(1.0, (product, axis) => product * axis.Values.Length);
+        var runs = points * Replications;
+        if (Axes.IsEmpty || (points <= MaximumPoints && runs <= MaximumRuns))
+        {
+            return;
+        }
+
+        var factors = string.Join(" x ", Axes.Select(axis => axis.Values.Length));
+        var problem = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{factors} values give {points:N0} combinations and {runs:N0} runs; a study may have {MaximumPoints:N0} "
+            + $"combinations and {MaximumRuns:N0} runs. Use fewer axes, values or replications");
+        var longestAxis = Axes.MaxBy(axis => axis.Values.Length)!;
+        throw new InputException(
+            [new ScenarioDiagnostic(Severity.Error, new ValueOrigin(longestAxis.Source), Key: "", problem)]);
     }
 
     private Variant? FindVariant(ImmutableArray<int> coordinates) =>
@@ -109,9 +136,10 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
         return Base.WithChanges(changes, values);
     }
 
-    private IEnumerable<PlannedRun> PlanReplications(ResolvedScenario point, ImmutableArray<int> coordinates)
+    private IEnumerable<PlannedRun> PlanReplications(
+        ResolvedScenario point, ImmutableArray<int> coordinates, SweptLabels labels)
     {
-        var swept = GetSweptValues(point, coordinates);
+        var swept = GetSweptValues(point, coordinates, labels);
         var trials = Trials?.Invoke(point);
         var size = trials is null ? WorkEstimate.EstimateRun(point) : WorkEstimate.EstimateTrials(point, trials);
 
@@ -125,7 +153,7 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
     /// <summary>
     /// Returns the result columns that identify a point, except the scheme, which always has a column.
     /// </summary>
-    private SweptValue[] GetSweptValues(ResolvedScenario point, ImmutableArray<int> coordinates)
+    private SweptValue[] GetSweptValues(ResolvedScenario point, ImmutableArray<int> coordinates, SweptLabels labels)
     {
         List<SweptValue> swept = Purpose.Length > 0 ? [new SweptValue(PurposeColumn, Purpose)] : [];
         foreach (var (axis, index) in Axes.Zip(coordinates))
@@ -138,30 +166,10 @@ internal sealed partial record Study(ResolvedScenario Base, ImmutableArray<Axis>
             else
             {
                 var keys = axis.Keys.Where(key => key != Scheme);
-                swept.AddRange(keys.Select(key => new SweptValue(key, FormatForTable(point[key]))));
+                swept.AddRange(keys.Select(key => new SweptValue(key, labels.GetLabel(point[key]))));
             }
         }
 
         return [.. swept];
     }
-
-    /// <summary>
-    /// Formats a value for a result table. Quantities are in SI units. A text that is neither a plain name nor a
-    /// number, such as a list, becomes hyphenated words.
-    /// </summary>
-    private static string FormatForTable(ResolvedValue value)
-    {
-        var text =
-            value.Key.Kind == KeyKind.Quantity ? NumberText.FormatShortest(value.Value.Number) : value.Value.Yaml;
-        if (NameRule.IsValue(text))
-        {
-            return text;
-        }
-
-        var words = NonAlphanumeric().Replace(text, "-").Trim('-');
-        return words.Length > 0 ? words[..Math.Min(words.Length, NameRule.MaxLength)] : "none";
-    }
-
-    [GeneratedRegex("[^A-Za-z0-9]+")]
-    private static partial Regex NonAlphanumeric();
 }

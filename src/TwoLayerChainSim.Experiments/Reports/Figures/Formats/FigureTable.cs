@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
@@ -29,7 +30,7 @@ internal static class FigureTable
 
     /// <summary>Returns the column of a curve's means. The interval columns append a suffix to this name.</summary>
     public static string GetMeanColumn(Figure figure, Curve curve) =>
-        $"{ToColumnName(curve.Scheme)}_{GetColumnName(figure.Y)}";
+        $"{GetCurveName(figure, curve)}_{GetColumnName(figure.Y)}";
 
     /// <summary>Builds a table for display with the winner and its lead in each cell, laid out like the map.</summary>
     public static ResultTable BuildWinnerTable(Figure figure)
@@ -135,6 +136,27 @@ internal static class FigureTable
         const string special = "\"#%{}\\^~";
         return string.Concat(
             name.Replace(',', ';').Select(c => special.Contains(c, StringComparison.Ordinal) ? '_' : c));
+    }
+
+    /// <summary>Returns the start of a curve's column names, which no other curve of the figure shares.</summary>
+    /// <remarks>
+    /// The ASCII letters and digits of the curve's id are used if they are unique. They are not if curves differ only
+    /// by a name in another script, so the label is tried next. If that is ambiguous too, as -3 and 3 are, the curve's
+    /// position in the figure is appended.
+    /// </remarks>
+    private static string GetCurveName(Figure figure, Curve curve)
+    {
+        static string FromId(Curve one) => ToColumnName(one.Scheme);
+        static string FromLabel(Curve one) => NameRule.JoinWords(one.Style.Label.ToLowerInvariant()).Replace('-', '_');
+        bool IsUnique(Func<Curve, string> getName) => figure.Curves.Count(one => getName(one) == getName(curve)) <= 1;
+
+        if (IsUnique(FromId))
+        {
+            return FromId(curve);
+        }
+
+        var position = figure.Curves.TakeWhile(other => other.Style != curve.Style).Count() + 1;
+        return IsUnique(FromLabel) ? FromLabel(curve) : FormattableString.Invariant($"{FromLabel(curve)}_{position}");
     }
 
     private static string ToColumnName(string name) =>

@@ -107,12 +107,27 @@ internal static class Pgfplots
             TableOptions,
             $"symbolic x coords={{{WritePositions(figure.X, columns)}}},xtick={{{WritePositions(figure.X, columns)}}}",
             $"symbolic y coords={{{WritePositions(vertical, rows)}}},ytick={{{WritePositions(vertical, rows)}}}",
+            .. WriteEscapedTickLabels("x", figure.X, columns),
+            .. WriteEscapedTickLabels("y", vertical, rows),
             FormattableString.Invariant(
                 $"enlarge x limits={{abs={width / 2:0.##}mm}},enlarge y limits={{abs={height / 2:0.##}mm}}"),
             $"title={{{Escape(figure.Y.TitleWithUnit)}}},title style={{font=\\small}}",
             WriteAxisLabels(figure.X, vertical),
             "label style={font=\\small},tick label style={font=\\small}",
         ];
+    }
+
+    /// <summary>
+    /// Returns an option with tick labels if the names on a map's axis need escaping. Without that option, pgfplots
+    /// typesets the symbolic coordinates as they are.
+    /// </summary>
+    private static IEnumerable<string> WriteEscapedTickLabels(string axisLetter, FigureAxis axis, double[] positions)
+    {
+        string[] names = axis.Names.IsEmpty ? [] : [.. positions.Select(position => axis.Names[(int)position - 1])];
+        if (names.Any(name => Escape(name) != name))
+        {
+            yield return $"{axisLetter}ticklabels={{{string.Join(',', names.Select(name => $"{{{Escape(name)}}}"))}}}";
+        }
     }
 
     /// <summary>Writes scatter plots with error bars, side by side.</summary>
@@ -322,13 +337,5 @@ internal static class Pgfplots
             + $"options={{solid{(style.Marker == Marker.TriangleDown ? ",rotate=180" : string.Empty)}}}";
     }
 
-    internal static string Escape(string text) => string.Concat(text.Select(character => character switch
-    {
-        '#' or '$' or '%' or '&' or '_' or '{' or '}' => $"\\{character}",
-        '\\' => "\\textbackslash{}",
-        '~' => "\\textasciitilde{}",
-        '^' => "\\textasciicircum{}",
-        '<' or '>' or '|' => $"${character}$",
-        _ => $"{character}",
-    }));
+    internal static string Escape(string text) => LatexText.Escape(text);
 }
