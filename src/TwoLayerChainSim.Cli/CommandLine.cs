@@ -36,6 +36,7 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
 
         try
         {
+            await DataOption.DownloadIfMissingAsync(parsed, interruption.Token);
             return await parsed.InvokeAsync(new InvocationConfiguration
             {
                 EnableDefaultExceptionHandler = false,
@@ -46,6 +47,11 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
         catch (OperationCanceledException) when (interruption.ExitCode is { } code)
         {
             return code;
+        }
+        catch (Exception e) when (MemoryShortage.IsCauseOf(e))
+        {
+            Console.Error.WriteLine($"error: {MemoryShortage.Message}");
+            return ExitCodes.Failed;
         }
         catch (Exception e) when (e is InputException or ResultFolderException { IsBadInput: true })
         {

@@ -19,7 +19,8 @@ internal static class SharedOptions
 
     public static Option<string?> Data { get; } =
         CreateTextOption(
-            "--data", "Folder with MNIST-like IDX files, plain or .gz, instead of the generated digits", "dir");
+            "--data", "mnist, fashion-mnist (downloaded once) or a folder of IDX files, instead of generated digits",
+            "name|dir");
 
     public static Option<string?> Scheme { get; } = WithCompletions(
         CreateTextOption("--scheme", "Scheme to simulate (key scheme); see list", "name"), GetChoices("scheme"));
@@ -132,7 +133,6 @@ internal static class SharedOptions
             (Seed, "seed"),
             (Replications, "replications"),
             (Scheme, "scheme"),
-            (Data, "learning.data-directory"),
             .. MapOptions,
         ];
         foreach (var (option, key) in optionsWithKeys)
@@ -157,8 +157,9 @@ internal static class SharedOptions
             }
         }
 
-        if (parsed.GetValue(Data) is not null)
+        if (DataOption.GetFolder(parsed.GetValue(Data)) is { } folder)
         {
+            yield return new ScenarioOverride("learning.data-directory", folder, Data.Name);
             yield return new ScenarioOverride("learning.data", "idx", Data.Name);
         }
     }

@@ -8,6 +8,17 @@ namespace TwoLayerChainSim.Model;
 /// </summary>
 internal static class InputFile
 {
+    private const int Megabyte = 1_000_000;
+
+    /// <summary>The maximum content of a gzip file, in bytes. A small gzip file can expand a thousand times.</summary>
+    private const long MaximumDecompressedBytes = 1000 * Megabyte;
+
+    /// <summary>The maximum content of a file that is held in memory as one text, in bytes.</summary>
+    private const long MaximumTextBytes = 250 * Megabyte;
+
+    /// <summary>The maximum length of a line, in bytes. Readers hold at least one line in memory.</summary>
+    private const long MaximumLineBytes = 64 * Megabyte;
+
     /// <summary>Opens a file and decompresses it if it starts with the gzip signature 1F 8B.</summary>
     /// <remarks>The extension is not reliable, because browsers may decompress a download and keep its name.</remarks>
     public static Stream Open(string path)
@@ -18,28 +29,16 @@ internal static class InputFile
         return isGzip ? new GZipStream(file, CompressionMode.Decompress) : file;
     }
 
-    /// <summary>Reads the content of a file.</summary>
-    /// <exception cref="IOException">The file cannot be read, or is damaged.</exception>
-    public static T Read<T>(string path, Func<Stream, T> read)
-    {
-        using var content = Open(path);
-        try
-        {
-            return read(content);
-        }
-        catch (InvalidDataException exception)
-        {
-            throw new IOException(
-                $"{path}: the gzip stream is damaged or cut off; copy or compress the file again", exception);
-        }
-    }
+    /// <summary>Checks a file against the size limits, and then reads its content.</summary>
+    /// <exception cref="IOException">The file cannot be read, is damaged, or is too large.</exception>
+    public static T Read<T>(string path, Func<Stream, T> read) => Read(path, maximumBytes: long.MaxValue, read);
 
     /// <summary>
     /// Reads a file as text, in the encoding that its byte order mark names or else in UTF-8. A file that is not valid
     /// UTF-8 is read as Latin-1, which is close to the Western code page of Windows.
     /// </summary>
-    /// <exception cref="IOException">The file cannot be read, or is no text.</exception>
-    public static string ReadText(string path) => Read(path, content =>
+    /// <exception cref="IOException">The file cannot be read, is too large, or is no text.</exception>
+    public static string ReadText(string path) => Read(path, MaximumTextBytes, content =>
     {
         using var copy = new MemoryStream();
         content.CopyTo(copy);
@@ -61,4 +60,59 @@ internal static class InputFile
             return Encoding.Latin1.GetString(bytes);
         }
     });
+
+    private static T Read<T>(string path, long maximumBytes, Func<Stream, T> read)
+    {
+        try
+        {
+            CheckSize(path, maximumBytes);
+            using var content = Open(path);
+            return read(content);
+        }
+        catch (InvalidDataException exception)
+        {
+            throw new IOException(
+                $"{path}: the gzip stream is damaged or cut off; copy or compress the file again", exception);
+        }
+        catch (OutOfMemoryException)
+        {
+            throw new IOException($"{path}: the file does not fit into memory; keep only the part that you need");
+        }
+    }
+
+    /// <summary>Scans the content without storing it, and throws as soon as it exceeds a limit.</summary>
+    private static void CheckSize(string path, long maximumBytes)
+    {
+        using var content = Open(path);
+        var buffer = new byte[1 << 16];
+        long totalBytes = 0;
+        long lineBytes = 0;
+        while (content.Read(buffer) is > 0 and var count)
+        {
+            // The buffer is far smaller than the line limit, so only its last, unfinished line needs to be measured.
+            var lastLineEnd = buffer.AsSpan(0, count).LastIndexOfAny((byte)'\n', (byte)'\r');
+            lineBytes = lastLineEnd < 0 ? lineBytes + count : count - lastLineEnd - 1;
+            totalBytes += count;
+            if (lineBytes > MaximumLineBytes)
+            {
+                throw new IOException(
+                    $"{path}: a line is longer than {MaximumLineBytes / Megabyte} MB; check that this is the right "
+                    + "file, and save it with line breaks");
+            }
+
+            if (totalBytes > maximumBytes)
+            {
+                throw new IOException(
+                    $"{path}: the content is larger than {maximumBytes / Megabyte} MB; "
+                    + "keep only the part that you need");
+            }
+
+            if (totalBytes > MaximumDecompressedBytes && content is GZipStream)
+            {
+                throw new IOException(
+                    $"{path}: the decompressed content is larger than {MaximumDecompressedBytes / Megabyte} MB; "
+                    + "keep only the part that you need, or decompress the file first");
+            }
+        }
+    }
 }

@@ -40,10 +40,16 @@ internal sealed class CollectCommand : ICliCommand
         var parts = PartFolder.ReadStudy(parsed.GetRequiredValue(_folders));
         var output = parsed.GetRequiredValue(_output);
         var resume = ParseResumeCommand(parts[0], output, parsed);
+        var dataFolder = DataOption.GetFolder(parsed.GetValue(_data));
+        if (dataFolder is null)
+        {
+            await DataOption.DownloadIfMissingAsync(resume, cancellation);
+        }
+
         PartFolder.MergeJournals(parts, output);
         try
         {
-            ScenarioSource.Substitute(resume, RecoverScenario(parts[0], resume, parsed.GetValue(_data)));
+            ScenarioSource.Substitute(resume, RecoverScenario(parts[0], resume, dataFolder));
             return await resume.InvokeAsync(parsed.InvocationConfiguration, cancellation);
         }
         catch (Exception failure) when (failure is InputException or ResultFolderException { IsBadInput: true })

@@ -85,7 +85,7 @@ internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
             Seed = (ulong)(parsed.GetValue(_seed) ?? (long)defaults.Seed),
             Replications = replications,
             Threads = SharedOptions.GetSettings(parsed).Threads,
-            Data = parsed.GetValue(SharedOptions.Data),
+            Data = DataOption.GetFolder(parsed.GetValue(SharedOptions.Data)),
         };
     }
 

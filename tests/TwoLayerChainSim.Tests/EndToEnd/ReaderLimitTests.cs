@@ -1,3 +1,5 @@
+using System.IO.Compression;
+using System.Text;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Tests.Cli;
 
@@ -24,6 +26,59 @@ public class ReaderLimitTests
         Assert.Equal(2, result.ExitCode);
         Assert.Contains(message, result.Error, StringComparison.Ordinal);
         Assert.InRange(allocated, 16_000_000, 20_000_000); // It is read by this thread, and no further.
+    }
+
+    [Theory]
+    [InlineData("movement.trace-file", '0', 65, "a line is longer than 64 MB")]
+    [InlineData("backbone.file", '0', 65, "a line is longer than 64 MB")]
+    [InlineData("backbone.round-trips", '\n', 251, "the content is larger than 250 MB")]
+    [InlineData("movement.trace-file", '\n', 1001, "the decompressed content is larger than 1000 MB")]
+    public void A_small_gzip_file_with_too_much_content_is_rejected(
+        string key, char content, int megabytes, string message)
+    {
+        using var folder = new CliRunner();
+        var path = Path.Combine(folder.Folder, "large.gz");
+        using var megabyte = new MemoryStream();
+        using (var gzip = new GZipStream(megabyte, CompressionLevel.Optimal))
+        {
+            gzip.Write(Encoding.ASCII.GetBytes(new string(content, 1_000_000)));
+        }
+
+        // Concatenated gzip files are one gzip file.
+        File.WriteAllBytes(path, [.. Enumerable.Repeat(megabyte.ToArray(), megabytes).SelectMany(bytes => bytes)]);
+        string[] model = key == "movement.trace-file" ? ["--set", "movement.model=trace"] : [];
+
+        var result = InProcessCli.RunReal(
+            ["run", "--set", "learning.mode=timing-only", "--set", $"{key}={path}", .. model, "--dry-run"]);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Contains($"large.gz: {message}", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_sweep_with_too_many_combinations_is_rejected()
+    {
+        var values = string.Join(',', Enumerable.Range(1, 50));
+        string[] keys = ["episodes", "consensus.workers", "learning.local-epochs"];
+
+        var result = InProcessCli.RunReal(
+            ["sweep", "feng2022", "--dry-run", .. keys.SelectMany(key => new[] { "--axis", $"{key}={values}" })]);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Contains("50 x 50 x 50 values give 125,000 combinations", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Running_out_of_memory_names_the_settings_to_lower()
+    {
+        using var cli = new CliRunner();
+        cli.Environment["DOTNET_GCHeapHardLimit"] = "0x4000000"; // 64 MiB
+
+        var result = cli.Run("run", "--set", "learning.train-samples=1000000", "--threads", "1");
+
+        Assert.Equal(1, result.ExitCode);
+        Assert.Matches("out of memory.*network.devices-per-mec", result.Error);
+        Assert.DoesNotContain("Exception", result.Out + result.Error, StringComparison.Ordinal);
     }
 
     [Fact]

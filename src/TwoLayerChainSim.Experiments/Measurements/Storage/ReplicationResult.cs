@@ -76,7 +76,7 @@ internal sealed record ReplicationResult
 
     /// <summary>Returns true if an exception ends only its own run, and false if it must end the whole study.</summary>
     public static bool EndsOnlyItsRun(Exception exception) =>
-        exception is not (OperationCanceledException or ResultFolderException or OutOfMemoryException);
+        exception is not (OperationCanceledException or ResultFolderException) && !MemoryShortage.IsCauseOf(exception);
 
     /// <summary>Returns this result with a run id that begins with another configuration hash.</summary>
     public ReplicationResult WithConfiguration(string configuration) =>

@@ -82,6 +82,14 @@ internal sealed record DataSource(string Name, DigitData Images)
         }
 
         var folder = Path.GetFileName(Path.TrimEndingDirectorySeparator(directory));
+
+        // torchvision keeps the files in a subfolder, such as MNIST/raw. Use the same name as for any other copy.
+        var parent = Path.GetFileName(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(directory)));
+        if (folder == "raw" && NamedDataSet.Find(parent ?? "") is { } dataSet)
+        {
+            return dataSet.Name;
+        }
+
         return NameRule.IsName(folder) ? folder : "idx-files";
     }
 
