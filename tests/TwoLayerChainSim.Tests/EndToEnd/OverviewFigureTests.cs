@@ -108,6 +108,33 @@ public class OverviewFigureTests(TinyStudy study)
     }
 
     [Fact]
+    public void An_explicit_IID_partition_that_the_comparison_replaces_gives_a_warning()
+    {
+        string[] command = ["compare", study.Scenario, "--dry-run", "--set", "compare.partition=dirichlet"];
+
+        var silent = InProcessCli.RunReal(command);
+        var warned = InProcessCli.RunReal([.. command, "--set", "learning.partition=iid"]);
+
+        Assert.DoesNotContain("replaces iid", silent.Error, StringComparison.Ordinal);
+        Assert.Contains("replaces iid", warned.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_sweep_draws_a_design_in_its_own_colour_and_rates_with_their_unit()
+    {
+        var folder = study.PathOf("sweep-colours");
+        InProcessCli.RunReal(
+            "sweep", study.Scenario, "--set", "learning.mode=timing-only", "--axis", "network.devices-per-mec=2,3",
+            "--axis", "scheme=flchain,vanilla-ideal", "--axis", "backbone.rate=20 Mbit/s,1 Gbit/s", "--output", folder);
+        var svg = File.ReadAllText(Path.Combine(folder, "figures", "delay-by-devices-per-mec.svg"));
+
+        Assert.Contains(">FLchain, rate 1 Gbit/s<", svg, StringComparison.Ordinal);
+        Assert.Contains(SchemeStyle.Get("flchain").Color, svg, StringComparison.Ordinal);
+        Assert.DoesNotContain(SchemeStyle.Get("two-layer").Color, svg, StringComparison.Ordinal);
+        Assert.Contains("flchain_rate_1000000000_delay_s", ReadFigure(folder, "delay-by-devices-per-mec").First().Keys);
+    }
+
+    [Fact]
     public void Stages_have_their_own_colours_and_seconds_that_add_up_to_the_delay()
     {
         var twoLayer = ReadFigure(study.Baseline, "fig5b-stages").First();

@@ -45,7 +45,7 @@ public class VariantTests(TinyStudy study)
     [Fact]
     public void Bars_have_whiskers_and_their_table_has_names()
     {
-        var folder = study.Done("sweep", study.Scenario, "variant-bars", Two);
+        var folder = study.Done("sweep", study.Scenario, "variant-bars", [.. Two, "--set", "replications=3"]);
 
         Assert.Contains("\nPlain,", Text(folder, "figures/delay-by-scheme.csv"), StringComparison.Ordinal);
         Assert.Contains("y error plus expr", Text(folder, "figures/delay-by-scheme.tex"), StringComparison.Ordinal);

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
@@ -16,6 +17,14 @@ internal sealed class SweepReport(
 {
     /// <summary>The maximum number of metrics in the verdict.</summary>
     private const int MaxVerdictMetrics = 2;
+
+    /// <summary>The maximum number of bars of one design that shades of its colour can tell apart.</summary>
+    private const int MaxShadedSeries = 4;
+
+    /// <summary>The metrics that are shares and for which lower is better. For all other shares, higher is.</summary>
+    private static readonly string[] HarmfulShares = [Metrics.BackdoorSuccess.Name, "mined_by_malicious"];
+
+    private static readonly string[] DashesOfOneDesign = ["", "6 2.5", "1.5 2.5", "6 2 1.5 2"];
 
     private readonly Legend _legend = names ?? Legend.OfSchemes;
     private readonly string[] _places = [.. planned.Select(run => GetValue(run, axes[0])).Distinct()];
@@ -85,12 +94,15 @@ internal sealed class SweepReport(
     }
 
     /// <summary>Names a run's value on every axis, with units.</summary>
-    private string DescribePoint(RunKey run) => string.Join(" and ", axes.Select(axis =>
+    private string DescribePoint(RunKey run) => string.Join(" and ", axes.Select(axis => DescribeWithUnit(run, axis)));
+
+    /// <summary>Names a run's value on one axis, such as <c>rate 1 Gbit/s</c>.</summary>
+    private string DescribeWithUnit(RunKey run, string axis)
     {
         var value = GetValue(run, axis);
         var number = axis == Scheme ? null : CsvNumbers.TryParse(value);
         return DescribeValue(axis, number is null ? value : FormatQuantity(number.Value, GetUnit(axis)), _legend);
-    }));
+    }
 
     /// <summary>True if the first two axes are both categorical, so that shares are drawn as heat maps.</summary>
     private bool HasCategoricalAxes => !HasNumbers && axes.Count > 1
@@ -120,10 +132,10 @@ internal sealed class SweepReport(
             Id = string.Join('-', [metric.Name.Replace('_', '-'), "map", .. idParts]),
             Title = $"{Title(metric)} by {GetShortName(axes[0])} and {GetShortName(axes[1])}{suffix}",
             Description =
-                $"{Title(metric)} at the end of a run, mean over replications{suffix}. Darker means higher.",
+                $"{Title(metric)} at the end of a run, mean over replications{suffix}. Darker is worse.",
             Form = FigureForm.Cells,
             X = new FigureAxis(axes[0], axes[0], "1") { Names = [.. _places] },
-            Y = FigureAxis.Of(metric, Title(metric)),
+            Y = FigureAxis.Of(metric, Title(metric)) with { IsBetterMore = !HarmfulShares.Contains(metric.Name) },
             CurveAxis = new FigureAxis(axes[1], GetShortName(axes[1]), "1") { Names = [.. rowNames] },
         };
     }
@@ -160,6 +172,11 @@ internal sealed class SweepReport(
         {
             EstimateWords = "mean ± half width of the 95 % confidence interval",
         };
+        if (axes[0] == Scheme && curves.Length <= MaxShadedSeries)
+        {
+            figure = figure with { BarColors = [.. _places.Select(design => _legend.Style(design).Color)] };
+        }
+
         return HasNumbers ? figure : CurveChart.WithBars(figure);
     }
 
@@ -169,13 +186,14 @@ internal sealed class SweepReport(
         const int colors = 5;
         var values = axes.Skip(1).Select(axis => (Axis: axis, Value: GetValue(runs[0].Key, axis))).ToArray();
         var line = (CurveLine)(index / colors % 3);
-        var curve = CurveChart.Curve(DescribeCurve(runs), index % colors, line, Array.Empty<(double, double)>());
+        var curve = CurveChart.Curve(
+            DescribeCurve(runs, withUnits: false), index % colors, line, Array.Empty<(double, double)>());
         return curve with
         {
             Scheme = !_legend.HasVariants || values is []
                 ? curve.Scheme
                 : string.Join('-', values.Select(value => value.Value)),
-            Style = values is [(Scheme, var scheme)] ? _legend.Style(scheme) : curve.Style,
+            Style = ChooseStyle(runs[0].Key, curve.Style with { Label = DescribeCurve(runs) }),
             Points =
             [
                 .. from run in runs
@@ -187,6 +205,31 @@ internal sealed class SweepReport(
                        point.Key, Estimate.OfMean(known).ClipToRange(metric), point.Count() - known.Length),
             ],
         };
+    }
+
+    /// <summary>Returns a curve's style. Where possible, the curve has the colour of its design.</summary>
+    /// <param name="run">Any run of the curve.</param>
+    /// <param name="byIndex">The style that the curve has by its position among the curves.</param>
+    private PlotStyle ChooseStyle(RunKey run, PlotStyle byIndex)
+    {
+        string[] otherAxes = [.. axes.Skip(1).Where(axis => axis != Scheme)];
+        var design = _legend.Style(run.Scheme);
+        if (axes[0] == Scheme || (otherAxes.Length > 0 && !axes.Contains(Scheme)))
+        {
+            return byIndex;
+        }
+
+        if (otherAxes.Length == 0)
+        {
+            return design with { Label = byIndex.Label };
+        }
+
+        // The curves of one design differ in their dashes. Bars, and more curves than dashes, need colours instead.
+        var combinations = table.Rows.Select(row => GetPoint(row.Run, otherAxes)).Distinct().ToList();
+        var index = combinations.IndexOf(GetPoint(run, otherAxes));
+        return HasNumbers && combinations.Count <= DashesOfOneDesign.Length
+            ? design with { Label = byIndex.Label, Dash = DashesOfOneDesign[index], IsOpen = index % 2 == 1 }
+            : byIndex;
     }
 
     /// <summary>
@@ -223,12 +266,15 @@ internal sealed class SweepReport(
         HasNumbers ? FormatQuantity(x, GetUnit(axes[0])) : GetPlaceName(_places[(int)x - 1]);
 
     /// <summary>Returns a curve's label: its values on the other axes, or else its scheme.</summary>
-    private string DescribeCurve(SweptRun[] runs)
+    /// <param name="withUnits">False for the label from which the names of CSV columns are derived.</param>
+    private string DescribeCurve(SweptRun[] runs, bool withUnits = true)
     {
         if (axes.Count > 1)
         {
-            return string.Join(
-                ", ", axes.Skip(1).Select(axis => DescribeValue(axis, GetValue(runs[0].Key, axis), _legend)));
+            var run = runs[0].Key;
+            var values = axes.Skip(1).Select(axis =>
+                withUnits ? DescribeWithUnit(run, axis) : DescribeValue(axis, GetValue(run, axis), _legend));
+            return string.Join(", ", values);
         }
 
         return axes[0] == Scheme ? "every scheme" : DescribeValue(Scheme, runs[0].Key.Scheme);

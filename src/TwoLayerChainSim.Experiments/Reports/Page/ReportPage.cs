@@ -83,7 +83,7 @@ internal static class ReportPage
 
     /// <summary>Appends a figure with its caption and its download links.</summary>
     public static void AddFigure(Html html, Figure figure) => AddDrawing(
-        html, figure.WidthMillimetres, figure.Id, figure.Title, figure.Description, figure.ToSvg(),
+        html, figure.WidthMillimetres, figure.Id, figure.Title, figure.Caption, figure.ToSvg(),
         ("csv", "text/csv", figure.ToTable().ToCsv()), ("tex", "text/plain", figure.ToTex()));
 
     private static void AddHeader(Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table)

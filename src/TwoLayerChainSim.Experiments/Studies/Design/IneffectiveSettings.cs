@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -27,6 +28,7 @@ internal static class IneffectiveSettings
             .. read.Diagnostics.Where(IsRelevant),
             .. FaultWarnings.Collect(read.Scenario!, schemes),
             .. WarnOfIneffectiveKeys(read.Scenario!, points),
+            .. WarnOfReplacedPartition(read.Scenario!, points),
             .. points.SelectMany(ProgramRules.WarnOfIgnoredKeys).Except(read.Diagnostics),
         ];
     }
@@ -37,9 +39,7 @@ internal static class IneffectiveSettings
     private static IEnumerable<ScenarioDiagnostic> WarnOfIneffectiveKeys(
         ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
     {
-        // A scenario that sets more than half of all keys is a generated configuration from a result folder. It lists
-        // every key, so warnings would be noise.
-        if (scenario.Values.Count(IsWritten) > scenario.Values.Length / 2)
+        if (IsGenerated(scenario))
         {
             return [];
         }
@@ -62,6 +62,30 @@ internal static class IneffectiveSettings
                    $"has no effect here, only where {string.Join(" and ", missing)}"),
         ];
     }
+
+    /// <summary>Warns if the user asks for IID data, but <c>compare.partition</c> replaces that choice.</summary>
+    private static IEnumerable<ScenarioDiagnostic> WarnOfReplacedPartition(
+        ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
+    {
+        const string Key = "learning.partition";
+        var settings = scenario.Settings;
+        var asksForIid = IsWritten(scenario[Key]) && settings.World.Learning.Partition == PartitionKind.Iid;
+        var isReplaced = settings.Compare.Partition != PartitionKind.Iid
+            && points.Any(point => point.Settings.World.Learning.Partition == settings.Compare.Partition);
+        if (asksForIid && isReplaced && !IsGenerated(scenario))
+        {
+            yield return new ScenarioDiagnostic(
+                Severity.Warning, scenario[Key].Origin, Key,
+                "compare.partition replaces iid in this comparison; set compare.partition=iid to keep it");
+        }
+    }
+
+    /// <summary>
+    /// Returns whether a scenario sets more than half of all keys, as the configuration in a result folder does.
+    /// Warnings about its written keys would be noise.
+    /// </summary>
+    private static bool IsGenerated(ResolvedScenario scenario) =>
+        scenario.Values.Count(IsWritten) > scenario.Values.Length / 2;
 
     private static bool IsWritten(ResolvedValue value) => value.Origin != ValueOrigin.Default;
 }

@@ -249,7 +249,10 @@ internal sealed class LineDrawing
             var y = _frame.Y(target);
             var baseline = y - _frame.Top > LabelHeight ? y - 2 : y + FigureText.Size;
             _canvas.Curve([(_frame.Left, y), (_frame.Right, y)], SchemeStyle.Black, 0.75, "4 2");
-            _canvas.Text(_frame.Left + 3, baseline, FigureText.FormatTarget(target, _figure.Y), TextAnchor.Start);
+            var isAtRight = TargetLabel.IsAtRight(_figure, target);
+            _canvas.Text(
+                isAtRight ? _frame.Right - 3 : _frame.Left + 3, baseline, FigureText.FormatTarget(target, _figure.Y),
+                isAtRight ? TextAnchor.End : TextAnchor.Start);
         }
     }
 

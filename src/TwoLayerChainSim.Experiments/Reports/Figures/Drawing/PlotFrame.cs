@@ -97,7 +97,7 @@ internal sealed class PlotFrame
     }
 
     /// <summary>Returns the relative position of a value on an axis, clamped to [0, 1].</summary>
-    private static double Normalize(double value, (FigureAxis Axis, Ticks Ticks) scale)
+    public static double Normalize(double value, (FigureAxis Axis, Ticks Ticks) scale)
     {
         var (low, high) = (scale.Ticks.Low, scale.Ticks.High);
         var clamped = Math.Clamp(value, low, high);

@@ -17,12 +17,16 @@ internal static class CurveSource
     /// <summary>Writes a labelled horizontal line for each of the figure's targets.</summary>
     public static string WriteTargets(Figure figure) => string.Concat(figure.Targets.Select(target =>
     {
+        // The label stands where the line ends.
         var x = FigureTicks.ChooseX(figure);
-        var line = FormattableString.Invariant($"(axis cs:{x.High},{target}) -- (axis cs:{x.Low},{target})");
+        var isAtRight = TargetLabel.IsAtRight(figure, target);
+        var (start, end) = isAtRight ? (x.Low, x.High) : (x.High, x.Low);
+        var line = FormattableString.Invariant($"(axis cs:{start},{target}) -- (axis cs:{end},{target})");
         var label = Pgfplots.Escape(FigureText.FormatTarget(target, figure.Y));
 
         // Nothing outside the axes is visible, so the label of a line at the upper edge goes below it.
-        var anchor = target < FigureTicks.ChooseY(figure).High ? "south west" : "north west";
+        var isAtTop = target >= FigureTicks.ChooseY(figure).High;
+        var anchor = (isAtTop ? "north " : "south ") + (isAtRight ? "east" : "west");
         return $"\\draw[dashed] {line} node[anchor={anchor},font=\\footnotesize]{{{label}}};\n";
     }));
 

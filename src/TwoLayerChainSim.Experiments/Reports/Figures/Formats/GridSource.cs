@@ -69,7 +69,7 @@ internal static class GridSource
             $"title={{{Pgfplots.Escape(subplot.Title)}}}",
             Pgfplots.WriteAxisLabels(subplot.X, subplot.Y),
             FormattableString.Invariant($"xmin={x.Low},xmax={x.High},ymin={y.Low},ymax={y.High}"),
-            subplot.X.IsLogarithmic ? "xmode=log" : "xmode=normal",
+            subplot.X.IsLogarithmic ? "xmode=log" : $"xtick={{{Pgfplots.WriteNumbers(x.Major)}}}",
             subplot.Y.IsLogarithmic ? "ymode=log" : "ymode=normal",
             .. Pgfplots.GetSymmetricLogarithmicOptions(subplot),
             $"mark repeat={Pgfplots.GetMarkerStep(subplot)}",

@@ -252,11 +252,13 @@ internal static class Pgfplots
         }
 
         // pgfplots has no such axis, so the coordinates are transformed and the ticks are labelled explicitly.
+        // The transformation skips empty table cells.
         var ticks = FigureTicks.ChooseY(figure).Major;
         var labels = ticks.Select(tick => $"${tick.ToString("0.######", CultureInfo.InvariantCulture)}$");
         return
         [
-            $"y coord trafo/.code={{\\pgfmathparse{{sign(#1)*ln(1+abs(#1)/{CsvNumbers.Text(limit)})}}}}",
+            "y coord trafo/.code={\\edef\\pgfmathresult{#1}\\ifx\\pgfmathresult\\empty\\else"
+                + $"\\pgfmathparse{{sign(#1)*ln(1+abs(#1)/{CsvNumbers.Text(limit)})}}\\fi}}",
             $"ytick={{{WriteNumbers(ticks)}}},yticklabels={{{string.Join(',', labels)}}},scaled y ticks=false",
         ];
     }
@@ -292,7 +294,7 @@ internal static class Pgfplots
     internal static string GetMarkerStep(Figure figure) =>
         Math.Max(1, figure.Curves.Max(curve => curve.Points.Count) / 10).ToString(CultureInfo.InvariantCulture);
 
-    private static string WriteNumbers(IEnumerable<double> numbers) =>
+    internal static string WriteNumbers(IEnumerable<double> numbers) =>
         string.Join(',', numbers.Select(number => CsvNumbers.Text(number)));
 
     /// <summary>Writes positions as they appear in the CSV file, separated by commas.</summary>
