@@ -50,7 +50,7 @@ internal static class KeyDocument
         ## Network files
 
         `backbone.file` is GraphML, plain or gzipped, as the Internet Topology Zoo, yEd, networkx, igraph, Gephi, Cytoscape and
-        Neo4j write it. GML, node-link JSON and [lists of sites](input-files.md) work too.
+        Neo4j write it. GML, node-link JSON and [lists of sites](../docs/input-files.md) work too.
         A link carries both directions: a directed edge makes one link, with or without its reverse.
         Self-loops and unlisted attributes are ignored. Names are case-insensitive.
 
