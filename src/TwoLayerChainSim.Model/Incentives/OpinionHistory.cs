@@ -64,10 +64,13 @@ public sealed class OpinionHistory(SubjectiveLogicOptions options)
         var slot = isEmpty
             ? default
             : Opinion.FromInteractions(positive, negative, successProbability, options);
+
+        // The slot's weight is the mean weight of its interactions: 1 if positive, RejectionWeight if negative.
+        var weight = isEmpty ? 0 : (positive + (options.RejectionWeight * negative)) / (positive + negative);
         return (
-            (options.Freshness * _closed.Belief) + slot.Belief,
-            (options.Freshness * _closed.Disbelief) + slot.Disbelief,
-            (options.Freshness * _closed.Uncertainty) + slot.Uncertainty,
-            (options.Freshness * _closed.Weight) + (isEmpty ? 0 : 1));
+            (options.Freshness * _closed.Belief) + (weight * slot.Belief),
+            (options.Freshness * _closed.Disbelief) + (weight * slot.Disbelief),
+            (options.Freshness * _closed.Uncertainty) + (weight * slot.Uncertainty),
+            (options.Freshness * _closed.Weight) + weight);
     }
 }

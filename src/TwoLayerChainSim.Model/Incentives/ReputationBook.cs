@@ -17,6 +17,12 @@ public sealed class ReputationBook
 
     private readonly double[] _successProbability;
 
+    /// <summary>
+    /// Per device, the highest reputation that <see cref="SubjectiveLogicOptions.MaxGain"/> allows after its latest
+    /// interaction. It is empty if gains are not limited.
+    /// </summary>
+    private readonly Dictionary<int, double> _ceilings = [];
+
     /// <summary>Cache, per MEC node: its direct rating of each device, NaN for an unknown device.</summary>
     private readonly double[]?[] _ratings;
 
@@ -41,6 +47,7 @@ public sealed class ReputationBook
     /// <param name="accepted">True for a positive interaction.</param>
     public void Record(int mec, int device, bool accepted)
     {
+        LimitGain(mec, device, positive: accepted ? 1 : 0);
         FindOrAdd(mec, device).Add(accepted, _successProbability[device]);
         InvalidateCaches(mec);
     }
@@ -78,8 +85,21 @@ public sealed class ReputationBook
     /// <param name="positive">Number of positive interactions.</param>
     public void RecordSlot(int mec, int device, int positive, int negative)
     {
+        LimitGain(mec, device, positive);
         FindOrAdd(mec, device).AddSlot(positive, negative, _successProbability[device]);
         InvalidateCaches(mec);
+    }
+
+    /// <summary>Discards all opinions of a device, so that it has the reputation of a newcomer.</summary>
+    internal void Forget(int device)
+    {
+        foreach (var (mec, _) in _histories[device])
+        {
+            InvalidateCaches(mec);
+        }
+
+        _histories[device] = [];
+        _ceilings.Remove(device);
     }
 
     /// <summary>
@@ -92,7 +112,18 @@ public sealed class ReputationBook
         var recommended =
             _options.Recommendations == Recommendations.Ignored ? null : AverageRecommendations(mec, device);
         var final = recommended is { } others ? Opinion.Fuse(direct, others) : direct;
-        return Math.Round(final.Reputation(_options.UncertaintyWeight), 12);
+        var ceiling = _ceilings.GetValueOrDefault(device, double.PositiveInfinity);
+        return Math.Round(Math.Min(final.Reputation(_options.UncertaintyWeight), ceiling), 12);
+    }
+
+    /// <summary>Sets the ceiling of a device's reputation. Call it before new interactions are recorded.</summary>
+    /// <param name="positive">The number of positive interactions among them.</param>
+    private void LimitGain(int mec, int device, int positive)
+    {
+        if (_options.MaxGain < 1)
+        {
+            _ceilings[device] = Reputation(mec, device) + (positive * _options.MaxGain);
+        }
     }
 
     private OpinionHistory? Find(int mec, int device)

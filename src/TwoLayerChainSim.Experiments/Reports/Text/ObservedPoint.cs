@@ -46,7 +46,9 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
 
     /// <summary>True if the scenario asks MEC nodes to malfunction.</summary>
     public bool HasMalfunction =>
-        Attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 } && IsAttack(Attacks.Malfunction);
+        Attacks is { MalfunctioningMecNodes: > 0 } or { MaliciousMecNodes: > 0, MecAttack: MecAttack.Corrupt }
+        && Attacks.MalfunctionStrength > 0
+        && IsAttack(Attacks.Malfunction);
 
     /// <summary>The part of the network whose updates attackers know, in words; null if they use none.</summary>
     public string? KnownScope

@@ -18,7 +18,9 @@ internal static class SetupSentence
     public static string Describe(ImmutableArray<ObservedPoint> points)
     {
         // A "timed" attack is an attack in a timing-only run.
-        if (!points.Any(point => point.Run.Trains || point.HasTimedAttack || point.HasMalfunction))
+        var lastingAttacks = DescribeLastingAttacks(points);
+        if (lastingAttacks is null
+            && !points.Any(point => point.Run.Trains || point.HasTimedAttack || point.HasMalfunction))
         {
             return string.Empty;
         }
@@ -29,7 +31,11 @@ internal static class SetupSentence
         var data = trains ? DescribeIfEqual(points, DescribeDataSplit) : "timing only, without training";
         string?[] clauses = points.Any(point => point.Counts.IsEmpty)
             ? [environment, data, "attacks and checks were not counted, because an earlier release made the runs"]
-            : [environment, DescribeDevices(points, trains), DescribeNodes(points), data, DescribeChecks(points)];
+            :
+            [
+                environment, DescribeDevices(points, trains), lastingAttacks, DescribeNodes(points), data,
+                DescribeChecks(points),
+            ];
         return $"Setup: {string.Join("; ", clauses.OfType<string>())}.";
     }
 
@@ -89,6 +95,34 @@ internal static class SetupSentence
             affected.SelectMany(point => point.Counts).Select(run => 100.0 * countDevices(run) / run.Devices);
         return new DeviceAttack(
             FormatRange(percentages), JoinNames(affected.Where(HasActed).Select(getName)), exceptions);
+    }
+
+    /// <summary>Describes sybil identities, whitewashing and malicious MEC nodes; null if no point has any.</summary>
+    private static string? DescribeLastingAttacks(ImmutableArray<ObservedPoint> points)
+    {
+        var attacks = points.Where(point => !point.Scheme.IgnoresAttacks).Select(point => point.Attacks).ToArray();
+        var byDevices = attacks.Where(attack => attack.MaliciousFraction > 0).ToArray();
+        var clauses = new List<string>();
+        if (byDevices.Any(attack => attack.SybilIdentities > 1))
+        {
+            var identities = FormatRange(byDevices.Select(attack => (double)attack.SybilIdentities));
+            clauses.Add($"each malicious device has {identities} identities, which count as devices");
+        }
+
+        if (byDevices.Any(attack => attack.Whitewashing))
+        {
+            clauses.Add("excluded attackers can return with new identities");
+        }
+
+        var byNodes = attacks.Where(attack => attack.MaliciousMecNodes > 0).ToArray();
+        if (byNodes.Length > 0)
+        {
+            var count = FormatRange(attacks.Select(attack => (double)attack.MaliciousMecNodes));
+            var names = JoinNames(byNodes.Select(attack => KeyChoice.Word(attack.MecAttack.ToString())));
+            clauses.Add($"{count} MEC {(count == "1" ? "node is" : "nodes are")} malicious throughout ({names})");
+        }
+
+        return clauses.Count == 0 ? null : string.Join("; ", clauses);
     }
 
     private static string DescribeNodes(ImmutableArray<ObservedPoint> points)

@@ -52,7 +52,12 @@ internal static class FixedSettings
             "faults", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
             "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
             "attacks.backdoor-share", "attacks.trigger-size", "attacks.knowledge", "attacks.alie-z",
-            "attacks.min-max-direction",
+            "attacks.min-max-direction", "attacks.sybil-identities", "attacks.whitewashing",
+            "attacks.whitewashing-wait", "attacks.malicious-mec-nodes", "attacks.mec-attack",
+        ]),
+        ("defends against a specific attack",
+        [
+            "reputation.max-gain", "reputation.rejection-weight", "two-layer.newcomer-probation",
         ]),
         ("scales together with its mean",
         [

@@ -123,7 +123,8 @@ internal sealed class LearningPrograms : IDisposable
     {
         var (program, facts) = _programs[GetKey(scenario)];
         return facts.KeepsState
-            ? new ProgramSession(program, facts, data, world.Topology.Devices.Length, CanCorruptModel(world.Options))
+            ? new ProgramSession(
+                program, facts, data, world.Topology.PhysicalDeviceCount, CanCorruptModel(world.Options))
             : null;
     }
 
@@ -146,6 +147,7 @@ internal sealed class LearningPrograms : IDisposable
     /// </summary>
     private static bool CanCorruptModel(WorldOptions world) =>
         world.Attacks is { MaliciousFraction: > 0, SpoilsUpdates: true } or { MalfunctioningMecNodes: > 0 }
+        || world.Attacks.MaliciousMecNodes > 0
         || !world.Faults.Faults.IsEmpty
         || world.Privacy.Noise != PrivacyNoise.None;
 

@@ -226,7 +226,7 @@ internal sealed class RunFactory(
             data.Train,
             new()
             {
-                Devices = topology.Devices.Length,
+                Devices = topology.PhysicalDeviceCount,
                 SamplesPerDevice = scenario.Settings.World.Learning.SamplesPerDevice,
                 ValidationSets = occupiedCells.Length,
                 ValidationSize = scenario.Settings.World.Learning.ValidationSamples,
@@ -242,7 +242,8 @@ internal sealed class RunFactory(
             BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Limits the size of the batch buffers.
         };
         var shardByDevice = topology.Devices.ToDictionary(
-            device => device.Id, device => CreateShard(world, device, partition.Devices[device.Id], backdoor));
+            device => device.Id,
+            device => CreateShard(world, device, partition.Devices[device.SybilOwner ?? device.Id], backdoor));
         var validationSetByCell = occupiedCells.Index()
             .ToDictionary(cell => cell.Item, cell => partition.ValidationSets[cell.Index]);
         return new LearningMaterial(
@@ -257,7 +258,34 @@ internal sealed class RunFactory(
             Trainer = usesProgram ? programs!.CreateTrainer(scenario, world.Options, runData, threads) : null,
             Backdoor = backdoor,
             MaliciousDevices = shardByDevice.Keys.Where(device => world.IsMalicious[device]).ToHashSet(),
+            SybilOwners = topology.Devices.Where(device => device.SybilOwner is not null)
+                .ToDictionary(device => device.Id, device => device.SybilOwner!.Value),
+            PoisonedReferences = occupiedCells.Where(world.MaliciousMecNodes.PoisonsReference)
+                .ToDictionary(cell => cell, cell => PoisonReference(world, cell, validationSetByCell[cell], backdoor)),
         };
+    }
+
+    /// <summary>
+    /// Poisons the samples on which a malicious MEC node trains its reference update. The node applies the label attack
+    /// of the malicious devices, so that their updates resemble the reference. Without such an attack it flips labels.
+    /// </summary>
+    private TrainingShard PoisonReference(
+        SimulatedWorld world, int cell, ImmutableArray<int> samples, BackdoorData? backdoor)
+    {
+        var attacks = world.Options.Attacks;
+        if (attacks.MaliciousFraction == 0 || attacks.LabelAttack == LearningAttack.None.Name)
+        {
+            attacks = attacks with { LabelAttack = LearningAttacks.FlippedLabels.Name };
+        }
+
+        var random = world.Streams.Stream("reference-poisoning", cell);
+        if (attacks.HasBackdoor && backdoor is not null)
+        {
+            return backdoor.Poison(samples, attacks.BackdoorShare, random);
+        }
+
+        var shard = new TrainingShard((backdoor?.Data ?? data!).Train, samples);
+        return shard.WithLabels(attacks.Tamper(shard.Labels, shard.Data.ClassCount, random));
     }
 
     /// <summary>

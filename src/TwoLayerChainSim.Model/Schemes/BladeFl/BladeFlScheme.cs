@@ -114,6 +114,8 @@ public sealed class BladeFlScheme : IScheme
     /// <summary>Lets the contract select among the connected devices.</summary>
     private ImmutableArray<int> SelectClients(Episode episode)
     {
+        _contract.RenewIdentities(episode.Number);
+
         // Messages between peers pass through MEC nodes, so at least one of them must work.
         var hasWorkingMecNode = episode.Forwarding.Any(node => !node.Malfunctions);
         return _contract.SelectClients(_world.DevicesOf(_task)
@@ -183,7 +185,8 @@ public sealed class BladeFlScheme : IScheme
     private PowMiners DescribeMiners(Episode episode, PeerGraph peers, ImmutableArray<int> miners, long sizeBits)
     {
         // The rates are proportional to hash power and add up to one block per block time.
-        double[] hashPowers = [.. miners.Select(client => GetHashPower(episode, client))];
+        double[] hashPowers =
+            [.. miners.Select(client => GetHashPower(episode, client) * _world.GetMiningShare(client))];
         var ratePerHashPower = 1 / (_options.BlockTime.TotalSeconds * hashPowers.Sum());
         var streams = miners.Select(client =>
             _world.Streams.Stream("mining-client", _world.Topology.Devices[client].StableId, episode.Number));

@@ -20,6 +20,7 @@ internal sealed class TaskContract
     private readonly Tokens _stake;
     private readonly TokenLedger _books = new();
     private readonly TokenAudit _audit = new();
+    private readonly Whitewashing _whitewashing;
 
     /// <summary>
     /// The index of the first transfer in the token ledger's journal that the next block must record. Earlier ones are
@@ -33,6 +34,7 @@ internal sealed class TaskContract
         _world = world;
         _task = task;
         _options = options;
+        _whitewashing = new Whitewashing(world);
         _stake = Tokens.FromTokens(options.Stake);
 
         // The accounts call the task's publisher its requestor.
@@ -62,7 +64,6 @@ internal sealed class TaskContract
     /// <returns>The device numbers of the selected clients, ascending.</returns>
     public ImmutableArray<int> SelectClients(IEnumerable<int> devices)
     {
-        bool CanAffordStake(int device) => !(_books.Balance(GetAccount(device)) < _stake);
         int[] bidders = [.. devices.Where(CanAffordStake)];
         foreach (var bidder in bidders)
         {
@@ -75,6 +76,22 @@ internal sealed class TaskContract
         ImmutableArray<int> clients = [.. ranked.Take(_options.Clients ?? bidders.Length).Order()];
         Refund(bidders.Except(clients));
         return clients;
+    }
+
+    /// <summary>
+    /// Lets malicious devices that have lost their stake return with a new identity (whitewashing). Like every device
+    /// at the start, a new identity brings the tokens for one stake.
+    /// </summary>
+    public void RenewIdentities(int episode)
+    {
+        foreach (var device in _world.DevicesOf(_task))
+        {
+            var identity = _whitewashing.Advance(device, episode, isExcluded: client => !CanAffordStake(client));
+            if (identity == IdentityState.Renewed)
+            {
+                _books.Mint(GetAccount(device), _stake);
+            }
+        }
     }
 
     /// <summary>Returns the stakes of the given clients to them.</summary>
@@ -110,11 +127,16 @@ internal sealed class TaskContract
     {
         var problem = _audit.Problem(_books);
         Require.That(problem is null, $"the books of task {_task.Index} are wrong: {problem}");
+
+        // An entry without a payer is the minting of a new identity's stake, which no block records.
+        var transfers = _books.Journal.Skip(_recorded).Where(entry => entry.From is not null);
         ImmutableArray<Transaction> entries =
-            [.. _books.Journal.Skip(_recorded).Select((entry, i) => _world.CreatePaymentEntry(entry, _recorded + i))];
+            [.. transfers.Select((entry, i) => _world.CreatePaymentEntry(entry, _recorded + i))];
         _recorded = _books.Journal.Count;
         return entries;
     }
+
+    private bool CanAffordStake(int device) => !(_books.Balance(GetAccount(device)) < _stake);
 
     private static Account GetAccount(int device) => new(AccountOwner.Device, device);
 

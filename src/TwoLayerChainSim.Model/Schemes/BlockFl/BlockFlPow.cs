@@ -56,7 +56,7 @@ public sealed class BlockFlPow : IScheme
         var previousModel = Model;
         var updates = episode.ComputeUpdates(Model, _world.DevicesOf(_task));
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);
-        if (outcome.Winner is not null && outcome.Winner == Attacker)
+        if (outcome.Winner is { } miner && (miner == Attacker || _world.MaliciousMecNodes.Colludes(_task.Cells[miner])))
         {
             // The malicious miner cannot forge signed updates, but it omits the honest ones.
             collected = [.. collected.Where(update => _world.IsMalicious[update.Device])];

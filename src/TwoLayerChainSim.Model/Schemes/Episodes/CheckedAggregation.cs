@@ -70,6 +70,20 @@ public static class CheckedAggregation
         return working.Length == 0 ? null : working.FirstOrDefault(other => other > node, defaultValue: working[0]);
     }
 
+    /// <summary>Returns true if an update comes from a malicious device or from a lying MEC node.</summary>
+    private static bool IsFromAttacker(Episode episode, LocalUpdate update)
+    {
+        var world = episode.World;
+        if (episode.MecUpdates.Count > 0)
+        {
+            // In a scheme in which MEC nodes train, the sender of an update is a MEC node.
+            return world.MaliciousMecNodes.Lies(update.Device);
+        }
+
+        var isCellMean = !update.MeanOf.IsDefault;
+        return isCellMean ? world.MaliciousMecNodes.Lies(world.CellOf(update)) : world.IsMalicious[update.Device];
+    }
+
     /// <summary>Runs the check, queues its cost, and records the rejections in the episode.</summary>
     /// <param name="holders">
     /// The MEC nodes that hold all updates; null if devices validate instead of MEC nodes.
@@ -84,7 +98,8 @@ public static class CheckedAggregation
     {
         var world = episode.World;
         var check = world.Options.Aggregation.Check;
-        if (check == QualityCheck.None)
+        var hasLyingValidator = holders is not null && episode.MecNodesUp.Any(world.MaliciousMecNodes.Lies);
+        if (check == QualityCheck.None && !hasLyingValidator)
         {
             return updates;
         }
@@ -106,6 +121,11 @@ public static class CheckedAggregation
             }
 
             var passed = episode.Task.Learning.Judge(check, validator, model, arrived, episode.Number);
+            if (holders is not null && world.MaliciousMecNodes.Lies(validator))
+            {
+                passed = [.. arrived.Select(update => IsFromAttacker(episode, update))];
+            }
+
             rejectedSenders.UnionWith(arrived.Where((_, i) => !passed[i]).Select(update => update.Device));
         }
 

@@ -35,4 +35,11 @@ public sealed record LearningMaterial(
 
     /// <summary>The numbers of the malicious devices.</summary>
     internal IReadOnlySet<int> MaliciousDevices { get; init; } = new HashSet<int>();
+
+    /// <summary>For each extra identity in a sybil attack, the physical device that holds it.</summary>
+    internal IReadOnlyDictionary<int, int> SybilOwners { get; init; } = new Dictionary<int, int>();
+
+    /// <summary>For each MEC node that poisons its reference update, the samples on which that is trained.</summary>
+    internal IReadOnlyDictionary<int, TrainingShard> PoisonedReferences { get; init; } =
+        new Dictionary<int, TrainingShard>();
 }

@@ -13,7 +13,8 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     public required ImmutableArray<double> Reputations { get; init; }
 
     /// <summary>
-    /// The selected devices below the reputation threshold. Their updates are validated but not aggregated.
+    /// The selected devices that are below the reputation threshold or are newcomers on probation. Their updates are
+    /// validated but not aggregated.
     /// </summary>
     public ImmutableArray<int> OnProbation { get; init; } = [];
 
@@ -46,17 +47,19 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     /// <param name="mec">The cell's MEC node, whose view of the reputations is used.</param>
     /// <param name="probation">The schedule on which devices below the threshold get another chance.</param>
     /// <param name="episode">The number of the episode to select for.</param>
+    /// <param name="newcomers">The devices with a new identity that are still on probation; null for none.</param>
     internal static CellSelection SelectByReputation(
         int mec, IReadOnlyList<int> devices, ReputationBook book, TwoLayerOptions options, Probation probation,
-        int episode)
+        int episode, Newcomers? newcomers = null)
     {
         var reputations = devices.ToDictionary(device => device, device => book.Reputation(mec, device));
-        bool IsTrusted(int device) => reputations[device] >= options.SelectionThreshold;
+        bool ReachesThreshold(int device) => reputations[device] >= options.SelectionThreshold;
+        bool IsTrusted(int device) => ReachesThreshold(device) && newcomers?.IsOnProbation(device) != true;
 
-        // The candidates are all trusted devices, and the others if their next chance is due in this episode.
+        // The candidates are all devices that reach the threshold, and the others if their next chance is due.
         int[] ranked =
         [
-            .. devices.Where(device => probation.Trains(device, IsTrusted(device), episode))
+            .. devices.Where(device => probation.Trains(device, ReachesThreshold(device), episode))
                 .OrderByDescending(device => reputations[device]).ThenBy(device => device)
                 .Take(options.SelectedDevices ?? int.MaxValue),
         ];

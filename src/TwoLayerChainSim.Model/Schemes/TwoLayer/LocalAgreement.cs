@@ -122,7 +122,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
             SimDuration.FromSeconds(ToProposal(block).SizeBits / world.GetD2dOptions(cell).ChannelBandwidthHz);
         var propagationStreams = CreateStreams("lmuc-propagation");
         var deviceRatesHz = round.FullDevices.Select(
-            device => options.LocalMiningRateHz / episode.Participation.MiningFactor(device));
+            device => options.LocalMiningRateHz * world.GetMiningShare(device)
+                / episode.Participation.MiningFactor(device));
         var miners = new PowMiners(
             [.. deviceRatesHz, options.LocalMiningRateHz],
             (_, receiver) => airtime + world.Options.D2d.Propagation.Sample(propagationStreams[receiver]),

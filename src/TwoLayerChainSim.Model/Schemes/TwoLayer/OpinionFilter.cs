@@ -32,4 +32,7 @@ internal sealed class OpinionFilter(OpinionSource source)
         _disputed[device] = hasPassed;
         return isRepeated;
     }
+
+    /// <summary>Discards the remembered opinion about a device that has a new identity.</summary>
+    public void Forget(int device) => _disputed.Remove(device);
 }

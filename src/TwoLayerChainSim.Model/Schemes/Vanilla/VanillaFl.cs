@@ -42,10 +42,11 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         var collection = episode.Collect(server: _server);
         var received = await collection.At(_server);
 
-        // If the server's MEC node malfunctions, it publishes a corrupt model instead of the aggregate.
+        // If the server's MEC node malfunctions or colludes, it publishes a corrupt model instead of the aggregate.
         var previousModel = Model;
         var aggregate = await episode.AggregateAt([_server], Model, received);
-        Model = episode.Forwarding[_server].Publish(previousModel, aggregate.Model);
+        var server = world.MaliciousMecNodes.GetBehaviourAsAuthor(_server, episode.Number, episode.Forwarding[_server]);
+        Model = server.Publish(previousModel, aggregate.Model);
         episode.Clock.Finish(Stage.GlobalChain);
 
         episode.Handovers.Rejoin();

@@ -35,7 +35,9 @@ public sealed class SimulatedWorld
 
         // Layout.
         _tasksByCell = FederatedTask.TasksOfCells(options);
-        Topology = topology ?? WorldLayout.CreateTopology(options, streams);
+        topology ??= WorldLayout.CreateTopology(options, streams);
+        var isMalicious = options.Attacks.DrawMalicious(topology.PhysicalDeviceCount, streams);
+        Topology = SybilIdentities.Add(topology, isMalicious, options.Attacks);
         _reachMetres = options.HasCellsAtSites
             ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres
             : double.PositiveInfinity;
@@ -60,13 +62,15 @@ public sealed class SimulatedWorld
         Keys = new KeyRing(streams.Key("signing-keys"));
 
         // Attackers, faults and processor speeds.
-        IsMalicious = [.. options.Attacks.DrawMalicious(Topology.Devices.Length, streams)];
-        var plan = new FaultPlan([.. options.Faults.Faults, .. options.Attacks.Votes()]);
+        IsMalicious = [.. Topology.Devices.Select(device => isMalicious[device.SybilOwner ?? device.Id])];
+        MaliciousMecNodes = new MaliciousMecNodes(options.Attacks, options.MecNodes, streams);
+        var plan = new FaultPlan(
+            [.. options.Faults.Faults, .. options.Attacks.Votes(), .. MaliciousMecNodes.CreateVotingFaults()]);
         Faults =
             new FaultSchedule(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams);
         _frequencyHz = ParallelLoop.Array(
             Topology.Devices.Length,
-            device => DrawFrequency(options.Devices, Topology.Devices[device], streams));
+            device => DrawFrequency(options.Devices, Topology.GetPhysicalDevice(device), streams));
     }
 
     /// <summary>The settings from which the world was drawn.</summary>
@@ -130,6 +134,9 @@ public sealed class SimulatedWorld
 
     /// <summary>True for each malicious device.</summary>
     public ImmutableArray<bool> IsMalicious { get; }
+
+    /// <summary>The MEC nodes that are malicious for the whole run.</summary>
+    internal MaliciousMecNodes MaliciousMecNodes { get; }
 
     /// <summary>The scenario's scheduled faults, such as crashes, partitions and Byzantine validators.</summary>
     public FaultSchedule Faults { get; }
@@ -287,6 +294,9 @@ public sealed class SimulatedWorld
     /// <summary>Returns a device's processor frequency in Hz.</summary>
     public double FrequencyHz(int device) => _frequencyHz[device];
 
+    /// <summary>Returns an identity's share of its device's mining power, which sybil identities must divide.</summary>
+    internal double GetMiningShare(int device) => IsMalicious[device] ? 1.0 / Options.Attacks.SybilIdentities : 1;
+
     /// <summary>Returns, for each MEC node, whether it malfunctions in an episode.</summary>
     public bool[] Malfunctioning(int episode) => Options.Attacks.DrawMalfunctioning(Options.MecNodes, episode, Streams);
 
@@ -326,7 +336,8 @@ public sealed class SimulatedWorld
 
     /// <summary>Draws whether a device is offline for an episode (churn).</summary>
     private bool IsOffline(int device, int episode) => Options.Movement.Churn > 0
-        && Streams.Stream("churn", Topology.Devices[device].StableId, episode).NextDouble() < Options.Movement.Churn;
+        && Streams.Stream("churn", Topology.GetPhysicalDevice(device).StableId, episode).NextDouble()
+            < Options.Movement.Churn;
 
     /// <summary>
     /// Returns the area in which each device moves: around its task's base stations in reach of its home cell.

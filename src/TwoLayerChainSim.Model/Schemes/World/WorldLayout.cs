@@ -34,12 +34,15 @@ internal static class WorldLayout
     /// <param name="tasksByCell">For each cell, the tasks that have devices there.</param>
     public static ImmutableArray<int> AssignTasks(Topology topology, ImmutableArray<ImmutableArray<int>> tasksByCell)
     {
-        return [.. topology.Devices.Select(FindTask)];
+        // A sybil identity belongs to the task of the physical device that holds it.
+        int[] physicalDevicesByCell = [.. topology.Cells.Select(
+            cell => topology.DevicesOf(cell.Id).Count(device => topology.Devices[device].SybilOwner is null))];
+        return [.. topology.Devices.Select(device => FindTask(topology.GetPhysicalDevice(device.Id)))];
 
         int FindTask(Device device)
         {
             var tasks = tasksByCell[device.Cell];
-            var devicesInCell = topology.DevicesOf(device.Cell).Length;
+            var devicesInCell = physicalDevicesByCell[device.Cell];
             return tasks[(int)((long)device.IndexInCell * tasks.Length / devicesInCell)];
         }
     }

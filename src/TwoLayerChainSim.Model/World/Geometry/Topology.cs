@@ -19,6 +19,11 @@ public sealed record Device(int Id, int Cell, int IndexInCell, Position Position
     /// <summary>The device's entry in the user's list of devices; null if the device was placed at random.</summary>
     internal ListedDevice? Listed { get; init; }
 
+    /// <summary>
+    /// For an extra identity in a sybil attack, the number of the device that holds it; null for a physical device.
+    /// </summary>
+    internal int? SybilOwner { get; init; }
+
     /// <summary>Returns the <see cref="StableId"/> of a device.</summary>
     public static long StableIdOf(int cell, int indexInCell) => ((long)cell << 32) | (uint)indexInCell;
 }
@@ -62,7 +67,14 @@ public sealed class Topology
     public ImmutableArray<Cell> Cells { get; }
 
     /// <summary>The devices, numbered from 0: first those of cell 0, then those of cell 1, and so on.</summary>
+    /// <remarks>The extra identities of a sybil attack follow after all physical devices.</remarks>
     public ImmutableArray<Device> Devices { get; }
+
+    /// <summary>True if some of the devices are extra identities in a sybil attack.</summary>
+    internal bool HasSybils => Devices is [.., { SybilOwner: not null }];
+
+    /// <summary>The number of devices without the extra identities of a sybil attack.</summary>
+    internal int PhysicalDeviceCount => HasSybils ? Devices.Count(device => device.SybilOwner is null) : Devices.Length;
 
     /// <summary>The network between the MEC nodes.</summary>
     public BackboneGraph Backbone { get; }
@@ -115,4 +127,7 @@ public sealed class Topology
 
     /// <summary>Returns the devices whose home is this cell, in ascending order.</summary>
     public ImmutableArray<int> DevicesOf(int cell) => _devicesByCell[cell];
+
+    /// <summary>Returns the physical device behind a device number: the device itself, or a sybil's owner.</summary>
+    internal Device GetPhysicalDevice(int device) => Devices[Devices[device].SybilOwner ?? device];
 }

@@ -10,8 +10,11 @@ public class DevicePositions
     private readonly PlacementOptions _placement;
     private readonly Simulator? _simulator;
 
-    /// <summary>True if the positions come from the user's list, which need not keep the minimum distances.</summary>
-    private readonly bool _areListed;
+    /// <summary>
+    /// True if the placement need not keep the minimum distances: positions come from the user's list, or sybil
+    /// identities share the position of their owner.
+    /// </summary>
+    private readonly bool _mayBeTooClose;
 
     /// <summary>The path of each device; empty if devices do not move.</summary>
     private readonly ImmutableArray<Track> _tracks;
@@ -43,8 +46,10 @@ public class DevicePositions
         _simulator = simulator;
         _topology = topology;
         _placement = placement;
-        _tracks = options.Moves ? [.. topology.Devices.Select(device => new Track(Walk(device)))] : [];
-        _areListed = topology.Devices is [{ Listed: not null }, ..];
+        _tracks = options.Moves
+            ? [.. topology.Devices.Select(device => new Track(Walk(topology.GetPhysicalDevice(device.Id))))]
+            : [];
+        _mayBeTooClose = topology.Devices is [{ Listed: not null }, ..] || topology.HasSybils;
 
         IEnumerable<Waypoint> Walk(Device device) => options.Model == MovementModel.Trace
             ? trace!.Walk(device.Id, areas[device.Id], options.TraceOffset.TotalSeconds)
@@ -58,7 +63,7 @@ public class DevicePositions
         _topology = original._topology;
         _placement = original._placement;
         _tracks = original._tracks;
-        _areListed = original._areListed;
+        _mayBeTooClose = original._mayBeTooClose;
     }
 
     /// <summary>True when no device ever moves.</summary>
@@ -115,5 +120,5 @@ public class DevicePositions
     private Position GetCurrentPosition(int device) => At(device, AreFixed ? default : _simulator!.Now);
 
     private double ClampDistance(double minimumMetres, double metres) =>
-        AreFixed && !_areListed ? metres : Math.Max(minimumMetres, metres);
+        AreFixed && !_mayBeTooClose ? metres : Math.Max(minimumMetres, metres);
 }

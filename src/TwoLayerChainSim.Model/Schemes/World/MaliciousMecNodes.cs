@@ -1,0 +1,53 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The MEC nodes that are malicious for a whole run, and their behaviour in every scheme.</summary>
+/// <remarks>
+/// With <see cref="MecAttack.Corrupt"/> they are treated as malfunctioning nodes. In the other attacks they forward
+/// updates and models unchanged, so that signatures and certificates do not expose them.
+/// </remarks>
+internal sealed class MaliciousMecNodes(AttackOptions options, int mecNodes, RandomStreams streams)
+{
+    private readonly bool[] _isMalicious = options.DrawMaliciousMecNodes(mecNodes, streams);
+
+    /// <summary>Returns true if a node reports attackers' updates as valid and all others as invalid.</summary>
+    public bool Lies(int mec) => _isMalicious[mec] && options.MecAttack is (MecAttack.Lie or MecAttack.Collude);
+
+    /// <summary>Returns true if a node poisons the samples on which its reference update is trained.</summary>
+    public bool PoisonsReference(int mec) =>
+        _isMalicious[mec] && options.MecAttack is (MecAttack.PoisonReference or MecAttack.Collude);
+
+    /// <summary>Returns true if a node proposes and votes for the attackers' poisoned blocks.</summary>
+    public bool Colludes(int mec) => _isMalicious[mec] && options.MecAttack == MecAttack.Collude;
+
+    /// <summary>Returns the fault that makes the nodes collude in all their committees; empty if none does.</summary>
+    public IEnumerable<FaultSpec> CreateVotingFaults()
+    {
+        var colluding = new FaultSelection { Nodes = [.. Enumerable.Range(0, mecNodes).Where(Colludes)] };
+        var fault = new FaultSpec
+        {
+            Kind = Collusion.Entry,
+            Name = "malicious-mec-nodes",
+            On = FaultTarget.MecNodes,
+            Select = colluding,
+        };
+        return colluding.IsEmpty ? [] : [fault];
+    }
+
+    /// <summary>
+    /// Returns the behaviour of a node towards a result that it computes alone: the aggregate of a central server, or
+    /// an update that the node has trained itself.
+    /// </summary>
+    /// <param name="usual">The node's behaviour in this episode, which applies unless the node colludes.</param>
+    public IForwarding GetBehaviourAsAuthor(int mec, int episode, IForwarding usual)
+    {
+        // A colluding node reverses the result, as a coalition does with the aggregate of a captured committee.
+        var noEarlierUpdates = ImmutableDictionary<int, LocalUpdate>.Empty;
+        return Colludes(mec)
+            ? new MalfunctioningForwarding(
+                LearningAttacks.ReversedUpdate.Name, strength: 1, noEarlierUpdates, streams, mec, episode)
+            : usual;
+    }
+}
