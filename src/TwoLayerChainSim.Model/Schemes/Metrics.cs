@@ -171,6 +171,7 @@ public static class Metrics
             report => report.Counts.HonestUsed) { HasMean = true, IsShare = true },
         new("malicious_kept_out", "1", "Share of malicious devices whose updates were kept out.",
             report => report.Counts.MaliciousKeptOut) { HasMean = true, IsShare = true },
+        .. CollectionMetrics.All,
         BackdoorSuccess,
         .. Enumerable.Range(0, ClassCount).Select(label => new Metric<EpisodeReport>(
             $"recall_{label}", "1",

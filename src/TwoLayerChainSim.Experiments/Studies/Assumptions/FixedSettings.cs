@@ -42,6 +42,7 @@ internal static class FixedSettings
             "two-layer.selected-devices", "flchain.mode", "flchain.block-share", "blade-fl.clients",
             "consensus.views-max", "consensus.patience", "crowdsensing.datum-samples",
             "crowdsensing.submission-deadline", "crowdsensing.max-rounds",
+            "collection.sample", "collection.share", "collection.deadline", "collection.minimum", "collection.drop-out",
         ]),
         ("states a privacy requirement",
         [
@@ -53,7 +54,7 @@ internal static class FixedSettings
             "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
             "attacks.backdoor-share", "attacks.trigger-size", "attacks.knowledge", "attacks.alie-z",
             "attacks.min-max-direction", "attacks.sybil-identities", "attacks.whitewashing",
-            "attacks.whitewashing-wait", "attacks.malicious-mec-nodes", "attacks.mec-attack",
+            "attacks.whitewashing-wait", "attacks.malicious-mec-nodes", "attacks.mec-attack", "attacks.skip-training",
         ]),
         ("defends against a specific attack",
         [

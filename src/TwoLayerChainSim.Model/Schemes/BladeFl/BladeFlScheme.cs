@@ -74,6 +74,7 @@ public sealed class BladeFlScheme : IScheme
         ImmutableArray<int> clients = [.. selected.Where(client => !episode.Participation.IsOut(client))];
         var peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
         var pool = await TrainAndSpread(episode, new Gossip(_world, episode, peers), updates);
+        clients = clients.RemoveAll(episode.Participation.MissedCollection.Contains);
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.
         var aggregate = await episode.AggregateOnDevices(clients, Model, pool, samplesOf: _task.Cells[0]);
@@ -101,7 +102,9 @@ public sealed class BladeFlScheme : IScheme
         episode.Clock.Finish(Stage.GlobalChain);
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
-            previousModel, episode.ModelBits, receivers: cell => [.. episode.DevicesIn(cell).Except(clients)]);
+            previousModel,
+            episode.ModelBits,
+            receivers: cell => [.. episode.NextSample.Filter(episode.DevicesIn(cell)).Except(clients)]);
     }
 
     /// <summary>Counts the gossip messages of an episode: every client receives every other update once.</summary>
@@ -111,14 +114,14 @@ public sealed class BladeFlScheme : IScheme
         return plan.World.Tasks * clients * (clients - 1);
     }
 
-    /// <summary>Lets the contract select among the connected devices.</summary>
+    /// <summary>Lets the contract select among the connected devices of the episode's sample.</summary>
     private ImmutableArray<int> SelectClients(Episode episode)
     {
         _contract.RenewIdentities(episode.Number);
 
         // Messages between peers pass through MEC nodes, so at least one of them must work.
         var hasWorkingMecNode = episode.Forwarding.Any(node => !node.Malfunctions);
-        return _contract.SelectClients(_world.DevicesOf(_task)
+        return _contract.SelectClients(episode.Sample.Filter(_world.DevicesOf(_task))
             .Where(device => hasWorkingMecNode && _world.CellOf(device) != CellularNetwork.Nowhere));
     }
 
@@ -137,24 +140,25 @@ public sealed class BladeFlScheme : IScheme
             node, _chain.CreateUpdateEntries(updates, episode), [modelEntry], _contract.TakeNewEntries());
     }
 
-    /// <summary>Lets the clients train and gossip. Completes when every client has every update.</summary>
-    /// <returns>The updates, in the order in which their training ended.</returns>
-    private async Task<List<LocalUpdate>> TrainAndSpread(
-        Episode episode, Gossip gossip, IEnumerable<LocalUpdate> updates)
+    /// <summary>Lets the clients train and gossip. An update has arrived when every client has it.</summary>
+    /// <returns>The updates that arrived in time, in the order in which their training ended.</returns>
+    private static async Task<List<LocalUpdate>> TrainAndSpread(
+        Episode episode, Gossip gossip, IReadOnlyList<LocalUpdate> updates)
     {
         var pool = new List<LocalUpdate>();
-        await _world.ForEach(updates, async update =>
-        {
-            await episode.Train(update.Device);
-            if (episode.Handovers.Sends(update.Device))
-            {
-                pool.Add(update);
-                episode.Arrivals.Add(update.Device);
-                await gossip.Spread(update.Device);
-                episode.Clock.Finish(Stage.Upload);
-            }
-        });
+        var arrived = new HashSet<int>();
+        var window = new CollectionWindow(
+            episode, [.. updates.Select(update => update.Device)], abortTransfers: _ => gossip.Stop());
+        await window.TrainAndDeliver(updates, Spread, onArrived: update => arrived.Add(update.Device));
+        pool.RemoveAll(update => !arrived.Contains(update.Device));
         return pool;
+
+        Task Spread(LocalUpdate update)
+        {
+            pool.Add(update);
+            episode.Arrivals.Add(update.Device);
+            return gossip.Spread(update.Device);
+        }
     }
 
     /// <summary>Runs proof of work. All miners start now; a fork repeats the race, not the training.</summary>

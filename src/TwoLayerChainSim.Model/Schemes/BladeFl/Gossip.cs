@@ -13,6 +13,7 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
 
     /// <summary>For each update, the number of clients that do not have it yet.</summary>
     private readonly Dictionary<int, int> _missing = [];
+    private bool _isStopped;
 
     /// <summary>Spreads the update of the client <paramref name="from"/>. Completes when every client has it.</summary>
     public async Task Spread(int from)
@@ -22,6 +23,17 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         _clients[from].Expected.Add(from);
         Receive(client: from, update: from, done);
         await done;
+    }
+
+    /// <summary>Stops all spreading. Only messages that already wait at the receiver's base station are sent.</summary>
+    public void Stop()
+    {
+        _isStopped = true;
+        var clients = _clients.Keys.ToHashSet();
+        foreach (var station in clients.Select(ChooseStation).Distinct())
+        {
+            episode.Traffic.UplinkBits -= world.Cellular.AbortUploads(station, clients);
+        }
     }
 
     /// <summary>Gives an update to a client, which then starts to pass it on to its peers.</summary>
@@ -50,7 +62,7 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         }
 
         sender.IsSending = true;
-        while (TakeNextMessage(sender) is var (peer, update, done))
+        while (!_isStopped && TakeNextMessage(sender) is var (peer, update, done))
         {
             var station = ChooseStation(client);
             episode.Traffic.UplinkBits += episode.UpdateBits;
@@ -61,8 +73,11 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
             _ = world.Simulator.Spawn(async () =>
             {
                 await episode.SendBetweenMecNodes(station, destination, episode.UpdateBits);
-                await episode.Distribute(destination, [peer], episode.UpdateBits);
-                Receive(peer, update, done);
+                if (!_isStopped)
+                {
+                    await episode.Distribute(destination, [peer], episode.UpdateBits);
+                    Receive(peer, update, done);
+                }
             });
         }
 

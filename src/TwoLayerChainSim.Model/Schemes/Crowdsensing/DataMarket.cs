@@ -49,9 +49,21 @@ internal sealed class DataMarket
     /// <summary>Sets the devices' incomes to zero at the start of an episode.</summary>
     public void ResetIncome() => _income.Clear();
 
-    /// <summary>Lets all devices of a cell concurrently negotiate the sale of their remaining data.</summary>
-    public Task Collect(Episode episode, int cell) =>
-        _world.ForEach(_world.DevicesIn(cell, episode.Task), device => Offer(episode, device, cell));
+    /// <summary>
+    /// Lets the sampled devices of a cell concurrently negotiate the sale of their remaining data. A device that drops
+    /// out sells nothing in this episode.
+    /// </summary>
+    public Task Collect(Episode episode, int cell)
+    {
+        var sampled = episode.Sample.Filter(_world.DevicesIn(cell, episode.Task));
+        foreach (var device in sampled)
+        {
+            episode.Participation.DrawDropOut(device);
+        }
+
+        var sellers = sampled.Where(device => !episode.Participation.GivesUp(device));
+        return _world.ForEach(sellers, device => Offer(episode, device, cell));
+    }
 
     /// <summary>Tries to sell a device's remaining data to its edge server, one datum at a time.</summary>
     private async Task Offer(Episode episode, int device, int cell)

@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>
 /// The queue in which the leader of a crowdsensing round verifies the edge servers' updates, one at a time. It closes
-/// when every edge server has submitted or abstained, or at the deadline.
+/// when every edge server has submitted or abstained, when enough have submitted, or at the deadline.
 /// </summary>
 /// <param name="verificationTime">The time to verify one submission, valid or not.</param>
 /// <param name="awaited">The number of edge servers that are expected to respond.</param>
@@ -12,6 +12,11 @@ internal sealed class LeaderInbox(
     /// <summary>The leader's processor. The cause labels its delays, and names it, in explanations of a run.</summary>
     private readonly FifoServer _verifier = new(
         simulator, name: new Cause("the leader verified updates", With: "the verifying of updates"));
+
+    private int _submissions;
+
+    /// <summary>The number of edge servers whose submissions close the inbox. By default all must submit.</summary>
+    public int RequiredSubmissions { get; init; } = awaited;
 
     /// <summary>A signal that the leader accepts no more submissions.</summary>
     public Completion Closed { get; } = new(simulator);
@@ -38,6 +43,7 @@ internal sealed class LeaderInbox(
     public async Task Receive(SignedUpdate submission)
     {
         await Verify(submission);
+        _submissions++;
         CountResponse();
     }
 
@@ -65,7 +71,7 @@ internal sealed class LeaderInbox(
 
     private void CloseIfComplete()
     {
-        if (Missing == 0)
+        if (Missing == 0 || _submissions >= RequiredSubmissions)
         {
             Close();
         }

@@ -17,6 +17,7 @@ public static class CheckedAggregation
     public static AggregatedModel Aggregate(
         this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates)
     {
+        updates = episode.Minimum.DiscardIfTooFew(updates);
         var accepted = episode.Validate(model, updates, judge: null, episode.MecNodesUp);
         episode.Processing.Aggregate(episode.MecNodesUp, updates);
         return episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
@@ -32,6 +33,7 @@ public static class CheckedAggregation
         IReadOnlyList<LocalUpdate> updates,
         int? judge = null)
     {
+        updates = episode.Minimum.DiscardIfTooFew(updates);
         var accepted = episode.Validate(model, updates, judge, aggregators);
         await episode.Processing.WaitFor(episode.MecNodesUp);
         episode.Processing.Aggregate(aggregators, updates);
@@ -48,6 +50,7 @@ public static class CheckedAggregation
         IReadOnlyList<LocalUpdate> updates,
         int samplesOf)
     {
+        updates = episode.Minimum.DiscardIfTooFew(updates);
         var accepted = episode.Validate(model, updates, samplesOf, holders: null);
         await episode.Processing.AggregateOnDevices(devices, updates, episode.World.Options.Aggregation.Check);
         return episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);

@@ -33,6 +33,7 @@ public sealed class Episode
         Handovers = new Handovers(world, task, number);
         Clock = new EpisodeClock(world.Simulator);
         Participation = new Participation(world, task, number);
+        Minimum = new CollectionMinimum(world.Options.Collection.Minimum);
         var activity = (task.Learning as ICountsActivity)?.Activity ?? new ActivityCounter();
         Attacks = new DeviceAttacks(world, number, previous, activity);
         Energy = new EnergyMeter(world.Options);
@@ -66,6 +67,15 @@ public sealed class Episode
     /// <summary>The former name of <see cref="Participation"/>.</summary>
     [Obsolete("Use Participation.")]
     public Engagements Engagements => new(Participation);
+
+    /// <summary>The devices that are drawn at random for this episode; by default all.</summary>
+    internal DeviceSample Sample => field ??= new DeviceSample(World, Task, Number);
+
+    /// <summary>The devices that are drawn for the next episode, and so need this episode's model.</summary>
+    internal DeviceSample NextSample => field ??= new DeviceSample(World, Task, Number + 1);
+
+    /// <summary>The test that abandons the episode if too few updates arrive.</summary>
+    internal CollectionMinimum Minimum { get; }
 
     /// <summary>The attachment of devices to base stations.</summary>
     internal Handovers Handovers { get; }
@@ -127,7 +137,9 @@ public sealed class Episode
     /// <see cref="Train"/>.
     /// </summary>
     /// <param name="model">The global model. A device in <see cref="Held"/> trains from its own model instead.</param>
-    /// <param name="devices">The candidates. One that has no cell or declines the incentive does not take part.</param>
+    /// <param name="devices">
+    /// The candidates. One that is not in the episode's sample, has no cell or declines the incentive takes no part.
+    /// </param>
     /// <param name="consensusCycles">Returns a device's expected processor cycles for consensus; null for none.</param>
     /// <param name="reputation">Returns a device's recorded reputation; null if the scheme records none.</param>
     /// <param name="check">The quality check that the updates will face; null for <c>aggregation.check</c>.</param>
@@ -140,13 +152,22 @@ public sealed class Episode
         QualityCheck? check = null)
     {
         // Determine the participants, and the attackers among them. In timing-only runs attacks may be switched off.
-        devices = [.. devices.Where(device => World.CellOf(device) != CellularNetwork.Nowhere)];
+        devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere)];
         var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
         if (model.Parameters is not null || World.Options.Attacks.StrikesUntrained)
         {
             Attacks.ChooseAttackers(participants.Select(terms => terms.Device), reputation);
         }
 
+        if (World.Options.Attacks.SkipTraining)
+        {
+            foreach (var attacker in participants.Select(terms => terms.Device).Where(Attacks.Strikes))
+            {
+                Participation.SkipTraining(attacker);
+            }
+        }
+
+        Minimum.SelectedUpdates = participants.Count;
         var malicious = participants.Count(terms => World.IsMalicious[terms.Device]);
         Counts = Counts with { Selected = participants.Count, SelectedMalicious = malicious };
         if (check is null)
@@ -255,16 +276,32 @@ public sealed class Episode
             return (wait, EpisodeCauses.Waited(device));
         }
 
-        var signingCycles = Participation.IsLate(device) ? 0 : Processing.CountSigningCycles(UpdateBits);
-        var cycles = Participation.CyclesTrained(device) + signingCycles;
-        var duration = Compute(device, cycles, Participation.TrainingHz(device));
+        var duration = Compute(device, CountTrainingAndSigningCycles(device), Participation.TrainingHz(device));
         return (duration, EpisodeCauses.Trained(device));
+    }
+
+    /// <summary>Takes back the energy that <see cref="BeginTraining"/> counted for work that is not yet done.</summary>
+    /// <param name="elapsed">The time since the device began to train.</param>
+    internal void StopTraining(int device, SimDuration elapsed)
+    {
+        var frequencyHz = Participation.TrainingHz(device);
+        var remainingCycles = CountTrainingAndSigningCycles(device) - (elapsed.TotalSeconds * frequencyHz);
+        if (remainingCycles > 0 && Attacks.GetCopyWait(device) is null)
+        {
+            Energy.Compute(-remainingCycles, frequencyHz, World.FrequencyHz(device));
+        }
+    }
+
+    private double CountTrainingAndSigningCycles(int device)
+    {
+        var signingCycles = Participation.GivesUp(device) ? 0 : Processing.CountSigningCycles(UpdateBits);
+        return Participation.CyclesTrained(device) + signingCycles;
     }
 
     /// <summary>Records that a device's training ends at a given time, which may lie in the future.</summary>
     internal void EndTraining(int device, SimTime at)
     {
-        Handovers.EndTraining(device, Participation.IsLate(device));
+        Handovers.EndTraining(device, Participation.GivesUp(device));
         Clock.Finish(Stage.Train, at);
     }
 

@@ -47,6 +47,9 @@ public sealed record EpisodeReport
     /// <summary>The handovers between base stations; null if devices neither move nor go offline.</summary>
     public HandoverReport? Handovers { get; init; }
 
+    /// <summary>The effects of the collection settings; null if all have their defaults.</summary>
+    internal CollectionReport? Collection { get; init; }
+
     /// <summary>
     /// The differential-privacy loss ε so far: maximum and mean over the devices. Null if they add no noise.
     /// </summary>

@@ -23,6 +23,13 @@ public static class EpisodeTransfers
         episode.World.Cellular.Upload(device, sizeBits, done, token);
     }
 
+    /// <summary>Aborts the unfinished uploads of some devices. Only the bits that they have sent count.</summary>
+    internal static void AbortUploads(this Episode episode, IReadOnlySet<int> devices)
+    {
+        var cellular = episode.World.Cellular;
+        episode.Traffic.UplinkBits -= cellular.GetCells(devices).Sum(cell => cellular.AbortUploads(cell, devices));
+    }
+
     /// <summary>Uploads from several devices of a cell at once. Nothing else may use the uplink meanwhile.</summary>
     /// <param name="sizeBits">The size of each upload.</param>
     public static async Task UploadAll(this Episode episode, int cell, ImmutableArray<int> devices, long sizeBits)

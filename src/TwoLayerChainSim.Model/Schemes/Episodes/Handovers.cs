@@ -64,7 +64,7 @@ internal sealed class Handovers
     /// <summary>
     /// Reattaches a device that has finished training, and notes whether it still has an update to send.
     /// </summary>
-    /// <param name="isLate">True if the device missed its training deadline.</param>
+    /// <param name="isLate">True if the device gave up, at its training deadline or by dropping out.</param>
     public void EndTraining(int device, bool isLate)
     {
         var hasChangedStation = Reattach(device);

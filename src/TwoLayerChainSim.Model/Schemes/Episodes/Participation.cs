@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// The task's incentive mechanism gives each candidate its terms: whether it takes part and, optionally, its processor
-/// frequencies, share of data and deadline. The scenario may set a training deadline too.
+/// frequencies, share of data and deadline. The scenario may set a training deadline too, and may let devices drop out.
+/// All this is known before training starts. In contrast, a device misses the collection of updates
+/// (<see cref="CollectionWindow"/>) only in the course of the episode.
 /// </remarks>
 public sealed class Participation
 {
@@ -23,7 +25,15 @@ public sealed class Participation
     private readonly double _trainingDeadlineSeconds;
     private readonly Dictionary<int, DeviceTerms> _terms = [];
     private IReadOnlyList<DeviceTerms> _agreed = [];
+
+    /// <summary>The devices that miss a deadline for training.</summary>
     private readonly HashSet<int> _late = [];
+
+    /// <summary>For each device that drops out, the share of its training that it does first.</summary>
+    private readonly Dictionary<int, double> _progressAtDropOut = [];
+
+    /// <summary>The attackers that send an update without training.</summary>
+    private readonly HashSet<int> _skippingTraining = [];
 
     internal Participation(SimulatedWorld world, FederatedTask task, int episode)
     {
@@ -34,6 +44,15 @@ public sealed class Participation
         var deadline = world.Options.Learning.Deadline;
         _trainingDeadlineSeconds = deadline == SimDuration.Zero ? double.PositiveInfinity : deadline.TotalSeconds;
     }
+
+    /// <summary>
+    /// The devices whose updates had not arrived when their collection closed. They broke no agreement, so the
+    /// incentive is not told about them.
+    /// </summary>
+    internal HashSet<int> MissedCollection { get; } = [];
+
+    /// <summary>The number of devices that drop out.</summary>
+    internal int DropOutCount => _progressAtDropOut.Count;
 
     /// <summary>Gets each candidate's terms from the task's incentive and determines which will be late.</summary>
     /// <param name="consensusCycles">
@@ -60,6 +79,11 @@ public sealed class Participation
                 terms.TrainingHz is null or > 0 && terms.ConsensusHz is null or > 0,
                 $"device {terms.Device} has no CPU frequency");
             _terms[terms.Device] = terms;
+            if (terms.TakesPart)
+            {
+                DrawDropOut(terms.Device);
+            }
+
             if (terms.TakesPart && MissesDeadline(terms, jobs[i].ConsensusCycles))
             {
                 _late.Add(terms.Device);
@@ -67,6 +91,29 @@ public sealed class Participation
         }
 
         return [.. _agreed.Where(terms => terms.TakesPart)];
+    }
+
+    /// <summary>Draws whether a selected device drops out of this episode and, if so, at what point.</summary>
+    internal void DrawDropOut(int device)
+    {
+        var probability = _world.Options.Collection.DropOut;
+        if (probability == 0)
+        {
+            return;
+        }
+
+        var stream = _world.Streams.Stream("drop-out", _world.Topology.Devices[device].StableId, _episode);
+        if (stream.NextDouble() < probability)
+        {
+            _progressAtDropOut[device] = stream.NextDouble();
+        }
+    }
+
+    /// <summary>Lets an attacker send its update without training, so that it meets every training deadline.</summary>
+    internal void SkipTraining(int device)
+    {
+        _skippingTraining.Add(device);
+        _late.Remove(device);
     }
 
     /// <summary>
@@ -83,18 +130,26 @@ public sealed class Participation
     /// <summary>Returns true for a candidate that declines to take part.</summary>
     public bool Abstains(int device) => _terms.TryGetValue(device, out var terms) && !terms.TakesPart;
 
-    /// <summary>Returns true for a device that takes part and misses its deadline.</summary>
+    /// <summary>Returns true for a device that takes part and misses its deadline for training.</summary>
     public bool IsLate(int device) => _late.Contains(device);
 
     /// <summary>
-    /// Returns true for a device that abstains or is late. It has no usable update and joins no committee.
+    /// Returns true for a device that abstains, is late or drops out. It has no usable update and joins no committee.
     /// </summary>
-    public bool IsOut(int device) => Abstains(device) || IsLate(device);
+    public bool IsOut(int device) => Abstains(device) || GivesUp(device) || MissedCollection.Contains(device);
+
+    /// <summary>Returns true for a device that does not finish training, because it is late or drops out.</summary>
+    internal bool GivesUp(int device) => IsLate(device) || _progressAtDropOut.ContainsKey(device);
 
     /// <summary>Returns the cycles that a device spends on training. A late device stops at its deadline.</summary>
     public double CyclesTrained(int device)
     {
-        var cycles = GetTrainingCycles(device);
+        if (_skippingTraining.Contains(device))
+        {
+            return 0;
+        }
+
+        var cycles = GetTrainingCycles(device) * _progressAtDropOut.GetValueOrDefault(device, defaultValue: 1);
         var seconds = Math.Min(_terms[device].DeadlineSeconds ?? double.PositiveInfinity, _trainingDeadlineSeconds);
         return IsLate(device) ? Math.Min(cycles, seconds * TrainingHz(device)) : cycles;
     }
@@ -152,7 +207,8 @@ public sealed class Participation
         IReadOnlyList<Payment> payments = [.. _task.Incentive.Settle(completeWork), .. rewards];
         var frequenciesHz = _agreed.Where(terms => terms.TakesPart)
             .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
-        return IncentiveReport.Create(_agreed, payments, _late.Count, frequenciesHz) with
+        var lateCount = _late.Union(MissedCollection).Count(device => !_progressAtDropOut.ContainsKey(device));
+        return IncentiveReport.Create(_agreed, payments, lateCount, frequenciesHz) with
         {
             Honest = ComputeEarnings(isMalicious: false, payments),
             Malicious = ComputeEarnings(isMalicious: true, payments),

@@ -4,12 +4,13 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
 /// The training and upload of an episode's updates. Each update goes to the MEC node at which its device started the
-/// episode and, if there is a central server, on to that server.
+/// episode and, if there is a central server, on to that server. Each destination has its own
+/// <see cref="CollectionWindow"/>, which determines how long it waits.
 /// </summary>
 /// <remarks>
 /// There may be a million devices, so a device is no simulated process here. Its state is packed into the token of its
-/// next event. If cells are independent, each one is simulated on a separate calendar (<see cref="CellUploads"/>) and
-/// only the arrivals are replayed on the main one.
+/// next event. If cells are independent and every update is awaited, each cell is simulated on a separate calendar
+/// (<see cref="CellUploads"/>) and only the arrivals are replayed on the main one.
 /// </remarks>
 public sealed class UpdateCollection : IEventHandler
 {
@@ -27,6 +28,8 @@ public sealed class UpdateCollection : IEventHandler
 
     /// <summary>The episode's updates; an item becomes null if a malfunctioning MEC node drops it.</summary>
     private readonly LocalUpdate?[] _updates;
+
+    /// <summary>The arrivals by destination: at each MEC node, or only at the server.</summary>
     private readonly Dictionary<int, Arrivals> _arrivals = [];
     private readonly ImmutableArray<CellUploads> _cells = [];
 
@@ -37,19 +40,16 @@ public sealed class UpdateCollection : IEventHandler
         _episode = episode;
         _server = server;
         _updates = [.. episode.Work.Updates];
-        foreach (var update in _updates)
+        var devicesByDestination = episode.Work.Updates
+            .Select(update => update.Device)
+            .GroupBy(device => server ?? world.CellOf(device));
+        foreach (var devices in devicesByDestination)
         {
-            var destination = server ?? world.CellOf(update!.Device);
-            if (!_arrivals.TryGetValue(destination, out var arrivals))
-            {
-                arrivals = new Arrivals(new Countdown(world.Simulator), Indices: []);
-                _arrivals.Add(destination, arrivals);
-            }
-
-            arrivals.Pending.Expect();
+            var window = new CollectionWindow(episode, [.. devices], abortTransfers: episode.AbortUploads);
+            _arrivals.Add(devices.Key, new Arrivals(window, Indices: []));
         }
 
-        if (uplinksAreIdle && world.HasIndependentCells)
+        if (uplinksAreIdle && world.HasIndependentCells && !world.Options.Collection.CanCloseEarly)
         {
             _cells = SimulateCellsSeparately();
         }
@@ -73,7 +73,7 @@ public sealed class UpdateCollection : IEventHandler
     /// <summary>Called with the cell whenever an update reaches its MEC node. Optional.</summary>
     internal Action<int>? Arrived { get; set; }
 
-    /// <summary>Waits until every update for a MEC node has arrived or is lost.</summary>
+    /// <summary>Waits until a MEC node stops collecting; by default it waits for every update.</summary>
     /// <returns>The updates that arrived: at a server in order of arrival, otherwise in order of devices.</returns>
     public async Task<IReadOnlyList<LocalUpdate>> At(int mecNode)
     {
@@ -82,7 +82,7 @@ public sealed class UpdateCollection : IEventHandler
             return [];
         }
 
-        await arrivals.Pending.End();
+        await arrivals.Window.WaitUntilClosed();
         if (_server is null)
         {
             arrivals.Indices.Sort();
@@ -97,6 +97,11 @@ public sealed class UpdateCollection : IEventHandler
         var step = (Step)(token >> StepShift);
         var cell = (int)(token >> CellShift) & CellMask;
         var index = (int)(token & int.MaxValue);
+        if (step != Step.UploadedApart && HasClosedEarly(cell))
+        {
+            return;
+        }
+
         switch (step)
         {
             case Step.Trained:
@@ -119,6 +124,9 @@ public sealed class UpdateCollection : IEventHandler
 
     private static long CreateToken(Step step, int index, int cell) =>
         ((long)step << StepShift) | ((long)cell << CellShift) | (long)index;
+
+    /// <summary>Returns true if the destination of a cell's updates has stopped waiting for them.</summary>
+    private bool HasClosedEarly(int cell) => _arrivals[_server ?? cell].Window.HasClosedEarly;
 
     private void Begin()
     {
@@ -151,7 +159,10 @@ public sealed class UpdateCollection : IEventHandler
         await _world.Simulator.Because(
             EpisodeCauses.Moved(device),
             _episode.SendBetweenMecNodes(_world.CellOf(device), cell, _episode.UpdateBits));
-        OnArrivedAtMecNode(index, device, cell);
+        if (!HasClosedEarly(cell))
+        {
+            OnArrivedAtMecNode(index, device, cell);
+        }
     }
 
     /// <summary>
@@ -245,13 +256,13 @@ public sealed class UpdateCollection : IEventHandler
             arrivals.Indices.Add(index);
         }
 
-        arrivals.Pending.Handle(); // One device fewer to wait for.
+        arrivals.Window.Resolve(_episode.Work.Updates[index].Device, hasArrived: !isLost);
     }
 
     /// <summary>The arrivals at one MEC node.</summary>
-    /// <param name="Pending">Counts down the devices whose updates have neither arrived nor been lost.</param>
+    /// <param name="Window">The period in which the MEC node accepts updates.</param>
     /// <param name="Indices">The indices of the updates that have arrived.</param>
-    private sealed record Arrivals(Countdown Pending, List<int> Indices);
+    private sealed record Arrivals(CollectionWindow Window, List<int> Indices);
 }
 
 /// <summary>The method that starts an <see cref="UpdateCollection"/>.</summary>

@@ -32,7 +32,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel
 
         // The base class's setting for how MEC nodes get the new global model.
         Transfer = options.Transfer;
-        var updatesPerBlock = Math.Max(1, Rounding.Up(options.BlockShare * world.DevicesOf(task).Length));
+        var sampledDevices = world.Options.Collection.Sample * world.DevicesOf(task).Length;
+        var updatesPerBlock = Math.Max(1, Rounding.Up(options.BlockShare * sampledDevices));
         _queue = new BatchQueue<WaitingUpdate>(world.Simulator, new(updatesPerBlock, options.BlockTimeout));
     }
 
@@ -49,6 +50,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel
             _ = World.Simulator.Spawn(() => TrainAndQueue(episode, update, Model.Version));
         }
 
+        // A block takes updates of several episodes, so collection.minimum does not apply.
+        episode.Minimum.SelectedUpdates = 0;
         _block = await _queue.Take();
 
         // Devices that are still training or uploading no longer extend this episode's stages.

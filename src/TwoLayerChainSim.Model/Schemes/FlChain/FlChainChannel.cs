@@ -66,7 +66,8 @@ public abstract class FlChainChannel : IScheme
 
         episode.Clock.Finish(Stage.GlobalChain);
         episode.Handovers.Rejoin();
-        await episode.DistributeRecorded(previousModel, episode.ModelBits);
+        await episode.DistributeRecorded(
+            previousModel, episode.ModelBits, receivers: cell => episode.NextSample.Filter(episode.DevicesIn(cell)));
         Ended(isRecorded);
     }
 

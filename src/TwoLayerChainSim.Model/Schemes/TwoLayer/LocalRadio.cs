@@ -18,12 +18,19 @@ internal sealed class LocalRadio
     private readonly LinkChoice? _linkChoice;
     private readonly Dictionary<int, int> _relayedMessagesByDevice = [];
 
+    /// <summary>The handlers of the messages that base stations forward; null if none can be aborted.</summary>
+    private readonly HashSet<IReceiver>? _forwardedMessages;
+
+    /// <summary>The number of calls of <see cref="AbortDeviceMessages"/>. A message is aborted if it grows.</summary>
+    private int _abortCount;
+
     /// <summary>Schedules the D2D channels of the selected devices and of the idle devices that may relay.</summary>
     public LocalRadio(SimulatedWorld world, int cell, CellSelection selection, Episode episode)
     {
         _world = world;
         _cell = cell;
         _traffic = episode.Traffic;
+        _forwardedMessages = world.Options.Collection.CanCloseEarly ? [] : null;
         _devices = world.Options.D2d.Relays == D2dRelays.All
             ? [.. selection.Selected, .. selection.Idle]
             : selection.Selected;
@@ -83,7 +90,7 @@ internal sealed class LocalRadio
         if (from == Mec)
         {
             MessagesOverCellular += to.Count;
-            SendDown(to, sizeBits, onDelivered);
+            SendDown(to, sizeBits, onDelivered, isForwarded: false);
             return;
         }
 
@@ -98,6 +105,28 @@ internal sealed class LocalRadio
         }
     }
 
+    /// <summary>
+    /// Aborts every message from a device that is still under way, on whichever link. Only the bits sent so far count.
+    /// </summary>
+    public void AbortDeviceMessages()
+    {
+        _abortCount++;
+        var devices = _devices.ToHashSet();
+        foreach (var cell in _world.Cellular.GetCells(devices))
+        {
+            _traffic.UplinkBits -= _world.Cellular.AbortUploads(cell, devices);
+            _traffic.DownlinkBits -= _world.Cellular.AbortDistribution(cell, _forwardedMessages ?? []);
+        }
+
+        foreach (var device in _devices)
+        {
+            if (_d2d?.Abort(device) is > 0 and var unsentBits)
+            {
+                _traffic.AddD2d(device, -unsentBits);
+            }
+        }
+    }
+
     /// <summary>Uploads the message once; the base station passes it to the MEC node and to far devices.</summary>
     private void SendUp(int from, int[] far, bool isForMec, long sizeBits, Action<int> onDelivered)
     {
@@ -109,17 +138,23 @@ internal sealed class LocalRadio
         MessagesOverCellular += far.Length + (isForMec ? 1 : 0);
         _traffic.UplinkBits += sizeBits;
         var senderCell = _world.CellOf(from);
+        var abortCountAtStart = _abortCount;
         var onUploaded = new CallbackHandler(() => SendOverBackbone(senderCell, _cell, sizeBits, OnArrivedAtMecNode));
         _world.Cellular.Upload(from, sizeBits, onUploaded, token: 0);
 
         void OnArrivedAtMecNode()
         {
+            if (_abortCount > abortCountAtStart)
+            {
+                return;
+            }
+
             if (isForMec)
             {
                 onDelivered(Mec);
             }
 
-            SendDown(far, sizeBits, onDelivered);
+            SendDown(far, sizeBits, onDelivered, isForwarded: true);
         }
     }
 
@@ -149,6 +184,7 @@ internal sealed class LocalRadio
         HashSet<int> relayed = [.. relays.Values.SelectMany(members => members)];
         MessagesOverD2d += relayed.Count;
         MessagesRelayed += relayed.Count;
+        var abortCountAtStart = _abortCount;
         Broadcast(from, [.. direct, .. relays.Keys], sizeBits, member =>
         {
             if (direct.Contains(member))
@@ -156,7 +192,7 @@ internal sealed class LocalRadio
                 onDelivered(member);
             }
 
-            if (relays.TryGetValue(member, out var members))
+            if (_abortCount == abortCountAtStart && relays.TryGetValue(member, out var members))
             {
                 Broadcast(member, members, sizeBits, onDelivered);
             }
@@ -233,7 +269,8 @@ internal sealed class LocalRadio
     private bool IsAttached(int device) => _world.CellOf(device) != CellularNetwork.Nowhere;
 
     /// <summary>Sends from the MEC node to devices, each through its current base station.</summary>
-    private void SendDown(IReadOnlyList<int> devices, long sizeBits, Action<int> onDelivered)
+    /// <param name="isForwarded">True if the message came from a device.</param>
+    private void SendDown(IReadOnlyList<int> devices, long sizeBits, Action<int> onDelivered, bool isForwarded)
     {
         var multicasts = _world.Options.Radio.Downlink == DownlinkMode.Multicast;
         foreach (var group in devices.Where(IsAttached).GroupBy(_world.CellOf))
@@ -241,8 +278,14 @@ internal sealed class LocalRadio
             var currentCell = group.Key;
             int[] members = [.. group];
             _traffic.DownlinkBits += multicasts ? sizeBits : sizeBits * members.Length;
+            var receiver = new ReceiverFilter([.. members], onDelivered);
+            if (isForwarded)
+            {
+                _forwardedMessages?.Add(receiver);
+            }
+
             SendOverBackbone(_cell, currentCell, sizeBits, () => _world.Cellular.Distribute(
-                currentCell, members, sizeBits, new ReceiverFilter([.. members], onDelivered), token: 0));
+                currentCell, members, sizeBits, receiver, token: 0));
         }
     }
 }

@@ -6,7 +6,10 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// <param name="Radio">The links among those devices and their MEC node.</param>
 internal sealed record LocalRound(Episode Episode, CellSelection Selection, LocalRadio Radio)
 {
-    /// <summary>The selected devices that validate updates and vote; at least one.</summary>
+    /// <summary>The devices that take part. Those whose updates are late are removed before validation.</summary>
+    public CellSelection Selection { get; set; } = Selection;
+
+    /// <summary>The selected devices that validate updates and vote.</summary>
     public ImmutableArray<int> FullDevices => Selection.FullDevices;
 
     /// <summary>

@@ -54,11 +54,11 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         episode.Aggregated(aggregate.Used);
     }
 
-    /// <summary>Sends the new model from the server to a cell's MEC node, and from there to its devices.</summary>
+    /// <summary>Sends the new model from the server to a cell's MEC node, and on to the devices that need it.</summary>
     private async Task DistributeModel(Episode episode, int cell, GlobalModel previousModel)
     {
         await episode.SendBetweenMecNodes(_server, cell, episode.ModelBits);
-        var devices = episode.DevicesIn(cell);
+        var devices = episode.NextSample.Filter(episode.DevicesIn(cell));
         await episode.Distribute(cell, devices, episode.ModelBits);
         episode.Clock.Finish(Stage.Download);
         if (cell != _server && episode.Forwarding[cell].Malfunctions)

@@ -138,6 +138,10 @@ public sealed record WorldOptions
     [Section("learning")]
     public LearningOptions Learning { get; init; } = new();
 
+    /// <summary>The sampling of devices, and the rule for when an episode stops waiting for their updates.</summary>
+    [Section("collection")]
+    public CollectionOptions Collection { get; init; } = new();
+
     /// <summary>The differential-privacy noise on updates.</summary>
     [Section("privacy")]
     public PrivacyOptions Privacy { get; init; } = new();

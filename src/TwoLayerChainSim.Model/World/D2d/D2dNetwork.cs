@@ -139,6 +139,14 @@ public sealed class D2dNetwork : IEventHandler
         Transmit(new Delivery(from, to, receiver, token), path, sizeBits);
     }
 
+    /// <summary>Aborts the unfinished transmissions of a device.</summary>
+    /// <returns>The bits that were not sent.</returns>
+    internal long Abort(int device)
+    {
+        var member = _memberOf[device];
+        return _channels[member].Abort(transfer => transfer.Sender == member);
+    }
+
     /// <inheritdoc/>
     void IEventHandler.Handle(long token)
     {

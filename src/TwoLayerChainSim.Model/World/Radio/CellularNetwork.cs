@@ -232,6 +232,20 @@ public sealed class CellularNetwork
         }
     }
 
+    /// <summary>Returns the cells to which at least one of the devices is attached.</summary>
+    internal IEnumerable<int> GetCells(IEnumerable<int> devices) =>
+        devices.Select(CellOf).Where(cell => cell != Nowhere).Distinct();
+
+    /// <summary>Aborts the unfinished uploads of some devices to a cell's base station.</summary>
+    /// <returns>The bits that were not sent.</returns>
+    internal long AbortUploads(int cell, IReadOnlySet<int> devices) =>
+        _uplinks[cell].Abort(transfer => devices.Contains(transfer.Sender));
+
+    /// <summary>Aborts a cell's unfinished calls of <see cref="Distribute"/> for some receivers.</summary>
+    /// <returns>The bits that were not sent.</returns>
+    internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers) =>
+        _downlinks[cell].Abort(transfer => transfer.Done is Arrival arrival && receivers.Contains(arrival.Receiver));
+
     private void AddAirtime(int device, SimDuration airtime) => _airtimes[device] += airtime;
 
     private void AddReception(RadioPath path, SimDuration airtime) => Receptions?.Add(path, airtime);
@@ -270,6 +284,8 @@ public sealed class CellularNetwork
     private sealed class Arrival(CellularNetwork network, IReadOnlyList<int> devices, IReceiver receiver)
         : IEventHandler
     {
+        public IReceiver Receiver => receiver;
+
         public void Handle(long token)
         {
             foreach (var device in devices)

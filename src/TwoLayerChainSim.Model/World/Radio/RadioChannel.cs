@@ -116,6 +116,28 @@ public sealed class RadioChannel(
         }
     }
 
+    /// <summary>
+    /// Aborts the current and waiting transfers that match. Their airtime so far counts, but their callbacks never run.
+    /// It must not be called from a callback of this channel.
+    /// </summary>
+    /// <returns>The bits that were not sent.</returns>
+    internal long Abort(Predicate<Transfer> matches)
+    {
+        Require.That(!_isNotifying, "a callback of a radio channel aborted its transfers");
+        var unsentBits = _waiting.Abort(matches);
+        foreach (ref var transmission in CollectionsMarshal.AsSpan(_active))
+        {
+            if (matches(transmission.Transfer))
+            {
+                unsentBits += transmission.Abort(simulator.Now);
+                _nextChange = simulator.Now;
+                Wake();
+            }
+        }
+
+        return unsentBits;
+    }
+
     /// <summary>Schedules an update now, unless the running update will handle the change.</summary>
     private void Wake()
     {

@@ -16,6 +16,19 @@ internal readonly record struct Transfer(int Sender, RadioPath Path, long SizeBi
     /// The event that requested the transfer; null unless the run records which event caused which, to explain delays.
     /// </summary>
     public CausalStep? RequestedBy { get; init; }
+
+    /// <summary>Returns a copy that has nothing left to send and whose end nobody is told about.</summary>
+    public Transfer AsAborted() => this with { SizeBits = 0, Done = SilentHandler.Instance };
+
+    private sealed class SilentHandler : IEventHandler
+    {
+        public static SilentHandler Instance { get; } = new();
+
+        public void Handle(long token)
+        {
+            // The transfer was aborted, so its receiver gets nothing.
+        }
+    }
 }
 
 /// <summary>
@@ -64,6 +77,24 @@ internal sealed class TransferQueues
 
         ends.Tail = slot;
         return !wasOpen;
+    }
+
+    /// <summary>Aborts the waiting transfers that match. Each stays in its queue, but with a size of 0.</summary>
+    /// <returns>The sum of their sizes in bits.</returns>
+    public long Abort(Predicate<Transfer> matches)
+    {
+        var unsentBits = 0L;
+        foreach (ref var slot in _slots.AsSpan(0, _slotsEverUsed))
+        {
+            var isInUse = slot.Transfer != default;
+            if (isInUse && matches(slot.Transfer))
+            {
+                unsentBits += slot.Transfer.SizeBits;
+                slot.Transfer = slot.Transfer.AsAborted();
+            }
+        }
+
+        return unsentBits;
     }
 
     /// <summary>Closes a queue if it is empty, and returns whether it did.</summary>

@@ -48,7 +48,7 @@ internal struct Transmission
 
     public int Queue { get; }
 
-    public Transfer Transfer { get; }
+    public Transfer Transfer { get; private set; }
 
     /// <summary>
     /// The time at which this transmission next needs attention: its end, a change of gain, or a retry after an outage.
@@ -78,6 +78,19 @@ internal struct Transmission
         InOutage = _options.Fading == FadingMode.PerTransfer
             && Transfer.Path.WorstGain(_gainBlock) < _options.OutageGain;
         EventAt = InOutage ? now + _options.CoherenceTime : now;
+    }
+
+    /// <summary>Ends the transmission now, without delivering it.</summary>
+    /// <returns>The bits that were not sent.</returns>
+    public long Abort(SimTime now)
+    {
+        var unsentBits = InOutage ? _remainingBits : _remainingBits - SentBits(now, _shareHz);
+        var wholeUnsentBits = Math.Clamp((long)unsentBits, 0, Transfer.SizeBits);
+        Transfer = Transfer.AsAborted();
+        StartedAt = InOutage ? now : StartedAt;
+        EventAt = now;
+        _endsAtEvent = true;
+        return wholeUnsentBits;
     }
 
     /// <summary>Accounts for the bits sent so far, then continues with a new share and the current gain.</summary>

@@ -1,0 +1,12 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The effects of the settings in <see cref="CollectionOptions"/> on one episode.</summary>
+/// <param name="DroppedOut">The number of selected devices that dropped out.</param>
+/// <param name="IsAbandoned">True if too few updates arrived, so that none was used.</param>
+/// <param name="UsedBySpeed">
+/// For the slowest, middle and fastest third of the task's devices, the share whose updates were aggregated. An item is
+/// null if that third has no device, or if devices do not train.
+/// </param>
+/// <param name="MaliciousShare">The share of the aggregated updates from malicious devices; null without any.</param>
+internal sealed record CollectionReport(
+    int DroppedOut, bool IsAbandoned, ImmutableArray<double?> UsedBySpeed, double? MaliciousShare);

@@ -1,0 +1,34 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The devices of a task that <c>collection.sample</c> draws for one episode.</summary>
+/// <remarks>
+/// Each cell contributes the same share of the devices whose home it is. The draw depends only on the cell and the
+/// episode, so all compared schemes get the same sample.
+/// </remarks>
+internal sealed class DeviceSample
+{
+    /// <summary>The drawn devices; null if the sample is the whole task.</summary>
+    private readonly HashSet<int>? _drawn;
+
+    /// <summary>Draws the sample for the episode with the given number.</summary>
+    public DeviceSample(SimulatedWorld world, FederatedTask task, int episode)
+    {
+        var share = world.Options.Collection.Sample;
+        if (share >= 1)
+        {
+            return;
+        }
+
+        _drawn = [];
+        foreach (var cell in world.DevicesOf(task).GroupBy(device => world.Topology.Devices[device].Cell))
+        {
+            int[] devices = [.. cell];
+            world.Streams.Stream("device-sample", cell.Key, episode).Shuffle<int>(devices);
+            _drawn.UnionWith(devices.Take(Rounding.Up(share * devices.Length)));
+        }
+    }
+
+    /// <summary>Returns those of the given devices that are in the sample, in the same order.</summary>
+    public IReadOnlyList<int> Filter(IReadOnlyList<int> devices) =>
+        _drawn is null ? devices : [.. devices.Where(_drawn.Contains)];
+}

@@ -1,0 +1,43 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>
+/// The settings for which devices an episode asks for an update, and for how long it waits (Bonawitz et al. 2019). By
+/// default it asks all devices and waits for the last one.
+/// </summary>
+/// <remarks>
+/// Each setting states its description, source and range. <c>Before</c> is the value assumed for stored results that
+/// are older than the model revision <c>SinceRevision</c>, which introduced the setting.
+/// </remarks>
+public sealed record CollectionOptions
+{
+    [Setting("Share of each cell's devices that is drawn at random for an episode, rounded up",
+        "McMahan 2017: the fraction C", 0.0001, 1, Before = "1", SinceRevision = 2)]
+    public double Sample { get; init; } = 1;
+
+    [Setting(
+        "Stop waiting when this share of the selected updates has arrived, rounded up; per cell, but per task in "
+            + "vanilla FL, BLADE-FL and crowdsensing",
+        "Bonawitz 2019: 130 % are selected, which is 0.77", 0.0001, 1, Before = "1", SinceRevision = 2)]
+    public double Share { get; init; } = 1;
+
+    [Setting("Stop waiting for updates this long after training began; 0 s for no limit",
+        "Bonawitz 2019: the reporting window", "0 s", "1000 h", Before = "0 s", SinceRevision = 2)]
+    public SimDuration Deadline { get; init; }
+
+    [Setting("Abandon an episode in which less than this share of the selected updates has arrived",
+        "Bonawitz 2019", 0, 1, Before = "0", SinceRevision = 2)]
+    public double Minimum { get; init; }
+
+    [Setting("Probability that a selected device drops out, at a random point of its training",
+        "Bonawitz 2019: 6 to 10 %", 0, 1, Before = "0", SinceRevision = 2)]
+    public double DropOut { get; init; }
+
+    /// <summary>True if a collection can end before the last update has arrived.</summary>
+    internal bool CanCloseEarly => Share < 1 || Deadline > SimDuration.Zero;
+
+    /// <summary>True if no setting differs from its default.</summary>
+    internal bool IsDefault => this == new CollectionOptions();
+
+    /// <summary>Returns the number of arrivals that ends a collection of the given number of updates.</summary>
+    internal int CountRequiredArrivals(int updates) => Rounding.Up(Share * updates);
+}
