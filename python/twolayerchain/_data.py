@@ -85,6 +85,21 @@ def number_classes(data: tuple[Any, Any, Any, Any]) -> DataSet:
     )
 
 
+def number_owners(owners: Any, sample_count: int) -> NDArray[Any]:
+    """Converts the `owners` of `serve` to 32-bit numbers. The distinct owners are numbered in sorted order."""
+    values = np.array(owners.tolist() if hasattr(owners, "tolist") else owners, dtype=object).ravel().tolist()
+    if len(values) != sample_count:
+        raise ValueError(f"owners: found {len(values)} for {sample_count} training samples; give one per sample")
+    for index, owner in enumerate(values):
+        is_whole_number = isinstance(owner, numbers.Real) and float(owner).is_integer()
+        if not is_whole_number and not isinstance(owner, (str, bytes)):
+            raise ValueError(f"owners: sample {index} has the owner {owner!r}; give a name or a whole number")
+    # Python cannot compare numbers with names, so numbers are sorted first and names after them.
+    distinct = sorted(set(values), key=lambda owner: (isinstance(owner, str), isinstance(owner, bytes), owner))
+    number_of = {owner: number for number, owner in enumerate(distinct)}
+    return np.array([number_of[owner] for owner in values], "<i4")
+
+
 def _read_labels(samples: Any, labels: Any) -> list[Any]:
     # Without dtype=object, numpy would turn a missing label (NaN) among words into the word "nan".
     values = np.array(labels.tolist() if hasattr(labels, "tolist") else labels, dtype=object).ravel().tolist()

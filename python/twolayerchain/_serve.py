@@ -13,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from . import _pipe
-from ._data import DataSet, Split, number_classes, read_images
+from ._data import DataSet, Split, number_classes, number_owners, read_images
 from ._models import Model
 from ._operations import count_operations
 from ._state import holds_floats, is_array
@@ -25,6 +25,7 @@ _AGGREGATES = 1
 _HAS_DATA = 2
 _INSPECTS = 4
 READS_MALICIOUS_FLAG = 8
+_HAS_OWNERS = 16
 
 _METRIC_NAME = re.compile("[a-z0-9_]{1,40}")
 
@@ -35,7 +36,14 @@ Aggregate = Callable[[NDArray[Any], NDArray[Any], NDArray[Any]], Any]
 
 
 def serve(
-    net: Any, train: Train, score: Score, *, data: Data | None = None, aggregate: Any = None, operations: float = 0
+    net: Any,
+    train: Train,
+    score: Score,
+    *,
+    data: Data | None = None,
+    owners: Any = None,
+    aggregate: Any = None,
+    operations: float = 0,
 ) -> None:
     """Lets the simulator train and score a model. Raises SystemExit when the study ends.
 
@@ -50,6 +58,8 @@ def serve(
     data: your own (training samples, training labels, test samples, test labels), for `learning.data: program`.
         The simulator sees only the labels: it partitions the samples by them, and attackers change them.
         Words are numbered in sorted order; `train` and `score` get the numbers, and `task.classes` has the words.
+    owners: a name or number for each training sample of `data`, such as its writer. Each device then gets the
+        samples of one owner, unless the scenario sets `learning.partition` to something other than `natural`.
     aggregate(model, updates, samples): returns the next global model as a vector. It gets numpy arrays: the current
         model, one row per device's update, and each device's number of samples. To keep state between episodes,
         pass a class with such a `__call__` method; each run gets its own instance.
@@ -58,7 +68,7 @@ def serve(
     """
     if _pipe.is_worker():
         return  # A spawned worker imports the script only for its definitions.
-    _Server(_pipe.Pipe(), Model(net), train, score, data, aggregate, operations).run()
+    _Server(_pipe.Pipe(), Model(net), train, score, data, owners, aggregate, operations).run()
 
 
 class Task:
@@ -91,6 +101,7 @@ class _Server:
         train: Train,
         score: Score,
         data: Data | None,
+        owners: Any,
         aggregate: Any,
         operations: float,
     ) -> None:
@@ -106,6 +117,11 @@ class _Server:
         if data is not None:
             self._data = number_classes(data)
             task.classes = self._data.classes
+        self._owners = b""  # The number of each training sample's owner, as sent to the simulator.
+        if owners is not None:
+            if data is None:
+                raise ValueError("owners: give data too; owners describe its training samples")
+            self._owners = number_owners(owners, len(self._data.train.labels)).tobytes()
         self._parameters = model.read()  # The model that the next request starts from.
         self._run = -1
         self._rule_of_task: dict[int, Aggregate] = {}
@@ -130,12 +146,12 @@ class _Server:
         flags = _INSPECTS | READS_MALICIOUS_FLAG | (_AGGREGATES if self._aggregate is not None else 0)
         train_labels = test_labels = b""
         if self._has_own_data:
-            flags |= _HAS_DATA
+            flags |= _HAS_DATA | (_HAS_OWNERS if self._owners else 0)
             train_labels = self._data.train.labels.tobytes()
             test_labels = self._data.test.labels.tobytes()
         sizes = (len(train_labels), len(test_labels))
         header = struct.pack("<iidiii", VERSION, self._model.size, self._operations, flags, *sizes)
-        self._pipe.answer("H", header, self._parameters, train_labels, test_labels)
+        self._pipe.answer("H", header, self._parameters, train_labels, test_labels, self._owners)
 
     def _receive_images(self, body: bytearray) -> None:
         self._data = read_images(body)

@@ -28,6 +28,9 @@ public enum PartitionKind
 
     [Choice("Log-normal sizes", "[P]")]
     QuantitySkew,
+
+    [Choice("Each device has the samples of one owner, as learning.program names them", "Caldas 2018 (LEAF)")]
+    Natural,
 }
 
 /// <summary>The architecture of the built-in model.</summary>
@@ -212,6 +215,7 @@ public sealed record LearningOptions
         PartitionKind.Dirichlet => Dirichlet,
         PartitionKind.LabelShards => LabelShards,
         PartitionKind.QuantitySkew => QuantitySkew,
+        PartitionKind.Natural => new NaturalPartition(ProgramFacts?.Data?.Owners ?? []),
         _ => new IidPartition(),
     };
 

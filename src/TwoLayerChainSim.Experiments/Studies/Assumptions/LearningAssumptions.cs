@@ -35,7 +35,9 @@ internal static class LearningAssumptions
     ];
 
     private static IEnumerable<Assumption> Training => RestrictToAccuracy(
-        Choose("learning.partition", "devices rarely hold identically distributed data"),
+        Choose(
+            "learning.partition", "devices rarely hold identically distributed data",
+            "iid", "dirichlet", "label-shards", "quantity-skew"),
         Scale("learning.dirichlet-alpha", 0.2, 10, "from strong to mild label skew"),
         Scale("learning.shards-per-device", 0.5, 2, "from one class per device to several"),
         Scale("learning.quantity-deviation", 0.5, 2, "from similar to very unequal amounts of data"),

@@ -62,7 +62,7 @@ internal sealed record DataSource(string Name, DigitData Images)
         }
     }
 
-    /// <summary>The SHA-256 of the features and labels of the training set and the test set, in hexadecimal.</summary>
+    /// <summary>The SHA-256 of the features, labels and owners of the training and test sets, in hexadecimal.</summary>
     public string Sha256 => field ??= Hash();
 
     /// <summary>
@@ -120,6 +120,7 @@ internal sealed record DataSource(string Name, DigitData Images)
             hash.AppendData(images.Labels);
         }
 
+        hash.AppendData(MemoryMarshal.AsBytes(Images.Owners.AsSpan()));
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 }

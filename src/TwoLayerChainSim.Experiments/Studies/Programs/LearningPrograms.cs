@@ -17,6 +17,7 @@ internal sealed class LearningPrograms : IDisposable
     private const string ProgramKey = "learning.program";
     private const string RuleKey = "aggregation.rule";
     private const string DataKey = "learning.data";
+    private const string PartitionKey = "learning.partition";
 
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
@@ -72,6 +73,11 @@ internal sealed class LearningPrograms : IDisposable
         {
             // The program's data may have fewer classes than the default of the targeted label attack assumes.
             recorded = TargetedClasses.FitDefault(recorded, data.Train.ClassCount);
+            if (!data.Owners.IsEmpty && recorded[PartitionKey].Origin == ValueOrigin.Default)
+            {
+                // Data that name the owner of each sample are divided by owner, unless the user chose a partition.
+                recorded = recorded.With(new ScenarioOverride(PartitionKey, "natural")).Scenario!;
+            }
         }
 
         return _introduced[scenario] = recorded.WithProgramFacts(facts);

@@ -26,7 +26,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     private const int Version = 1;
 
     // Byte offsets in the answer, which begins with the version. The header is followed by the parameters, as floats,
-    // and by the training and test labels, one byte each.
+    // by the training and test labels, one byte each, and optionally by each training sample's owner, as an integer.
     private const int ParameterCountOffset = 4;
     private const int OperationsOffset = 8;
     private const int FlagsOffset = 16;
@@ -38,6 +38,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     private const int HasDataFlag = 2;
     private const int InspectsFlag = 4;
     private const int ReadsMaliciousFlag = 8;
+    private const int HasOwnersFlag = 16;
     private const int KeepsStateFlag = 256;
 
     /// <summary>Sends the request and parses the answer.</summary>
@@ -61,7 +62,9 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         var parameterCount = ReadInt(ParameterCountOffset);
         var trainCount = ReadInt(TrainCountOffset);
         var testCount = ReadInt(TestCountOffset);
-        var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount;
+        var flags = ReadInt(FlagsOffset);
+        var ownerBytes = (flags & HasOwnersFlag) != 0 ? (long)trainCount * sizeof(int) : 0;
+        var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount + ownerBytes;
         if (parameterCount < 1 || trainCount < 0 || testCount < 0 || answer.Length != expectedBytes)
         {
             throw process.CreateFailure(Activity, $"it answered {answer.Length} bytes for {parameterCount} parameters");
@@ -76,16 +79,19 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
                 Activity, $"parameter {index} of its model is {model[index]}; send only finite ones");
         }
 
-        var flags = ReadInt(FlagsOffset);
         var declared = BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(OperationsOffset));
         var isDeclared = double.IsFinite(declared) && declared > 0;
 
         // Without a stated number, assume that each parameter takes part in one multiply-add of the forward pass.
         var operations = isDeclared ? declared : ProgramFacts.OperationsPerMultiplyAdd * parameterCount;
-        var labels = answer[^(trainCount + testCount)..];
+        var ownersOffset = answer.Length - (int)ownerBytes;
+        var labels = answer[(ownersOffset - trainCount - testCount)..ownersOffset];
+        ImmutableArray<int> owners = [.. MemoryMarshal.Cast<byte, int>(answer.AsSpan(ownersOffset))];
         var facts = new ProgramFacts(command, parameterCount, operations, Aggregates: (flags & AggregatesFlag) != 0)
         {
-            Data = (flags & HasDataFlag) != 0 ? SplitLabels(process, labels, trainCount) : null,
+            Data = (flags & HasDataFlag) != 0
+                ? SplitLabels(process, labels, trainCount) with { Owners = owners }
+                : null,
             ReadsMaliciousFlag = (flags & ReadsMaliciousFlag) != 0,
             KeepsState = (flags & KeepsStateFlag) != 0,
         };

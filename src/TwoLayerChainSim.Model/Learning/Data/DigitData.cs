@@ -3,4 +3,8 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <summary>The training and test images of a learning task. Despite the name, they need not show digits.</summary>
 /// <param name="Train">Images that are partitioned over devices and validation sets.</param>
 /// <param name="Test">Images on which the global model is measured; no device ever trains on them.</param>
-public sealed record DigitData(LabelledImages Train, LabelledImages Test);
+public sealed record DigitData(LabelledImages Train, LabelledImages Test)
+{
+    /// <summary>The number of each training sample's owner, such as its writer; empty if the data name none.</summary>
+    internal ImmutableArray<int> Owners { get; init; } = [];
+}

@@ -15,6 +15,12 @@ public sealed record DataPartition(
     public static DataPartition Create(
         LabelledImages data, PartitionOptions options, IDataPartitioner law, RandomStream stream)
     {
+        var natural = law as NaturalPartition;
+        if (natural is not null)
+        {
+            options = options with { SamplesPerDevice = null }; // The data determine each device's share.
+        }
+
         var reserved = (long)options.ValidationSets * options.ValidationSize;
 
         // Without a given size, the devices share all remaining samples and need at least one each.
@@ -35,6 +41,7 @@ public sealed record DataPartition(
         }
 
         stream.Shuffle<int>(indices);
+        indices = natural?.DrawOwnersAndReorder(indices, options.Devices, stream) ?? indices;
 
         // Take the validation sets from the end of the shuffled indices. The devices' pool then begins with the same
         // samples however many validation sets there are.

@@ -80,6 +80,14 @@ internal static class Pgfplots
                 + "cell align=left",
             $"scatter/classes={{{string.Join(',', winners.Select(WriteScatterClass))}}}",
         ];
+        if (winners.Length == 0)
+        {
+            // pgfplots cannot read a table without rows. An invisible line between two corners spans the empty grid.
+            var corners = $"({figure.X.Names[0]},{vertical.Names[0]}) ({figure.X.Names[^1]},{vertical.Names[^1]})";
+            var grid = GetGridOptions(figure, vertical, Positions(figure.X), Positions(vertical));
+            return WritePicture("", "axis", grid, [$"\\addplot[draw=none] coordinates {{{corners}}};\n"]);
+        }
+
         return WritePicture(
             "", "axis", options,
             [

@@ -32,6 +32,23 @@ public class D2dNetworkTests : IReceiver, IEventHandler
     }
 
     [Fact]
+    public void A_queued_broadcast_takes_no_memory_per_receiver()
+    {
+        const int Broadcasts = 2000;
+        var positions = Enumerable.Range(0, 60).Select(metres => ((double)metres, 0.0));
+        var network = Network(D2dScene.At([.. positions]), AtOnce);
+
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        for (var i = 0; i < Broadcasts; i++)
+        {
+            network.Broadcast(0, Size, this, 0);
+        }
+
+        // One slot of 32 bytes for each of the 59 receivers would take 1,888 bytes.
+        Assert.InRange((GC.GetAllocatedBytesForCurrentThread() - before) / Broadcasts, 0, 600);
+    }
+
+    [Fact]
     public void Each_receiver_of_a_broadcast_has_its_own_propagation_delay()
     {
         var network = Network(D2dScene.At((0, 0), (50, 0), (0, 50), (-50, 0)), new());
