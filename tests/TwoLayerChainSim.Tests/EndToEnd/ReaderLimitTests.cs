@@ -56,6 +56,19 @@ public class ReaderLimitTests
     }
 
     [Fact]
+    public void A_message_repeats_at_most_60_characters_of_a_cell_of_a_trace()
+    {
+        using var folder = new CliRunner();
+        var name = folder.Write("trace.csv", $"time,id,x,y\n0,a,{new string('x', 5000)},1\n");
+
+        var result = InProcessCli.RunReal(
+            "run", "--dry-run", "--set", "movement.model=trace", "--set",
+            $"movement.trace-file={folder.Folder}/{name}");
+
+        Assert.Contains($"'{new string('x', 60)}...'", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_sweep_with_too_many_combinations_is_rejected()
     {
         var values = string.Join(',', Enumerable.Range(1, 50));

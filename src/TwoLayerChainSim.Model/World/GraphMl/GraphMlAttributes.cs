@@ -164,7 +164,8 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             || !(number >= minimum && number <= maximum))
         {
-            errors.Add(line, $"{attribute.Names[0]} is '{text}', which is not a number from {minimum} to {maximum}");
+            var shown = LatencyError.Echo(text);
+            errors.Add(line, $"{attribute.Names[0]} is '{shown}', which is not a number from {minimum} to {maximum}");
             return null;
         }
 

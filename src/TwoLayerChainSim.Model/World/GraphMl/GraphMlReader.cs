@@ -178,7 +178,7 @@ public sealed class GraphMlReader
     {
         foreach (var text in parent.Nodes().OfType<XText>().Where(text => !string.IsNullOrWhiteSpace(text.Value)))
         {
-            _errors.Add(parent.Line(), $"text '{text.Value.Trim()}' where elements are expected");
+            _errors.Add(parent.Line(), $"text '{LatencyError.Echo(text.Value.Trim())}' where elements are expected");
         }
 
         foreach (var element in parent.Elements()

@@ -133,7 +133,7 @@ internal sealed class TraceNode
 
         // For example: "a.csv:7: time is 'noon'; allowed is a number from <min> to <max> s, 07:30:00 or 2024-01-31
         // 07:30:00; a table may ...". For x and y, the range is followed by ", without thousands separators".
-        var found = text is null ? "missing" : $"'{text}'";
+        var found = text is null ? "missing" : $"'{LatencyError.Echo(text)}'";
         var hint = name == "time"
             ? ", 07:30:00 or 2024-01-31 07:30:00; a table may name another unit, as in 'time (ms)'"
             : ", without thousands separators";
