@@ -44,7 +44,7 @@ internal sealed class MaliciousMecNodes(AttackOptions options, int mecNodes, Ran
     public IForwarding GetBehaviourAsAuthor(int mec, int episode, IForwarding usual)
     {
         // A colluding node reverses the result, as a coalition does with the aggregate of a captured committee.
-        var noEarlierUpdates = ImmutableDictionary<int, LocalUpdate>.Empty;
+        var noEarlierUpdates = new Dictionary<int, LocalUpdate>();
         return Colludes(mec)
             ? new MalfunctioningForwarding(
                 LearningAttacks.ReversedUpdate.Name, strength: 1, noEarlierUpdates, streams, mec, episode)
