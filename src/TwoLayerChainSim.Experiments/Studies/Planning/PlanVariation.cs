@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -24,48 +24,55 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
                 "faults", $"[{others}{(others.Length > 0 ? ", " : "")}{{kind: mec-down, count: {count}}}]"));
     }
 
-    /// <summary>Returns one variation per assumption, changed by about as much as real deployments differ.</summary>
+    /// <summary>Returns one variation for each fact about the deployment in <see cref="AssumptionCatalog"/>.</summary>
     /// <param name="areWorse">True for changes that slow episodes down, false for changes that speed them up.</param>
     public static IEnumerable<PlanVariation> OfAssumptions(ResolvedScenario scenario, bool areWorse)
     {
-        var world = scenario.Settings.World;
-        double By(double factor) => areWorse ? factor : 1 / factor;
-        ScenarioOverride Scaled(string key, double factor) =>
-            new(key,
-                Invariant($"{scenario[key].Value.Number * By(factor):0.#########} ")
-                    + ScenarioKeys.Get(key).Dimension!.SiUnit);
-        PlanVariation Of(string name, string what, string key, double factor, double unit, string symbol)
+        foreach (var assumption in AssumptionCatalog.All.Where(one => one.SlowerWhen != SlowerWhen.Unknown))
         {
-            var now = scenario[key].Value.Number / unit;
-            return new(
-                name, Invariant($"{what} {now * By(factor):0.###} {symbol} instead of {now:0.###}"),
-                Scaled(key, factor));
+            var current = assumption.GetNumber(scenario);
+            if (current != 0 && assumption.ActsIn(scenario) && !IsGiven(assumption.Key, scenario))
+            {
+                // The first factor lowers the setting, and the second one raises it.
+                var isRaised = assumption.SlowerWhen == (areWorse ? SlowerWhen.Higher : SlowerWhen.Lower);
+                var factor = assumption.Factors[isRaised ? 1 : 0];
+                yield return Describe(assumption.CreateAlternative(scenario, factor * current), factor, scenario);
+            }
         }
+    }
 
-        if (scenario.Settings.Plan.ModelSizeBits == 0)
+    /// <summary>Returns whether the question itself determines a setting, so that it is no assumption.</summary>
+    private static bool IsGiven(string key, ResolvedScenario scenario) => key switch
+    {
+        "learning.parameters" => scenario.Settings.Plan.ModelSizeBits > 0,
+        "backbone.delay-mean" => scenario.Settings.World.HasNetwork,
+        _ => false,
+    };
+
+    /// <summary>Names an alternative. Some settings have a short name and a wording for operators.</summary>
+    private static PlanVariation Describe(Alternative alternative, double factor, ResolvedScenario scenario)
+    {
+        var current = alternative.Assumption.GetNumber(scenario);
+
+        // Returns a text such as "100 Mbit/s instead of 1000". The unit is given as its size in SI units.
+        string Compare(double unit, string symbol) =>
+            Invariant($"{current / unit * factor:0.###} {symbol} instead of {current / unit:0.###}");
+
+        // In a network file, backbone.rate applies only to the links without a rate of their own.
+        var links = scenario.Settings.World.BackboneFile is null ? "links" : "unrated links";
+        var (name, words) = alternative.Key switch
         {
-            var now = ScenarioWork.Parameters(world.Learning);
-            yield return new(
-                "model-size",
-                $"a model of {OperatorQuestion.FormatModelSize(now * By(4))} instead of "
-                    + $"{OperatorQuestion.FormatModelSize(now)}",
-                new ScenarioOverride("learning.parameters", Invariant($"{Math.Ceiling(now * By(4))}")));
-        }
-
-        if (!world.HasNetwork)
-        {
-            var delay = Of("link-delay", "links of", "backbone.delay-mean", 10, 1e-3, "ms");
-            yield return delay with { Changes = delay.Changes.Add(Scaled("backbone.delay-deviation", 10)) };
-        }
-
-        yield return Of("link-rate", world.BackboneFile is null
-            ? "links of"
-            : "unrated links of", "backbone.rate", 0.1, 1e6, "Mbit/s");
-        yield return Of("uplink", "an uplink of", "radio.uplink-bandwidth", 0.25, 1e6, "MHz");
-        yield return Of("processing", "votes processed in", "consensus.processing", 10, 1e-3, "ms");
-        yield return new(
-            "training", areWorse ? "10 times the training work" : "a tenth of the training work",
-            new ScenarioOverride(
-                "devices.cycles-per-operation", NumberText.FormatShortest(world.Devices.CyclesPerOperation * By(10))));
+            "learning.parameters" => ("model-size",
+                $"a model of {OperatorQuestion.FormatModelSize(current * factor)} "
+                    + $"instead of {OperatorQuestion.FormatModelSize(current)}"),
+            "backbone.delay-mean" => ("link-delay", $"links of {Compare(1e-3, "ms")}"),
+            "backbone.rate" => ("link-rate", $"{links} of {Compare(1e6, "Mbit/s")}"),
+            "radio.uplink-bandwidth" => ("uplink", $"an uplink of {Compare(1e6, "MHz")}"),
+            "radio.downlink-bandwidth" => ("downlink", $"a downlink of {Compare(1e6, "MHz")}"),
+            "consensus.processing" => ("processing", $"votes processed in {Compare(1e-3, "ms")}"),
+            "devices.cycles-per-operation" => ("training", Invariant($"{factor:0.###} times the training work")),
+            var key => (key, $"{alternative} instead of {alternative.Assumption.FormatCurrent(scenario)}"),
+        };
+        return new PlanVariation(name, words, alternative.Changes);
     }
 }
