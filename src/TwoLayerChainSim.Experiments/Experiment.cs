@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -35,10 +36,17 @@ internal sealed record Experiment
     internal IReadOnlyList<string> SweptKeys =>
         [.. Runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()];
 
+    /// <summary>The claims whose assumptions are reviewed; empty for any other study.</summary>
+    internal ImmutableArray<RankingQuestion> Questions { get; private init; } = [];
+
+    /// <summary>The runs that are known in advance. A review of assumptions later adds confirmations.</summary>
+    private IReadOnlyList<PlannedRun> KnownRuns =>
+        Questions.IsEmpty ? Runs : [.. Questions.SelectMany(question => question.PlanScreening())];
+
     /// <summary>The table of a dry run: one row for each point, with its estimated time on one core.</summary>
     internal ResultTable Plan => ResultTable.Of(
         "runs",
-        FormattableString.Invariant($"{Runs.Count} runs, about {Runs.Sum(run => run.Work):0} s on one core"),
+        FormattableString.Invariant($"{KnownRuns.Count} runs, about {KnownRuns.Sum(run => run.Work):0} s on one core"),
         [
             new("scheme", runs => runs.First().Key.Scheme),
             .. SweptKeys.Select(
@@ -46,7 +54,7 @@ internal sealed record Experiment
             new("runs", runs => runs.Count()),
             new("core_seconds", runs => runs.Sum(run => run.Work)),
         ],
-        Runs.GroupBy(run => (run.Key.Scheme, string.Join(", ", run.Key.Swept))));
+        KnownRuns.GroupBy(run => (run.Key.Scheme, string.Join(", ", run.Key.Swept))));
 
     /// <summary>The function that builds the figures and the answer.</summary>
     internal ContentBuilder BuildContent { get; private init; } = ComparisonReport.BuildPlain;
@@ -92,6 +100,15 @@ internal sealed record Experiment
             HasPlayer = true,
             Legend = CreateLegend(scenario),
         };
+    }
+
+    /// <summary>Creates the study of <c>compare --assumptions</c>. Its runs are only those of the baseline.</summary>
+    /// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
+    public static Experiment CreateReview(ResolvedScenario scenario)
+    {
+        var questions = RankingQuestion.Create(scenario);
+        var baselines = questions.SelectMany(question => question.BaselineRuns);
+        return new Experiment(scenario, [.. baselines]) { Questions = questions, Legend = CreateLegend(scenario) };
     }
 
     /// <summary>Creates the study of <c>run</c>: the replications of one scheme, episode by episode.</summary>

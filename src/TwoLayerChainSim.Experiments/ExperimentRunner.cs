@@ -17,8 +17,9 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
         ExperimentOutcome Execute()
         {
             progress.Report(new ExperimentProgress(0, 0, "preparing the data"));
-            return pipeline.Execute(
-                programs => new PreparedExperiment(experiment, settings, programs, progress, cancellationToken));
+            return pipeline.Execute(programs => experiment.Questions.IsEmpty
+                ? new PreparedExperiment(experiment, settings, programs, progress, cancellationToken)
+                : new PreparedReview(experiment, settings, programs, progress, cancellationToken));
         }
 
         // The task itself is never cancelled: a stopped study still publishes its finished runs.

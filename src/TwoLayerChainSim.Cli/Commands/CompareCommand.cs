@@ -6,9 +6,15 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal sealed class CompareCommand(Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(interruption, runner)
 {
+    private static readonly Option<bool> Assumptions = new("--assumptions")
+    {
+        Description = "Try the plausible alternatives to every setting, and report those that change the winner",
+    };
+
     public override Command Create() => Create(
         "compare", "Compares the schemes: accuracy against episode, and delay against devices per MEC node",
         "compare topologies/feng2022.yaml --quick",
-        [SharedOptions.Variant, SharedOptions.Incentive],
-        (scenario, _) => Experiment.CreateComparison(scenario));
+        [SharedOptions.Variant, SharedOptions.Incentive, Assumptions],
+        (scenario, parsed) =>
+            parsed.GetValue(Assumptions) ? Experiment.CreateReview(scenario) : Experiment.CreateComparison(scenario));
 }

@@ -31,12 +31,13 @@ internal static class AssumptionCatalog
     /// <summary>Marks a setting that changes both delay and accuracy.</summary>
     public static Assumption WithAccuracy(this Assumption assumption) => assumption with { Affects = Affects.Both };
 
-    /// <summary>Marks settings that act only in the given schemes.</summary>
+    /// <summary>Marks settings that act only in the given schemes, and perhaps in those that a user adds.</summary>
     public static IEnumerable<Assumption> RestrictToSchemes(
         SchemeEntry[] schemes, params IEnumerable<Assumption> assumptions) =>
             assumptions.Select(assumption => assumption with
             {
-                Condition = scenario => schemes.Any(scheme => scheme.Name == scenario.Settings.Scheme),
+                Condition = scenario => schemes.Concat(OwnEntries.Added.OfType<SchemeEntry>())
+                    .Any(scheme => scheme.Name == scenario.Settings.Scheme),
             });
 
     /// <summary>Marks settings that change accuracy only.</summary>

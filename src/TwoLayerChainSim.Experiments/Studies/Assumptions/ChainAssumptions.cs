@@ -27,7 +27,7 @@ internal static class ChainAssumptions
         Scale("consensus.device-processing", 0.3, 10, "from a new phone to a sensor"),
         Choose("consensus.relay-processing", "a relay may or may not verify messages", "0", "1"),
         Choose("consensus.entry-processing", "members may check each entry of a block", "0 s", "1 ms"),
-        Scale("consensus.workers", 0.25, 4, "servers differ in their number of cores"),
+        Choose("consensus.workers", "servers differ in their number of cores", "1", "4"),
         Scale("consensus.store", 0.1, 10, "from a memory store to a slow disk").AsCost(),
         Scale("consensus.block-header", 0.01, 4, "from a bare header to one with many certificates"),
         Scale("consensus.vote-size", 0.25, 8, "from a compact encoding to votes with certificates"),
@@ -75,7 +75,7 @@ internal static class ChainAssumptions
                 Choose("two-layer.uplink", "the paper allows both readings"),
                 Choose("two-layer.cross-chain", "the paper allows both readings"),
                 Choose("two-layer.certificate-check", DesignChoice).WithAccuracy(),
-                Choose("two-layer.selection-threshold", Tuning, "0", "0.6").WithAccuracy(),
+                Choose("two-layer.selection-threshold", Tuning, "0", "0.3").WithAccuracy(),
                 Choose("two-layer.reference-trainer", "the paper allows both readings"),
                 Scale("two-layer.lmuc-mining-rate", 0.1, 10, Tuning),
                 .. RestrictToAccuracy(
@@ -119,6 +119,6 @@ internal static class ChainAssumptions
         Scale("crowdsensing.verification", 0.1, 10, "from batched to slow signature checks"));
 
     private static Assumption ChooseProtocol(string key) => Choose(
-        key, "an all-to-all, a leader-based and a graph protocol with equal fault tolerance",
+        key, "other protocols tolerate as many faults with other message patterns",
         "pbft", ConsensusCatalog.HotStuff, ConsensusCatalog.MysticetiName);
 }

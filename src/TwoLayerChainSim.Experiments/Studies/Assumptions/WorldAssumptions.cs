@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using static TwoLayerChainSim.Experiments.Studies.Assumptions.AssumptionCatalog;
 
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
@@ -66,18 +67,17 @@ internal static class WorldAssumptions
         },
     ];
 
-    private static Assumption[] D2d =>
-    [
+    private static IEnumerable<Assumption> D2d => RestrictToSchemes(
+        [TwoLayerScheme.Entry, TwoLayerScheme.Capped],
         Choose("d2d.enabled", "few phones support device-to-device links"),
         Scale("d2d.range", 0.25, 2, "from indoors to line of sight"),
         Choose("d2d.relays", "devices may relay for each other"),
         Scale("d2d.channels", 0.25, 2, "the operator decides how much spectrum D2D gets"),
         Scale("d2d.channel-bandwidth", 0.2, 10, "from a narrow sidelink channel to Wi-Fi Direct"),
-        Choose("d2d.spectrum", "sidelink uses the uplink band, and Wi-Fi Direct its own"),
+        Choose("d2d.spectrum", "sidelink uses the uplink band and Wi-Fi Direct uses its own"),
         Choose("d2d.path-loss", OtherModel),
         Scale("d2d.delay-mean", 0.25, 4, "from Wi-Fi to a loaded sidelink") with { Companion = "d2d.delay-deviation" },
-        Choose("d2d.scheduling", "schedulers differ"),
-    ];
+        Choose("d2d.scheduling", "schedulers differ"));
 
     private static Assumption[] Movement =>
     [
@@ -87,6 +87,7 @@ internal static class WorldAssumptions
         Choose("movement.churn", "from dedicated devices to volunteers", "0", "0.3").WithAccuracy(),
     ];
 
+    /// <summary>Returns false if speeds come from a list, which a minimum or a maximum would replace.</summary>
     private static bool HasUniformSpeeds(ResolvedScenario scenario) =>
         scenario["devices.cpu-shares"].Value.Items.IsEmpty;
 }

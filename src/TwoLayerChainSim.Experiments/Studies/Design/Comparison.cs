@@ -90,6 +90,16 @@ internal static class Comparison
             ? scenario.Changed(new ScenarioOverride(EnvironmentKey, scenario.Settings.Compare.Edge, "compare.edge"))
             : scenario;
 
+    /// <summary>Returns the last point of the accuracy or delay study, and its designs except the ideal one.</summary>
+    public static (ResolvedScenario Scenario, Axis Designs) FindLastPoint(ResolvedScenario scenario, bool trains)
+    {
+        var study =
+            trains ? Accuracy(scenario, Axis.FromDesigns(scenario, "compare.accuracy-schemes")) : Delay(scenario);
+        var lastValues =
+            study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source));
+        return (study.Base.Changed(lastValues), study.Axes[0].Only(SelectAttacked(scenario, study.Axes[0])));
+    }
+
     /// <summary>Creates the study of accuracy by episode.</summary>
     /// <param name="axes">The schemes and any other axes.</param>
     public static Study Accuracy(ResolvedScenario scenario, params ImmutableArray<Axis> axes) =>
@@ -206,27 +216,24 @@ internal static class Comparison
             return [];
         }
 
-        var study =
-            trains ? Accuracy(scenario, Axis.FromDesigns(scenario, "compare.accuracy-schemes")) : Delay(scenario);
-        var lastValues =
-            study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source));
-        var changed = ApplyDefence(study.Base.Changed(lastValues).WithVariant(change));
-        var rivals = study.Axes[0].Only(SelectAttacked(scenario, study.Axes[0]));
+        var (lastPoint, rivals) = FindLastPoint(scenario, trains);
+        var changed = ApplyDefence(lastPoint.WithVariant(change));
         if (rivals.Values.Length < 2 || (trains && !scenario.Trains))
         {
             return [];
         }
 
+        var available = trains ? scenario.Settings.Replications : scenario.Settings.Compare.DelayReplications;
         var replications = change.Sets("replications")
             ? changed.Settings.Replications
-            : Math.Min(WhatIfReplications, study.Replications);
+            : Math.Min(WhatIfReplications, available);
         return new Study(changed, [rivals], replications) { Purpose = WhatIfPrefix + change.Id }.PlanRuns();
     }
 
     /// <summary>
     /// Applies <c>compare.defence</c>: no quality check, two-layer's check in every design, or each design's own.
     /// </summary>
-    private static ResolvedScenario ApplyDefence(ResolvedScenario scenario)
+    public static ResolvedScenario ApplyDefence(ResolvedScenario scenario)
     {
         const string Key = "compare.defence";
         const string CommonCheck = "aggregation.check";

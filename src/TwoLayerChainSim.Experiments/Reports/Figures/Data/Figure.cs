@@ -99,6 +99,9 @@ public sealed record Figure
     /// <summary>Line charts that are drawn in a grid. The figure's own curves then only form the legend.</summary>
     internal ImmutableArray<Figure> Subplots { get; init; } = [];
 
+    /// <summary>The tornado chart that is drawn in place of the curves; null for other figures.</summary>
+    internal TornadoChart? Tornado { get; init; }
+
     /// <summary>The y values that a line chart marks with a labelled horizontal line. Default: none.</summary>
     internal ImmutableArray<double> Targets { get; init; } = [];
 
@@ -180,7 +183,8 @@ public sealed record Figure
     /// <summary>
     /// Returns LaTeX (pgfplots) source that draws the figure from the table of <see cref="ToTable"/>.
     /// </summary>
-    public string ToTex() => Subplots.IsEmpty ? Pgfplots.Write(this) : GridSource.WriteTex(this);
+    public string ToTex() =>
+        Tornado?.WriteTex(this) ?? (Subplots.IsEmpty ? Pgfplots.Write(this) : GridSource.WriteTex(this));
 
     /// <summary>Writes the SVG, LaTeX, CSV and, if possible, PNG files to <c>figures/</c>.</summary>
     /// <returns>The description of the CSV file.</returns>
@@ -206,6 +210,7 @@ public sealed record Figure
             FigureForm.Winners => WinnerDrawing.Draw,
             FigureForm.Panels => ParetoDrawing.Draw,
             _ when !Subplots.IsEmpty => GridDrawing.Draw,
+            _ when Tornado is not null => Tornado.Draw,
             _ => LineDrawing.Draw,
         };
         draw(this, canvas);

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Assumptions;
 
@@ -34,6 +36,32 @@ public class AssumptionCatalogTests
             Assert.True(key.Kind != KeyKind.Choice || assumption.Values.All(key.IsChoice), key.Path);
         });
 
+    /// <summary>The search reuses a scheme's baseline for such settings, so a wrong declaration would hide.</summary>
+    [Fact]
+    public void Settings_declared_for_other_schemes_do_not_change_a_scheme() =>
+        Assert.All(SchemeCatalog.Entries, scheme =>
+        {
+            var scenario = ScenarioReader.ReadText(
+                $$"""
+                scheme: {{scheme.Name}}
+                environment: metro-5g
+                episodes: 2
+                replications: 1
+                learning: {mode: timing-only, parameters: 10000}
+                network: {mec-nodes: 4, devices-per-mec: 4}
+                aggregation: {check: reference}
+                """,
+                "small.yaml").Scenario!;
+
+            // The range of processor speeds is inactive for another reason: it would replace the measured speeds.
+            var changes = AssumptionCatalog.All.Where(assumption => !assumption.Condition(scenario))
+                .Where(assumption => assumption.Key is not ("devices.cpu-min" or "devices.cpu-max"))
+                .SelectMany(assumption => assumption.ListAlternatives(scenario).Take(1))
+                .SelectMany(alternative => alternative.Changes);
+
+            Assert.Equal(MeasureDelays(scenario), MeasureDelays(scenario.Changed(changes)));
+        });
+
     [Theory]
     [InlineData("backbone.rate", 2.5e9, "2.5 Gbit/s")]
     [InlineData("backbone.delay-mean", 7.9e-5, "79 us")]
@@ -42,4 +70,10 @@ public class AssumptionCatalogTests
     [InlineData("network.mec-nodes", 3.9, "4")]
     public void A_computed_value_is_formatted_in_scenario_syntax(string key, double number, string text) =>
         Assert.Equal(text, SettingText.Format(key, number));
+
+    private static double?[] MeasureDelays(ResolvedScenario scenario)
+    {
+        var table = RunBatch.Measure(scenario, Study.FromScenario(scenario).PlanRuns(), threads: 1);
+        return [.. table.GetRows(Metrics.Delay).Select(row => row.Measurement.Value)];
+    }
 }

@@ -1,0 +1,118 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
+using TwoLayerChainSim.Experiments.Studies.Programs;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>
+/// The pipeline steps of <c>compare --assumptions</c>, a search whose runs depend on earlier results.
+/// </summary>
+/// <remarks>
+/// With <c>--part</c>, each machine measures the baseline and then searches its share of the alternatives completely.
+/// The command <c>collect</c> repeats the whole search, and finds every run in the merged journals.
+/// </remarks>
+internal sealed class PreparedReview : IPreparedStudy
+{
+    private readonly ImmutableArray<RankingQuestion> _questions;
+    private readonly ExperimentFacts _facts;
+    private readonly Func<ResultFolder, ProbeRunner> _createRunner;
+
+    /// <summary>The part that this machine runs, and the command that <c>collect</c> repeats; null for all.</summary>
+    private readonly (StudyPart Part, ImmutableArray<string> Command)? _share;
+    private ImmutableArray<AssumptionReview> _reviews = [];
+
+    /// <summary>Queries the user's programs, loads the data and checks that the baseline can be built.</summary>
+    /// <param name="experiment">The experiment whose runs are the baseline.</param>
+    /// <exception cref="InputException">The input is invalid.</exception>
+    public PreparedReview(
+        Experiment experiment,
+        ExperimentSettings settings,
+        LearningPrograms programs,
+        IProgress<ExperimentProgress> progress,
+        CancellationToken cancellation)
+    {
+        _share = settings.Share;
+        experiment = experiment.WithProgramInfo(programs);
+        var data = Preparation.Create(experiment.Scenario, experiment.Runs, settings.Calendar, programs).Data;
+
+        // The recorded scenario also has the hashes of the input files and data.
+        var recorded = StudyFacts.RecordInputs(experiment.Scenario, experiment.Runs, data);
+        _questions = RankingQuestion.Create(experiment.Scenario);
+        _facts = StudyFacts.Collect(recorded, experiment.Runs, data);
+        _createRunner = folder => new ProbeRunner(folder, settings, programs, progress, cancellation);
+
+        Points = experiment.Runs;
+        Legend = experiment.Legend;
+        var configYaml = OwnParts.ConfigComment + "# Run with compare --assumptions\n" + recorded.ToYaml();
+        Plan = new ResultPlan(recorded.Name, configYaml, RankingQuestion.Columns, [])
+        {
+            IsOpen = true,
+            Configuration = recorded.Configuration,
+        };
+    }
+
+    public ResultPlan Plan { get; }
+
+    /// <summary>The runs of the baselines, which the report's setup sentence describes.</summary>
+    public IReadOnlyList<PlannedRun> Points { get; }
+
+    public Legend Legend { get; }
+
+    public void Run(ResultFolder folder)
+    {
+        // A part's number of runs is known only at its end. Until then, its note claims more runs than it can have, so
+        // that collect rejects it as unfinished.
+        WritePartNote(folder, runs: int.MaxValue);
+        var runner = _createRunner(folder);
+        _reviews = [.. _questions.Select(question => Search(question, runner))];
+        WritePartNote(folder, folder.Results().Count);
+    }
+
+    public StudyFinding? DescribePart(ResultFolder folder)
+    {
+        if (_share?.Part is not { } part)
+        {
+            return null;
+        }
+
+        var alternatives = _reviews.Sum(review => review.Results.Length);
+        var text = $"Part {part.Number} of {part.Count} has tried its {alternatives} alternatives; "
+            + $"when all parts are there: twolayerchain collect {Path.GetDirectoryName(folder.Path)} --output DIR";
+        return new StudyFinding("part", Importance.Verdict, text);
+    }
+
+    public StudyAnalysis Analyse(ResultFolder folder)
+    {
+        var results = folder.Results();
+        var ledgers = new LedgerVerdicts(results, expected: null);
+
+        // A censored run has no results. It is an error unless it was skipped because its load exceeds a link.
+        var errors = results.Select(run => run.CensoredBecause).OfType<string>()
+            .Where(reason => !Overload.IsReason(reason));
+        var facts = _facts with { Verdicts = ledgers.Verdicts, Ledgers = ledgers.Rows };
+        return new StudyAnalysis(facts, (_, _) => new AssumptionAnswer(_reviews, Legend).Build().WithLegend(Legend))
+        {
+            Failure = FailedRuns.Summarise([.. errors], results.Count),
+        };
+    }
+
+    private AssumptionReview Search(RankingQuestion question, ProbeRunner runner)
+    {
+        // The alternatives are dealt to the parts in turn.
+        var part = _share?.Part ?? new StudyPart(Number: 1, Count: 1);
+        var alternatives = question.ListAlternatives().Where((_, index) => index % part.Count == part.Number - 1);
+        MeasureProbes measure = probes => runner.Measure(question, probes);
+        return CrossoverSearch.AddCrossovers(AssumptionSearch.Run(question, [.. alternatives], measure), measure);
+    }
+
+    private void WritePartNote(ResultFolder folder, int runs)
+    {
+        if (_share is var (part, command))
+        {
+            folder.Write(PartNote.FileName, ResultJson.Write(new PartNote(command, part.Number, part.Count, runs)));
+        }
+    }
+}

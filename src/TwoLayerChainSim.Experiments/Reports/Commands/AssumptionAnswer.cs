@@ -1,0 +1,239 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The report of <c>compare --assumptions</c>: the winner, and the alternatives that change it.</summary>
+/// <remarks>
+/// The baseline is the comparison with its own settings, and the leader is its best design (scheme or variant). The
+/// rival is the design with which the leader is compared under an alternative. A reversal changes their order.
+/// </remarks>
+/// <param name="reviews">The review of delay and, if the scenario trains, that of accuracy.</param>
+internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews, Legend legend)
+{
+    private const int MaxBars = 20;
+
+    /// <summary>The share of the slower design's updates below which a faster one is said to do less work.</summary>
+    private const double MinUpdateShare = 0.75;
+
+    private IEnumerable<Row> Rows =>
+        reviews.SelectMany(review => review.Results, (review, result) => new Row(review, result));
+
+    public ReportContent Build()
+    {
+        Row[] reversals = [.. Rows.Where(row => row.Result.Outcome == AlternativeOutcome.Reverses)];
+        string[] verdicts = [.. reviews.Select(DescribeVerdict)];
+        var ties = DescribeOutcome(AlternativeOutcome.Ties, "There is no clear winner with");
+        var failures = DescribeOutcome(AlternativeOutcome.Failed, "Runs failed with");
+        var invalid = DescribeOutcome(AlternativeOutcome.Invalid, "Not valid in this scenario:");
+        StudyFinding[] findings =
+        [
+            .. StudyFinding.From("assumptions", Importance.Verdict, verdicts),
+            .. StudyFinding.From("reversal", Importance.Detail, reversals.Select(DescribeReversal)),
+            .. StudyFinding.From("not-tried", Importance.Caveat, failures),
+            .. StudyFinding.From("tie", Importance.Caveat, ties),
+            .. StudyFinding.From("less-work", Importance.Caveat, reversals.Select(DescribeLessWork)),
+            .. StudyFinding.From("not-valid", Importance.Detail, invalid),
+        ];
+        return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], findings)
+        {
+            Tables = new OutcomeTables(
+                Exact: [BuildCsvTable()], Digest: reversals.Length > 0 ? [BuildDisplayTable(reversals)] : []),
+        };
+    }
+
+    /// <summary>
+    /// Replaces the characters that would need quotes in a CSV cell, so that simple tools can read it.
+    /// </summary>
+    private static string AvoidQuoting(string text) =>
+        text.Replace(',', ';').Replace('"', '\'').ReplaceLineEndings(" ");
+
+    private static string FormatValue(AssumptionReview review, DesignResult design) =>
+        EstimateText.Significant(design.Mean, 3) + (review.Question.IsDelay ? " s" : "");
+
+    /// <summary>Returns the condition of a reversal, such as "backbone.rate above 3 Gbit/s".</summary>
+    private static string FormatCondition(AlternativeResult result)
+    {
+        if (result.Crossover is not { } crossover)
+        {
+            return result.Alternative.ToString();
+        }
+
+        var key = result.Alternative.Key;
+        var isWhole = ScenarioKeys.Get(key).Kind == KeyKind.Whole;
+        var relation = (isWhole, crossover.IsAbove) switch
+        {
+            (true, true) => "at least",
+            (true, false) => "at most",
+            (false, true) => "above",
+            (false, false) => "below",
+        };
+
+        // Whole numbers below 1000 are exact; a bisection supports only two digits of any other number.
+        var digits = isWhole && crossover.Number < 1000 ? 3 : 2;
+        return $"{key} {relation} {SettingText.Format(key, crossover.Number, digits)}";
+    }
+
+    /// <summary>
+    /// Returns a sentence such as "A is the fastest (90 s, B 99 s); 2 of 80 alternatives change this."
+    /// </summary>
+    private string DescribeVerdict(AssumptionReview review)
+    {
+        var question = review.Question;
+        if (review.Baseline.Ranking is not { } baseline)
+        {
+            return $"The assumptions about {question.Metric.Name} were not tried: {review.Baseline.Problem}.";
+        }
+
+        var best = question.IsDelay
+            ? $"the fastest with {BriefSetup.DescribeSize(question.Baseline.Settings)}"
+            : $"the most accurate after {question.Baseline.Settings.Episodes} episodes";
+        var leader = legend.Label(baseline.Designs[0].Id);
+        var leaderValue = FormatValue(review, baseline.Designs[0]);
+        var second = $"{legend.Label(baseline.Designs[1].Id)} {FormatValue(review, baseline.Designs[1])}";
+        var claim = baseline.Winner is null
+            ? $"No design is clearly {best} ({leader} {leaderValue}, {second})"
+            : $"{leader} is {best} ({leaderValue}, {second})";
+        var count = review.Reversals.Length;
+        var howMany = count == 0 ? "none" : $"{count}";
+        return $"{claim}; {howMany} of {review.Tried.Length} alternatives {(count > 1 ? "change" : "changes")} this.";
+    }
+
+    /// <summary>
+    /// Returns a sentence such as "B is faster than A with KEY above 3 s (90 s against 99 s at 10 s)."
+    /// </summary>
+    private string DescribeReversal(Row row)
+    {
+        var comparative = row.Review.Question.IsDelay ? "faster" : "more accurate";
+        var values = $"{FormatValue(row.Review, row.Better)} against {FormatValue(row.Review, row.Worse)}";
+        var measuredAt = row.Result.Crossover is null ? "" : $" at {row.Result.Alternative.Value}";
+        return $"{legend.Label(row.Better.Id)} is {comparative} than {legend.Label(row.Worse.Id)} "
+            + $"with {FormatCondition(row.Result)} ({values}{measuredAt}).";
+    }
+
+    /// <summary>Returns a caveat if the faster design of a reversal aggregates far fewer updates; else empty.</summary>
+    private string DescribeLessWork(Row row) =>
+        row.Review.Question.IsDelay && row.Better.Updates < MinUpdateShare * row.Worse.Updates
+            ? $"With {row.Result.Alternative}, {legend.Label(row.Better.Id)} aggregates only "
+                + FormattableString.Invariant($"{row.Better.Updates:0} updates instead of {row.Worse.Updates:0}.")
+            : "";
+
+    /// <summary>Returns a sentence that lists the alternatives with an outcome; empty if there are none.</summary>
+    private string DescribeOutcome(AlternativeOutcome outcome, string opening)
+    {
+        const int MaxNamed = 3;
+        string[] names =
+            [.. Rows.Where(row => row.Result.Outcome == outcome).Select(row => $"{row.Result.Alternative}").Distinct()];
+        var rest = names.Length > MaxNamed ? $", and {names.Length - MaxNamed} more (assumptions.csv)" : "";
+        return names.Length == 0 ? "" : $"{opening} {string.Join(", ", names.Take(MaxNamed))}{rest}.";
+    }
+
+    private ResultTable BuildDisplayTable(Row[] reversals) => ResultTable.Of(
+        "assumptions",
+        "Alternatives that change the ranking",
+        [
+            new("With", row => FormatCondition(row.Result)),
+            new("In", row => row.Review.Question.Metric.Name),
+            new("Ahead", row => legend.Label(row.Better.Id)),
+            new("Behind", row => legend.Label(row.Worse.Id)),
+        ],
+        reversals);
+
+    private ResultTable BuildCsvTable() => ResultTable.Of(
+        "assumptions",
+        "Alternatives, the reversals first",
+        [
+            new("metric", "string", "What is ranked: delay in s, or accuracy.", row => row.Review.Question.Metric.Name),
+            new("setting", "string", "The changed key.", row => row.Result.Alternative.Key),
+            new("alternative", "string", "Its value in this row.", row => row.Result.Alternative.Value),
+            new("baseline", "string", "Its value in the comparison.",
+                row => row.Result.Alternative.Assumption.FormatCurrent(row.Review.Question.Baseline)),
+            new("outcome", "string", "reverses, ties, holds, failed or invalid.",
+                row => KeyChoice.Word($"{row.Result.Outcome}")),
+            new("leader", "string", "The best design of the baseline.", row => row.LeaderId),
+            new("leader_mean", "number", "Its mean.", row => row.Leader?.Mean),
+            new("rival", "string", "The best other design or, in a tied baseline, the tied design that differs most.",
+                row => row.Rival?.Id),
+            new("rival_mean", "number", "Its mean.", row => row.Rival?.Mean),
+            new("lead", "number", "The leader's lead in percent of the longer delay, or in percentage points of "
+                + "accuracy. If n is 1, the baseline's lead plus the change in that replication.",
+                row => row.Result.Lead),
+            new("lead_ci95_low", "number", "Lower end of the lead's 95 % interval.",
+                row => row.LeadEstimate?.Low),
+            new("lead_ci95_high", "number", "Upper end of that interval.",
+                row => row.LeadEstimate?.High),
+            new("baseline_lead", "number", "The lead in the baseline over the best other design.",
+                row => row.Review.Baseline.Ranking!.ComputeLead(row.LeaderId)),
+            new("n", "integer", "Replications.", row => row.Result.Ranking?.Replications ?? 0),
+            new("crossover", "number", "The value of the key, in SI units, at which the leader loses its lead.",
+                row => row.Result.Crossover?.Number),
+            new("reason", "string", "Why the alternative is plausible.",
+                row => row.Result.Alternative.Assumption.Reason),
+            new("problem", "string", "Why it failed or is invalid.", row => AvoidQuoting(row.Result.Problem)),
+        ],
+        Rows) with
+    {
+        KeyColumns = 3,
+    };
+
+    /// <summary>Draws the settings that move the lead most; null if none moves it by more than a tie.</summary>
+    private Figure? DrawTornado(AssumptionReview review)
+    {
+        if (review.Baseline.Ranking is not { } baseline)
+        {
+            return null;
+        }
+
+        var leader = baseline.Designs[0].Id;
+        var lead = baseline.ComputeLead(leader);
+        var reversingKeys = review.Reversals.Select(reversal => reversal.Alternative.Key).ToHashSet();
+        var visible = review.Tried.GroupBy(result => result.Alternative.Key).Select(CreateBar)
+            .Where(bar => bar.Length > Ranking.TiePoints);
+
+        // Keep the settings that reverse the ranking, fill up with the longest other bars, and sort all by length.
+        var kept = visible.OrderByDescending(bar => reversingKeys.Contains(bar.Setting))
+            .ThenByDescending(bar => bar.Length)
+            .Take(MaxBars);
+        ImmutableArray<TornadoBar> bars = [.. kept.OrderByDescending(bar => bar.Length)];
+        var metric = review.Question.Metric.Name;
+        var unit = review.Question.IsDelay ? "percent" : "points";
+        return bars.IsEmpty ? null : new TornadoChart(lead, bars).ToFigure(
+            $"assumptions-{metric}",
+            $"Settings with the largest effect on the lead in {metric}",
+            "Each bar spans the lead over the rival design when one setting is changed alone. The values at its "
+                + "ends stand beside it. Left of the dashed line, the rival is ahead.",
+            new FigureAxis("lead", $"Lead of {legend.Label(leader)} in {metric}", unit));
+
+        TornadoBar CreateBar(IGrouping<string, AlternativeResult> setting)
+        {
+            // A bar always includes the baseline's lead, which has no label.
+            var ends = setting.Select(result => (Lead: result.Lead!.Value, result.Alternative.Value))
+                .Prepend((Lead: lead, Value: "")).ToArray();
+            var low = ends.MinBy(end => end.Lead);
+            var high = ends.MaxBy(end => end.Lead);
+            return new TornadoBar(setting.Key, low.Lead, low.Value, high.Lead, high.Value);
+        }
+    }
+
+    /// <summary>The result of one alternative, with the review to which it belongs.</summary>
+    private sealed record Row(AssumptionReview Review, AlternativeResult Result)
+    {
+        public string LeaderId => Review.Baseline.Ranking!.Designs[0].Id;
+
+        public DesignResult? Leader => Result.Ranking?.Find(LeaderId);
+
+        public DesignResult? Rival => Result.Ranking?.Find(Result.Rival!);
+
+        public Estimate? LeadEstimate => Result.Ranking?.EstimateLead(LeaderId, Result.Rival!);
+
+        /// <summary>The better one of leader and rival. Only for an alternative that was simulated.</summary>
+        public DesignResult Better => IsLeaderAhead ? Leader! : Rival!;
+
+        /// <summary>The worse one of leader and rival. Only for an alternative that was simulated.</summary>
+        public DesignResult Worse => IsLeaderAhead ? Rival! : Leader!;
+
+        private bool IsLeaderAhead => Result.Ranking!.ComputeLead(LeaderId, Result.Rival!) > 0;
+    }
+}

@@ -1,0 +1,165 @@
+namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+
+/// <summary>The search for the alternatives that change which design (scheme or variant) wins.</summary>
+/// <remarks>
+/// Each alternative is screened alone, in one replication with the baseline's random numbers. Those that might change
+/// the conclusion are confirmed with more replications. The leader is the baseline's best design; it is the winner only
+/// if it clearly beats all others. Leads are in points: percent of the longer delay, or percentage points of accuracy.
+/// </remarks>
+internal sealed class AssumptionSearch
+{
+    /// <summary>The smallest lead of a winner that one replication can settle, even in a constant baseline.</summary>
+    private const double MinSafeLead = 5;
+
+    /// <summary>The number of the baseline's standard deviations that one replication must exceed to count.</summary>
+    private const double SafeDeviations = 2;
+
+    /// <summary>The share of the winner's lead below which a paired change is negligible.</summary>
+    private const double NegligibleShare = 0.1;
+
+    /// <summary>The distance behind the rival beyond which a design is left out of a confirmation.</summary>
+    private const double HopelessLead = 25;
+
+    /// <summary>The replications after which a confirmation stops early if the winner is clearly ahead.</summary>
+    private const int EarlyReplications = 3;
+
+    private readonly RankingQuestion _question;
+    private readonly MeasureProbes _measure;
+    private readonly Ranking _baseline;
+    private readonly string _leader;
+
+    private AssumptionSearch(RankingQuestion question, MeasureProbes measure, Ranking baseline)
+    {
+        _question = question;
+        _measure = measure;
+        _baseline = baseline;
+        _leader = baseline.Designs[0].Id;
+    }
+
+    /// <summary>Measures the baseline and tries the alternatives. Their results do not depend on each other.</summary>
+    public static AssumptionReview Run(
+        RankingQuestion question, IReadOnlyList<Alternative> alternatives, MeasureProbes measure)
+    {
+        var baseline = measure([new Probe(Alternative: null, question.Designs.Values, question.Replications)])[0];
+        var results = baseline.Ranking is { } ranking
+            ? new AssumptionSearch(question, measure, ranking).TryAll(alternatives)
+            : [];
+        return new AssumptionReview(question, baseline, results);
+    }
+
+    private ImmutableArray<AlternativeResult> TryAll(IReadOnlyList<Alternative> alternatives)
+    {
+        Probe[] screening = [.. alternatives.Select(one => new Probe(one, _question.Designs.Values, Replications: 1))];
+        var results = alternatives.Zip(_measure(screening), Evaluate).ToArray();
+
+        // Confirm the doubtful results. Most alternatives keep the winner, which a few replications can show.
+        var doubtful = Enumerable.Range(0, results.Length).Where(index => NeedsConfirmation(results[index])).ToList();
+        if (_baseline.Winner is not null && EarlyReplications < _question.Replications)
+        {
+            Confirm(EarlyReplications);
+            doubtful.RemoveAll(index => results[index].Ranking is not { } ranking || ranking.Winner == _leader);
+        }
+
+        Confirm(_question.Replications);
+
+        var baselineLead = _baseline.ComputeLead(_leader);
+        double MeasureEffect(AlternativeResult result) => Math.Abs((result.Lead ?? baselineLead) - baselineLead);
+        return [.. results.OrderBy(result => result.Outcome).ThenByDescending(MeasureEffect)];
+
+        void Confirm(int replications)
+        {
+            var confirmed = _measure([.. doubtful.Select(index => CreateConfirmation(results[index], replications))]);
+            foreach (var (index, result) in doubtful.Zip(confirmed))
+            {
+                results[index] = Evaluate(alternatives[index], result);
+            }
+        }
+    }
+
+    private AlternativeResult Evaluate(Alternative alternative, ProbeResult result)
+    {
+        if (result.Ranking is not { } ranking)
+        {
+            var failure = result.IsInvalid ? AlternativeOutcome.Invalid : AlternativeOutcome.Failed;
+            return new AlternativeResult(alternative, failure, Ranking: null) { Problem = result.Problem };
+        }
+
+        // One replication is noisy, so its paired change is added to the baseline's lead, which is known better.
+        var rival = ChooseRival(ranking);
+        var lead = ranking.Replications == 1
+            ? _baseline.ComputeLead(_leader, rival) + ComputeChange(ranking, rival)
+            : ranking.ComputeLead(_leader, rival);
+        var isConfirmed = ranking.Replications == _question.Replications;
+        var outcome = isConfirmed ? Classify(ranking, rival) : AlternativeOutcome.Holds;
+        return new AlternativeResult(alternative, outcome, ranking)
+        {
+            Rival = rival,
+            Lead = Math.Clamp(lead, -100, 100),
+        };
+    }
+
+    /// <summary>Computes how much an alternative changes the leader's lead in the same replications.</summary>
+    private double ComputeChange(Ranking ranking, string rival) =>
+        ranking.ComputeLead(_leader, rival) - _baseline.Take(ranking.Replications).ComputeLead(_leader, rival);
+
+    /// <summary>Chooses the design whose distance from the leader decides whether the conclusion changes.</summary>
+    private string ChooseRival(Ranking ranking)
+    {
+        var bestOther = ranking.FindBestOther(_leader).Id;
+        if (_baseline.Winner is not null)
+        {
+            return bestOther;
+        }
+
+        // A tie also ends if one of the tied designs falls behind, so take the one that is furthest from the leader.
+        return ranking.Designs.Select(design => design.Id)
+            .Where(id => id != _leader)
+            .Where(id => IsTiedInBaseline(id) || id == bestOther)
+            .MaxBy(id => Math.Abs(ranking.ComputeLead(_leader, id)))!;
+    }
+
+    private bool IsTiedInBaseline(string design) => !_baseline.IsClearlyBetter(_leader, design);
+
+    private AlternativeOutcome Classify(Ranking ranking, string rival)
+    {
+        var endsTie = IsTiedInBaseline(rival) && ranking.IsClearlyBetter(_leader, rival);
+        if (endsTie || ranking.IsClearlyBetter(rival, _leader))
+        {
+            return AlternativeOutcome.Reverses;
+        }
+
+        return ranking.Winner == _leader || _baseline.Winner is null
+            ? AlternativeOutcome.Holds
+            : AlternativeOutcome.Ties;
+    }
+
+    /// <summary>Returns whether the one replication of the screening leaves the conclusion in doubt.</summary>
+    private bool NeedsConfirmation(AlternativeResult screened)
+    {
+        if (screened is not { Lead: { } pairedLead, Ranking: { } ranking, Rival: { } rival })
+        {
+            return false;
+        }
+
+        var change = Math.Abs(ComputeChange(ranking, rival));
+        var noise = SafeDeviations * (_baseline.EstimateLead(_leader, rival).StandardDeviation ?? 0);
+        if (_baseline.Winner is null)
+        {
+            return change > Math.Max(Ranking.TiePoints, noise);
+        }
+
+        var smallerLead = Math.Min(pairedLead, ranking.ComputeLead(_leader, rival));
+        var isFarAhead = smallerLead > Math.Max(MinSafeLead, noise);
+        return !isFarAhead && change > NegligibleShare * _baseline.ComputeLead(_leader, rival);
+    }
+
+    /// <summary>Requests more replications of the leader, its rival and, in a race, those close behind.</summary>
+    private Probe CreateConfirmation(AlternativeResult earlier, int replications)
+    {
+        bool IsContender(string design) => design == _leader || design == earlier.Rival
+            || (_baseline.Winner is not null && earlier.Ranking!.ComputeLead(earlier.Rival!, design) < HopelessLead);
+        var measured = earlier.Ranking!.Designs.Select(design => design.Id);
+        var contenders = _question.Designs.Values.Intersect(measured).Where(IsContender);
+        return new Probe(earlier.Alternative, [.. contenders], replications);
+    }
+}

@@ -1,0 +1,143 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+
+/// <summary>One claim of a comparison that a review tests: which design is the fastest, or the most accurate.</summary>
+/// <remarks>A design is a scheme or a variant. The baseline is the comparison with its own settings.</remarks>
+internal sealed partial class RankingQuestion(
+    Affects subject, ResolvedScenario baseline, Axis designs, int replications)
+{
+    /// <summary>The columns that identify a run in metrics.csv.</summary>
+    public static readonly ImmutableArray<string> Columns = [Study.PurposeColumn, "setting", "alternative"];
+
+    private const int MinDelayReplications = 6;
+    private const int MinAccuracyReplications = 4;
+
+    /// <summary>Training is costly, so accuracy is compared early in the training.</summary>
+    private const int MaxTrainedEpisodes = 6;
+
+    public Affects Subject { get; } = subject;
+
+    /// <summary>The scenario at the last point of the comparison's figure, without <c>compare.defence</c>.</summary>
+    public ResolvedScenario Baseline { get; } = baseline;
+
+    /// <summary>The compared schemes or variants, without the ideal reference.</summary>
+    public Axis Designs { get; } = designs;
+
+    /// <summary>The number of replications of the baseline and of a full confirmation.</summary>
+    public int Replications { get; } = replications;
+
+    public bool IsDelay => Subject == Affects.Delay;
+
+    public Metric Metric => IsDelay ? Metrics.Delay : Metrics.Accuracy;
+
+    /// <summary>All replications of all designs with the scenario's own settings, planned on first use.</summary>
+    public ImmutableArray<PlannedRun> BaselineRuns =>
+        field.IsDefault ? field = [.. PlanStudy(alternative: null, Designs.Values, Replications)] : field;
+
+    /// <summary>Returns the question on delay and, if the scenario trains, the question on accuracy.</summary>
+    /// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
+    public static ImmutableArray<RankingQuestion> Create(ResolvedScenario scenario)
+    {
+        var settings = scenario.Settings;
+        if (settings.Compare.Incentives.Length > 1)
+        {
+            throw new InputException("--assumptions ranks schemes or variants, but compare.incentives lists several "
+                + "incentives; give one, or make each a variant: --variant \"NAME: incentive=contract\"");
+        }
+
+        // Take the environment (compare.edge) and the data (compare.partition) that the comparison itself takes.
+        var edge = Comparison.ApplyPartition(Comparison.MoveToEdge(scenario));
+        var (timed, timedDesigns) = Comparison.FindLastPoint(edge, trains: false);
+        var delayReplications = Math.Max(MinDelayReplications, settings.Compare.DelayReplications);
+        List<RankingQuestion> questions = [new RankingQuestion(Affects.Delay, timed, timedDesigns, delayReplications)];
+        if (scenario.Trains)
+        {
+            var (trained, designs) = Comparison.FindLastPoint(edge, trains: true);
+            var episodes = Math.Min(MaxTrainedEpisodes, settings.Episodes).ToString(CultureInfo.InvariantCulture);
+            var shortened = trained.Changed(new ScenarioOverride("episodes", episodes));
+            var replications = Math.Max(MinAccuracyReplications, settings.Replications);
+            questions.Add(new RankingQuestion(Affects.Accuracy, shortened, designs, replications));
+        }
+
+        questions.RemoveAll(question => question.Designs.Values.Length < 2);
+        return questions.Count > 0
+            ? [.. questions]
+            : throw new InputException("--assumptions needs at least two designs besides the ideal reference; "
+                + "list them in compare.delay-schemes, or give --variant twice");
+    }
+
+    /// <summary>Lists the alternatives to every setting that acts in some design and is not fixed by it.</summary>
+    public ImmutableArray<Alternative> ListAlternatives() =>
+    [
+        .. AssumptionCatalog.All
+            .Where(assumption => assumption.Affects.HasFlag(Subject))
+            .Where(assumption => BaselineRuns.Any(run => CanChange(assumption, run)))
+            .SelectMany(assumption => assumption.ListAlternatives(Baseline)),
+    ];
+
+    /// <summary>
+    /// Plans the first replications of some designs. A design that the alternative cannot change gets the runs of the
+    /// baseline, which then need not be repeated.
+    /// </summary>
+    /// <param name="alternative">The change to the baseline; null for the baseline itself.</param>
+    /// <exception cref="InputException">The alternative is invalid in this scenario.</exception>
+    public ImmutableArray<PlannedRun> PlanRuns(Alternative? alternative, IEnumerable<string> designs, int replications)
+    {
+        PlannedRun[] baseline =
+            [.. BaselineRuns.Where(run => designs.Contains(run.Key.Scheme) && run.Key.Replication < replications)];
+        if (alternative is null)
+        {
+            return [.. baseline];
+        }
+
+        var changed = baseline.Where(run => CanChange(alternative.Assumption, run))
+            .Select(run => run.Key.Scheme)
+            .ToHashSet();
+        var unchangedRuns = baseline.Where(run => !changed.Contains(run.Key.Scheme));
+        return [.. unchangedRuns, .. PlanStudy(alternative, changed, replications)];
+    }
+
+    /// <summary>Plans the runs that are known in advance: the baseline and one replication per alternative.</summary>
+    public IEnumerable<PlannedRun> PlanScreening() =>
+        BaselineRuns.Concat(ListAlternatives().SelectMany(PlanIfValid)).DistinctBy(run => run.Key);
+
+    /// <summary>Converts a value such as <c>-3 dB</c> to a cell of metrics.csv, such as <c>minus-3-dB</c>.</summary>
+    private static string ToCell(string value) => NameRule.IsValue(value)
+        ? value
+        : Separators().Replace(value.StartsWith('-') ? $"minus{value}" : value, "-").Trim('-');
+
+    [GeneratedRegex("[^A-Za-z0-9.]+")]
+    private static partial Regex Separators();
+
+    /// <summary>Returns whether a setting acts in a run of the baseline. A variant's own keys never change.</summary>
+    private bool CanChange(Assumption assumption, PlannedRun run) =>
+        assumption.ActsIn(run.Scenario) && Designs.FindVariant(run.Key.Scheme)?.Sets(assumption.Key) != true;
+
+    /// <summary>Plans runs with an alternative, or with none, and labels them in the <see cref="Columns"/>.</summary>
+    private IEnumerable<PlannedRun> PlanStudy(Alternative? alternative, IEnumerable<string> designs, int replications)
+    {
+        var scenario = Comparison.ApplyDefence(Baseline.Changed(alternative?.Changes ?? []));
+        string[] cells = [Metric.Name, alternative?.Key ?? "baseline", ToCell(alternative?.Value ?? "baseline")];
+        SweptValue[] labels = [.. Columns.Zip(cells, (column, cell) => new SweptValue(column, cell))];
+        return new Study(scenario, [Designs.Only(designs)], replications).PlanRuns().Select(run => run with
+        {
+            Key = new RunKey(run.Key.Scenario, run.Key.Scheme, labels, run.Key.Replication, run.Key.Seed),
+        });
+    }
+
+    private IEnumerable<PlannedRun> PlanIfValid(Alternative alternative)
+    {
+        try
+        {
+            return PlanRuns(alternative, Designs.Values, replications: 1);
+        }
+        catch (InputException)
+        {
+            return [];
+        }
+    }
+}
