@@ -32,10 +32,5 @@ compare:
   stated-delays: true         # ... and one of delay under the paper's conditions ...
   edge: metro-5g              # ... and everything else with measured links, phones and model,
   partition: dirichlet        # and with non-IID data
-  what-if:                    # each is tried alone; the answer says which change the winner
-    200 Mbit/s between MEC nodes: {backbone.rate: 200 Mbit/s}
-    200 ms between MEC nodes: {backbone.delay-mean: 200 ms}
-    a model of 62,006 parameters: {learning.parameters: 62006}
-    D2D at the rate of Wi-Fi Direct: {d2d.spectrum: own, d2d.channel-bandwidth: 10 MHz}
-    no attackers: {attacks.malicious-fraction: 0}
-    each design's own defence (6 episodes): {compare.defence: own, learning.mode: real, episodes: 6, replications: 2}
+  what-if:                    # the alternatives with which compare --assumptions finds another fastest design
+    100 Mbit/s between MEC nodes: {backbone.rate: 100 Mbit/s, replications: 6}

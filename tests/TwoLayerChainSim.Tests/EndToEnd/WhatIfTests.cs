@@ -19,6 +19,9 @@ public class WhatIfTests(TinyStudy study)
 
         Assert.Matches("FLchain beats Two-layer [^.]* in all 4 replications, and also with fast links", page);
         Assert.Contains("With slow links the order changes: Two-layer", page, StringComparison.Ordinal);
+        Assert.Contains("Two-layer is the fastest with slow links.", page, StringComparison.Ordinal);
+        var table = File.ReadAllLines(Path.Combine(study.PathOf("what-if"), "what-if.csv"));
+        Assert.Matches("^baseline,flchain,delay,.*,3$", table[1]); // The comparison itself has 4 replications.
         Assert.Contains("Accuracy with no check: ", page, StringComparison.Ordinal);
         Assert.DoesNotContain("Left out", page, StringComparison.Ordinal);
     }

@@ -11,61 +11,116 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </summary>
 /// <remarks>
 /// A what-if is a named set of changed settings from <c>compare.what-if</c>. A rival is a scheme or variant.
+/// The baseline is the comparison without a change.
 /// </remarks>
 internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> changes, Legend legend)
 {
+    private const string Baseline = "baseline";
+
     /// <summary>Builds the findings and tables; both are empty if no what-if ran.</summary>
     /// <param name="figures">The comparison's figures. Their last points give the baseline ranking.</param>
     public ReportContent BuildContent(IReadOnlyList<Figure> figures)
     {
         WhatIfResult[] trials = [.. changes.Select(Evaluate).Where(trial => trial.Ranked.Length > 1)];
-        var delays = DescribeDelays([.. trials.Where(trial => trial.Metric == Metrics.Delay)], figures);
+        WhatIfResult[] timed = [.. trials.Where(trial => trial.Metric == Metrics.Delay)];
+
+        // A delay figure has a swept key, the number of devices, on its x axis; an accuracy figure has episodes.
+        Figure[] delayFigures = [.. figures.Where(figure => figure.Rows!.XKey is not null)];
+        var delays = DescribeDelays(timed, delayFigures);
         var accuracies = trials.Where(trial => trial.Metric == Metrics.Accuracy)
-            .Select(trial => $"Accuracy with {trial.Name}: {Values(trial.Ranked, "")}.");
-        return new([], [.. delays, .. StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies)])
+            .Select(trial => $"Accuracy with {trial.Name}: {FormatMeans(trial.Ranked, unit: "")}.");
+        WhatIfResult[] rows = [.. FindBaselines(timed, delayFigures.LastOrDefault()), .. trials];
+        StudyFinding[] findings = [.. delays, .. StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies)];
+        return new ReportContent(Figures: [], findings)
         {
-            Tables = new OutcomeTables([], []).Append(BuildCsvTable(trials), BuildDisplayTable(trials)),
+            Tables = new OutcomeTables([], []).Append(BuildCsvTable(rows), BuildDisplayTable(rows)),
         };
     }
 
-    private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] trials, IReadOnlyList<Figure> figures)
+    /// <summary>
+    /// Returns the unchanged delays in the replications that the what-ifs on delay ran: one row, or one for each number
+    /// of replications if they differ.
+    /// </summary>
+    private IEnumerable<WhatIfResult> FindBaselines(WhatIfResult[] timed, Figure? delayFigure)
     {
-        var panels = figures.Where(figure => trials.Length > 0 && figure.Rows!.XKey is not null)
-            .Select(figure => (Figure: figure, Ranked: Ranked(figure, trials[0].Ranked.Select(rival => rival.Id))))
-            .Where(panel => panel.Ranked.Length > 1).ToArray();
-        if (panels is not [.., var (main, ranked)])
+        if (delayFigure is null)
         {
             yield break;
         }
 
-        foreach (var (figure, rivals) in panels.Where(
-            panel => !IsClear(panel.Ranked) && panel.Ranked[0].Mean != panel.Ranked[1].Mean))
+        WhatIfResult[] examples = [.. timed.DistinctBy(trial => trial.Ranked[0].Values.Count)];
+        foreach (var trial in examples)
         {
-            var text = $"The winner {figure.LastPlace} depends on the seed: {legend.Label(rivals[0].Id)} is ahead in "
-                + $"{CountWins(rivals)} of {rivals[0].Values.Count} replications, by too little to be sure.";
-            yield return new StudyFinding("winner-depends-on-seed", Importance.Caveat, text);
+            var replications = trial.Ranked[0].Values;
+            Rival Restrict(Rival rival) =>
+                new(rival.Id, rival.Values.Where(run => replications.ContainsKey(run.Key)).ToDictionary());
+            var rivals = RankLastPoint(delayFigure, trial).Select(Restrict).Where(rival => rival.Values.Count > 0);
+            var needsCount = examples.Length > 1 || changes.Any(change => change.Name == Baseline);
+            var name = needsCount ? $"{Baseline} ({replications.Count} replications)" : Baseline;
+            yield return new WhatIfResult(name, Metrics.Delay, [.. rivals.OrderBy(rival => rival.Mean)]);
+        }
+    }
+
+    /// <param name="trials">The what-ifs on delay.</param>
+    /// <param name="delayFigures">The figures of delay by devices; the last one is the main comparison.</param>
+    private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] trials, Figure[] delayFigures)
+    {
+        if (trials.Length == 0 || delayFigures.Length == 0
+            || RankLastPoint(delayFigures[^1], trials[0]) is not { Length: > 1 } ranked)
+        {
+            yield break;
         }
 
-        var kept = trials.Where(trial => trial.Ranked[0].Id == ranked[0].Id && IsClear(trial.Ranked)).ToArray();
-        if (IsClear(ranked))
+        // First the boundary of the verdict: the what-ifs with a clear winner other than the baseline's.
+        var winner = IsClear(ranked) ? ranked[0].Id : null;
+        WhatIfResult[] kept = [.. trials.Where(trial => IsClear(trial.Ranked) && trial.Ranked[0].Id == winner)];
+        WhatIfResult[] reversed = [.. trials.Where(trial => IsClear(trial.Ranked)).Except(kept)];
+        WhatIfResult[] tied = winner is null ? [] : [.. trials.Where(trial => !IsClear(trial.Ranked))];
+        if (reversed.Length + tied.Length > 0)
         {
-            var text =
-                $"{legend.Label(ranked[0].Id)} beats "
-                    + $"{string.Join(" and ", ranked[1..].Select(rival => legend.Label(rival.Id)))} "
-                    + $"{main.LastPlace} in all {CountWins(ranked)} replications"
-                    + (kept.Length > 0
-                        ? $", and also with {string.Join("; ", kept.Select(trial => trial.Name))}."
-                        : ".");
+            yield return new StudyFinding("boundary", Importance.Caveat, DescribeBoundary(reversed, tied));
+        }
+
+        foreach (var figure in delayFigures)
+        {
+            var rivals = RankLastPoint(figure, trials[0]);
+            if (rivals.Length > 1 && !IsClear(rivals) && rivals[0].Mean != rivals[1].Mean)
+            {
+                var text = $"The winner {figure.LastPlace} depends on the seed: {legend.Label(rivals[0].Id)} is ahead "
+                    + $"in {CountWins(rivals)} of {rivals[0].Values.Count} replications, by too little to be sure.";
+                yield return new StudyFinding("winner-depends-on-seed", Importance.Caveat, text);
+            }
+        }
+
+        if (winner is not null)
+        {
+            // Prints "A beats B and C at 50 devices in all 6 replications, and also with fast links."
+            var losers = string.Join(" and ", ranked[1..].Select(rival => legend.Label(rival.Id)));
+            var alsoWith =
+                kept.Length > 0 ? $", and also with {string.Join("; ", kept.Select(trial => trial.Name))}" : "";
+            var text = $"{legend.Label(winner)} beats {losers} {delayFigures[^1].LastPlace} "
+                + $"in all {CountWins(ranked)} replications{alsoWith}.";
             yield return new StudyFinding("winner-holds", Importance.Detail, text);
         }
 
-        foreach (var trial in IsClear(ranked) ? trials.Except(kept) : trials.Where(trial => IsClear(trial.Ranked)))
+        foreach (var trial in reversed.Concat(tied))
         {
-            var changed = IsClear(ranked) ? "the order changes" : "there is a winner";
-            var finding = IsClear(trial.Ranked) ? changed : "there is no clear winner";
-            var text = $"With {trial.Name} {finding}: {Values(trial.Ranked[..2], " s")}.";
-            yield return new StudyFinding("winner-changes", Importance.Caveat, text);
+            var reversal = winner is null ? "there is a winner" : "the order changes";
+            var outcome = IsClear(trial.Ranked) ? reversal : "there is no clear winner";
+            var text = $"With {trial.Name} {outcome}: {FormatMeans(trial.Ranked[..2], unit: " s")}.";
+            yield return new StudyFinding("winner-changes", Importance.Detail, text);
         }
+    }
+
+    /// <summary>Returns a text such as "B is the fastest with slow links, or with 4 MEC nodes."</summary>
+    private string DescribeBoundary(WhatIfResult[] reversed, WhatIfResult[] tied)
+    {
+        static string JoinNames(IEnumerable<WhatIfResult> trials) =>
+            string.Join(", or with ", trials.Select(trial => trial.Name));
+        var sentences = reversed.GroupBy(trial => trial.Ranked[0].Id)
+            .Select(wins => $"{legend.Label(wins.Key)} is the fastest with {JoinNames(wins)}.");
+        string[] tie = tied.Length > 0 ? [$"No design is clearly the fastest with {JoinNames(tied)}."] : [];
+        return string.Join(' ', sentences.Concat(tie));
     }
 
     /// <summary>Counts the replications in which the first rival is faster than all others.</summary>
@@ -78,12 +133,15 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     private static bool IsClear(Rival[] ranked) => CountWins(ranked) == ranked[0].Values.Count
         && PairedComparison.Compute(ranked[1].Values, ranked[0].Values).Difference is { Count: > 1, Low: null or > 0 };
 
-    private Rival[] Ranked(Figure figure, IEnumerable<string> ids) =>
-    [
-        .. ids.Select(id => new Rival(id, SchemeComparisons.Values(table, figure.Rows!, figure.Positions[^1], id)))
-            .Where(rival => rival.Values.Count > 0).OrderBy(rival => rival.Mean),
-    ];
+    /// <summary>Ranks the rivals of a what-if by their unchanged delays at the last point of a figure.</summary>
+    private Rival[] RankLastPoint(Figure figure, WhatIfResult trial)
+    {
+        var rivals = trial.Ranked.Select(rival => rival.Id)
+            .Select(id => new Rival(id, SchemeComparisons.Values(table, figure.Rows!, figure.Positions[^1], id)));
+        return [.. rivals.Where(rival => rival.Values.Count > 0).OrderBy(rival => rival.Mean)];
+    }
 
+    /// <summary>Ranks the rivals in a what-if: by accuracy if its runs trained, otherwise by delay.</summary>
     private WhatIfResult Evaluate(Variant change)
     {
         var rows = table.Rows.Where(
@@ -99,7 +157,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             change.Name, metric, [.. rivals.OrderBy(rival => metric == Metrics.Delay ? rival.Mean : -rival.Mean)]);
     }
 
-    private string Values(IEnumerable<Rival> rivals, string unit) =>
+    private string FormatMeans(IEnumerable<Rival> rivals, string unit) =>
         string.Join(
             ", ", rivals.Select(rival => $"{legend.Label(rival.Id)} {EstimateText.Significant(rival.Mean, 3)}{unit}"));
 
@@ -134,6 +192,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             "what-if", "What if: mean delay of an episode (s)", [new("With", trial => trial.Name), .. columns], timed);
     }
 
+    /// <summary>A scheme or variant with its delay or accuracy in each replication.</summary>
     private sealed record Rival(string Id, Dictionary<(ulong Seed, int Replication), double> Values)
     {
         public double Mean => Values.Values.Average();
