@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -46,7 +47,7 @@ internal static class BriefSetup
         return point.Settings.World.Learning.Partition == PartitionKind.Iid ? "IID data" : "non-IID data";
     }
 
-    /// <summary>Returns one clause for malicious devices and one for malfunctioning MEC nodes, if any acted.</summary>
+    /// <summary>Returns a clause each for malicious devices, malfunctioning MEC nodes and malicious ones.</summary>
     private static IEnumerable<string> DescribeAttackers(ImmutableArray<ObservedPoint> points)
     {
         // A reference scheme that is never attacked would extend every range to zero.
@@ -66,6 +67,13 @@ internal static class BriefSetup
         if (runs.Any(run => run.MalfunctioningNodes > 0))
         {
             yield return Count(runs.Select(run => run.MalfunctioningNodes), "malfunctioning MEC node");
+        }
+
+        // Nodes that corrupt are already counted among the malfunctioning ones.
+        var attacks = points.Where(point => !point.Scheme.IgnoresAttacks).Select(point => point.Attacks).ToArray();
+        if (attacks.Any(attack => attack is { MaliciousMecNodes: > 0, MecAttack: not MecAttack.Corrupt }))
+        {
+            yield return Count(attacks.Select(attack => attack.MaliciousMecNodes), "malicious MEC node");
         }
     }
 
