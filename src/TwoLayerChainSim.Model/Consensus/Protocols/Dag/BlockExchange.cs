@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// </summary>
 /// <remarks>
 /// An echo is a signed acknowledgement of a block; enough echoes certify the block. To recover blocks, a replica sends
-/// its <see cref="Inventory"/>, and the receiver relays the blocks and echoes that are missing from it.
+/// an <see cref="Inventory"/> of the blocks that it has, and the receiver relays the missing blocks and echoes.
 /// </remarks>
 /// <param name="height">The index of the decision that the graph is for.</param>
 /// <param name="isForOneCommit">
@@ -23,25 +23,26 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     /// <summary>The echo that this replica has sent for each round and author.</summary>
     private readonly Dictionary<(int Round, int Author), ConsensusMessage> _echoed = [];
 
-    private bool _holdsEchoes = isForOneCommit;
+    private bool _isHoldingEchoesBack = isForOneCommit;
 
     /// <summary>Number of requests for missing parents so far, which rotates the author that is asked.</summary>
     private int _requestCount;
 
+    /// <summary>False if the author's own signature suffices to certify a block.</summary>
+    private bool UsesEchoes => rules.RequiredEchoes != 1;
+
     /// <summary>
-    /// Broadcasts an echo of another replica's block, at most one per author and round. Does nothing in an uncertified
-    /// graph.
+    /// Broadcasts an echo of another replica's block, at most one per author and round, if the protocol uses echoes.
     /// </summary>
     public void Echo(DagBlock block)
     {
-        // A graph that needs only one echo, the author's own, is uncertified.
-        if (rules.RequiredEchoes == 1 || block.Author == _signer.Replica
+        if (!UsesEchoes || block.Author == _signer.Replica
             || _echoed.ContainsKey((block.Round, block.Author)))
         {
             return;
         }
 
-        if (!_holdsEchoes || block.Round == 0)
+        if (!_isHoldingEchoesBack || block.Round == 0)
         {
             var signature = _signer.Sign(VoteSigner.Statement(VotePhase.Prepare, height, block.Round, block.Id));
             _graph.GetEchoes(block.Round, block.Id).Add(_signer.Replica, block.Id, signature);
@@ -51,7 +52,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
         }
         else if (block.Round > 1 || block.VotesFor == default)
         {
-            // A later round or a missing vote shows that the first leader may have failed.
+            // A block beyond round 1, or one that votes for no leader, shows that the first leader may have failed.
             ReleaseEchoes();
         }
     }
@@ -59,7 +60,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     /// <summary>Stops holding echoes back, and echoes all blocks received so far.</summary>
     public void ReleaseEchoes()
     {
-        _holdsEchoes = false;
+        _isHoldingEchoesBack = false;
         foreach (var vertex in _graph.Held)
         {
             Echo(vertex.Block);
@@ -131,8 +132,9 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
             var block = vertex.Block;
             var relay = new ConsensusMessage(MessageKind.Relay, height, block.Round, default);
 
-            // The inventory lists the requester's blocks, each with a flag that is true if it is certified there.
-            if (!inventory.Blocks.TryGetValue(block.Id, out var isCertified))
+            // The inventory maps the id of each block that the requester has to whether it is certified there.
+            var requesterHasBlock = inventory.Blocks.TryGetValue(block.Id, out var requesterHasCertificate);
+            if (!requesterHasBlock)
             {
                 // Another author's block is wrapped, so that it keeps that author's signature.
                 context.Send(requester, block.Author == _signer.Replica
@@ -140,7 +142,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
                     : relay with { Body = new RelayedBlock(vertex.Message) });
             }
 
-            if (isCertified || rules.RequiredEchoes == 1)
+            if (requesterHasCertificate || !UsesEchoes)
             {
                 continue;
             }

@@ -13,18 +13,19 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
     public int Round => block.Round;
 
     /// <summary>
-    /// The referenced blocks that have been admitted to the graph so far, in the order of the block's references. Its
-    /// vote, if any, is the last reference.
+    /// The referenced blocks that have been admitted to the graph so far, in the order of the block's references.
     /// </summary>
     public List<Vertex> Parents { get; } = new(block.References.Length);
 
     /// <summary>
-    /// The leader block that this block votes for; null for no vote. Valid only once all parents are resolved.
+    /// The previous round's leader block if this block votes for it; otherwise null. A vote is always the last
+    /// reference, so this is valid only once <see cref="Parents"/> is complete.
     /// </summary>
     public Vertex? Vote => block.VotesFor == default ? null : Parents[^1];
 
     /// <summary>
-    /// The signed acknowledgements of the block; null for a non-leader block in an uncertified graph.
+    /// The signed acknowledgements of the block. In a protocol without echoes, only leader blocks have this set, which
+    /// then holds the author's signature; it is null for the others.
     /// </summary>
     public VoteSet? Echoes { get; set; }
 
@@ -53,12 +54,16 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
 /// it is certified, i.e. has enough echoes (signed acknowledgements).
 /// </summary>
 /// <param name="echoes">
-/// Number of echoes that certify a block, including its author's; 1 for an uncertified graph.
+/// Number of echoes that certify a block, including its author's; 1 in a protocol without echoes.
 /// </param>
 internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
 {
     private readonly OrderedDictionary<Digest, Vertex> _held = [];
+
+    /// <summary>The received blocks that are not yet admitted.</summary>
     private readonly List<Vertex> _waiting = [];
+
+    /// <summary>The admitted blocks of each round.</summary>
     private readonly List<List<Vertex>> _rounds = [];
 
     /// <summary>The signed votes (phase Commit) and echoes (phase Prepare), by phase, round and block.</summary>
@@ -89,8 +94,10 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         Span<bool> isAuthor = stackalloc bool[settings.Replicas];
         foreach (var vertex in blocks)
         {
-            // Mark the author only if the block belongs to the round.
-            isAuthor[vertex.Block.Author] |= vertex.Round == round;
+            if (vertex.Round == round)
+            {
+                isAuthor[vertex.Block.Author] = true;
+            }
         }
 
         return isAuthor.Count(true);
@@ -118,8 +125,9 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         _held[block.Id] = vertex;
         _waiting.Add(vertex);
 
-        // A block's Certificate is its author's vote, with that one signature.
-        GetVotes(block.Round, block.VotesFor).Add(block.Author, block.VotesFor, block.Certificate.Signatures[0]);
+        // A block's Certificate holds only its author's signed vote.
+        var voteSignature = block.Certificate.Signatures[0];
+        GetVotes(block.Round, block.VotesFor).Add(block.Author, block.VotesFor, voteSignature);
         if (echoes > 1 || block is LeaderBlock)
         {
             // The author's signature is the first echo.
@@ -138,7 +146,7 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
             _waiting.Remove(vertex);
             if (IsWellFormed(vertex))
             {
-                // A block references the previous round, so its round is at most the first one without a list.
+                // Its parents are admitted, so the block belongs to an existing round or opens the next one.
                 if (vertex.Round == _rounds.Count)
                 {
                     _rounds.Add([]);
@@ -157,10 +165,15 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     /// Returns true if a block references only earlier rounds, including a quorum of the previous round, and votes only
     /// for the previous round's leader.
     /// </summary>
-    private bool IsWellFormed(Vertex vertex) =>
-        vertex.Parents.TrueForAll(parent => parent.Round < vertex.Round)
-        && (vertex.Round == 0 || CountAuthors(vertex.Parents, vertex.Round - 1) >= settings.Quorum)
-        && (vertex.Vote is not { } vote || (vote.Block is LeaderBlock && vote.Round == vertex.Round - 1));
+    private bool IsWellFormed(Vertex vertex)
+    {
+        var previousRound = vertex.Round - 1;
+        var hasOnlyEarlierParents = vertex.Parents.TrueForAll(parent => parent.Round < vertex.Round);
+        var hasParentQuorum = vertex.Round == 0 || CountAuthors(vertex.Parents, previousRound) >= settings.Quorum;
+        var vote = vertex.Vote;
+        var isVoteValid = vote is null || (vote.Block is LeaderBlock && vote.Round == previousRound);
+        return hasOnlyEarlierParents && hasParentQuorum && isVoteValid;
+    }
 
     /// <summary>Resolves a block's references to admitted blocks. Returns true if all are resolved.</summary>
     private bool TryResolveParents(Vertex vertex)

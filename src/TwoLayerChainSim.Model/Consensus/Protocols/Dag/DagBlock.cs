@@ -12,8 +12,8 @@ internal class DagBlock : IMessageBody
     public const long ReferenceBits = 8 * Digest.Bytes;
 
     /// <param name="ballot">
-    /// The author's signed vote for the previous round's leader block, or for none. It also names the height and the
-    /// round.
+    /// The author's signed vote for the previous round's leader block, or for none. Its View is this block's round, and
+    /// its Height is the index of the decision that the graph is for.
     /// </param>
     /// <param name="others">The references other than the vote.</param>
     /// <param name="payload">Digest of the value that the block carries, if any.</param>
@@ -23,7 +23,8 @@ internal class DagBlock : IMessageBody
         Others = others;
         References = ballot.Value == default ? others : others.Add(ballot.Value);
 
-        // The ballot's signature identifies author, height, round and vote. A Prefix is a digest's first 64 bits.
+        // The id hashes the ballot's signature, which covers author, height, round and vote, together with the first 64
+        // bits (Prefix) of the payload and of each other reference.
         ulong[] words = [ballot.Signatures[0], payload.Prefix, .. others.Select(other => other.Prefix)];
         Id = Digest.Of(System.Runtime.InteropServices.MemoryMarshal.AsBytes(words.AsSpan()));
     }
@@ -64,22 +65,24 @@ internal class DagBlock : IMessageBody
             return null;
         }
 
-        // A leader signs its block's id as a prepare vote. Any other author signs only its vote.
-        var (phase, value) = block is LeaderBlock ? (VotePhase.Prepare, block.Id) : (VotePhase.Commit, message.Value);
-        var statement = VoteSigner.Statement(phase, message.Height, message.View, value);
+        // A leader signs its block's id. Any other author signs only its vote, which is the message's Value.
+        var (phase, signedValue) =
+            block is LeaderBlock ? (VotePhase.Prepare, block.Id) : (VotePhase.Commit, message.Value);
+        var statement = VoteSigner.Statement(phase, message.Height, message.View, signedValue);
         if (!verifier.Verifies(message.From, statement, message.Signature))
         {
             return null;
         }
 
-        if (block is LeaderBlock || value == block.VotesFor)
+        if (block is LeaderBlock || signedValue == block.VotesFor)
         {
             return block;
         }
 
-        // The signed vote in the message header differs from the vote in the body, which happens when a Byzantine
-        // author votes twice. The header counts, so the message is read as a second block of that author.
-        return new DagBlock(block.Certificate with { Value = value, Signatures = [message.Signature] }, block.Others);
+        // A Byzantine author has equivocated by signing a different vote than the one in its block. Treat the message
+        // as a second block of that author, with the signed vote.
+        var secondBallot = block.Certificate with { Value = signedValue, Signatures = [message.Signature] };
+        return new DagBlock(secondBallot, block.Others);
     }
 
     /// <summary>Returns the message in which the author sends the block.</summary>

@@ -11,7 +11,9 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// <see cref="DagRules"/> supplies the protocol-specific rules.
 /// </remarks>
 /// <param name="height">The index of the decision, which identifies the graph in messages and signatures.</param>
-/// <param name="commits">Number of commits after which it stops creating blocks. It still answers requests.</param>
+/// <param name="commits">
+/// Number of commits after which the node stops creating blocks. It still answers requests for missing blocks.
+/// </param>
 /// <param name="committed">The callback for each committed leader block.</param>
 internal sealed class DagNode(
     DagRules rules, IReplicaContext context, IReplicaApplication application, int height, int commits,
@@ -21,8 +23,8 @@ internal sealed class DagNode(
     private const int RoundTimer = 0;
 
     // These timers request missing parents after a quarter and after half of the round's timeout.
-    private const int FirstGapTimer = 1;
-    private const int SecondGapTimer = 2;
+    private const int FirstParentRequestTimer = 1;
+    private const int SecondParentRequestTimer = 2;
 
     private readonly ReplicaSettings _settings = rules.Settings;
     private readonly BlockGraph _graph = rules.Graph;
@@ -35,28 +37,36 @@ internal sealed class DagNode(
 
     /// <summary>Rounds whose leader block was invalid.</summary>
     private readonly HashSet<int> _rejectedRounds = [];
+
+    /// <summary>The round of this replica's latest block.</summary>
     private int _round = -1;
 
     /// <summary>The round after that of the last committed leader.</summary>
     private int _firstUncommittedRound;
-    private int _commits;
+    private int _commitsSoFar;
 
-    /// <summary>Number of round timeouts since the last commit after which the round still could not end.</summary>
+    /// <summary>Number of stalls since the last commit. A stall is a timeout that fails to end the round.</summary>
     private int _stalls;
 
-    /// <summary>
-    /// True if the round's timer expired when it had blocks of a quorum, so the leader is no longer awaited.
-    /// </summary>
+    /// <summary>True if the round has timed out with blocks of a quorum, so it can end without its leader.</summary>
     private bool _isOverdue;
 
-    private bool IsDone => _commits == commits;
+    /// <summary>The digest that stands for a vote for no leader.</summary>
+    private static Digest NoLeader => default;
 
-    /// <summary>
-    /// The round timeout. It grows by one step with each stall, and with each full rotation of leaders plus one wave
-    /// (the three rounds of a commit) without a commit. A single missing leader does not increase it.
-    /// </summary>
-    private SimDuration Timeout =>
-        _settings.Timeout(_stalls + ((_round - _firstUncommittedRound) / (_settings.Replicas + Mysticeti.Wave)));
+    private bool IsDone => _commitsSoFar == commits;
+
+    /// <summary>The round timeout. It grows with each stall, and with each long period without a commit.</summary>
+    private SimDuration Timeout
+    {
+        get
+        {
+            // In one period, every replica leads once, and the last leader gets the three rounds (a wave) to commit.
+            var roundsPerPeriod = _settings.Replicas + Mysticeti.Wave;
+            var periodsWithoutCommit = (_round - _firstUncommittedRound) / roundsPerPeriod;
+            return _settings.Timeout(_stalls + periodsWithoutCommit);
+        }
+    }
 
     public void Start()
     {
@@ -85,16 +95,16 @@ internal sealed class DagNode(
             return;
         }
 
-        // The run is abandoned after too many views, which it reads from the view field of messages. So that a stalled
-        // graph also reaches that limit, its requests report one more wave for each stall.
-        var round = _round;
-        var view = _round + (_stalls * Mysticeti.Wave);
+        // The simulator ends a run once the view number in a message exceeds a limit. Normally that number is the
+        // round. A stalled round never advances, so each stall is reported as a wave of further rounds.
+        var reportedView = _round + (_stalls * Mysticeti.Wave);
         if (timer != RoundTimer)
         {
-            _exchange.AskForParents(view);
+            _exchange.AskForParents(reportedView);
             return;
         }
 
+        var round = _round;
         _isOverdue = _graph.HasQuorum(round);
 
         // Echoes that were held back to save messages may be needed now.
@@ -103,7 +113,7 @@ internal sealed class DagNode(
         if (_round == round && !IsDone)
         {
             _stalls++;
-            _exchange.AskAll(view);
+            _exchange.AskAll(reportedView);
             context.SetTimer(RoundTimer, Timeout);
         }
     }
@@ -133,15 +143,18 @@ internal sealed class DagNode(
     }
 
     /// <summary>
-    /// Returns true if a leader with this ballot (signed vote) skips the previous leader, and the protocol requires it
-    /// to prove that a quorum did so too. A ballot's View is its round; the default digest is a vote for no leader.
+    /// Returns true if a leader needs a skip proof: the signatures of a quorum that did not vote for the previous
+    /// leader. Some protocols require one from a leader that does not vote for its predecessor.
     /// </summary>
-    private bool NeedsNoVotes(VoteCertificate ballot) =>
-        rules.NeedsNoVotes && ballot.View > 0 && ballot.Value == default;
+    /// <param name="ballot">The leader's signed vote. Its View is the round.</param>
+    private bool NeedsSkipProof(VoteCertificate ballot) =>
+        rules.NeedsNoVotes && ballot.View > 0 && ballot.Value == NoLeader;
 
+    /// <summary>Returns true if a leader block has a valid skip proof or needs none.</summary>
     private bool IsJustified(LeaderBlock block)
     {
-        if (!NeedsNoVotes(block.Certificate))
+        var ballot = block.Certificate;
+        if (!NeedsSkipProof(ballot))
         {
             return true;
         }
@@ -152,8 +165,8 @@ internal sealed class DagNode(
         }
 
         // The proof's signatures must be for the same statement as the leader's own ballot.
-        var noVotes = block.Certificate with { Signers = proof.Signers, Signatures = proof.Signatures };
-        return noVotes.IsValid(_settings.Quorum, _settings.Signer);
+        var expectedProof = ballot with { Signers = proof.Signers, Signatures = proof.Signatures };
+        return expectedProof.IsValid(_settings.Quorum, _settings.Signer);
     }
 
     /// <summary>Admits blocks, commits leaders and starts new rounds until no further step is possible.</summary>
@@ -170,9 +183,12 @@ internal sealed class DagNode(
             {
                 _firstUncommittedRound = leader.Round + 1;
                 _stalls = 0;
-                if (++_commits == commits)
+                _commitsSoFar++;
+                if (IsDone)
                 {
-                    Array.ForEach([RoundTimer, FirstGapTimer, SecondGapTimer], context.CancelTimer);
+                    context.CancelTimer(RoundTimer);
+                    context.CancelTimer(FirstParentRequestTimer);
+                    context.CancelTimer(SecondParentRequestTimer);
                 }
 
                 committed(leader);
@@ -182,8 +198,8 @@ internal sealed class DagNode(
     }
 
     /// <summary>
-    /// Returns true if the round has blocks of a quorum and needs no longer wait for its leader: the leader's block was
-    /// handled, the timer expired, or a quorum is in the next round.
+    /// Returns true if the round has blocks of a quorum and need not wait for its leader any longer: the timer expired,
+    /// a quorum is in the next round, or the leader's block was handled.
     /// </summary>
     private bool IsRoundOver() =>
         _graph.HasQuorum(_round) && (_isOverdue || _graph.HasQuorum(_round + 1) || IsLeaderHandled());
@@ -198,15 +214,17 @@ internal sealed class DagNode(
     private bool TryMakeBlock()
     {
         var round = _round + 1;
-        var vote = _graph.FindLeader(_round)?.Block as LeaderBlock;
-        var ballot = DagBlock.CreateBallot(_settings.Signer, height, round, vote?.Id ?? default);
-        ImmutableArray<Digest> others =
+        var previousLeader = _graph.FindLeader(_round)?.Block as LeaderBlock;
+        var ballot = DagBlock.CreateBallot(_settings.Signer, height, round, previousLeader?.Id ?? NoLeader);
+        ImmutableArray<Digest> otherParents =
         [
             .. _unreferenced
-                .Where(vertex => vertex.Round < round && vertex.Block != vote)
+                .Where(vertex => vertex.Round < round && vertex.Block != previousLeader)
                 .Select(vertex => vertex.Block.Id),
         ];
-        var block = IsLeader(_settings.Index, round) ? Propose(ballot, others, vote) : new DagBlock(ballot, others);
+        var block = IsLeader(_settings.Index, round)
+            ? Propose(ballot, otherParents, previousLeader)
+            : new DagBlock(ballot, otherParents);
         if (block is null)
         {
             return false;
@@ -222,8 +240,8 @@ internal sealed class DagNode(
             _graph.Add(block, message);
         }
 
-        context.SetTimer(FirstGapTimer, Timeout.Scale(0.25));
-        context.SetTimer(SecondGapTimer, Timeout.Scale(0.5));
+        context.SetTimer(FirstParentRequestTimer, Timeout.Scale(0.25));
+        context.SetTimer(SecondParentRequestTimer, Timeout.Scale(0.5));
         context.SetTimer(RoundTimer, Timeout);
         return true;
     }
@@ -231,23 +249,25 @@ internal sealed class DagNode(
     /// <summary>
     /// Creates this replica's leader block. Returns null while it lacks the proof required to skip the previous leader.
     /// </summary>
-    private LeaderBlock? Propose(VoteCertificate ballot, ImmutableArray<Digest> others, LeaderBlock? vote)
+    private LeaderBlock? Propose(
+        VoteCertificate ballot, ImmutableArray<Digest> otherParents, LeaderBlock? previousLeader)
     {
-        VoteCertificate? proof = null;
-        if (NeedsNoVotes(ballot))
+        VoteCertificate? skipProof = null;
+        if (NeedsSkipProof(ballot))
         {
-            // A vote for the default digest is a vote for no leader. The replica's own vote is added below.
-            var noVotes = _graph.GetVotes(ballot.View, default);
-            if (noVotes.Count(default) + 1 < _settings.Quorum)
+            var skipVotes = _graph.GetVotes(ballot.View, NoLeader);
+            var countWithOwnVote = skipVotes.Count(NoLeader) + 1;
+            if (countWithOwnVote < _settings.Quorum)
             {
                 return null;
             }
 
-            noVotes.Add(_settings.Index, default, ballot.Signatures[0]);
-            proof = noVotes.ToCertificate(ballot.Phase, height, ballot.View, default);
+            skipVotes.Add(_settings.Index, NoLeader, ballot.Signatures[0]);
+            skipProof = skipVotes.ToCertificate(ballot.Phase, height, ballot.View, NoLeader);
         }
 
         var proposal = application.Propose(height);
-        return new LeaderBlock(ballot, others, proposal, isRepeated: vote?.Proposal.Value == proposal.Value, proof);
+        var isRepeated = previousLeader?.Proposal.Value == proposal.Value;
+        return new LeaderBlock(ballot, otherParents, proposal, isRepeated, skipProof);
     }
 }

@@ -23,11 +23,11 @@ internal sealed class DagReplica(
             BftQuorum.Size,
             messages)
         {
-            // A commit takes a wave of three rounds, which counts as one view towards the run's limit on views.
+            // A commit takes three rounds (a wave), so three rounds count as one view when a run's length is limited.
             RoundsPerView = Mysticeti.Wave,
 
-            // Votes are broadcast, but this flag is false because it also decides who is blamed for a failed run. No
-            // replica can vote in a stalled graph, so a missing vote is not the voter's fault.
+            // Votes are broadcast, but true would make replicas blame every member whose vote is missing after a
+            // failure. That would be wrong here, because even correct replicas cannot vote in a stalled graph.
             VotesGoToAll = false,
         };
 
@@ -61,6 +61,7 @@ internal sealed class DagReplica(
 
     public void TimerExpired(int timer)
     {
+        // There is no node yet if the timer ends the first leader's wait for the client's request.
         _nodes.LastOrDefault()?.TimerExpired(timer);
         BeginHeights();
         _deferred.Replay(Handle);
@@ -80,7 +81,10 @@ internal sealed class DagReplica(
         }
     }
 
-    /// <summary>Starts the graph of the next height once all earlier heights are decided.</summary>
+    /// <summary>
+    /// Starts the graph of the next height once all earlier heights are decided. Repeats this if the new graph decides
+    /// at once.
+    /// </summary>
     private void BeginHeights()
     {
         while (_nodes.Count == _decisions.Height && !_decisions.IsDone)
@@ -96,7 +100,7 @@ internal sealed class DagReplica(
             _nodes.Add(new DagNode(rules, context, application, _decisions.Height, commits: 1, Decide));
             _nodes[^1].Start();
 
-            // Have the messages that arrived too early replayed.
+            // Request the replay of the messages that were deferred for this height.
             _deferred.MarkDue();
         }
     }

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// block.
 /// </remarks>
 /// <param name="echoes">
-/// Number of echoes that a block needs, including its author's; 1 for an uncertified graph.
+/// Number of echoes that a block needs to enter the graph, including its author's; 1 in a protocol without echoes.
 /// </param>
 internal abstract class DagRules(ReplicaSettings settings, int echoes)
 {
@@ -20,13 +20,14 @@ internal abstract class DagRules(ReplicaSettings settings, int echoes)
     public BlockGraph Graph { get; } = new(settings, echoes);
 
     /// <summary>
-    /// True if a leader that does not vote for the previous leader must prove that a quorum did not vote for it either.
+    /// True if a leader that skips the previous leader needs "no-votes": signed statements of a quorum that they did
+    /// not vote for that leader either.
     /// </summary>
     public virtual bool NeedsNoVotes => false;
 
     /// <summary>
-    /// Returns true if the protocol lets a round end that already has its leader block and the blocks of a quorum. A
-    /// protocol overrides this to wait for more, e.g. for votes.
+    /// Returns true if a round may end. It is called once the round has its leader block and the blocks of a quorum. A
+    /// protocol overrides it to wait for more, e.g. for votes.
     /// </summary>
     public virtual bool IsSettled(int round) => true;
 

@@ -14,8 +14,8 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     /// <summary>Cache of the leader block that each block supports; null for none.</summary>
     private readonly Dictionary<Vertex, Vertex?> _supported = [];
 
-    /// <summary>Final verdicts by round: the committed block, or null for a skipped leader.</summary>
-    private readonly Dictionary<int, Vertex?> _verdicts = [];
+    /// <summary>The final outcome for each round's leader: its committed block, or null if it is skipped.</summary>
+    private readonly Dictionary<int, Vertex?> _outcomes = [];
 
     protected virtual int VotesNeeded => Settings.Quorum;
 
@@ -35,10 +35,10 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
 
     public override Vertex? FindNextCommittedLeader(int fromRound, int lastRound)
     {
-        // A leader needs two later rounds. Go backwards, because an indirect verdict depends on later verdicts.
+        // A leader needs two later rounds. Go backwards, because the indirect rule depends on later outcomes.
         for (var round = lastRound - 2; round >= fromRound; round--)
         {
-            if (!_verdicts.ContainsKey(round))
+            if (!_outcomes.ContainsKey(round))
             {
                 TryDecideLeader(round);
             }
@@ -65,21 +65,31 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     {
         if (IsSkipped(round))
         {
-            _verdicts[round] = null;
+            _outcomes[round] = null;
         }
         else if (FindLeaderWithSupport(round) is { } leader)
         {
-            _verdicts[round] = leader;
+            _outcomes[round] = leader;
         }
         else if (FindFirstCommitted(round + Wave) is { } anchor)
         {
-            _verdicts[round] = DecideIndirectly(anchor, round);
+            _outcomes[round] = DecideIndirectly(anchor, round);
         }
     }
 
     /// <summary>Returns the first committed leader from a round on; null if an undecided round precedes it.</summary>
-    private Vertex? FindFirstCommitted(int round) =>
-        _verdicts.TryGetValue(round, out var leader) ? leader ?? FindFirstCommitted(round + 1) : null;
+    private Vertex? FindFirstCommitted(int fromRound)
+    {
+        for (var round = fromRound; _outcomes.TryGetValue(round, out var leader); round++)
+        {
+            if (leader is not null)
+            {
+                return leader;
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Returns true if a quorum of the next round's blocks vote for no leader (the default digest).</summary>
     private bool IsSkipped(int round) => Graph.GetVotes(round + 1, default).Count(default) >= Settings.Quorum;
@@ -106,15 +116,20 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
     private Vertex? FindLeaderWithVotes(IReadOnlyList<Vertex> blocks, int round) =>
         FindChosenLeader(blocks, round + 1, vertex => vertex.Vote, VotesNeeded);
 
-    /// <summary>
-    /// Groups the blocks by the leader block that <paramref name="choice"/> returns for each, i.e. the one that it
-    /// votes for or supports. Returns the leader block whose group has at least <paramref name="needed"/> authors in
-    /// the round; null if there is none.
-    /// </summary>
+    /// <summary>Returns the leader block that enough distinct authors have chosen; null if there is none.</summary>
+    /// <param name="blockRound">Only the blocks of this round count.</param>
+    /// <param name="getChoice">Returns the leader block that a block votes for or supports; null for none.</param>
     private Vertex? FindChosenLeader(
-        IReadOnlyList<Vertex> blocks, int round, Func<Vertex, Vertex?> choice, int needed) =>
-        blocks.Count < needed
-            ? null
-            : blocks.GroupBy(choice)
-                .FirstOrDefault(group => group.Key is not null && Graph.CountAuthors(group, round) >= needed)?.Key;
+        IReadOnlyList<Vertex> blocks, int blockRound, Func<Vertex, Vertex?> getChoice, int authorsNeeded)
+    {
+        if (blocks.Count < authorsNeeded)
+        {
+            return null;
+        }
+
+        return blocks.GroupBy(getChoice)
+            .Where(group => group.Key is not null && Graph.CountAuthors(group, blockRound) >= authorsNeeded)
+            .Select(group => group.Key)
+            .FirstOrDefault();
+    }
 }

@@ -3,12 +3,15 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// <summary>The commit rules of the DAG protocol Sailfish (Shrestha et al., IEEE S&amp;P 2025).</summary>
 /// <remarks>
 /// A block enters the graph once a quorum has echoed (acknowledged) it, so no author has two blocks in one round. A
-/// quorum of votes in the next round commits a leader as soon as the voting blocks arrive, before they are certified
-/// themselves. Unlike in the paper, a replica abandons a leader on its own timeout, without a timeout certificate.
+/// leader is committed by the votes in a quorum of the next round's blocks, even if those blocks still lack their
+/// echoes. Unlike in the paper, a replica abandons a leader on its own timeout, without a timeout certificate.
 /// </remarks>
 internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(settings, echoes)
 {
-    /// <summary>True: a leader that skips the previous leader must prove that a quorum did not vote for it.</summary>
+    /// <summary>
+    /// True: a leader that skips its predecessor must present the "no-votes" of a quorum, which show that they
+    /// did not vote for the predecessor either.
+    /// </summary>
     public override bool NeedsNoVotes => true;
 
     /// <summary>
@@ -22,8 +25,8 @@ internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(setting
         for (var round = fromRound; round < lastRound; round++)
         {
             // A leader block is committed directly once a quorum of the next round's blocks vote for it.
-            if (Graph.FindLeader(round) is { Block.Id: var id } leader
-                && Graph.GetVotes(round + 1, id).Count(id) >= Settings.Quorum)
+            if (Graph.FindLeader(round) is { } leader
+                && Graph.GetVotes(round + 1, leader.Block.Id).Count(leader.Block.Id) >= Settings.Quorum)
             {
                 return DecideIndirectly(leader, fromRound);
             }
