@@ -6,12 +6,15 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// consecutive certificates: its own, its child's and its grandchild's.
 /// </summary>
 /// <remarks>
-/// A block is decided 7 message delays after its proposal, and a new block is proposed every 2 delays.
-/// A leader asks the application for a height's value before the lower heights are decided. After the last height it
-/// proposes empty blocks until all are decided.
-/// In view 0 the leader rotates with each block. After a view change, one leader proposes all blocks of the view.
-/// The paper leaves the leader schedule and the pacemaker open. With rotation alone, f silent replicas of 3f+1 could
-/// break every chain of four blocks (Giridharan et al., "BeeGees", 2023).
+/// <para>
+/// A block's height is the index of its decision. Decisions are pipelined: a block is proposed every 2 message delays
+/// and decided 7 delays later. After the last height, leaders propose empty blocks until all heights are decided.
+/// </para>
+/// <para>
+/// The paper leaves the leader schedule open. Here the leader rotates with each block in view 0, but every later view
+/// has a single leader. A decision needs four consecutive correct leaders, and with rotation alone a few silent
+/// replicas could prevent that forever (Giridharan et al., "BeeGees", 2023).
+/// </para>
 /// The view change is in ChainedHotStuffViews.cs. The virtual members let variants and tests replace single rules.
 /// </remarks>
 internal partial class ChainedHotStuff : IConsensusProtocol
@@ -23,7 +26,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     private readonly IReplicaApplication _application;
     private readonly DecisionLog _decisions;
 
-    /// <summary>Messages that arrived too early. MarkDue requests their replay after the current input.</summary>
+    /// <summary>Messages that arrived too early. They are replayed after each accepted block and view change.</summary>
     private readonly DeferredMessages _deferred;
 
     private readonly MessageHandler _handle;
@@ -54,8 +57,6 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         _votes = new VoteSet(settings.Replicas);
         _deferred = new DeferredMessages(settings with { Heights = int.MaxValue }); // Includes the empty blocks.
         _handle = Handle;
-
-        // This field belongs to the view change: the highest view that each replica has announced.
         _latestViews = new int[settings.Replicas];
         _hasRequest = !settings.HasClient;
     }
@@ -131,21 +132,28 @@ internal partial class ChainedHotStuff : IConsensusProtocol
 
     private void OnProposal(in ConsensusMessage message)
     {
-        if (message.Body is not ChainBlock block || block.View != message.View || block.Height != message.Height
-            || block.Vote != message.Value || message.From != GetLeader(block.View, block.Height) || !IsSigned(message))
+        if (message.Body is not ChainBlock block)
         {
             return;
         }
 
-        var isExtension =
-            block.Parent is null || (block.IsAbove(block.Parent.Block) && block.Parent.IsValid(_settings));
-        if (isExtension && block.Parent is not null)
+        // A block's Vote is its digest, for which replicas vote.
+        var matchesHeader = block.View == message.View && block.Height == message.Height && block.Vote == message.Value;
+        if (!matchesHeader || message.From != GetLeader(block.View, block.Height) || !IsSigned(message))
         {
-            // The parent's certificate is valid even if the block itself is rejected.
+            return;
+        }
+
+        var isParentValid =
+            block.Parent is null || (block.IsAbove(block.Parent.Block) && block.Parent.IsValid(_settings));
+        if (isParentValid && block.Parent is not null)
+        {
+            // Use the parent's certificate even if the block itself is rejected below.
             ProcessCertificate(block.Parent);
         }
 
-        if (_decisions.IsDone || block.View < _view || (block.View == _view && !IsAboveVote(block, _voted)))
+        var isOutdated = block.View < _view || (block.View == _view && !IsAboveVote(block, _voted));
+        if (_decisions.IsDone || isOutdated)
         {
             return;
         }
@@ -154,7 +162,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         {
             _deferred.Add(message);
         }
-        else if (isExtension && IsSafe(block, _locked) && IsValid(block))
+        else if (isParentValid && IsSafe(block, _locked) && IsValid(block))
         {
             Accept(block);
         }
@@ -165,13 +173,13 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     }
 
     /// <summary>
-    /// Returns true if a block is later than the last block voted for, which is a condition for voting.
+    /// Returns true if a block is above the last block voted for, i.e. later by view and then by height.
     /// </summary>
     protected virtual bool IsAboveVote(ChainBlock block, ChainBlock? voted) => block.IsAbove(voted);
 
     /// <summary>
-    /// Applies the rule safeNode (algorithm 1). A block always extends the block whose certificate it carries, so both
-    /// cases of the rule reduce to one: the parent must not be below the locked block.
+    /// Applies the paper's rule safeNode (algorithm 1). Because every block carries its parent's certificate, the rule
+    /// reduces to one test: the parent must not be below the locked block.
     /// </summary>
     protected virtual bool IsSafe(ChainBlock block, ChainBlock? locked) =>
         locked is null || (block.Parent is not null && !locked.IsAbove(block.Parent.Block));
@@ -258,8 +266,8 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             _locked = locked;
         }
 
-        // Search the ancestors too: the deciding certificates may precede views that failed. The search ends at
-        // _startView, the latest view that is known to have decided a block.
+        // Find the latest certificate in this chain that decides a block. It may be an ancestor's, if later views
+        // failed. Views before _startView, the view of the latest known decision, need no search.
         for (var tip = certified; tip is not null && tip.Block.View >= _startView; tip = tip.Block.Parent)
         {
             if (GetDecidedBlock(tip) is { } decided)
@@ -275,9 +283,11 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     private void Decide(CertifiedBlock last, CertifiedBlock proof)
     {
         var undecided = new Stack<CertifiedBlock>();
-        for (var block = last; block is not null && block.Block.Height >= _decisions.Height; block = block.Block.Parent)
+        var certified = last;
+        while (certified is not null && certified.Block.Height >= _decisions.Height)
         {
-            undecided.Push(block);
+            undecided.Push(certified);
+            certified = certified.Block.Parent;
         }
 
         if (undecided.Count > 0)

@@ -12,8 +12,7 @@ internal partial class ChainedHotStuff
     private int _view;
 
     /// <summary>
-    /// The latest view known to have decided a block. Timeouts grow from it, so replicas that know the same chain use
-    /// the same timeout.
+    /// The latest view known to have decided a block. The timeout grows with the number of views after it.
     /// </summary>
     private int _startView;
 
@@ -33,16 +32,17 @@ internal partial class ChainedHotStuff
         _lastAccepted = null;
         _sawQuorumOfViewChanges = false;
 
-        // Discard the old view's votes, and replay the messages that arrived too early for it.
+        // Discard the old view's votes, and request the replay of the messages that were deferred for the new view.
         _votes.Clear();
         _deferred.MarkDue();
         SetTimer();
         _latestViews[_settings.Index] = view;
 
-        // This is the paper's NEW-VIEW message. It carries the highest certified block known, and its height field is
-        // the number of heights that this replica has decided.
-        _context.Broadcast(new ConsensusMessage(
-            MessageKind.ViewChange, _decisions.Height, view, _highest?.Block.Vote ?? default, Body: _highest));
+        // This is the paper's NEW-VIEW message. It reports the number of decided heights and the highest certified
+        // block known.
+        var highestDigest = _highest?.Block.Vote ?? default;
+        _context.Broadcast(
+            new ConsensusMessage(MessageKind.ViewChange, _decisions.Height, view, highestDigest, Body: _highest));
         OpenViewIfLeader();
     }
 
@@ -59,7 +59,7 @@ internal partial class ChainedHotStuff
             return;
         }
 
-        // Send a replica that has fallen behind the certified block that proves the latest decision.
+        // If the sender has decided fewer heights, send it the certified block that proves the latest decision.
         if (message.Height < _decisions.Height)
         {
             _context.Send(message.From, new ConsensusMessage(

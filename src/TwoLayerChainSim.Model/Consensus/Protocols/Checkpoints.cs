@@ -8,9 +8,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </summary>
 /// <remarks>
 /// Matching votes of a quorum make a checkpoint stable. Matching votes of f+1 replicas, where f faults are tolerated,
-/// show a replica that it has fallen behind. The last height has no checkpoint. Unlike in the paper, checkpoints do not
-/// drive garbage collection: votes are discarded when their height is decided, and deferred messages are limited by
-/// count instead of watermarks. Decisions are kept, and a lagging replica fetches them with their certificates.
+/// show a replica that it has fallen behind; it then fetches the missing decisions. Unlike in the paper, a stable
+/// checkpoint triggers no garbage collection, because replicas keep all decisions.
 /// </remarks>
 internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext context)
 {
@@ -46,6 +45,7 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
     /// Handles another replica's checkpoint, and fetches decisions if this replica is a full interval behind.
     /// </summary>
     /// <param name="height">The height that this replica decides next.</param>
+    /// <param name="view">This replica's current view.</param>
     public void Receive(in ConsensusMessage message, int height, int view)
     {
         var isNewVote = IsDue(message.Height) && message.Height > _latest[message.From].Height
@@ -72,7 +72,7 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
         }
     }
 
-    /// <summary>Returns true if a checkpoint follows the decision of a height.</summary>
+    /// <summary>Returns true if a checkpoint follows the decision of a height. The last height has none.</summary>
     private bool IsDue(int height) => settings.CheckpointInterval > 0
         && (height + 1) % settings.CheckpointInterval == 0 && height + 1 < settings.Heights;
 

@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </summary>
 /// <param name="settings">The replica's settings; <see cref="ReplicaSettings.Leaders"/> is the committee.</param>
 /// <param name="getLeaderTurn">
-/// Returns the turn in the leader rotation of the leader that made a decision: its view in PBFT, or its height plus its
-/// view in IBFT.
+/// Returns the position in the leader rotation at which a decision was made. This is the view in PBFT, and the height
+/// plus the view in IBFT.
 /// </param>
 internal sealed class CommitteeContext(
     IReplicaContext inner, ReplicaSettings settings, Func<Decision, long> getLeaderTurn)
@@ -20,8 +20,8 @@ internal sealed class CommitteeContext(
 
     public override void Broadcast(in ConsensusMessage message) => Multicast(_otherMembers, message);
 
-    // IReplicaContext is listed again above so that this method replaces the interface's default, which would send to
-    // one receiver at a time.
+    // Replaces the default method of IReplicaContext, which sends to one receiver at a time. C# allows this only
+    // because the class names that interface again in its base list.
     public void Multicast(ReadOnlySpan<int> receivers, in ConsensusMessage message) =>
         Decorated.Multicast(receivers, message);
 

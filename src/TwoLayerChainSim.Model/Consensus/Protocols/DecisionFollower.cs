@@ -12,7 +12,7 @@ internal class DecisionFollower : IConsensusProtocol
     private readonly IReplicaContext _context;
     private readonly DecisionLog _decisions;
 
-    /// <summary>Decisions that arrived before those of lower heights. MarkDue requests their replay.</summary>
+    /// <summary>Decisions that arrived before those of lower heights. They are replayed after each decision.</summary>
     private readonly DeferredMessages _deferred;
 
     private readonly MessageHandler _handle;
@@ -41,10 +41,12 @@ internal class DecisionFollower : IConsensusProtocol
 
     public void TimerExpired(int timer)
     {
-        // The message's view field carries the number of the attempt.
         _fetchAttempts++;
+
+        // A follower has no view of its own, so the view field carries the number of the attempt.
         _context.Multicast(
-            _committee, new ConsensusMessage(MessageKind.Fetch, _decisions.Height, _fetchAttempts, Value: default));
+            _committee,
+            new ConsensusMessage(MessageKind.Fetch, _decisions.Height, View: _fetchAttempts, Value: default));
         UpdateTimer();
     }
 

@@ -12,7 +12,7 @@ public sealed class DeferredMessages(ReplicaSettings settings)
     private const int CapacityPerReplica = 64;
 
     private List<ConsensusMessage> _waiting = [];
-    private List<ConsensusMessage> _replayed = [];
+    private List<ConsensusMessage> _replaying = [];
 
     /// <summary>True if the replica's state has advanced since the last replay.</summary>
     private bool _isDue;
@@ -39,13 +39,13 @@ public sealed class DeferredMessages(ReplicaSettings settings)
             _isDue = false;
 
             // Swap the lists, because the handler may defer messages again.
-            (_waiting, _replayed) = (_replayed, _waiting);
-            foreach (ref readonly var message in System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_replayed))
+            (_waiting, _replaying) = (_replaying, _waiting);
+            foreach (ref readonly var message in System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_replaying))
             {
                 handle(message);
             }
 
-            _replayed.Clear();
+            _replaying.Clear();
         }
     }
 }

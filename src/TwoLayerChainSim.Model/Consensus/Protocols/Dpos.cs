@@ -32,14 +32,16 @@ internal static class Dpos
     public static IConsensusProtocol Create(
         ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        // In these settings, Leaders lists the delegates. A delegate runs IBFT, whose leader's turn is height + view;
-        // its context confines broadcasts to the delegates. Any other replica only learns the decisions.
         var committeeSettings = settings.ForCommittee(Delegates(settings.Replicas));
-        return committeeSettings.Leaders.Contains(settings.Index)
-            ? new Ibft(
-                committeeSettings,
-                new CommitteeContext(context, committeeSettings, decision => (long)decision.Height + decision.View),
-                application)
-            : new DecisionFollower(committeeSettings, context);
+        var delegates = committeeSettings.Leaders;
+        if (!delegates.Contains(settings.Index))
+        {
+            return new DecisionFollower(committeeSettings, context);
+        }
+
+        // This context confines broadcasts to the delegates. In IBFT, the leader rotates with each height and view.
+        var committeeContext = new CommitteeContext(
+            context, committeeSettings, getLeaderTurn: decision => (long)decision.Height + decision.View);
+        return new Ibft(committeeSettings, committeeContext, application);
     }
 }

@@ -8,11 +8,13 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// which broadcasts a quorum certificate. The commit certificate decides. The leader rotates with each height.
 /// </summary>
 /// <remarks>
-/// Each height begins at view 0. From the second height on, the leader first waits for the paper's NEW-VIEW messages
-/// from a quorum; here they are sent as view-change messages. There are three deviations from the paper. The pacemaker,
-/// which the paper leaves open, is that of <see cref="ViewReplica"/>, so a NEW-VIEW after a failed view is broadcast. A
-/// certificate is a list of signatures rather than a threshold signature. A replica that missed the proposal learns the
-/// decision from the others when it abandons the view.
+/// Each height (decision) begins at view 0. From the second height on, the leader first waits for the paper's NEW-VIEW
+/// messages from a quorum; here they are sent as view-change messages. Deviations from the paper:
+/// <list type="bullet">
+/// <item>Views change as in <see cref="ViewReplica"/>: after a failed view, NEW-VIEW goes to all replicas.</item>
+/// <item>A certificate is a list of signatures rather than a threshold signature.</item>
+/// <item>A replica that missed the proposal learns the decision from the others when it abandons the view.</item>
+/// </list>
 /// </remarks>
 internal class HotStuff : ViewReplica
 {
@@ -62,7 +64,7 @@ internal class HotStuff : ViewReplica
         }
         else
         {
-            // Stay in the view, and send the NEW-VIEW message to its leader only.
+            // Send NEW-VIEW for the height's first view to its leader only, and wait for the leader's proposal.
             MoveTo(View, tellAll: false);
         }
     }
@@ -80,17 +82,25 @@ internal class HotStuff : ViewReplica
         if (message.Kind == MessageKind.PrePrepare && message.View == View)
         {
             OnProposal(message);
+            return;
         }
-        else if (IsDue(message)) // True for the current view; a message for a later view is deferred.
+
+        // IsDue is true for a message of the current view. It defers a message whose view has not yet begun.
+        if (!IsDue(message))
         {
-            if (message.Kind == MessageKind.Certificate)
-            {
-                OnCertificate(message);
-            }
-            else if (FindRound(message.Kind.Vote()) is { } round && IsSigned(round.Phase, message))
-            {
-                CountVote(round, message.From, message);
-            }
+            return;
+        }
+
+        if (message.Kind == MessageKind.Certificate)
+        {
+            OnCertificate(message);
+            return;
+        }
+
+        var votePhase = message.Kind.Vote(); // Null if the message is not a vote.
+        if (FindRound(votePhase) is { } round && IsSigned(round.Phase, message))
+        {
+            CountVote(round, message.From, message);
         }
     }
 
@@ -109,9 +119,8 @@ internal class HotStuff : ViewReplica
             return;
         }
 
-        var isWellFormed = message.Body is JustifiedProposal body && body.Vote == message.Value
-            && IsSigned(VotePhase.Prepare, message);
-        if (!isWellFormed || !IsSafe((JustifiedProposal)message.Body!))
+        if (message.Body is not JustifiedProposal body || body.Proposal.Value != message.Value
+            || !IsSigned(VotePhase.Prepare, message) || !IsSafe(body))
         {
             GiveUpView();
             return;
@@ -123,7 +132,7 @@ internal class HotStuff : ViewReplica
             EnterView(View);
         }
 
-        Accept(((JustifiedProposal)message.Body!).Proposal);
+        Accept(body.Proposal);
     }
 
     /// <summary>
@@ -132,14 +141,14 @@ internal class HotStuff : ViewReplica
     /// </summary>
     protected virtual bool IsSafe(JustifiedProposal body)
     {
-        var respectsLock = _locked is null || _locked.Value == body.Vote;
+        var respectsLock = _locked is null || _locked.Value == body.Proposal.Value;
         if (body.Certificate is not { } certificate)
         {
             return respectsLock && Application.IsValid(Height, body.Proposal);
         }
 
-        return new PreparedValue(certificate, body.Proposal).IsProved(Height, View, Settings)
-            && (respectsLock || certificate.View > _locked!.View);
+        var isPrepared = new PreparedValue(certificate, body.Proposal).IsProved(Height, View, Settings);
+        return isPrepared && (respectsLock || certificate.View > _locked!.View);
     }
 
     private void Accept(Proposal proposal)
@@ -168,8 +177,14 @@ internal class HotStuff : ViewReplica
     /// <summary>Counts a vote at the leader, and broadcasts the round's certificate when it has a quorum.</summary>
     private void CountVote(Round round, int voter, in ConsensusMessage vote)
     {
-        if (!IsLeader || !round.Votes.Add(voter, vote.Value, vote.Signature) || round.IsCertified
-            || _proposal is null || round.Votes.Count(_proposal.Value) < Settings.Quorum)
+        if (!IsLeader)
+        {
+            return;
+        }
+
+        var isNewVote = round.Votes.Add(voter, vote.Value, vote.Signature);
+        if (!isNewVote || round.IsCertified || _proposal is null
+            || round.Votes.Count(_proposal.Value) < Settings.Quorum)
         {
             return;
         }
@@ -182,9 +197,13 @@ internal class HotStuff : ViewReplica
 
     private void OnCertificate(in ConsensusMessage message)
     {
-        if (message.Body is not VoteCertificate certificate || certificate.Height != Height || certificate.View != View
-            || FindRound(certificate.Phase) is not { IsCertified: false } round
-            || !certificate.IsValid(Settings.Quorum, Settings.Signer))
+        if (message.Body is not VoteCertificate certificate || certificate.Height != Height || certificate.View != View)
+        {
+            return;
+        }
+
+        var round = FindRound(certificate.Phase);
+        if (round is null || round.IsCertified || !certificate.IsValid(Settings.Quorum, Settings.Signer))
         {
             return;
         }
@@ -199,7 +218,7 @@ internal class HotStuff : ViewReplica
         }
         else
         {
-            // The leader has equivocated. If its other value gets decided, the view change will reveal that.
+            // The leader has equivocated: a quorum voted for a different value than the one sent to this replica.
             GiveUpView();
         }
     }

@@ -17,7 +17,7 @@ internal class Ibft(ReplicaSettings settings, IReplicaContext context, IReplicaA
     protected override bool LeaderPrepares => true;
 
     /// <summary>
-    /// False: a replica needs no second view-change message, because all begin each height in view 0.
+    /// False: all replicas begin each height in view 0, so none has to repeat its view change for others to catch up.
     /// </summary>
     protected override bool RepeatsViewChange => false;
 

@@ -2,14 +2,14 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
 /// A replica of PBFT (Castro and Liskov, OSDI 1999) with the phases pre-prepare, prepare and commit. After a timeout or
-/// an invalid proposal the view changes, and the new leader proposes any value that may already be decided. Heights
-/// (decisions) are sequential, and the view carries over to the next height.
+/// an invalid proposal the view changes. If a value may already be decided, the new leader must propose it again.
+/// Heights (decisions) are sequential, and the view carries over to the next height.
 /// </summary>
 /// <remarks>
 /// With quorum size Q, a replica is prepared once it has the leader's pre-prepare and Q-1 prepare votes of distinct
 /// backups (non-leaders). It decides once it is prepared and has Q commit votes. Its own votes count. A lagging replica
-/// learns decisions from their commit certificates, which others send when it fetches them after a checkpoint or asks
-/// for a view change.
+/// receives the decisions that it missed, with their commit certificates, in reply to its view change or its fetch
+/// request. It sends that request when a checkpoint shows that it is behind.
 /// </remarks>
 internal class Pbft : ViewReplica
 {
@@ -38,7 +38,8 @@ internal class Pbft : ViewReplica
         ViewChange.Highest(viewChanges);
 
     /// <summary>
-    /// True: a replica that is ahead of the others repeats its view-change message before it moves on.
+    /// True: replicas may begin a height in different views, so one that is ahead repeats its view change to let the
+    /// others catch up.
     /// </summary>
     protected override bool RepeatsViewChange => true;
 
@@ -91,22 +92,21 @@ internal class Pbft : ViewReplica
         if (message.Kind == MessageKind.NewView)
         {
             OnNewView(message);
+            return;
         }
-        else if (message.Kind is MessageKind.PrePrepare or MessageKind.Prepare or MessageKind.Commit && IsDue(message))
+
+        // IsDue is true for a message of the current view. It defers a message whose view has not yet begun.
+        switch (message.Kind)
         {
-            // IsDue has confirmed that the message is for the current view; it defers those for later views.
-            switch (message.Kind)
-            {
-                case MessageKind.PrePrepare:
-                    OnPrePrepare(message);
-                    break;
-                case MessageKind.Prepare:
-                    OnPrepare(message);
-                    break;
-                default:
-                    OnCommit(message);
-                    break;
-            }
+            case MessageKind.PrePrepare when IsDue(message):
+                OnPrePrepare(message);
+                break;
+            case MessageKind.Prepare when IsDue(message):
+                OnPrepare(message);
+                break;
+            case MessageKind.Commit when IsDue(message):
+                OnCommit(message);
+                break;
         }
     }
 
@@ -133,9 +133,9 @@ internal class Pbft : ViewReplica
 
     private void OnNewView(in ConsensusMessage message)
     {
-        // Accept it for a later view, or for the current view while this replica still waits for its leader.
-        var isAwaited = message.View == View && !IsOpen;
-        if ((message.View <= View && !isAwaited) || message.From != LeaderOf(message.View))
+        var isForLaterView = message.View > View;
+        var isAwaited = message.View == View && !IsOpen; // This replica still waits for the view's first proposal.
+        if (!(isForLaterView || isAwaited) || message.From != LeaderOf(message.View))
         {
             return;
         }
@@ -157,9 +157,14 @@ internal class Pbft : ViewReplica
         var isWellFormed = newView.Height == message.Height && newView.View == message.View
             && newView.Proposal.Value == message.Value && IsSigned(VotePhase.Prepare, message)
             && newView.HasQuorum(Settings);
-        return isWellFormed && (FindRequiredValue(newView.ViewChanges) is { } prepared
-            ? prepared.Proposal.Value == newView.Proposal.Value
-            : Application.IsValid(Height, newView.Proposal));
+        if (!isWellFormed)
+        {
+            return false;
+        }
+
+        return FindRequiredValue(newView.ViewChanges) is { } required
+            ? required.Proposal.Value == newView.Proposal.Value
+            : Application.IsValid(Height, newView.Proposal);
     }
 
     private void Accept(Proposal proposal, ulong leaderSignature)
@@ -183,8 +188,8 @@ internal class Pbft : ViewReplica
 
     private void OnPrepare(in ConsensusMessage message)
     {
-        var isCountable =
-            !_isPrepared && (LeaderPrepares || message.From != LeaderOf(View)) && IsSigned(VotePhase.Prepare, message);
+        var isFromVoter = LeaderPrepares || message.From != LeaderOf(View);
+        var isCountable = !_isPrepared && isFromVoter && IsSigned(VotePhase.Prepare, message);
         if (isCountable && _prepares.Add(message.From, message.Value, message.Signature))
         {
             CheckPrepared();

@@ -27,7 +27,7 @@ internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IRe
     public static int DrawProposer(ReplicaSettings settings, int height, int view)
     {
         var hash = StableHash.Combine(StableHash.Combine(settings.Seed, (ulong)height), (ulong)view);
-        var share = StableHash.ToUniform(hash);
+        var uniform = StableHash.ToUniform(hash);
         double GetStake(int offset) =>
             settings.Stakes.IsEmpty ? 1 : settings.Stakes[(settings.FirstLeader + offset) % settings.Replicas];
 
@@ -38,7 +38,8 @@ internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IRe
         }
 
         var drawnOffset = 0;
-        var remaining = (share * total) - GetStake(0);
+        var point = uniform * total;
+        var remaining = point - GetStake(0);
         while (remaining >= 0 && drawnOffset < settings.Replicas - 1)
         {
             drawnOffset++;
@@ -48,7 +49,9 @@ internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IRe
         return (settings.FirstLeader + drawnOffset) % settings.Replicas;
     }
 
-    /// <summary>Returns the drawn proposer, unless the settings list the leaders, which then rotate.</summary>
+    /// <summary>
+    /// Returns the drawn proposer. If the settings have an explicit list of leaders, these take turns instead.
+    /// </summary>
     protected override int LeaderOf(int view) =>
         Settings.Leaders.IsEmpty ? DrawProposer(Settings, Height, view) : base.LeaderOf(view);
 }

@@ -6,14 +6,14 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// leader. Raft tolerates ⌊(n-1)/2⌋ crashes among n replicas but no Byzantine faults: proposals are not validated.
 /// </summary>
 /// <remarks>
-/// This file has the follower's side; see RaftElection.cs and RaftReplication.cs for the rest. A message's view is its
-/// term. The leader proposes the next height (decision) only after the previous one is decided. Followers learn of a
-/// decision with the next AppendEntries message. Deviations from the paper:
+/// This file has the follower's side; see RaftElection.cs and RaftReplication.cs for the rest. A message's View is the
+/// sender's term, and its Height is the number of values that the sender has decided. The leader proposes a value only
+/// after the previous one is decided. Deviations from the paper:
 /// <list type="bullet">
 /// <item>The committee starts with a leader for term 0.</item>
 /// <item>Acknowledgements are signed, and a decision carries those of a majority as a proof for the ledger.</item>
 /// <item>A follower buffers entries that arrive out of order instead of rejecting them.</item>
-/// <item>A follower acknowledges entries that it already has only in a heartbeat.</item>
+/// <item>A follower replies to repeated entries only if they arrive in a heartbeat.</item>
 /// <item>Timeouts grow with the number of terms without a decision.</item>
 /// <item>A replica that rejects a candidate with an outdated log shortens its own election timeout.</item>
 /// <item>A replica that has decided all heights starts no election, but sends decisions to lagging candidates.</item>
@@ -33,6 +33,8 @@ internal partial class Raft : IConsensusProtocol
     private readonly DecisionLog _decisions;
     private readonly RaftLog _log = new();
     private readonly List<ConsensusMessage> _outOfOrder = [];
+
+    /// <summary>True once the client's request has arrived, or from the start if there is no client.</summary>
     private bool _hasRequest;
 
     /// <summary>True once this replica's log is known to match that of the current term's leader.</summary>
@@ -144,8 +146,8 @@ internal partial class Raft : IConsensusProtocol
     {
         if (message.View < Term)
         {
-            // Send a stale leader the decisions that it has missed. Replicas that have decided all heights start no
-            // election, so it might not learn them otherwise.
+            // Send a stale leader the decisions that it has missed. It cannot wait for a new leader to do so, because
+            // replicas that have decided all heights elect none.
             _decisions.SendFrom(message.Height, message.From);
             SendAppendReply(message.From, index: 0, isMatch: false, leaderHeight: 0);
         }
@@ -167,37 +169,31 @@ internal partial class Raft : IConsensusProtocol
         if (!_log.Matches(body.PreviousIndex, body.PreviousTerm))
         {
             // A gap after an otherwise matching log means that earlier entries are probably still in transit.
-            if (_followsLog && body.PreviousIndex > _log.LastIndex && !body.IsHeartbeat
-                && _outOfOrder.Count < MaxOutOfOrder)
+            var hasGap = _followsLog && body.PreviousIndex > _log.LastIndex;
+            if (hasGap && !body.IsHeartbeat && _outOfOrder.Count < MaxOutOfOrder)
             {
                 _outOfOrder.Add(message);
             }
             else
             {
-                // Reject the entries and name the index from which the leader should retry.
-                SendAppendReply(
-                    message.From, Math.Min(_log.LastIndex, body.PreviousIndex - 1), isMatch: false, message.Height);
+                var retryIndex = Math.Min(_log.LastIndex, body.PreviousIndex - 1);
+                SendAppendReply(message.From, retryIndex, isMatch: false, leaderHeight: message.Height);
             }
 
             return;
         }
 
         _followsLog = true;
-        var isNew = _log.Merge(body.PreviousIndex, body.Entries);
+        var hasNewEntries = _log.Merge(body.PreviousIndex, body.Entries);
         var matchIndex = body.PreviousIndex + body.Entries.Length;
 
-        // The leader's last decision replaces the paper's commit index. Adopt it if the log has its entry.
+        // Instead of the paper's commit index, the leader sends its last decision with the certificate.
         if (body.Decided is { } decided)
         {
-            var index = _log.IndexOf(decided.Height);
-            if (index > 0 && index <= matchIndex && _decisions.Proved(DecisionLog.Message(decided)) is not null)
-            {
-                CommitIndex = Math.Max(CommitIndex, index);
-                Decide(decided);
-            }
+            AdoptDecision(decided, matchIndex);
         }
 
-        if (isNew || body.IsHeartbeat)
+        if (hasNewEntries || body.IsHeartbeat)
         {
             SendAppendReply(message.From, matchIndex, isMatch: true, message.Height);
 
@@ -208,25 +204,34 @@ internal partial class Raft : IConsensusProtocol
         ProcessBufferedEntries();
     }
 
+    /// <summary>Adopts the leader's decision if it is the next one, is proved, and has its entry in the log.</summary>
+    /// <param name="matchIndex">The index up to which the log is known to match the leader's.</param>
+    private void AdoptDecision(Decision decision, int matchIndex)
+    {
+        var index = _log.IndexOf(decision.Height);
+        var hasEntry = index > 0 && index <= matchIndex;
+        if (hasEntry && _decisions.Proved(DecisionLog.Message(decision)) is not null)
+        {
+            CommitIndex = Math.Max(CommitIndex, index);
+            Decide(decision);
+        }
+    }
+
     /// <summary>
     /// Processes the buffered messages that now connect to the log, and discards those of earlier terms.
     /// </summary>
     private void ProcessBufferedEntries()
     {
-        var next = _outOfOrder.FindIndex(message => message.View != Term
-            || (message.Body is AppendEntries body && _log.Matches(body.PreviousIndex, body.PreviousTerm)));
+        _outOfOrder.RemoveAll(message => message.View != Term);
+        var next = _outOfOrder.FindIndex(
+            message => message.Body is AppendEntries body && _log.Matches(body.PreviousIndex, body.PreviousTerm));
         if (next >= 0)
         {
             var message = _outOfOrder[next];
             _outOfOrder.RemoveAt(next);
-            if (message.View == Term)
-            {
-                ProcessEntries(message, (AppendEntries)message.Body!);
-            }
-            else
-            {
-                ProcessBufferedEntries();
-            }
+
+            // This call ends by processing the remaining buffered messages.
+            ProcessEntries(message, (AppendEntries)message.Body!);
         }
     }
 
@@ -238,9 +243,11 @@ internal partial class Raft : IConsensusProtocol
     private void SendAppendReply(int leader, int index, bool isMatch, int leaderHeight)
     {
         var pending = isMatch ? FindPendingValue(index) : null;
-        _context.Send(leader, new ConsensusMessage(
-            MessageKind.AppendReply, Height, Term, pending?.Value ?? default, pending is null ? 0 : SignVote(pending),
-            new AppendReply(index, isMatch, LagsBehind: Height < leaderHeight)));
+        var signature = pending is null ? 0 : SignVote(pending);
+        var reply = new AppendReply(index, isMatch, LagsBehind: Height < leaderHeight);
+        _context.Send(
+            leader,
+            new ConsensusMessage(MessageKind.AppendReply, Height, Term, pending?.Value ?? default, signature, reply));
     }
 
     /// <summary>Returns the next value to decide if the log has it at or before an index; otherwise null.</summary>
@@ -258,7 +265,7 @@ internal partial class Raft : IConsensusProtocol
     {
         _decisions.Add(decision);
 
-        // Timeouts grow with the number of terms since this one.
+        // Election timeouts grow with the number of terms since the term of the last decision.
         _startTerm = decision.View;
         if (_decisions.IsDone)
         {

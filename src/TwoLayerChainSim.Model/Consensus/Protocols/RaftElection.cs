@@ -9,17 +9,15 @@ internal partial class Raft
     private readonly bool[] _supporters;
     private int? _votedFor;
 
-    /// <summary>
-    /// The term of the last decision. Timeouts grow from it, so replicas that know the decision use the same timeout.
-    /// </summary>
+    /// <summary>The term of the last decision.</summary>
     private int _startTerm;
 
     /// <summary>True if the running election timer was shortened after rejecting an outdated candidate.</summary>
     private bool _isTimerShortened;
 
     /// <summary>
-    /// The election timeout before its pseudorandom stretch. It grows by one step for every two terms since the last
-    /// decision. It thus adapts to unknown message delays, while a term lost to a split vote does not lengthen it much.
+    /// The election timeout before randomization. It grows with the number of terms since the last decision, to adapt
+    /// to unknown message delays. Only every second term counts, so that one split vote does not lengthen it.
     /// </summary>
     private SimDuration Timeout => _settings.Timeout((Term - _startTerm) / 2);
 
@@ -59,7 +57,7 @@ internal partial class Raft
     /// term, so replicas rarely time out together and split the vote.
     /// </summary>
     /// <param name="isShortened">
-    /// True to wait at most half a timeout; ignored if the timer is already shortened.
+    /// True to wait at most half a timeout instead. If the timer is already shortened, it then keeps running unchanged.
     /// </param>
     private void ResetElectionTimer(bool isShortened = false)
     {
@@ -70,10 +68,10 @@ internal partial class Raft
 
         _isTimerShortened = isShortened;
 
-        var hash = StableHash.Combine(
-            StableHash.Combine(_settings.Seed, ((ulong)Height << 32) | (uint)Term), (ulong)_settings.Index);
-        var share = StableHash.ToUniform(hash);
-        _context.SetTimer(Timer, Timeout.Scale(isShortened ? share / 2 : 1 + share));
+        var heightAndTerm = ((ulong)Height << 32) | (uint)Term;
+        var hash = StableHash.Combine(StableHash.Combine(_settings.Seed, heightAndTerm), (ulong)_settings.Index);
+        var uniform = StableHash.ToUniform(hash);
+        _context.SetTimer(Timer, Timeout.Scale(isShortened ? uniform / 2 : 1 + uniform));
     }
 
     private void StartElection()

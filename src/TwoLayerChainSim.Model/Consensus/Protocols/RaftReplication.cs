@@ -14,12 +14,18 @@ internal partial class Raft
     /// <summary>The signed votes for the pending value, from which the decision's certificate is made.</summary>
     private readonly VoteSet _acknowledgements;
 
+    /// <summary>The indices of all other replicas.</summary>
     private readonly int[] _others;
 
-    // Per follower: the last log index known to match, the last index sent, and the lowest index from which entries
-    // were resent since the last regular send.
+    /// <summary>Per follower, the last log index known to match.</summary>
     private readonly int[] _matchIndex;
+
+    /// <summary>Per follower, the last log index sent.</summary>
     private readonly int[] _sentIndex;
+
+    /// <summary>
+    /// Per follower, the lowest index retried after a log mismatch. <see cref="SendEntries"/> resets it.
+    /// </summary>
     private readonly int[] _probedIndex;
 
     /// <summary>Per follower, whether it has replied since the last check for a majority.</summary>
@@ -33,15 +39,15 @@ internal partial class Raft
     public static double HeartbeatShare => 0.5;
 
     /// <summary>
-    /// True if the next value can be proposed. After term 0 no client request is needed, because the client would have
-    /// repeated it by then.
+    /// True if the next value can be proposed. The leader of term 0 needs the client's request; later leaders assume
+    /// that the client has repeated it.
     /// </summary>
     private bool MayPropose =>
         (_hasRequest || Term > 0) && !_decisions.IsDone && FindPendingValue(_log.LastIndex) is null;
 
     /// <summary>
-    /// Returns true if an entry is committed once a majority has it. Only entries of the leader's own term are; earlier
-    /// ones are committed indirectly (section 5.4.2).
+    /// Returns true if storage on a majority suffices to commit an entry. This holds only for entries of the leader's
+    /// own term; earlier entries are committed together with a later one (section 5.4.2).
     /// </summary>
     protected virtual bool IsCommittable(LogEntry entry) => entry.Term == Term;
 
@@ -54,13 +60,15 @@ internal partial class Raft
         Array.Clear(_hasReplied);
         Array.Fill(_sentIndex, _log.LastIndex);
         _acknowledgements.Clear();
-        if (FindPendingValue(_log.LastIndex) is not null && !IsCommittable(_log[_log.IndexOf(Height)]))
+        var hasPendingValue = FindPendingValue(_log.LastIndex) is not null;
+        if (hasPendingValue && !IsCommittable(_log[_log.IndexOf(Height)]))
         {
             // An inherited value is committed through a no-op entry of the leader's own term (section 8).
             Append(new LogEntry(Term, Height, Proposal: null));
         }
         else if (Term > 0 || MayPropose)
         {
+            // An elected leader sends a message even if it cannot propose, so that the followers learn of it.
             ProposeOrAcknowledge();
         }
         else
@@ -109,7 +117,8 @@ internal partial class Raft
     {
         if (++_heartbeats % HeartbeatsWithoutMajority == 0)
         {
-            if (1 + _hasReplied.Count(hasAnswered => hasAnswered) < _settings.Quorum)
+            var reachable = 1 + _hasReplied.Count(hasReplied => hasReplied); // Includes the leader.
+            if (reachable < _settings.Quorum)
             {
                 StepDown();
                 return;
@@ -117,7 +126,7 @@ internal partial class Raft
 
             Array.Clear(_hasReplied);
 
-            // A client request that has not arrived by now is lost; assume that the client has repeated it.
+            // If the client's request has still not arrived, it was lost. Act as if the client had repeated it.
             OnRequest();
         }
 
@@ -183,7 +192,10 @@ internal partial class Raft
         }
 
         _matchIndex[message.From] = Math.Max(_matchIndex[message.From], index);
-        if (message.Height == Height && message.Signature != 0 && _settings.Signer.Verifies(
+
+        // A reply without a vote has the signature 0.
+        var hasVoteForHeight = message.Height == Height && message.Signature != 0;
+        if (hasVoteForHeight && _settings.Signer.Verifies(
             message.From, VoteSigner.Statement(VotePhase.Commit, Height, Term, message.Value), message.Signature))
         {
             _acknowledgements.Add(message.From, message.Value, message.Signature);
@@ -193,8 +205,8 @@ internal partial class Raft
     }
 
     /// <summary>
-    /// Resends entries from an earlier index after a follower's log did not match. Until the next regular send, it
-    /// resends only for indices lower than any that it has already tried.
+    /// Resends the entries after an index to a follower whose log did not match. Does nothing if the same or a lower
+    /// index has been tried since the last call of <see cref="SendEntries"/>.
     /// </summary>
     private void ProbeFrom(int follower, int index)
     {

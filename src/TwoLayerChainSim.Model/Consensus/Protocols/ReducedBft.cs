@@ -29,13 +29,16 @@ internal static class ReducedBft
     public static IConsensusProtocol Create(
         ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        // In these settings, Leaders lists the committee. A member runs PBFT, whose leader's turn is the view; its
-        // context confines broadcasts to the committee. Any other replica only learns the decisions.
         var committeeSettings = settings.ForCommittee(CommitteeSize(settings.Replicas));
-        return committeeSettings.Leaders.Contains(settings.Index)
-            ? new Pbft(
-                committeeSettings, new CommitteeContext(context, committeeSettings, decision => decision.View),
-                application)
-            : new DecisionFollower(committeeSettings, context);
+        var members = committeeSettings.Leaders;
+        if (!members.Contains(settings.Index))
+        {
+            return new DecisionFollower(committeeSettings, context);
+        }
+
+        // This context confines broadcasts to the committee. In PBFT, the view alone determines the leader.
+        var committeeContext =
+            new CommitteeContext(context, committeeSettings, getLeaderTurn: decision => decision.View);
+        return new Pbft(committeeSettings, committeeContext, application);
     }
 }

@@ -3,17 +3,21 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// <summary>
 /// A replica of redundant BFT (Aublin, Ben Mokhtar and Quéma, "RBFT: redundant Byzantine fault tolerance", ICDCS 2013).
 /// With f tolerated faults, f+1 PBFT instances with different leaders order the same requests. Only the master,
-/// instance 0, decides. If the master is slow or falls behind another instance, all instances change their leaders.
+/// instance 0, decides. If the master is too slow, all instances change their leaders.
 /// </summary>
 /// <remarks>
-/// A leader proposes only after f+1 replicas, including itself, have broadcast a PROPAGATE message for the height.
-/// Throughput is monitored by height: once per height, the master gets a quarter of the view timeout to catch up with a
-/// faster instance. Latency is monitored by the view timer. Unlike in the paper, the master's view change serves as the
-/// INSTANCE-CHANGE, the client contacts only one replica, and a PROPAGATE does not carry the value.
+/// A replica broadcasts a PROPAGATE message when it is ready for the next height (decision). A leader proposes only
+/// after f+1 replicas, counting itself, have done so. Unlike in the paper, that message carries no value, the client
+/// contacts only one replica, and the master's view change replaces the INSTANCE-CHANGE message.
 /// </remarks>
 internal class RedundantBft : IConsensusProtocol
 {
-    /// <summary>The timer for the master to catch up. Timer 0 is the master's view timer.</summary>
+    private const int Master = 0;
+
+    /// <summary>The master's view timer, which monitors its latency.</summary>
+    private const int ViewTimer = 0;
+
+    /// <summary>The timer that runs while the master has ordered fewer heights than another instance.</summary>
     private const int ThroughputTimer = 1;
 
     /// <summary>The master's time to catch up with a faster instance, as a fraction of the view timeout.</summary>
@@ -40,8 +44,12 @@ internal class RedundantBft : IConsensusProtocol
         _propagated = new int[settings.Replicas];
         Array.Fill(_propagated, -1);
         _ordered = new int[settings.Faults + 1];
-        _instances = [.. _ordered.Select((_, number) => new Instance(this, number, application))];
+        _instances =
+            [.. Enumerable.Range(0, settings.Faults + 1).Select(number => new Instance(this, number, application))];
     }
+
+    /// <summary>The height that the master orders next.</summary>
+    private int MasterHeight => _ordered[Master];
 
     /// <summary>
     /// Returns the messages of a fault-free decision among n replicas: 2n(n-1) per instance, plus n(n-1) to propagate.
@@ -72,7 +80,7 @@ internal class RedundantBft : IConsensusProtocol
         {
             if (message.Kind == MessageKind.Request)
             {
-                PropagateFirst();
+                PropagateFirstHeight();
             }
 
             _instances[message.Instance].Receive(message);
@@ -84,27 +92,27 @@ internal class RedundantBft : IConsensusProtocol
         if (timer == ThroughputTimer)
         {
             _isThroughputTimerSet = false;
-            _lastTimedOutHeight = _ordered[0];
+            _lastTimedOutHeight = MasterHeight;
         }
 
         // Either timer makes the master abandon its view.
-        _instances[0].TimerExpired(timer: 0);
+        _instances[Master].TimerExpired(ViewTimer);
     }
 
     /// <summary>
     /// Returns true if an instance's ordering is the replica's decision, which holds only for the master.
     /// </summary>
-    protected virtual bool IsDecisive(int instance, Decision decision) => instance == 0;
+    protected virtual bool IsDecisive(int instance, Decision decision) => instance == Master;
 
     private void OnPropagate(in ConsensusMessage message)
     {
         _propagated[message.From] = Math.Max(_propagated[message.From], message.Height);
-        PropagateFirst();
+        PropagateFirstHeight();
         ProposePending();
     }
 
     /// <summary>Broadcasts the PROPAGATE message for height 0, unless this replica has already sent one.</summary>
-    private void PropagateFirst()
+    private void PropagateFirstHeight()
     {
         if (_propagated[_settings.Index] < 0)
         {
@@ -119,6 +127,7 @@ internal class RedundantBft : IConsensusProtocol
         ProposePending();
     }
 
+    /// <summary>Retries the proposals that wait for f+1 PROPAGATE messages.</summary>
     private void ProposePending()
     {
         foreach (var instance in _instances)
@@ -138,14 +147,14 @@ internal class RedundantBft : IConsensusProtocol
             _context.Commit(decision);
             _context.CancelTimer(ThroughputTimer);
             _isThroughputTimerSet = false;
-            if (_ordered[0] < _settings.Heights)
+            if (MasterHeight < _settings.Heights)
             {
-                Propagate(_ordered[0], decision.View);
+                Propagate(MasterHeight, decision.View);
             }
         }
 
-        // Start the throughput timer when another instance is ahead of the master.
-        if (!_isThroughputTimerSet && _ordered[0] < _ordered.Max() && _lastTimedOutHeight < _ordered[0])
+        var isMasterBehind = MasterHeight < _ordered.Max();
+        if (isMasterBehind && !_isThroughputTimerSet && _lastTimedOutHeight < MasterHeight)
         {
             _isThroughputTimerSet = true;
             _context.SetTimer(ThroughputTimer, _settings.BaseTimeout.Scale(CatchUpShare));
@@ -167,15 +176,8 @@ internal class RedundantBft : IConsensusProtocol
     /// <summary>
     /// One PBFT instance. Its leader's index is that of the master's leader plus the instance number.
     /// </summary>
-    private sealed class Instance(RedundantBft replica, int number, IReplicaApplication application) : Pbft(
-        replica._settings with
-        {
-            FirstLeader = replica._settings.FirstLeader + number,
-            Signer = replica._settings.Signer.ForInstance(number),
-            HasClient = replica._settings.HasClient && number == 0,
-        },
-        new InstanceContext(replica, number),
-        application)
+    private sealed class Instance(RedundantBft replica, int number, IReplicaApplication application)
+        : Pbft(CreateSettings(replica._settings, number), new InstanceContext(replica, number), application)
     {
         /// <summary>True if this instance leads and waits for enough PROPAGATE messages to propose.</summary>
         private bool _isPending;
@@ -210,6 +212,13 @@ internal class RedundantBft : IConsensusProtocol
             _isPending = false;
             base.ForgetView();
         }
+
+        private static ReplicaSettings CreateSettings(ReplicaSettings settings, int number) => settings with
+        {
+            FirstLeader = settings.FirstLeader + number,
+            Signer = settings.Signer.ForInstance(number),
+            HasClient = settings.HasClient && number == Master,
+        };
     }
 
     /// <summary>
@@ -223,7 +232,7 @@ internal class RedundantBft : IConsensusProtocol
         public void Broadcast(in ConsensusMessage message)
         {
             replica._context.Broadcast(message with { Instance = number });
-            if (number == 0 && message.Kind == MessageKind.ViewChange)
+            if (number == Master && message.Kind == MessageKind.ViewChange)
             {
                 replica.OnMasterViewChange(message.View);
             }
@@ -231,7 +240,7 @@ internal class RedundantBft : IConsensusProtocol
 
         public void SetTimer(int timer, SimDuration delay)
         {
-            if (number == 0)
+            if (number == Master)
             {
                 replica._context.SetTimer(timer, delay);
             }
@@ -239,7 +248,7 @@ internal class RedundantBft : IConsensusProtocol
 
         public void CancelTimer(int timer)
         {
-            if (number == 0)
+            if (number == Master)
             {
                 replica._context.CancelTimer(timer);
             }

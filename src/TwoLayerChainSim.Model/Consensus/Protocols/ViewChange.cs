@@ -19,7 +19,7 @@ public sealed record PreparedValue(VoteCertificate Certificate, Proposal Proposa
 /// </summary>
 /// <remarks>
 /// In PBFT, a view change holds only the digest of the prepared value, and the value is fetched separately. Here the
-/// message holds the value itself, but its size is counted only when the new leader proposes it.
+/// object holds the value itself, but <see cref="SizeBits"/> excludes it: only <see cref="NewView"/> counts its size.
 /// </remarks>
 /// <param name="Prepared">The value that the sender prepared in the highest view; null if there is none.</param>
 public sealed record ViewChange(int Sender, int Height, int View, PreparedValue? Prepared, ulong Signature)
@@ -146,8 +146,9 @@ internal sealed class ViewChangeLog(int replicas)
         [.. _latest.Where(change => change?.View == view).Select(change => change!)];
 
     /// <summary>
-    /// Returns the lowest announced view above <paramref name="view"/> once more than <paramref name="faults"/>
-    /// replicas, and thus a correct one, are above it; otherwise null (Castro and Liskov, OSDI 1999, section 4.5.2).
+    /// Returns the lowest announced view above <paramref name="view"/> if more than <paramref name="faults"/> replicas
+    /// have announced such views; otherwise null. At least one of them is then correct (Castro and Liskov, OSDI 1999,
+    /// section 4.5.2).
     /// </summary>
     public int? FindViewToJoin(int view, int faults)
     {

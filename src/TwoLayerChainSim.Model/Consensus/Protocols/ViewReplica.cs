@@ -16,7 +16,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
 {
     private const int ViewTimer = 0;
 
-    /// <summary>Messages that arrived too early. MarkDue requests their replay after the current input.</summary>
+    /// <summary>Messages for a later height or view. They are replayed when the replica enters a new view.</summary>
     private readonly DeferredMessages _deferred;
 
     private readonly DecisionLog _decisions;
@@ -27,6 +27,8 @@ public abstract partial class ViewReplica : IConsensusProtocol
     private bool _hasRepeatedViewChange;
 
     private bool _sawQuorumOfViewChanges;
+
+    /// <summary>True once the client's request has arrived, or from the start if there is no client.</summary>
     private bool _hasRequest;
 
     /// <summary>Initializes a replica; it acts only after <see cref="Start"/>.</summary>
@@ -73,6 +75,9 @@ public abstract partial class ViewReplica : IConsensusProtocol
     /// <summary>True when this replica leads the view.</summary>
     protected bool IsLeader => LeaderOf(View) == Settings.Index;
 
+    /// <summary>The client's index, which follows those of the replicas.</summary>
+    private int ClientIndex => Settings.Replicas;
+
     /// <inheritdoc/>
     public void Start()
     {
@@ -98,9 +103,8 @@ public abstract partial class ViewReplica : IConsensusProtocol
     }
 
     /// <summary>
-    /// True if a replica that times out while others are still in an earlier view sends its view change again and waits
-    /// once more, instead of moving on. Protocols need this if replicas may begin a height in different views: their
-    /// timeouts then differ, and one replica could otherwise stay ahead of the others forever.
+    /// True if a replica that times out while others are in an earlier view repeats its view change once before it
+    /// moves on, so that they can catch up. This is needed if replicas may begin a height in different views.
     /// </summary>
     protected virtual bool RepeatsViewChange => false;
 
@@ -118,7 +122,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
     /// </summary>
     protected abstract void ForgetView();
 
-    /// <summary>Starts the protocol's work on a new height, whose first view is already open.</summary>
+    /// <summary>Starts the protocol's work on a new height, after the replica has entered its first view.</summary>
     protected abstract void BeginHeight();
 
     /// <summary>Proposes a value as leader of the height's first view.</summary>
@@ -171,7 +175,9 @@ public abstract partial class ViewReplica : IConsensusProtocol
         }
     }
 
-    /// <summary>Enters a view in normal operation, because its leader has proposed or needs no view changes.</summary>
+    /// <summary>
+    /// Starts normal operation in a view: the first view of a height, or one whose leader has proposed.
+    /// </summary>
     protected void EnterView(int view)
     {
         LeaveViewFor(view);
@@ -265,8 +271,10 @@ public abstract partial class ViewReplica : IConsensusProtocol
         }
 
         _hasRequest = true;
-        if (Height > 0 || View > 0 || !IsOpen)
+        var isInInitialView = Height == 0 && View == 0 && IsOpen;
+        if (!isInInitialView)
         {
+            // Later leaders propose without a request.
             return;
         }
 
@@ -274,9 +282,9 @@ public abstract partial class ViewReplica : IConsensusProtocol
         {
             Propose();
         }
-        else if (message.From == Settings.Replicas)
+        else if (message.From == ClientIndex)
         {
-            // Forward the request, because the client (index n) does not know the leader.
+            // Forward the request, because the client does not know the leader.
             Context.Send(LeaderOf(View), message);
         }
     }

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <content>
-/// The view change, which replaces a failed leader. A view is open once its leader has proposed; a height is the index
-/// of a decision.
+/// The view change, which replaces a failed leader. A height is the index of a decision, and f is the number of
+/// tolerated faults. A view is open once its leader has proposed.
 /// </content>
 public abstract partial class ViewReplica
 {
@@ -34,34 +34,50 @@ public abstract partial class ViewReplica
         MessageKind.ViewChange, change.Height, change.View, change.Prepared?.Proposal.Value ?? default,
         change.Signature, change);
 
-    /// <summary>
-    /// Abandons the view after a timeout. There is one exception, in protocols that set
-    /// <see cref="RepeatsViewChange"/>: if this replica still waits for the view's leader and more than f replicas, and
-    /// thus a correct one, are in earlier views, it sends its view change once more and waits for the next longer
-    /// timeout.
-    /// </summary>
-    /// <remarks>
-    /// Without the repetition, a replica could stay one view ahead forever while Byzantine replicas help the others to
-    /// follow one view late. In PBFT (Castro and Liskov 1999, section 4.5.2), a backup instead waits indefinitely for a
-    /// quorum.
-    /// </remarks>
+    /// <summary>Abandons the view after a timeout, unless other replicas first need time to catch up.</summary>
     private void OnViewTimer()
     {
-        if (IsOpen || _hasRepeatedViewChange || !RepeatsViewChange || _viewChanges.CountBelow(View) <= Settings.Faults)
+        // More than f replicas include a correct one.
+        var isAheadOfCorrectReplica = !IsOpen && _viewChanges.CountBelow(View) > Settings.Faults;
+        if (RepeatsViewChange && isAheadOfCorrectReplica && !_hasRepeatedViewChange)
+        {
+            RepeatViewChange();
+        }
+        else
         {
             GiveUpView();
-            return;
         }
+    }
 
+    /// <summary>Broadcasts this replica's view change again, and waits for the next longer timeout.</summary>
+    /// <remarks>
+    /// If it moved on instead, the replica could stay one view ahead of the others forever. PBFT (Castro and Liskov
+    /// 1999, section 4.5.2) avoids this by waiting indefinitely for a quorum of view changes.
+    /// </remarks>
+    private void RepeatViewChange()
+    {
         _hasRepeatedViewChange = true;
-        Context.SetTimer(ViewTimer, Settings.Timeout(View - StartView + 1));
+        var failedViews = View - StartView;
+        Context.SetTimer(ViewTimer, Settings.Timeout(failedViews + 1));
         Context.Broadcast(ToMessage(_viewChanges.GetLatest(Settings.Index)!));
     }
 
     private void OnViewChange(in ConsensusMessage message)
     {
-        if (message.Body is not ViewChange change || change.Sender != message.From || change.Height != message.Height
-            || change.View != message.View || !change.IsValid(Settings) || !_viewChanges.Add(change))
+        if (message.Body is not ViewChange change)
+        {
+            return;
+        }
+
+        var matchesHeader =
+            change.Sender == message.From && change.Height == message.Height && change.View == message.View;
+        if (!matchesHeader || !change.IsValid(Settings))
+        {
+            return;
+        }
+
+        var isNew = _viewChanges.Add(change);
+        if (!isNew)
         {
             return;
         }
