@@ -1,6 +1,7 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using Microsoft.Extensions.Logging;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Cli;
@@ -10,7 +11,9 @@ namespace TwoLayerChainSim.Cli;
 /// lines and an exit code.
 /// </summary>
 /// <remarks>With the environment variable <c>TLC_DEBUG=1</c>, an unexpected exception keeps its stack trace.</remarks>
-internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruption interruption)
+/// <param name="logger">The host's logging provider, to which the option <c>--quiet</c> is applied.</param>
+internal sealed class CommandLine(
+    IEnumerable<ICliCommand> commands, Interruption interruption, StandardErrorLogger logger)
 {
     private const int HelpWidth = 110;
 
@@ -18,6 +21,7 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
     public async Task<int> RunAsync(string[] args)
     {
         var root = new RootCommand("Simulates blockchain-based federated learning over the mobile edge network.");
+        root.Add(SharedOptions.Quiet);
         UseHelpWithExamples(root);
         foreach (var command in commands)
         {
@@ -34,13 +38,14 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
             return ExitCodes.BadInput;
         }
 
+        logger.IsQuiet = parsed.GetValue(SharedOptions.Quiet);
         try
         {
             await DataOption.DownloadIfMissingAsync(parsed, interruption.Token);
             return await parsed.InvokeAsync(new InvocationConfiguration
             {
                 EnableDefaultExceptionHandler = false,
-                // The class Interruption handles Ctrl-C and SIGTERM, so the library's own handling is turned off.
+                // The host handles Ctrl-C and SIGTERM, so the library's own handling is turned off.
                 ProcessTerminationTimeout = null,
             });
         }
@@ -50,21 +55,21 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
         }
         catch (Exception e) when (MemoryShortage.IsCauseOf(e))
         {
-            Console.Error.WriteLine($"error: {MemoryShortage.Message}");
+            Log.Error(MemoryShortage.Message);
             return ExitCodes.Failed;
         }
         catch (Exception e) when (e is InputException or ResultFolderException { IsBadInput: true })
         {
             foreach (var line in e.Message.Split('\n'))
             {
-                Console.Error.WriteLine($"error: {ToSingleLine(line)}");
+                Log.Error(ToSingleLine(line));
             }
 
             return ExitCodes.BadInput;
         }
         catch (Exception e) when (Environment.GetEnvironmentVariable("TLC_DEBUG") != "1")
         {
-            Console.Error.WriteLine($"error: {ToSingleLine(e.Message)}");
+            Log.Error(ToSingleLine(e.Message));
             return ExitCodes.Failed;
         }
     }
@@ -83,12 +88,13 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
             : parsed.Errors.Select(error => ToSingleLine(error.Message));
         foreach (var error in errors)
         {
-            Console.Error.WriteLine($"error: {error}");
+            Log.Error(error);
         }
 
         // Suggest a known name for each unmatched word, and for each argument that looks like an option.
         var known = command.Subcommands.Select(subcommand => subcommand.Name)
             .Concat(command.Options.Select(option => option.Name))
+            .Append(SharedOptions.Quiet.Name)
             .Append("--help")
             .ToList();
         var unknown = parsed.UnmatchedTokens
@@ -99,12 +105,12 @@ internal sealed class CommandLine(IEnumerable<ICliCommand> commands, Interruptio
         {
             if (Suggestion.FindClosest(unknownWord, known) is { } suggestion)
             {
-                Console.Error.WriteLine($"did you mean '{suggestion}'?");
+                Log.Write(LogLevel.Error, $"did you mean '{suggestion}'?");
             }
         }
 
         var path = command is RootCommand ? "twolayerchain" : $"twolayerchain {command.Name}";
-        Console.Error.WriteLine($"see {path} --help");
+        Log.Write(LogLevel.Error, $"see {path} --help");
     }
 
     private static string DescribeMissingCommand(ParseResult parsed)

@@ -36,7 +36,7 @@ internal static class DataOption
 
         dataSet = ApplyMirror(dataSet);
         var folder = folders.GetCacheFolder(dataSet);
-        Console.Error.WriteLine(
+        Log.Status(
             $"Downloading {dataSet.Name} ({dataSet.ApproximateBytes / 1e6:0} MB) from {dataSet.Source} into {folder}");
         using var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress) ?? "auto");
         var download = new DataDownload(dataSet, folder, bytes => progress.Report(DescribeProgress(dataSet, bytes)));

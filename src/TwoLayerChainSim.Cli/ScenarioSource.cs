@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Logging;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Cli;
@@ -70,13 +71,15 @@ internal static class ScenarioSource
     {
         foreach (var diagnostic in diagnostics)
         {
-            Console.Error.WriteLine(diagnostic);
+            var level = diagnostic.Severity == Severity.Error ? LogLevel.Error : LogLevel.Warning;
+            Log.Write(level, diagnostic.ToString());
         }
 
         var errors = diagnostics.Count(item => item.Severity == Severity.Error);
         if (errors > 0)
         {
-            Console.Error.WriteLine(errors == 1 ? "1 error; nothing was done" : $"{errors} errors; nothing was done");
+            var count = errors == 1 ? "1 error" : $"{errors} errors";
+            Log.Write(LogLevel.Error, $"{count}; nothing was done");
         }
     }
 

@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Engine.SimSharp;
-
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>
@@ -92,11 +90,18 @@ internal static class SharedOptions
         "--part", "Run part k of n into its own subfolder of --output; see collect", "k/n");
 
     public static Option<string> Engine { get; } = CreateChoiceOption(
-        "--engine", "Event engine; does not affect results (simsharp is slower)", EngineChoice.Names);
+        "--engine", "Event engine; does not affect results (auto prefers simsharp)", EngineChoice.Names);
 
     public static Option<bool> Verbose { get; } = new("--verbose")
     {
         Description = "Print all findings and tables instead of the short answer",
+    };
+
+    /// <summary>The option that every command inherits from the root command.</summary>
+    public static Option<bool> Quiet { get; } = new("--quiet")
+    {
+        Description = "Hide notes, warnings and progress",
+        Recursive = true,
     };
 
     public static Option<string> Format { get; } =
@@ -165,8 +170,9 @@ internal static class SharedOptions
     }
 
     /// <summary>Returns the execution settings. Options that the command does not have take their defaults.</summary>
+    /// <param name="runs">The study's runs if they are known, from which <c>--engine auto</c> chooses.</param>
     /// <exception cref="InputException">The options for the result folder contradict each other.</exception>
-    public static ExperimentSettings GetSettings(ParseResult parsed)
+    public static ExperimentSettings GetSettings(ParseResult parsed, IReadOnlyList<PlannedRun>? runs = null)
     {
         var output = parsed.GetValue(Output);
         var force = parsed.GetValue(Force);
@@ -190,7 +196,7 @@ internal static class SharedOptions
         return new ExperimentSettings
         {
             Threads = GetThreadCount(parsed),
-            Calendar = EngineChoice.GetCalendarFactory(parsed.GetValue(Engine) ?? EngineChoice.Names[0]),
+            Calendar = EngineChoice.GetCalendarFactory(parsed.GetValue(Engine), runs),
             Share = part is null ? null : (part, GetPortableArguments(parsed)),
             Location = new()
             {
@@ -215,7 +221,7 @@ internal static class SharedOptions
     /// </summary>
     private static ImmutableArray<string> GetPortableArguments(ParseResult parsed)
     {
-        Option[] localOptions = [Part, Output, Force, Resume, Threads, Progress, Format, Verbose, Engine];
+        Option[] localOptions = [Part, Output, Force, Resume, Threads, Progress, Format, Verbose, Quiet, Engine];
         var words = ImmutableArray.CreateBuilder<string>();
         for (var i = 0; i < parsed.Tokens.Count; i++)
         {
@@ -320,18 +326,4 @@ internal static class SharedOptions
                 return null;
             },
         };
-}
-
-/// <summary>The choices of <c>--engine</c>: implementations of the event calendar that give the same results.</summary>
-internal static class EngineChoice
-{
-    /// <summary>The engine names; the first is the default.</summary>
-    public static string[] Names { get; } = ["built-in", "simsharp"];
-
-    public static Func<IEventCalendar> GetCalendarFactory(string word) => word switch
-    {
-        "built-in" => () => new LadderCalendar(),
-        "simsharp" => () => new SimSharpCalendar(),
-        _ => throw new InvariantException($"unknown engine {word}"),
-    };
 }

@@ -1,13 +1,10 @@
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Cli.Commands;
 
 namespace TwoLayerChainSim;
 
 /// <summary>
 /// The entry point of the simulator's command line. A user's program calls it to add its own schemes, aggregation
-/// rules, attacks, protocols or metrics.
+/// rules, attacks, protocols, metrics or Sim# processes.
 /// </summary>
 public static class TwoLayerChain
 {
@@ -15,7 +12,7 @@ public static class TwoLayerChain
     /// Registers the user's extensions beside the built-in ones, then runs the command that the arguments name.
     /// </summary>
     /// <param name="args">The command-line arguments, such as <c>compare study.yaml</c>.</param>
-    /// <param name="own">The user's schemes, aggregation rules, attacks, consensus protocols and metrics.</param>
+    /// <param name="own">The user's schemes, aggregation rules, attacks, protocols, metrics and processes.</param>
     /// <returns>The exit code.</returns>
     public static async Task<int> RunAsync(string[] args, params IEnumerable<ICatalogueEntry> own)
     {
@@ -25,24 +22,11 @@ public static class TwoLayerChain
         // Reject an entry whose name is invalid or already taken.
         if (OwnParts.FindNameError() is { } problem)
         {
-            Console.Error.WriteLine($"error: {problem}");
+            Log.Error(problem);
             return ExitCodes.BadInput;
         }
 
         CultureInfo.CurrentCulture = CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
-
-        // An empty builder, so that no configuration file or environment variable can change a run.
-        var builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        builder.Services.AddSingleton<Interruption>();
-        builder.Services.AddSingleton<IExperimentRunner>(new ExperimentRunner(TimeProvider.System));
-        builder.Services.AddSingleton(services =>
-        {
-            var interruption = services.GetRequiredService<Interruption>();
-            var runner = services.GetRequiredService<IExperimentRunner>();
-            return new CommandLine(CommandCatalog.Create(interruption, runner), interruption);
-        });
-
-        using var host = builder.Build();
-        return await host.Services.GetRequiredService<CommandLine>().RunAsync(args);
+        return await CommandHost.RunAsync(args, new ExperimentRunner(TimeProvider.System));
     }
 }

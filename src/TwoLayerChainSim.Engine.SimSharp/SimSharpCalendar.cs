@@ -3,22 +3,29 @@ using SimSharp;
 namespace TwoLayerChainSim.Engine.SimSharp;
 
 /// <summary>
-/// An event calendar backed by the queue of the simulation library Sim# (Beham et al.). Each event is a Sim# timeout,
-/// and one simulated nanosecond is one Sim# tick, so results equal those of the built-in calendar.
+/// An event calendar backed by the simulation library Sim# (Beham et al.). One simulated nanosecond is one Sim# tick,
+/// so results equal those of the built-in calendar.
 /// </summary>
 /// <remarks>
-/// Sim# serves events of equal time and priority in insertion order, as required, but loses that order when its queue
-/// grows. <see cref="OrderedSimulation"/> fixes this. The Sim# run loop is not used, because it skips events exactly at
+/// The simulator steps through the Sim# queue itself. The Sim# run loop is not used, because it skips events exactly at
 /// the end time and hides failures that no process awaits.
 /// </remarks>
 public sealed class SimSharpCalendar : IEventCalendar
 {
+    /// <summary>The end of the Sim# clock in nanoseconds: about 100 simulated years.</summary>
+    private static readonly long ClockLimit = DateTime.MaxValue.Ticks;
+
     private readonly OrderedSimulation _simulation = new();
+
+    /// <summary>The events beyond the Sim# clock, such as very long timeouts; null until there is one.</summary>
+    private LadderCalendar? _distantEvents;
     private long _lastSequence = -1;
-    private ScheduledEvent _popped;
 
     /// <inheritdoc/>
-    public SimTime Now => new(_simulation.Now.Ticks);
+    public string Name => "simsharp";
+
+    /// <inheritdoc/>
+    public SimTime Now { get; private set; }
 
     /// <inheritdoc/>
     public int Count { get; private set; }
@@ -29,20 +36,30 @@ public sealed class SimSharpCalendar : IEventCalendar
         Require.That(scheduled.At >= Now, $"event at {scheduled.At} scheduled at {Now}: time never moves back");
         Require.That(
             scheduled.Sequence > _lastSequence, "events must be scheduled in the order of their sequence numbers");
-        Require.That(scheduled.At.Nanoseconds < DateTime.MaxValue.Ticks, $"{scheduled.At} is beyond the clock of Sim#");
         _lastSequence = scheduled.Sequence;
-        // A lambda cannot capture an "in" parameter.
-        var copy = scheduled;
-        var delay = TimeSpan.FromTicks((scheduled.At - Now).Nanoseconds);
-        _simulation.Timeout(delay, scheduled.Priority).AddCallback(_ => _popped = copy);
         Count++;
+        if (scheduled.At.Nanoseconds < ClockLimit)
+        {
+            _simulation.Add(scheduled);
+        }
+        else
+        {
+            _distantEvents ??= new LadderCalendar();
+            _distantEvents.Schedule(scheduled);
+        }
     }
 
     /// <inheritdoc/>
     public bool TryPeek(out SimTime at)
     {
-        at = Count > 0 ? new SimTime(_simulation.Peek().Ticks) : default;
-        return Count > 0;
+        if (_simulation.HasEvents)
+        {
+            at = new SimTime(_simulation.Peek().Ticks);
+            return true;
+        }
+
+        at = default;
+        return _distantEvents is not null && _distantEvents.TryPeek(out at);
     }
 
     /// <inheritdoc/>
@@ -50,29 +67,63 @@ public sealed class SimSharpCalendar : IEventCalendar
     {
         Require.That(Count > 0, "the calendar is empty");
         Count--;
-        // Step runs the timeout's callback, which sets _popped.
-        _simulation.Step();
-        return _popped;
+        var next = _simulation.HasEvents ? _simulation.TakeNext() : _distantEvents!.Pop();
+        Now = next.At;
+        return next;
     }
 
-    /// <summary>A simulation whose queue keeps the order of insertion when it grows.</summary>
+    /// <summary>A Sim# simulation that serves events of equal time and priority in the order of insertion.</summary>
     private sealed class OrderedSimulation() : Simulation(DateTime.MinValue, randomSeed: 0)
     {
-        protected override EventQueueNode DoSchedule(DateTime date, Event @event, int priority = 0)
+        /// <summary>The carriers that are not in the queue. Reusing them saves most allocations.</summary>
+        private readonly Stack<Carrier> _idleCarriers = new();
+
+        public bool HasEvents => ScheduleQ.Count > 0;
+
+        public void Add(in ScheduledEvent scheduled)
         {
-            // Grow the full queue here, re-inserting the events in their original order, before Sim# would grow it.
             if (ScheduleQ.Count == ScheduleQ.MaxSize)
             {
-                var grown = new EventQueue(2 * ScheduleQ.MaxSize);
-                foreach (var node in ScheduleQ.OrderBy(node => node.InsertionIndex))
-                {
-                    grown.Enqueue(node.PrimaryPriority, node.Event, node.SecondaryPriority);
-                }
-
-                ScheduleQ = grown;
+                GrowQueue();
             }
 
-            return ScheduleQ.Enqueue(date, @event, priority);
+            var carrier = _idleCarriers.TryPop(out var idle) ? idle : new Carrier(this);
+            carrier.Payload = scheduled;
+            DoSchedule(new DateTime(scheduled.At.Nanoseconds), carrier, scheduled.Priority);
+        }
+
+        /// <summary>Advances the Sim# clock to the next event, and returns that event.</summary>
+        public ScheduledEvent TakeNext()
+        {
+            var carrier = (Carrier)ScheduleQ.First.Event;
+            Step();
+            var next = carrier.Payload;
+            carrier.Payload = default; // An idle carrier must not keep the event's target alive.
+            _idleCarriers.Push(carrier);
+            return next;
+        }
+
+        /// <summary>Doubles the queue. Sim# would do so itself, but would lose the order of insertion.</summary>
+        private void GrowQueue()
+        {
+            var grown = new EventQueue(2 * ScheduleQ.MaxSize);
+            foreach (var node in ScheduleQ.OrderBy(node => node.InsertionIndex))
+            {
+                grown.Enqueue(node.PrimaryPriority, node.Event, node.SecondaryPriority);
+            }
+
+            ScheduleQ = grown;
+        }
+    }
+
+    /// <summary>A reusable Sim# event that carries one of the simulator's events through the Sim# queue.</summary>
+    private sealed class Carrier(Simulation simulation) : Event(simulation)
+    {
+        public ScheduledEvent Payload { get; set; }
+
+        /// <summary>Does nothing: the simulator executes the payload, and the carrier must stay reusable.</summary>
+        public override void Process()
+        {
         }
     }
 }

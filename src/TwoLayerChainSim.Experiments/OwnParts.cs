@@ -56,7 +56,7 @@ internal static class OwnParts
         IEnumerable<ICatalogueEntry>[] catalogues =
         [
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,
-            MetricCatalog.EpisodeMetrics,
+            MetricCatalog.EpisodeMetrics, OwnEntries.After<IWorldProcess>(),
         ];
         var duplicate = catalogues
             .SelectMany(catalogue => catalogue.GroupBy(entry => entry.Name))

@@ -37,6 +37,7 @@ internal sealed class StudyPipeline(
         }
 
         // Run.
+        folder.EngineName = settings.Calendar().Name;
         try
         {
             study.Run(folder);

@@ -167,7 +167,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
             TableWriter.WriteAsText(tables);
             TableWriter.WriteSentence(summary);
         });
-        Console.Error.WriteLine(string.Create(
+        Log.Status(string.Create(
             CultureInfo.InvariantCulture,
             $"{elapsed.TotalSeconds:0.0} s, {report.Scenarios / elapsed.TotalSeconds:0} scenarios/s, "
             + $"{report.Events / elapsed.TotalSeconds / 1e6:0.00} million events/s"));

@@ -28,7 +28,7 @@ internal sealed class DoctorCommand : ICliCommand
         var problems = FolderCheck.FindProblems(folder, out var fileCount);
         foreach (var problem in problems)
         {
-            Console.Error.WriteLine($"error: {problem}");
+            Log.Error(problem);
         }
 
         Console.Out.WriteLine(problems.Count == 0
@@ -52,7 +52,7 @@ internal sealed class DoctorCommand : ICliCommand
         var hasPng = PngCanvas.IsAvailable;
         PrintStatus(hasPng, hasPng
             ? "figures have PNG files"
-            : "figures have no PNG files, since a library or a font is missing: SVG, LaTeX and the report have all");
+            : $"figures have no PNG files, since this build cannot draw on {RuntimeInformation.RuntimeIdentifier}");
         return isWritable ? ExitCodes.Done : ExitCodes.Failed;
     }
 

@@ -50,7 +50,7 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
         var memory = new MemoryForecast(experiment.Runs, SharedOptions.GetThreadCount(parsed));
         if (memory.FindWarning(MemoryShortage.AvailableBytes) is { } warning)
         {
-            Console.Error.WriteLine($"warning: {warning}");
+            Log.Warning(warning);
         }
 
         if (parsed.GetValue(SharedOptions.DryRun))
@@ -67,8 +67,8 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
         {
-            outcome =
-                await runner.RunAsync(experiment, SharedOptions.GetSettings(parsed), progress, interruption.Token);
+            var settings = SharedOptions.GetSettings(parsed, experiment.Runs);
+            outcome = await runner.RunAsync(experiment, settings, progress, interruption.Token);
         }
 
         OutcomeWriter.Print(outcome, parsed);

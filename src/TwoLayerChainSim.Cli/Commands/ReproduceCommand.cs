@@ -137,7 +137,7 @@ internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
         if (ReproductionPage.Replace(before, ReproductionPage.Section(runs, settings)) is { } after && after != before)
         {
             File.WriteAllText(ReproductionPage.FileName, after);
-            Console.Error.WriteLine($"{ReproductionPage.FileName} was updated");
+            Log.Status($"{ReproductionPage.FileName} was updated");
         }
     }
 }

@@ -27,7 +27,7 @@ internal static class TwinsAction
         {
             if (ConsensusCatalog.Find(protocol).FaultModel != FaultModel.Byzantine)
             {
-                Console.Error.WriteLine($"{protocol}: skipped, as it tolerates no Byzantine replica");
+                Log.Status($"{protocol}: skipped, as it tolerates no Byzantine replica");
                 continue;
             }
 
@@ -48,7 +48,7 @@ internal static class TwinsAction
             violations += report.Broken;
             schedules += report.Schedules;
             rows.Add([protocol, report.Schedules, report.AllDecided, report.SomeDecided, report.Broken, report.Events]);
-            Console.Error.WriteLine(string.Create(
+            Log.Status(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{protocol}: {stopwatch.Elapsed.TotalSeconds:0.0} s, "
                     + $"{report.Schedules / stopwatch.Elapsed.TotalSeconds:0} schedules/s"));

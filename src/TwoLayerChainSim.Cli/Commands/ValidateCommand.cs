@@ -45,7 +45,7 @@ internal sealed class ValidateCommand : ICliCommand
             var alternatives = ProgramAlternatives.List(scenario);
             foreach (var program in ProgramNotice.Describe([scenario, .. alternatives]))
             {
-                Console.Error.WriteLine($"note: running this scenario starts {program}");
+                Log.Note($"running this scenario starts {program}");
             }
         }
 

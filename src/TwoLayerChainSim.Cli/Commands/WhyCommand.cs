@@ -202,9 +202,9 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         // A span is one timed activity in the trace. The trace drops spans when there are too many.
         if (trace.LeftOut > 0)
         {
-            Console.Error.WriteLine(string.Create(
+            Log.Note(string.Create(
                 CultureInfo.InvariantCulture,
-                $"note: {trace.LeftOut} spans were left out; use --trace-node or fewer devices"));
+                $"{trace.LeftOut} spans were left out; use --trace-node or fewer devices"));
         }
 
         Save(Trace, path, stream => PerfettoTrace.Write(stream, trace));

@@ -1,5 +1,7 @@
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Cli.Output;
 
@@ -59,12 +61,12 @@ internal static class OutcomeWriter
         // The warning about failed runs is skipped, because the error line below reports them.
         foreach (var warning in warnings.Where(warning => warning.Id != FailedRuns.FindingId))
         {
-            Console.Error.WriteLine($"warning: {warning.Text}");
+            Log.Warning(warning.Text);
         }
 
         if (outcome.Failure is { } failure)
         {
-            Console.Error.WriteLine($"error: {failure}");
+            Log.Error(failure);
         }
 
         PrintFolder(outcome.Folder);
@@ -87,10 +89,13 @@ internal static class OutcomeWriter
         if (figures.Exists
             && figures.EnumerateFiles("*.svg").Any(svg => !File.Exists(Path.ChangeExtension(svg.FullName, ".png"))))
         {
-            var remedy = File.Exists(Path.Combine(folder, "report.html"))
-                ? "the button PNG in report.html saves them" : "dotnet run in a clone of the repository writes them";
-            Console.Error.WriteLine(
-                $"note: no PNG files of the figures, since a library or a font for them is missing; {remedy}");
+            var cause = PngCanvas.IsAvailable
+                ? "no font has all characters of their labels"
+                : $"this build cannot draw on {RuntimeInformation.RuntimeIdentifier}";
+            var remedy = File.Exists(Path.Combine(folder, ReportPage.FileName))
+                ? "the button PNG in report.html saves them"
+                : "convert their SVG files";
+            Log.Note($"no PNG files of some figures, since {cause}; {remedy}");
         }
 
         Console.Error.WriteLine(folder);

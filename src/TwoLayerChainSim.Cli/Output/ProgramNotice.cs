@@ -14,7 +14,7 @@ internal static class ProgramNotice
     {
         foreach (var program in Describe(scenarios))
         {
-            Console.Error.WriteLine($"note: starts {program}");
+            Log.Note($"starts {program}");
         }
     }
 

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging;
+
 namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>The progress display on standard error.</summary>
@@ -55,11 +57,13 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     }
 
     /// <summary>Creates a reporter that writes to standard error. The mode is the value of <c>--progress</c>.</summary>
+    /// <remarks>With <c>--quiet</c>, the mode <c>auto</c> means <c>off</c>.</remarks>
     public static ProgressReporter OnStandardError(string mode)
     {
+        var effectiveMode = mode == "auto" && Log.IsQuiet ? "off" : mode;
         var canRewriteLines = !Console.IsErrorRedirected && Environment.GetEnvironmentVariable("TERM") != "dumb";
         Func<int>? getTerminalWidth = canRewriteLines ? () => Console.WindowWidth : null;
-        return new ProgressReporter(mode, Console.Error, getTerminalWidth, TimeProvider.System);
+        return new ProgressReporter(effectiveMode, Console.Error, getTerminalWidth, TimeProvider.System);
     }
 
     public void Report(ExperimentProgress value)
@@ -68,7 +72,9 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         {
             if (value.Notice is { } notice)
             {
-                WriteAboveProgress(notice);
+                EraseLiveLine();
+                var isWarning = notice.StartsWith("warning: ", StringComparison.Ordinal);
+                Log.Write(isWarning ? LogLevel.Warning : LogLevel.Information, notice);
             }
 
             _latest = value;
@@ -91,7 +97,8 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
 
         lock (_lock)
         {
-            WriteAboveProgress(string.Join('\n', lines) + '\n');
+            EraseLiveLine();
+            _writer.WriteLine(string.Join('\n', lines) + '\n');
         }
     }
 
@@ -107,12 +114,6 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
 
             _isDisposed = true;
         }
-    }
-
-    private void WriteAboveProgress(string text)
-    {
-        EraseLiveLine();
-        _writer.WriteLine(text);
     }
 
     /// <summary>In live mode, blanks the progress line and moves the cursor to its start.</summary>

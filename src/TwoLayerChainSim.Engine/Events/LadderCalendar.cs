@@ -42,6 +42,9 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
     private int _farCount;
 
     /// <inheritdoc/>
+    public string Name => "built-in";
+
+    /// <inheritdoc/>
     public SimTime Now { get; private set; } = start;
 
     /// <inheritdoc/>

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Cli;
+using TwoLayerChainSim.Cli.Hosting;
 using TwoLayerChainSim.Experiments;
 
 namespace TwoLayerChainSim.Tests.Cli;
@@ -22,14 +22,14 @@ internal static class InProcessCli
     public static CliResult RunAsTyped(params string[] arguments) =>
         Run(new ExperimentRunner(TimeProvider.System), arguments);
 
-    private static CliResult Run(IExperimentRunner runner, string[] arguments)
+    /// <summary>Calls it with the given runner of experiments.</summary>
+    public static CliResult Run(IExperimentRunner runner, string[] arguments)
     {
         var (output, error) = (new StringWriter(), new StringWriter());
         CaughtConsole.Catch(output, error);
         try
         {
-            using var interruption = new Interruption();
-            var exitCode = ScriptedProgram.Create(interruption, runner).RunAsync(arguments).GetAwaiter().GetResult();
+            var exitCode = CommandHost.RunAsync(arguments, runner).GetAwaiter().GetResult();
             return new(exitCode, output.ToString(), error.ToString());
         }
         finally

@@ -1,6 +1,5 @@
 using System.Globalization;
-using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Cli.Commands;
+using TwoLayerChainSim.Cli.Hosting;
 using TwoLayerChainSim.Experiments;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
@@ -20,13 +19,8 @@ internal sealed class ScriptedProgram : IExperimentRunner
     public static async Task<int> Main(string[] args)
     {
         CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
-        using var interruption = new Interruption();
-        return await Create(interruption, new ScriptedProgram()).RunAsync(args);
+        return await CommandHost.RunAsync(args, new ScriptedProgram());
     }
-
-    /// <summary>The command line with all commands.</summary>
-    public static CommandLine Create(Interruption interruption, IExperimentRunner runner) =>
-        new(CommandCatalog.Create(interruption, runner), interruption);
 
     public async Task<ExperimentOutcome> RunAsync(
         Experiment experiment, ExperimentSettings settings, IProgress<ExperimentProgress> progress,

@@ -96,7 +96,8 @@ public class OutcomeTests(TinyStudy study)
         OutcomeWriter.PrintFolder(folder);
         CaughtConsole.Catch(null, null);
 
-        Assert.Matches(@"^note: no PNG files [^\n]*; dotnet run in a clone [^\n]*\n[^\n]+\n$", error.ToString());
+        Assert.Matches(
+            @"^note: no PNG files [^\n]* no font [^\n]*; convert their SVG files\n[^\n]+\n$", error.ToString());
     }
 
     /// <summary>Every shard reports each of its episodes.</summary>

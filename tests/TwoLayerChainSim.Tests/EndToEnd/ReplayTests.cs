@@ -53,10 +53,13 @@ public class ReplayTests(TinyStudy study)
     }
 
     [Fact]
-    public void A_comparison_on_the_engine_of_SimSharp_gives_the_same_bytes()
+    public void A_comparison_runs_on_SimSharp_and_gives_the_bytes_of_the_built_in_engine()
     {
-        var other = study.Compare("simsharp", "--engine", "simsharp");
+        var other = study.Compare("built-in", "--engine", "built-in");
 
+        static string ReadTiming(string folder) => File.ReadAllText(Path.Combine(folder, "timing.json"));
+        Assert.Contains("\"engine\": \"simsharp\"", ReadTiming(study.Baseline), StringComparison.Ordinal);
+        Assert.Contains("\"engine\": \"built-in\"", ReadTiming(other), StringComparison.Ordinal);
         Assert.Equal(ResultFolderCheck.Hashes(study.Baseline), ResultFolderCheck.Hashes(other));
     }
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
-using SkiaSharp;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -14,12 +13,9 @@ internal static class ResultFolderCheck
     /// <summary>Files that the manifest cannot or need not list.</summary>
     private static readonly string[] Unlisted = ["manifest.json", "timing.json"];
 
-    /// <summary>The files of a figure; a machine without fonts draws no PNG.</summary>
+    /// <summary>The files of a figure.</summary>
     public static IEnumerable<string> FilesOf(string figure) =>
-        (SKFontManager.Default.FontFamilies.Any()
-            ? (string[])[".csv", ".png", ".svg", ".tex"]
-            : [".csv", ".svg", ".tex"])
-            .Select(ending => figure + ending);
+        [figure + ".csv", figure + ".png", figure + ".svg", figure + ".tex"];
 
     /// <summary>Each file but timing.json with its bytes as hexadecimal hash.</summary>
     public static SortedDictionary<string, string> Hashes(string folder) => new(

@@ -31,8 +31,8 @@ public sealed class ToolPackageTests : IDisposable
             "dotnet", "tool", "install", "TwoLayerChainSim.Tool", "--tool-path", "tool", "--configfile",
             "nuget.config"));
 
-        // One portable package. Native libraries would make it ten times larger.
-        Assert.InRange(Assert.Single(new DirectoryInfo(packages).EnumerateFiles()).Length, 1, 8_000_000);
+        // One package serves all usual kinds of machine. The drawing libraries of the others would double its size.
+        Assert.InRange(Assert.Single(new DirectoryInfo(packages).EnumerateFiles()).Length, 1, 55_000_000);
         var list = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "list");
         Works(list);
         Assert.Contains("two-layer", list.Out, StringComparison.Ordinal);
@@ -40,7 +40,14 @@ public sealed class ToolPackageTests : IDisposable
         Assert.Matches(@"Tool(\.\d+){4}\.nupkg$", Directory.GetFiles(packages)[0]);
         var doctor = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "doctor");
         Works(doctor);
-        Assert.Contains("note  figures have no PNG files", doctor.Out, StringComparison.Ordinal);
+        Assert.Contains("ok    figures have PNG files", doctor.Out, StringComparison.Ordinal);
+        if (SourceTree.Configuration == "Release")
+        {
+            // The trace of .NET's launcher lists the libraries that it has chosen.
+            _cli.Environment["COREHOST_TRACE"] = "1";
+            var trace = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "--version").Error;
+            Assert.Matches(@"TRUSTED_PLATFORM_ASSEMBLIES = .*/runtimes/[^:]*/TwoLayerChainSim\.Model\.dll", trace);
+        }
     }
 
     [Fact]

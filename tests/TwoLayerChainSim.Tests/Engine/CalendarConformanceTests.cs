@@ -106,6 +106,23 @@ public class CalendarConformanceTests
         Assert.Throws<InvariantException>(() => calendar.Schedule(new(new(39), 0, 1, this, 0)));
     }
 
+    [Theory]
+    [MemberData(nameof(Calendars))]
+    public void Events_centuries_ahead_come_out_in_order(string name)
+    {
+        const long Century = 3_155_760_000_000_000_000;
+        var simulator = new Simulator(Create(name));
+        var times = new List<long>();
+        void Record() => times.Add(simulator.Now.Nanoseconds);
+        simulator.After(new SimDuration(2 * Century), Record);
+        simulator.After(new SimDuration(Century), () => simulator.After(new SimDuration(1), Record));
+        simulator.After(new SimDuration(5), Record);
+
+        simulator.Run();
+
+        Assert.Equal([5, Century + 1, 2 * Century], times);
+    }
+
     /// <summary>Another event queue gives the same trace.</summary>
     [Theory]
     [MemberData(nameof(Calendars))]

@@ -104,6 +104,9 @@ internal sealed record RunTiming
 
     public double WallSeconds => (FinishedUtc - StartedUtc).TotalSeconds;
 
+    /// <summary>The event engine of the command that finished the folder.</summary>
+    public required string Engine { get; init; }
+
     public string Host { get; init; } = Environment.MachineName;
 
     public string System { get; init; } = global::System.Runtime.InteropServices.RuntimeInformation.OSDescription;

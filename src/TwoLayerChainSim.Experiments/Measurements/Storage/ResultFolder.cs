@@ -61,6 +61,9 @@ internal sealed class ResultFolder : IDisposable
     /// </summary>
     public int MaximumMeasurementsInMemory { get; set; } = 1_000_000;
 
+    /// <summary>The name of the event engine, for timing.json.</summary>
+    internal string EngineName { get; set; } = "built-in";
+
     /// <summary>The manifest if an earlier command finished the folder; otherwise null.</summary>
     public Manifest? Finished { get; private set; }
 
@@ -210,7 +213,7 @@ internal sealed class ResultFolder : IDisposable
             AddToManifest(new WrittenFile(ReplicationJournal.FileName, _journalLength, journalHash, Rows: null));
         }
 
-        var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow() };
+        var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow(), Engine = EngineName };
         Write(RunTiming.FileName, ResultJson.Write(timing));
         var manifest = Manifest.Create(Plan, Results(), facts, [.. _files.Values]);
         WriteWhole(GetFullPath(Manifest.FileName), Encoding.UTF8.GetBytes(ResultJson.Write(manifest)));

@@ -101,6 +101,15 @@ internal sealed class RunFactory(
         var world = CreateWorld(replication, options, threads, topology);
         var episodes = change?.Episodes ?? scenario.Settings.Episodes;
 
+        // A user's processes act like faults, so neither the setup run nor a scheme that ignores faults has them.
+        if (episodes > 0 && !entry.IgnoresAttacks)
+        {
+            foreach (var process in OwnEntries.After<IWorldProcess>())
+            {
+                process.Start(world);
+            }
+        }
+
         // Set up the learning: real training, or only its timing. A run cannot train yet if the data belong to a user's
         // program that has not started. The material is everything that training needs: the model, each device's data,
         // the training options and the aggregation rule.

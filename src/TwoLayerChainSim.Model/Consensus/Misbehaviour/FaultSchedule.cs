@@ -25,6 +25,9 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
 
+    /// <summary>The outages of MEC nodes that are not in the plan, because a process causes them.</summary>
+    internal UnplannedOutages UnplannedOutages { get; } = new();
+
     /// <summary>Returns the factor by which a device computes more slowly in an episode; 1 without a fault.</summary>
     /// <param name="start">The start time of the episode.</param>
     public double Slowness(int device, int episode, SimTime start) => !_slowsDevices
@@ -35,7 +38,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>Returns true if a MEC node is down in an episode.</summary>
     /// <param name="start">The start time of the episode.</param>
     public bool IsDown(int mec, int episode, SimTime start) =>
-        GetActiveFaults(MecOutage.Entry, mec, episode, start).Any();
+        UnplannedOutages.IsDown(mec, start) || GetActiveFaults(MecOutage.Entry, mec, episode, start).Any();
 
     /// <summary>Returns the committee with all applicable faults; the same instance if none applies.</summary>
     public CommitteeWiring Apply(CommitteeWiring wiring, CommitteeScene scene)
@@ -63,7 +66,17 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             }
         }
 
-        return wiring;
+        return UnplannedOutages.IsEmpty ? wiring : ApplyUnplannedOutages(wiring, scene, coalition);
+    }
+
+    /// <summary>Applies the fault <c>mec-down</c> to the members that a process has taken down.</summary>
+    private CommitteeWiring ApplyUnplannedOutages(CommitteeWiring wiring, CommitteeScene scene, Coalition coalition)
+    {
+        var members = wiring.Members;
+        ImmutableArray<int> replicas = [.. Enumerable.Range(0, members.Count)
+            .Where(replica => UnplannedOutages.IsDown(members[replica].Node, scene.EpisodeStart))];
+        var fault = new FaultSpec { Kind = MecOutage.Entry, On = FaultTarget.MecNodes };
+        return replicas.IsEmpty ? wiring : new FaultScene(fault, replicas, scene, coalition, wiring, streams).Play();
     }
 
     /// <summary>

@@ -127,7 +127,7 @@ public sealed class SimulatedWorld
     internal EntryCheckers Checkers { get; }
 
     /// <summary>True once all tasks have finished their episodes; background traffic then stops.</summary>
-    internal bool IsOver { get; set; }
+    public bool IsOver { get; internal set; }
 
     /// <summary>The signing keys of all nodes.</summary>
     public KeyRing Keys { get; }
@@ -140,6 +140,19 @@ public sealed class SimulatedWorld
 
     /// <summary>The scenario's scheduled faults, such as crashes, partitions and Byzantine validators.</summary>
     public FaultSchedule Faults { get; }
+
+    /// <summary>Takes a MEC node down until the result is disposed of.</summary>
+    /// <remarks>
+    /// As with the fault <c>mec-down</c>, the node misses the whole of each episode that starts during the outage. It
+    /// completes an episode that has started already.
+    /// </remarks>
+    /// <param name="mec">The number of the MEC node, from 0.</param>
+    public IDisposable TakeDown(int mec)
+    {
+        Require.That(
+            mec >= 0 && mec < Options.MecNodes, $"there is no MEC node {mec}; allowed: 0 to {Options.MecNodes - 1}");
+        return Faults.UnplannedOutages.Begin(mec, Simulator);
+    }
 
     /// <summary>Runs one simulated process per item concurrently; completes when all have ended.</summary>
     public Task ForEach<T>(IEnumerable<T> items, Func<T, Task> process) =>

@@ -63,7 +63,7 @@ public sealed class ExampleTests : IDisposable
     }
 
     [Fact]
-    public void A_scheme_in_one_file_runs_from_a_package_in_an_empty_folder()
+    public void A_scheme_and_a_SimSharp_process_in_one_file_each_run_from_a_package_in_an_empty_folder()
     {
         var feed = Path.Combine(_cli.Folder, "feed");
         var project = Path.Combine(SourceTree.Root, "src", "TwoLayerChainSim.Library");
@@ -92,6 +92,7 @@ public sealed class ExampleTests : IDisposable
             "peer-fl", File.ReadAllText(Path.Combine(_cli.Folder, "results", "summary.csv")), StringComparison.Ordinal);
         var config = File.ReadAllText(Path.Combine(_cli.Folder, "results", "config.yaml"));
         Assert.Matches("^# With peer-fl of my-scheme.cs, SHA-256 [0-9a-f]{64}\n", config);
+        AssertThatTheMaintenanceCrewTakesNodesDown();
     }
 
     [Fact]
@@ -109,6 +110,29 @@ public sealed class ExampleTests : IDisposable
     }
 
     public void Dispose() => _cli.Dispose();
+
+    /// <summary>Runs my-process.cs, with the package that the calling test has made available.</summary>
+    private void AssertThatTheMaintenanceCrewTakesNodesDown()
+    {
+        _cli.Write("my-process.cs", File.ReadAllText(Path.Combine(Examples, "my-process.cs")));
+        string[] run =
+            ["run", "--set", "learning.mode=timing-only", "--set", "attacks.malfunctioning-mec-nodes=0", "--output"];
+
+        Works(_cli.Execute("dotnet", ["run", "my-process.cs", "--", .. run, "with-crew"]));
+        Works(_cli.Run([.. run, "without-crew"]));
+
+        string[] ReadDelays(string folder) =>
+        [
+            .. ResultFolderCheck.Rows(Path.Combine(_cli.Folder, folder, "metrics.csv"))
+                .Where(row => row["metric"] == "delay").Select(row => row["value"]),
+        ];
+        var withCrew = ReadDelays("with-crew");
+        var withoutCrew = ReadDelays("without-crew");
+
+        // The first service is due after 10 s, which is after the first episode and before the last.
+        Assert.Equal(withoutCrew[0], withCrew[0]);
+        Assert.NotEqual(withoutCrew[^1], withCrew[^1]);
+    }
 
     /// <summary>Makes <c>python</c> an interpreter that has some modules.</summary>
     private void UsePython(string modules)

@@ -191,8 +191,7 @@ public class CrashSafetyTests
             .Where(name => name.StartsWith("figures", StringComparison.Ordinal))
             .Select(name => Path.GetExtension(name));
 
-        // A PNG is written only where a font is installed.
-        Assert.Equal([".csv", ".svg", ".tex"], extensions.Where(extension => extension != ".png"));
+        Assert.Equal([".csv", ".png", ".svg", ".tex"], extensions);
     }
 
     private static void AssertUndisturbed(MemoryStore store)

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// (1/72 inch), so the image has the same layout as the SVG file.
 /// </remarks>
 /// <param name="fontWith">
-/// Finds a font that has all characters of a text, or returns null. Default: a search of the installed fonts.
+/// Finds a font that has all characters of a text, or returns null. Default: <see cref="PngFonts.Find"/>.
 /// </param>
 internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IFigureCanvas, IDisposable
 {
@@ -31,12 +31,9 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
         120, 165, 63, 118, // The CRC.
     ];
 
-    /// <summary>The preferred fonts: those that the SVG files name, then their common substitutes.</summary>
-    private static readonly string[] Fonts = ["Helvetica", "Arial", "Liberation Sans", "DejaVu Sans"];
-
     /// <summary>
-    /// Whether SkiaSharp's native library and a font are available, found by drawing a tiny image. The library is
-    /// missing when the simulator is installed as a .NET tool.
+    /// Whether SkiaSharp's native library is available, found by drawing a tiny image. The build includes it only for
+    /// the usual kinds of machine.
     /// </summary>
     public static bool IsAvailable => Paint(canvas =>
     {
@@ -119,7 +116,7 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     public byte[]? Finish()
     {
         // The font is chosen only now, because it must have the characters of all labels.
-        using var typeface = (fontWith ?? FindFont)(string.Concat(_labels.Select(label => label.Text)));
+        using var typeface = (fontWith ?? PngFonts.Find)(string.Concat(_labels.Select(label => label.Text)));
         if (typeface is null)
         {
             return null;
@@ -136,10 +133,6 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     }
 
     public void Dispose() => _plot.Dispose();
-
-    private static SKTypeface? FindFont(string letters) => Fonts.Concat(SKFontManager.Default.FontFamilies)
-        .Select(family => SKFontManager.Default.MatchFamily(family))
-        .FirstOrDefault(typeface => typeface?.ContainsGlyphs(letters) == true);
 
     private static Coordinates[] ToCoordinates(IEnumerable<(double X, double Y)> points) =>
         [.. points.Select(point => new Coordinates(point.X, point.Y))];

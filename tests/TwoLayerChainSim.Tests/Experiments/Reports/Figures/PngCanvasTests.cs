@@ -6,53 +6,51 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Tests.Experiments.Reports.Figures;
 
-/// <summary>
-/// The PNG shows what the SVG shows. Without any installed font, the tests check that no PNG is made.
-/// </summary>
+/// <summary>The PNG shows what the SVG shows.</summary>
 public class PngCanvasTests
 {
     private const double PixelsPerPoint = 300 / 72.0;
 
     private static readonly Figure Figure = LineDrawingTests.SmallFigure();
-    private static readonly byte[]? Png = Figure.ToPng();
+    private static readonly byte[] Png = Figure.ToPng()!;
 
-    [Fact]
-    public void PNG_rendering_works_if_fonts_are_installed() =>
-        Assert.Equal(SKFontManager.Default.FontFamilies.Any(), Png is not null);
+    [Theory]
+    [InlineData("Two-layer (Mbit/s), 0123456789 %")]
+    [InlineData("−2.5·10⁻⁰¹²³⁴⁵⁶⁷⁸⁹ ± × µs ≤ ≥ † –")]
+    [InlineData("αβγδεηθλμξρστχψ Łódź Москва")]
+    public void The_embedded_font_has_the_signs_of_figures_and_fits_their_layout(string text)
+    {
+        using var typeface = PngFonts.Find(text);
+        using var font = new SKFont(typeface, (float)FigureText.Size) { LinearMetrics = true };
+
+        Assert.Equal("Inter", typeface?.FamilyName);
+        Assert.InRange(font.MeasureText(text), 1, FigureText.Width(text));
+    }
 
     [Fact]
     public void A_picture_is_as_wide_as_the_column_at_300_dots_per_inch()
     {
-        if (Png is not null)
-        {
-            Assert.Equal(Math.Round(88 / 25.4 * 300), BinaryPrimitives.ReadInt32BigEndian(Png.AsSpan(16)));
-            Assert.Equal("pHYs"u8, Png.AsSpan(37, 4));
-            Assert.Equal(300, BinaryPrimitives.ReadInt32BigEndian(Png.AsSpan(41)) * 0.0254, 0.01);
-        }
+        Assert.Equal(Math.Round(88 / 25.4 * 300), BinaryPrimitives.ReadInt32BigEndian(Png.AsSpan(16)));
+        Assert.Equal("pHYs"u8, Png.AsSpan(37, 4));
+        Assert.Equal(300, BinaryPrimitives.ReadInt32BigEndian(Png.AsSpan(41)) * 0.0254, 0.01);
     }
 
     [Fact]
     public void Names_numbers_and_titles_stand_where_the_SVG_has_them()
     {
-        if (Png is not null)
-        {
-            using var picture = SKBitmap.Decode(Png);
-            var texts = Elements("text");
-            Assert.Contains(texts, text => text.Value == "Two-layer");
-            Assert.All(texts, text => Assert.True(HasInk(picture, text), text.Value));
-        }
+        using var picture = SKBitmap.Decode(Png);
+        var texts = Elements("text");
+        Assert.Contains(texts, text => text.Value == "Two-layer");
+        Assert.All(texts, text => Assert.True(HasInk(picture, text), text.Value));
     }
 
     [Fact]
     public void Markers_have_the_colours_of_the_SVG()
     {
-        if (Png is not null)
-        {
-            using var picture = SKBitmap.Decode(Png);
-            Assert.All(Elements("circle"), circle => Assert.Equal(
-                SKColor.Parse((string)circle.Attribute("fill")!),
-                picture.GetPixel(Pixel(circle, "cx"), Pixel(circle, "cy"))));
-        }
+        using var picture = SKBitmap.Decode(Png);
+        Assert.All(Elements("circle"), circle => Assert.Equal(
+            SKColor.Parse((string)circle.Attribute("fill")!),
+            picture.GetPixel(Pixel(circle, "cx"), Pixel(circle, "cy"))));
     }
 
     [Fact]
