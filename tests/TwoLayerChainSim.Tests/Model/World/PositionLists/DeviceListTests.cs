@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
