@@ -43,21 +43,20 @@ internal sealed class FashionMnist() : Reproduction(
                 PlotAccuracy("skewed", "strongly skewed data, 1 of 10 clients flips labels", skewed),
             ],
             [
-                // A claim's arguments: the experiment, the statement, a description of the statistic, and the checks.
                 // "Paired" means that the two accuracies of a difference come from the same replication.
                 new Claim(
-                    "label flipping, IID",
-                    "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
-                    "accuracy minus that of FedAvg, paired, with 95 % interval",
+                    Source: "label flipping, IID",
+                    Says: "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
+                    Statistic: "accuracy minus that of FedAvg, paired, with 95 % interval",
                     CompareWithFedAvg(iid, (rule, fedAvg) => rule.PairedDifference(fedAvg))),
                 new Claim(
-                    "label flipping, α = 0.1",
-                    "With strongly skewed data FedAvg is more accurate than robust rules, though 1 of 10 clients "
+                    Source: "label flipping, α = 0.1",
+                    Says: "With strongly skewed data FedAvg is more accurate than robust rules, though 1 of 10 clients "
                         + "flips labels",
-                    "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
+                    Statistic: "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
                     CompareWithFedAvg(skewed, (rule, fedAvg) => fedAvg.PairedDifference(rule))),
             ],
-            // Notes shown with the results. Images names the data set in use; "there" is the published experiment.
+            // Notes on how this simulation differs from the published experiment.
             $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds "
                 + "as there; at most 5 replications.",
             "The robust rules know how many clients flip labels.");
@@ -96,11 +95,10 @@ internal sealed class FashionMnist() : Reproduction(
                from measure in measures
                let robust = runs[rule].Select(measure.Accuracy).ToArray()
                let fedAvg = runs[0].Select(measure.Accuracy).ToArray()
-               // Checks that the difference is significantly positive. The text is printed before that difference:
-               // "<rule's mean>, FedAvg <FedAvg's mean>, difference", with 3 significant digits.
+               let means = $"{Judge.Text(robust.Average(), digits: 3)}, "
+                   + $"FedAvg {Judge.Text(fedAvg.Average(), digits: 3)}"
                select Judge.Positive(
-                   $"{Rules[rule]}, {measure.Name}", difference(robust, fedAvg),
-                   $"{Judge.Text(robust.Average(), 3)}, FedAvg {Judge.Text(fedAvg.Average(), 3)}, difference"),
+                   reading: $"{Rules[rule]}, {measure.Name}", difference(robust, fedAvg), $"{means}, difference"),
         ];
     }
 }
